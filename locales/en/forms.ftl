@@ -18,7 +18,6 @@ form-skip = Skip
 form-keep = Keep as is
 form-remove = Delete
 form-cancel = Cancel
-form-later = Later
 form-correct = Edit
 form-which-field = What would you like to edit?
 form-accept-suggestion = Yes, { $value }

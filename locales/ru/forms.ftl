@@ -18,7 +18,6 @@ form-skip = Пропустить
 form-keep = Оставить как есть
 form-remove = Удалить
 form-cancel = Отмена
-form-later = Позже
 form-correct = Исправить
 form-which-field = Что исправить?
 form-accept-suggestion = Да, { $value }

@@ -82,8 +82,6 @@ def _load_field(
         question.widget is Widget.DATETIME and value and value == answer
     ):  # not a time: an agenda item
         options.setdefault(value, Text.of("as-is", text=question.display(value)))
-    if question.widget in {Widget.EMAIL, Widget.PHONE} and answer is None:
-        value = next((known for _, known in question.suggest(draft.answers).answers), "")
     if question.widget is Widget.PHONE and value:
         translator = request.app.renderer.translator
         value = translator.to_plain_text(spell_out_extension(value), request.language)

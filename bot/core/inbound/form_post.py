@@ -76,9 +76,7 @@ class _Submission:
             raise Refusal("text-too-long", limit=question.max_page_chars)
         # A ticked choice overrides one that was inferred from an earlier field.
         is_unchanged = text == saved_text.strip() and text not in question.choices
-        if question.confirms:  # the extracted answers are checked in their own fields
-            self._set(key, question.choices[0])
-        elif question.input_kind is InputKind.FILE:
+        if question.input_kind is InputKind.FILE:
             self._apply_files(question)
         elif question.input_kind is InputKind.MESSAGE:
             self._apply_message(question, None if is_unchanged else text)

@@ -60,7 +60,7 @@ class EditAnswer(StepCallback, tag="fc"):
 
 
 class ShowEditMenu(StepCallback, tag="fi"):
-    """Ask which answer to edit, in a long form or at a confirmation step."""
+    """Ask which answer to edit, in a form with many."""
 
 
 class SubmitForm(StepCallback, tag="fd"):

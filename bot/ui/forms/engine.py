@@ -44,6 +44,8 @@ class Widget(StrEnum):
 
     LINE = "text"
     TEXTAREA = "textarea"
+    PASTE = "paste"
+    """A line, below a box for pasting a text that answers several questions."""
     EMAIL = "email"
     PHONE = "tel"
     URL = "url"
@@ -158,12 +160,8 @@ class Question:
     """Paragraphs shown with an existing answer, at its question and in the review."""
     correction_hint: Text | None = None
     """Follows the notes in a chat: how to correct the answer by typing."""
-    confirms: tuple[str, ...] = ()
-    """Keys of extracted answers that this step asks to confirm. Its own answer is not submitted."""
-    also_editable: tuple[str, ...] = ()
-    """Keys of further answers that can be edited from this confirmation step."""
     recognises: Callable[[str], bool] | None = None
-    """Whether text sent at a review or confirmation step corrects this answer, e.g. an email."""
+    """Whether text sent at the review corrects this answer, e.g. an email."""
     filled_by: tuple[str, ...] = ()
     """Keys of questions whose input may fill this one in too.
 
@@ -207,8 +205,6 @@ class Form:
     """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
     has_own_preview: bool = False
     """Submitting leads to the feature's own screen to confirm or undo it, so there is no review."""
-    is_long: bool = False
-    """Show "Later" instead of "Cancel", and move the edit buttons to a screen of their own."""
     is_edit: bool = False
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None
@@ -294,15 +290,14 @@ def current_question(form: Form, draft: Draft) -> Question | None:
 def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft:
     """Parse an answer and return the draft advanced to its first unanswered question.
 
-    Other answers that the new one makes invalid are dropped. At a review or confirmation step, the
-    text goes to the form's only question or to the one that `recognises` it.
+    Other answers that the new one makes invalid are dropped. At the review, the text goes to the
+    form's only question or to the one that `recognises` it.
 
     Raises:
         Refusal: If the text is invalid or no question accepts it.
     """
     question = form.questions[0] if form.has_single_question else current_question(form, draft)
-    if question is None or question.confirms:
-        question = _find_recognising_question(form, draft.answers, text) or question
+    question = question or _find_recognising_question(form, draft.answers, text)
     if question is None:
         raise Refusal("form-review-takes-buttons")
     parsed = parse_answers(question, text, ParseContext(draft.answers, now))
@@ -401,13 +396,8 @@ def find_validation_error(form: Form, draft: Draft, *, now: datetime) -> Refusal
 
 
 def answers_to_submit(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
-    """Return the answers without those to confirmation steps and inapplicable questions."""
-    return {q.key: answers[q.key] for q in review_questions(form, answers) if q.key in answers}
-
-
-def review_questions(form: Form, answers: Answers) -> tuple[Question, ...]:
-    """Return the questions listed in the review: all that apply, except confirmation steps."""
-    return tuple(q for q in applicable_questions(form, answers) if not q.confirms)
+    """Return the answers without those to inapplicable questions."""
+    return {q.key: answers[q.key] for q in applicable_questions(form, answers) if q.key in answers}
 
 
 def is_complete(form: Form, draft: Draft) -> bool:
@@ -457,14 +447,14 @@ def step_number(form: Form, draft: Draft) -> int:
 def counted_steps(form: Form, draft: Draft) -> list[Question]:
     """Return the questions that count as steps.
 
-    Confirmations and automatically filled answers do not count. A question shares the step of those
-    that it is `filled_by`.
+    Automatically filled answers do not count. A question shares the step of those that it is
+    `filled_by`.
     """
     answers, visited_keys = draft.answers, {draft.step, *draft.messages.values()}
     questions = [
         q
         for q in applicable_questions(form, answers)
-        if not (q.confirms or q.default is not None or (q.on_demand and q.key not in visited_keys))
+        if not (q.default is not None or (q.on_demand and q.key not in visited_keys))
     ]
     keys = {q.key for q in questions}
     auto_filled = {q.key for q in questions if q.filled_by and q.key in answers} - visited_keys

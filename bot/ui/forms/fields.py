@@ -15,9 +15,7 @@ def page_questions(form: Form, answers: Answers) -> list[Question]:
     """Return the questions that apply now, or would after another choice on the same page."""
     hidden = answers.get(HIDDEN_KEY, "").split()
     candidates = (
-        q
-        for q in form.questions
-        if not (q.confirms or q.widget is Widget.FOLLOW_UP or q.key in hidden)
+        q for q in form.questions if not (q.widget is Widget.FOLLOW_UP or q.key in hidden)
     )
     return [q for q in candidates if q.when(answers) or find_condition(form, q, answers)]
 

@@ -153,8 +153,6 @@ def show_step(
         step = pickers.picker_screen(request, draft, question, page=page, only_ids=only_ids)
     elif question.is_file_list:
         step = pickers.file_list_screen(request, draft, question)
-    elif question.confirms:
-        step = views.extracted_answers_screen(route.form, draft, question)
     else:
         step = views.question_screen(route.form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, route.form, draft, question))
@@ -278,7 +276,7 @@ def handle_collected_parts(request: Request, draft: Draft) -> Screen:
 def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
     """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
     form = request.app.forms[draft.form].form
-    keys = (*_TRANSITIONS, "form-cancel", *(["form-later"] if form.is_long else []))
+    keys = (*_TRANSITIONS, "form-cancel")
     translate = request.app.renderer.translator.for_language(request.language)
     key = match_label(text, {key: translate(key) for key in keys})
     if key is None:

@@ -14,6 +14,8 @@ from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, strip_htm
 from bot.ui.screen import Button, Facts, Heading, KeyboardButton, Linkified, Screen, Text, screen
 
 MAX_EXCERPT_CHARS = 80
+MAX_FIELD_BUTTONS = 8
+"""Four rows of two, which leaves rows for submitting and cancelling."""
 
 
 def question_screen(
@@ -64,13 +66,13 @@ def _collected_parts_screen(draft: Draft, parts: Sequence[RichText]) -> Screen:
 
 
 def leave_button(form: Form, draft: Draft) -> Button:
-    """Return the button that closes the form: "Cancel", or "Later" for a long form.
+    """Return the button that closes the form.
 
     An irreversible single-question form gets "Back": "Cancel" would be ambiguous where the form
     itself cancels something.
     """
     is_back = form.is_irreversible and form.has_single_question
-    label = "form-back" if is_back else "form-later" if form.is_long else "form-cancel"
+    label = "form-back" if is_back else "form-cancel"
     return Button(Text(label), callbacks.LeaveForm(draft.version)).as_back()
 
 
@@ -211,10 +213,10 @@ def _contact_keyboard(
     form: Form, draft: Draft, question: Question, refusal: Refusal | None
 ) -> tuple[tuple[KeyboardButton, ...], ...]:
     """Return the reply keyboard. A key sends its label, so a suggestion is the bare value."""
-    labels = [label for _, label in suggestion_labels(question, draft)]
+    rows = []
     if refusal and refusal.suggestion:
-        labels.insert(0, Text.of("as-is", text=question.display(refusal.suggestion)))
-    rows = [(KeyboardButton(label),) for label in labels]
+        corrected = Text.of("as-is", text=question.display(refusal.suggestion))
+        rows.append((KeyboardButton(corrected),))
     rows.append((KeyboardButton(Text("form-share-contact"), request_contact=True),))
     back = KeyboardButton(Text("form-back"))
     skip = [KeyboardButton(_skip_label(draft))] if question.optional else []
@@ -230,7 +232,7 @@ def confirmation_screen(form: Form, draft: Draft, warning: Text | None) -> Scree
     `warning` replaces the default heading. A single-question form lists no answers: the warning
     should quote the answer.
     """
-    questions = engine.review_questions(form, draft.answers)
+    questions = engine.applicable_questions(form, draft.answers)
     listed = [q for q in questions if draft.answers.get(q.key) or q.default is None]
     submit = callbacks.SubmitForm(draft.version, draft.subject, form.name)
     return screen(
@@ -243,48 +245,27 @@ def confirmation_screen(form: Form, draft: Draft, warning: Text | None) -> Scree
 
 def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
     """Add the ways to correct an answer in a chat to the confirmation."""
-    questions = engine.review_questions(form, draft.answers)
+    questions = engine.applicable_questions(form, draft.answers)
     hints = [question.correction_hint for question in questions if question.correction_hint]
     edit = _edit_buttons(questions, draft)
     if form.has_single_question:
         hints, edit = hints or [Text("form-write-again")], []
-    elif form.has_defaults or not draft.has_changes:  # the user chooses among the fields
+    elif form.has_defaults or (not draft.has_changes and len(edit) <= MAX_FIELD_BUTTONS):
         edit = [
             button.as_option(is_chosen=q.widget is Widget.SWITCH and draft.answers[q.key] == YES)
             for q, button in zip(questions, edit, strict=True)
         ]
-    elif form.is_long or len(edit) >= MAX_OTHER_BUTTONS:
+    elif len(edit) >= MAX_OTHER_BUTTONS:
         edit = [_edit_menu_button(draft)]
     return confirmation.append(*hints).append_buttons(*edit, leave_button(form, draft))
 
 
-def extracted_answers_screen(form: Form, draft: Draft, question: Question) -> Screen:
-    """Show the answers extracted from one text (`question.confirms`) and ask if they are right."""
-    choices = _choice_buttons(draft, question)
-    return screen(
-        Heading(Text(f"question-{question.key}")),
-        answer_facts(_questions_to_confirm(form, draft, question), draft.answers),
-        question.suggest(draft.answers).hint,
-        *question.notes(draft.answers),
-        buttons=[*choices, _edit_menu_button(draft), leave_button(form, draft)],
-    )
-
-
 def edit_menu_screen(form: Form, draft: Draft) -> Screen:
-    """Ask which answer of the current review or confirmation step to edit, one button each."""
-    question = engine.current_question(form, draft)
-    editable = questions = engine.review_questions(form, draft.answers)
-    if question:
-        extra = tuple(q for q in questions if q.key in question.also_editable)
-        editable = _questions_to_confirm(form, draft, question) + extra
+    """Ask which answer of the review to edit, one button each."""
+    editable = engine.applicable_questions(form, draft.answers)
     back = Button(Text("form-back"), callbacks.ResumeForm(draft.subject, form.name))
     options = [button.as_option() for button in _edit_buttons(editable, draft)]
     return screen(Heading(Text("form-which-field")), buttons=[*options, back.as_back()])
-
-
-def _questions_to_confirm(form: Form, draft: Draft, question: Question) -> tuple[Question, ...]:
-    questions = engine.review_questions(form, draft.answers)
-    return tuple(q for q in questions if q.key in question.confirms and draft.answers.get(q.key))
 
 
 def _edit_menu_button(draft: Draft) -> Button:
