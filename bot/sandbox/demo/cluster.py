@@ -3,10 +3,21 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from datetime import date, datetime, time, timedelta
+from functools import partial
 from pathlib import Path
 
+from bot.address import email_address, telegram_address
+from bot.people.listings.services import add_listing, list_person
+from bot.people.models import (
+    ListingDetails,
+    ListingRole,
+    OrganisationDetails,
+    OrganisationStatus,
+    PowerOfAttorney,
+)
+from bot.people.organisations.services import add_organisation
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.content import load_content
@@ -15,12 +26,21 @@ from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.sandbox.demo.links import seed_links
 from bot.sandbox.demo.projects import seed_projects
 from bot.ui.i18n import Language
+from bot.ui.parsing.phone_and_email import parse_phone
+from bot.ui.permissions import load_actor
+from bot.ui.request import Request, Sender
+from storage.store import Store
 
 ORGANISERS = (1001, 1002)
 NEWCOMER, ENGLISH_NEWCOMER = 3001, 3002
 REPRESENTATIVE_ID_BASE = 2000
 MILESTONE_OWNERS = ("org-01", "org-23", "org-25")
-UNTIL_REVIEW, UNTIL_NEXT_APPLICATION = timedelta(hours=3), timedelta(hours=9)
+EMAIL_ONLY_PARTICIPANT = "org-26"
+"""Its representative is listed by email and has never signed in."""
+CONTACT, CONTACT_ORGANISATION = 3003, "org-02"
+SINCE_LISTING = timedelta(days=12)
+"""From listing the participants until the organisers' preparation day."""
+POWER_OF_ATTORNEY_DURATION = timedelta(days=200)
 
 
 @dataclass(frozen=True)
@@ -51,7 +71,7 @@ class DemoParticipant:
     proxy_date: str
     proxy_until: str
     status: str
-    """Is "confirmed" (accepted) or "pending" (submitted); anything else leaves a draft."""
+    """Is "confirmed" (a participant) or "pending" (has applied); anything else leaves a draft."""
     voting: bool
 
     @property
@@ -63,6 +83,16 @@ class DemoParticipant:
     def person(self) -> int:
         """The representative's Telegram user id."""
         return REPRESENTATIVE_ID_BASE + self.number
+
+    @property
+    def title(self) -> str:
+        """The representative's position."""
+        return self.head_position if self.authority == "head" else self.position
+
+    @property
+    def details(self) -> OrganisationDetails:
+        values = {field.name: getattr(self, field.name) for field in fields(OrganisationDetails)}
+        return OrganisationDetails(**{key: value for key, value in values.items() if value})
 
 
 def load_participants(language: Language = Language.RU) -> list[DemoParticipant]:
@@ -89,25 +119,22 @@ def create_accounts(driver: ChatDriver) -> None:
 
 
 async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
-    """Simulate the past weeks: applications, a road map, a meeting and ballots.
+    """Simulate the past weeks: participants, a road map, a meeting and ballots.
 
     The clock is set back first and restored at the end.
     """
     offset, now = clock.offset, clock.now().astimezone(driver.app.context.zone)
     dates = activities.plan_dates(now.date(), driver.app.context.calendar)
-    confirmed = [p for p in load_participants(driver.language) if p.status == "confirmed"]
-    others = [p for p in load_participants(driver.language) if p.status != "confirmed"]
+    participants = load_participants(driver.language)
+    listed = [p for p in participants if p.status == "confirmed"]
+    confirmed = [p for p in listed if p.id != EMAIL_ONLY_PARTICIPANT]
+    others = [p for p in participants if p.status != "confirmed"]
     prepared_at = datetime.combine(dates.preparation, time(10), now.tzinfo)
-    clock.offset -= now - prepared_at + len(confirmed) * (UNTIL_REVIEW + UNTIL_NEXT_APPLICATION)
-    for account_id in ORGANISERS:
-        await start_and_consent(driver, account_id)
-    for index, participant in enumerate(confirmed):
-        await start_and_consent(driver, participant.person)
-        await apply_for(driver, participant, user_id=participant.person, today=clock.now().date())
-        clock.advance(UNTIL_REVIEW)
-        organiser_id = ORGANISERS[index % len(ORGANISERS)]
-        await _accept_application(driver, organiser_id=organiser_id, is_voting=participant.voting)
-        clock.advance(UNTIL_NEXT_APPLICATION)
+    clock.offset -= now - prepared_at + SINCE_LISTING
+    for user_id in (*ORGANISERS, *(p.person for p in confirmed), CONTACT):
+        await start_and_consent(driver, user_id)
+    await driver.app.database.transaction(partial(_list_participants, driver, listed))
+    clock.advance(SINCE_LISTING)
     await seed_links(driver, {p.id: (p.person, p.short_name) for p in confirmed})
     await _seed_activities(driver, confirmed, clock, dates)
     clock.offset = offset - timedelta(days=1)
@@ -120,12 +147,41 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
         driver.telegram.mark_read(user_id)
     for participant in others:
         await start_and_consent(driver, participant.person)
-        submit = participant.status == "pending"
-        user_id, today = participant.person, clock.now().date()
-        await apply_for(driver, participant, user_id=user_id, today=today, submit=submit)
+        user_id, submit = participant.person, participant.status == "pending"
+        await apply_for(driver, participant, user_id=user_id, submit=submit)
         driver.telegram.mark_read(user_id)
         clock.advance(timedelta(hours=5))
     clock.offset = offset
+
+
+def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:
+    """Add the participants as the first organiser. Most people have both Telegram and email."""
+    address, app = telegram_address(ORGANISERS[0]), driver.app.context
+    facts = store.people.find_role_facts(address)
+    if facts is None:
+        raise LookupError(address)
+    actor, now = load_actor(store, address, facts), driver.telegram.now()
+    request = Request(now, store, app, actor, driver.language, Sender(address, ""))
+    for participant in listed:
+        status = OrganisationStatus.VOTES if participant.voting else OrganisationStatus.OBSERVES
+        organisation_id = add_organisation(request, participant.details, status)
+        details = _listing_details(participant, request.today)
+        if person := store.people.find_by_address(telegram_address(participant.person)):
+            store.people.add_verified_identity(person.id, email_address(participant.email), now)
+            add_listing(request, organisation_id, person.id, ListingRole.MAIN, details)
+        else:
+            list_person(request, organisation_id, ListingRole.MAIN, details)
+        contact = store.people.find_by_address(telegram_address(CONTACT))
+        if contact and participant.id == CONTACT_ORGANISATION:
+            add_listing(request, organisation_id, contact.id, ListingRole.CONTACT, ListingDetails())
+
+
+def _listing_details(participant: DemoParticipant, today: date) -> ListingDetails:
+    power = None
+    if participant.authority != "head":
+        power = PowerOfAttorney(participant.proxy_number, today, today + POWER_OF_ATTORNEY_DURATION)
+    phone = parse_phone(participant.phone)
+    return ListingDetails(participant.name, participant.email, participant.title, phone, power)
 
 
 async def _seed_activities(
@@ -168,36 +224,19 @@ async def start_and_consent(
 
 
 async def apply_for(
-    driver: ChatDriver,
-    participant: DemoParticipant,
-    *,
-    user_id: int,
-    today: date,
-    submit: bool = True,
+    driver: ChatDriver, participant: DemoParticipant, *, user_id: int, submit: bool = True
 ) -> None:
-    """Fill in a membership application, starting from the main menu.
+    """Fill in an application by pasting company details, starting from the main menu.
 
     If `submit` is false, stop after the organisation's details and leave a draft.
     """
     await driver.presses_keys(user_id, "menu-apply")
-    await fill_organisation_details(driver, participant, user_id=user_id)
-    if submit:
-        await fill_representative_details(driver, participant, user_id=user_id, today=today)
-        await driver.presses_keys(user_id, "form-send-application")
-
-
-async def fill_organisation_details(
-    driver: ChatDriver, participant: DemoParticipant, *, user_id: int
-) -> None:
-    """Answer the application's questions on requisites, cluster role and specialisation."""
     await driver.says(user_id, requisites_text(participant, driver.language))
-    await driver.presses_keys(user_id, "requisites-yes")
-    if button_label(driver, "legal-form-ooo") in driver.labels(user_id):  # not clear from the name
-        await driver.presses_keys(user_id, f"legal-form-{participant.legal_form}")
     await driver.presses_keys(user_id, f"cluster-role-{participant.cluster_role}")
-    await driver.says(
-        user_id, "\n".join(filter(None, (participant.specialisation, participant.offers)))
-    )
+    if submit:
+        await driver.says(user_id, f"{participant.name}, {participant.title}")
+        await driver.shares_contact(user_id, participant.phone)
+        await driver.presses_keys(user_id, "form-send-application")
 
 
 def requisites_text(participant: DemoParticipant, language: Language = Language.RU) -> str:
@@ -205,33 +244,6 @@ def requisites_text(participant: DemoParticipant, language: Language = Language.
     labels = load_content(language).requisite_labels
     lines = {label: getattr(participant, field) for field, label in labels.items()}
     return "\n".join(f"{label}: {value}" for label, value in lines.items() if value)
-
-
-async def fill_representative_details(
-    driver: ChatDriver, participant: DemoParticipant, *, user_id: int, today: date
-) -> None:
-    """Answer the application's questions on name, position, authority, phone and email."""
-    is_head = participant.authority == "head"
-    await driver.says(
-        user_id,
-        f"{participant.name}, {participant.head_position if is_head else participant.position}",
-    )
-    if not is_head:
-        issued, until = today - timedelta(days=20), today + timedelta(days=180)
-        template = load_content(driver.language).power_of_attorney
-        await driver.says(
-            user_id, template.format(number=participant.proxy_number, issued=issued, until=until)
-        )
-        await driver.presses_keys(user_id, "form-skip")
-    await driver.shares_contact(user_id, participant.phone)
-    await driver.says(user_id, participant.email)
-
-
-async def _accept_application(driver: ChatDriver, *, organiser_id: int, is_voting: bool) -> None:
-    """Accept the newest application. Public authorities become observers automatically."""
-    may_observe = button_label(driver, "review-accept-observing") in driver.labels(organiser_id)
-    key = "review-accept-observing" if may_observe and not is_voting else "review-accept"
-    await driver.presses_keys(organiser_id, key)
 
 
 def account_descriptions(language: Language) -> dict[int, str]:

@@ -33,14 +33,12 @@ class DemoContent(BaseModel):
     """Values for the `Settings` fields that the operator has left at their defaults."""
     requires_identifiers: bool
     accounts: dict[int, DemoAccount]
-    """People who represent no organisation, by Telegram user id."""
+    """People who are not in participants.json, by Telegram user id."""
     group_title: str
     sample_organisation: str
     """An answer that a visitor can give to the application's first question."""
     requisite_labels: dict[str, str]
     """Labels by `DemoParticipant` field."""
-    power_of_attorney: str
-    """A template with `number`, `issued` and `until`."""
     meeting_title: str
     meeting_place: str
     agenda: list[str]
