@@ -10,7 +10,7 @@ class ClusterSettings:
     """The field names are those of table columns."""
 
     requires_identifiers: bool
-    """Whether applicants must give an INN, an OGRN and a Russian legal form."""
+    """Whether applicants must give an INN."""
 
     @property
     def phone_region(self) -> str | None:

@@ -185,7 +185,52 @@ class StartApplication(Callback, tag="apply"):
 
 
 class ShowApplications(Callback, tag="applications"):
-    pass
+    """Show staff the pending applications, and an applicant their own."""
+
+
+class ShowApplication(Callback, tag="aps"):
+    application_id: int
+
+
+class WithdrawApplication(Callback, tag="apw"):
+    application_id: int
+
+
+class WriteToApplicant(Callback, tag="apm"):
+    application_id: int
+
+
+class ShowWaysToAccept(Callback, tag="apo"):
+    application_id: int
+
+
+class Admission(StrEnum):
+    """What accepting an application does with its organisation."""
+
+    NEW_VOTER = "v"
+    NEW_OBSERVER = "o"
+    EXISTING = "e"
+    """Completes the one that is already there."""
+
+
+class AcceptApplication(Callback, tag="apa"):
+    application_id: int
+    version: int
+    match_id: int
+    """The existing organisation that the card named as the same one; 0 if it named none."""
+    admission: Admission
+
+
+class AcceptForParticipant(Callback, tag="app"):
+    """Ask for which participant to list the applicant."""
+
+    application_id: int
+    version: int
+
+
+class RefuseApplication(Callback, tag="apr"):
+    application_id: int
+    version: int
 
 
 # Personal data

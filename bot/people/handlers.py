@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from bot.people import activity
 from bot.people.accounts import handlers as accounts
+from bot.people.applications import handlers as applications
 from bot.people.listings import handlers as listings
 from bot.people.listings import invitations, welcome
 from bot.people.non_responders import handlers as non_responders
@@ -21,6 +22,7 @@ FEATURE = merge_features(
         listings.FEATURE,
         invitations.FEATURE,
         welcome.FEATURE,
+        applications.FEATURE,
         activity.FEATURE,
         non_responders.FEATURE,
     )

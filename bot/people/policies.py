@@ -104,7 +104,6 @@ def _load_person(request: Request, person_id: int) -> Person:
 
 
 POLICIES = {
-    "application": Policy(only_if={Permission.ASK_ORGANISERS: Condition(lambda _r, _id: False)}),
     "survivor": Policy(any_object={Permission.MANAGE}, load=_load_survivor),
     "person": Policy(any_object={Permission.MANAGE, Permission.RUN_MEETINGS}, load=_load_person),
 }

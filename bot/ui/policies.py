@@ -29,7 +29,7 @@ _FIELDS_WITHOUT_POLICY = frozenset(
         *("enabled", "required", "is_ticked", "is_excluded", "update_existing"),
         # Only compared with the current state, to detect an outdated screen.
         *("version", "number", "fingerprint", "attendance_checksum", "restore_timestamp"),
-        "digest",
+        *("digest", "match_id"),
         *("seen_vote_id", "revision_id", "last_proposal_id"),
         # Looked up only inside another object of the same callback, whose policy covers them.
         *("item", "contact_id", "proposal_id", "pending_id", "report_id", "minutes_file_id"),

@@ -615,6 +615,28 @@ CREATE TABLE activity (
 );
 CREATE INDEX activity_by_organisation ON activity (organisation_id, at);
 
+-- Requests to admit an organisation.
+--   answers: those of the form, as JSON; '{}' once erased.
+--   version: increases with every correction.
+--   organisation_id: the one for which the applicant was listed on acceptance.
+CREATE TABLE applications (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    person_id BIGINT NOT NULL REFERENCES people (id),
+    answers TEXT NOT NULL,
+    version BIGINT NOT NULL DEFAULT 1,
+    status TEXT NOT NULL DEFAULT 'pending',
+    sent_at BIGINT NOT NULL,
+    closed_at BIGINT,
+    reason TEXT,
+    organisation_id BIGINT REFERENCES organisations (id),
+    CHECK ((closed_at IS NULL) = (status = 'pending')),
+    CHECK ((organisation_id IS NOT NULL) = (status = 'accepted'))
+);
+CREATE UNIQUE INDEX applications_one_pending_per_person ON applications (person_id) WHERE status = 'pending';
+CREATE INDEX applications_pending ON applications (id) WHERE status = 'pending';
+CREATE INDEX applications_by_person ON applications (person_id, id);
+CREATE INDEX applications_to_erase ON applications (closed_at) WHERE answers <> '{}';
+
 -- Spreadsheet imports of organisations. The state 'kept' means imported.
 --   content: the parsed rows as JSON, while confirmation is pending.
 --   organisations: a JSON array of the ids that were created.

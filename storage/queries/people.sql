@@ -11,7 +11,7 @@ SELECT
         WHERE r.person_id = p.id AND r.ended_at IS NULL
             AND o.id = r.organisation_id AND o.status <> 'former'
     ) AS votes,
-    0 AS has_applied,
+    EXISTS (SELECT 1 FROM applications a WHERE a.person_id = p.id AND a.status = 'pending') AS has_applied,
     EXISTS (SELECT 1 FROM meeting_roles m WHERE m.person_id = p.id AND m.ended_at IS NULL) AS may_serve_meetings,
     i.unreachable_since IS NOT NULL AS is_unreachable
 FROM identities i

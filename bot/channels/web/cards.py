@@ -76,7 +76,7 @@ def load_screen(request: Request, path: str) -> Screen:
 
 def _home_path(request: Request) -> str:
     if is_waiting_applicant(request):
-        return "/c/organisation"
+        return "/applications"
     return f"/p/{ShowDashboard.TAG}" if request.has_permission(Permission.READ) else "/c/start"
 
 

@@ -10,6 +10,7 @@ from bot.core.file_quota import purge_outsider_files
 from bot.core.inbound.events import IncomingUpdate
 from bot.core.workers.base import SleepingWorker
 from storage.database import Database
+from storage.people.applications import ApplicationRepository
 from storage.sql import EPOCH
 from storage.store import Store
 
@@ -84,5 +85,6 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.drafts.delete_expired_unchanged(now)
     store.live_cards.delete_expired(now)
     store.outbox.purge(now)
+    store.use(ApplicationRepository).erase_expired_answers(now)
     store.sessions.delete_expired(now)
     purge_outsider_files(store, now)

@@ -7,7 +7,7 @@ from bot.ui.permissions import Role
 STRANGER_COMMANDS = ("help",)
 COMMON_COMMANDS = ("menu", "help", "language", "cancel", "mydata", "forget")
 TASK_COMMANDS = ("desk",)
-APPLICANT_COMMANDS = ("organisation",)
+APPLICANT_COMMANDS = ("applications",)
 MEMBER_COMMANDS = (
     "participants",
     "meetings",
@@ -28,9 +28,11 @@ def list_commands_for_roles(roles: frozenset[Role]) -> tuple[str, ...]:
     is_member = bool(roles & {Role.REPRESENTATIVE, Role.OBSERVER})
     is_staff = Role.ORGANISER in roles
     commands: list[str] = []
-    if is_member or is_staff or Role.APPLICANT in roles:
+    if is_member or is_staff:
         commands += TASK_COMMANDS
-    if is_member or Role.APPLICANT in roles:
+    if is_member:
+        commands.append("organisation")
+    if Role.APPLICANT in roles and not is_staff:
         commands += APPLICANT_COMMANDS
     if is_member or is_staff:
         commands += MEMBER_COMMANDS

@@ -60,10 +60,7 @@ _INN_FALLBACK_LABELS = frozenset(
 
 @dataclass(frozen=True)
 class Requisites:
-    """The details found in a text; missing ones are empty.
-
-    The application form reads the fields by its stored question keys, so their names must match.
-    """
+    """The details found in a text; missing ones are empty."""
 
     inns: tuple[str, ...] = ()
     """Candidate taxpayer numbers; several if it is unclear which is the organisation's own."""
@@ -77,15 +74,6 @@ class Requisites:
     """The head of the organisation."""
     phone: str = ""
     email: str = ""
-
-    @property
-    def has_name_or_address(self) -> bool:
-        """Whether a name, an address or a person was found, which the user should confirm."""
-        return bool(self.full_name or self.address or self.person.name)
-
-    @property
-    def has_ogrn_or_kpp(self) -> bool:
-        return bool(self.ogrn or self.kpp)
 
 
 def extract_requisites(text: str, *, inn: str = "") -> Requisites:
@@ -111,32 +99,6 @@ def extract_requisites(text: str, *, inn: str = "") -> Requisites:
         phone=_find_phone(sections),
         email=_find_email(non_bank),
     )
-
-
-def find_unused_lines(text: str, *, inn: str) -> list[str]:
-    """Return the parts of a text from which `extract_requisites` takes nothing.
-
-    Bank details and other fields that are never asked for share the last line, as labels only.
-    """
-    found = extract_requisites(text, inn=inn)
-    names = (found.full_name, found.short_name, found.person.name, found.person.position)
-    others = (*found.inns, found.ogrn, found.kpp, found.address, found.phone[2:12], found.email)
-    values = list(filter(None, map(_letters_and_digits, (*names, *others))))
-    unused, labels = [], []
-    for section in split_into_sections(text):
-        lines = section.text.splitlines()
-        if section.label in {Label.BANK, Label.OTHER}:
-            labels.append(section.label_text)
-            lines[:1] = [""]
-        for index, line in enumerate(lines):
-            content = _letters_and_digits(line)
-            if not any(value in content or content in value for value in values):
-                unused.append(line if index else f"{section.label_text} {line}")
-    return list(filter(None, map(normalise_text, [*unused, ", ".join(labels)])))
-
-
-def _letters_and_digits(text: str) -> str:
-    return "".join(filter(str.isalnum, text.casefold()))
 
 
 def _find_numbers(text: str) -> list[str]:

@@ -165,7 +165,6 @@ question-needs = <b>What do you need from other participants?</b> For example: s
 requisites-yes = All correct
 label-inn = INN
 label-phone = Phone
-form-send-application = Send application
 basis-plain-head = No, I act directly
 basis-plain-proxy = Yes
 basis-plain-contact = I am only a contact

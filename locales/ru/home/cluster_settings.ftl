@@ -2,10 +2,10 @@
 
 command-settings = настройки кластера
 cluster-settings = Настройки кластера
-settings-identifiers = ИНН и ОГРН в заявке
-settings-identifiers-required = обязательны
-settings-identifiers-optional = необязательны
-settings-identifiers-hint = Если они необязательны, иностранной компании или рабочей группе достаточно названия, имени и почты. Сами вы всегда можете добавить или загрузить участников без ИНН.
-settings-switch-from-required = Сделать необязательными
-settings-switch-from-optional = Сделать обязательными
+settings-identifiers = ИНН в заявке
+settings-identifiers-required = обязателен
+settings-identifiers-optional = необязателен
+settings-identifiers-hint = Если он необязателен, иностранной компании или рабочей группе достаточно названия, имени и телефона. Сами вы всегда можете добавить или загрузить участников без ИНН.
+settings-switch-from-required = Сделать необязательным
+settings-switch-from-optional = Сделать обязательным
 settings-saved = Сохранено.

@@ -165,7 +165,6 @@ question-needs = <b>Что вам нужно от других участник�
 requisites-yes = Всё верно
 label-inn = ИНН
 label-phone = Телефон
-form-send-application = Отправить заявку
 basis-plain-head = Нет, как глава или лично
 basis-plain-proxy = Да
 basis-plain-contact = Я только контактное лицо

@@ -56,7 +56,7 @@ async def test_rejecting_an_application_needs_confirmation(world: World) -> None
     await submit_application(world, users.participant(2))
     await world.presses(ORGANISER, "Отклонить")
     review = await world.says(ORGANISER, "не подходит")
-    assert "Отклонить заявку № 1, ООО «Обь-Имплант»?" in review
+    assert "Отклонить заявку? Заявка № 1: ООО «Обь-Имплант»" in review
     assert "не подходит" not in chat_transcript(world)
     await world.presses(ORGANISER, "Отклонить заявку")
     assert "не подходит" in world.screen(users.APPLICANT)

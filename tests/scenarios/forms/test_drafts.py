@@ -18,24 +18,30 @@ from tests.support.world import World
 APPLICANT = users.APPLICANT
 
 
+async def start_meeting_form(world: World) -> str:
+    await world.says(users.ORGANISER, "/meetings")
+    await world.presses(users.ORGANISER, "Созвать собрание")
+    return await world.says(users.ORGANISER, "Общее собрание")
+
+
 @pytest.mark.parametrize("command", ["/start", "/menu", "/help", "/cancel", "/mydata", "/nonsense"])
 async def test_draft_can_be_resumed_after_any_command(world: World, command: str) -> None:
-    prompt = await fill_application_until(world, "address")
+    prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, command)
     assert "ничего не изменило" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
     assert "Черновик ждёт: заявка организации" in menu
     assert await world.presses(APPLICANT, "Продолжить") == prompt
-    assert "Шаг 5" in await world.says(APPLICANT, "630000, г. Новосибирск")
+    assert "Шаг 5" in await world.says(APPLICANT, "Анна Демидова")
 
 
 async def test_cancel_saves_the_draft(world: World) -> None:
-    await fill_application_until(world, "address")
+    await fill_application_until(world, "name")
     assert "Отменено" in await world.says(APPLICANT, "/cancel")
     assert "Черновик ждёт" in world.screen(APPLICANT)
     prompt = await world.presses(APPLICANT, "Продолжить")
     assert "Шаг 4" in prompt
-    reply = await world.presses(APPLICANT, "Позже")
+    reply = await world.presses(APPLICANT, "Отмена")
     assert "Ответы сохранены в черновике: шаг 4" in reply
     assert await world.presses(APPLICANT, "Продолжить") == prompt
 
@@ -45,13 +51,13 @@ async def test_draft_in_english(world: World) -> None:
     await world.starts(foreigner)
     await world.presses(foreigner, "I agree", "Apply")
     prompt = await world.says(foreigner, "5499000025")
-    assert "Step 2" in prompt
+    assert "Organisation’s name" in prompt
     assert "draft" in await world.says(foreigner, "/cancel")
     assert await world.presses(foreigner, "Continue") == prompt
 
 
 async def test_applying_again_offers_the_draft(world: World) -> None:
-    prompt = await fill_application_until(world, "address")
+    prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/menu")
     offer = await world.presses(APPLICANT, "Подать заявку")
     assert "неотправленный черновик: заявка организации" in offer
@@ -61,11 +67,11 @@ async def test_applying_again_offers_the_draft(world: World) -> None:
 
 
 async def test_form_survives_a_restart(world: World) -> None:
-    await fill_application_until(world, "address")
+    await fill_application_until(world, "name")
     restarted = await world.restart()
     try:
-        assert "Шаг 5" in await restarted.says(APPLICANT, "630000, г. Новосибирск")
-        await restarted.presses(APPLICANT, "Назад")
+        assert "Шаг 5" in await restarted.says(APPLICANT, "Анна Демидова")
+        await restarted.says(APPLICANT, "Назад")
         assert "Шаг 4" in restarted.screen(APPLICANT)
     finally:
         await restarted.app.close()
@@ -74,39 +80,41 @@ async def test_form_survives_a_restart(world: World) -> None:
 async def test_answers_sent_during_downtime_are_processed_on_startup(
     world: World,
 ) -> None:
-    await fill_application_until(world, "name")
+    await fill_application_until(world, "role")
     await world.app.close()
+    world.telegram.say(APPLICANT, "Поставщик")
     world.telegram.say(APPLICANT, "Анна Демидова")
-    world.telegram.say(APPLICANT, "Директор")
     restarted = await World.open(world.settings, clock=world.clock, telegram=world.telegram)
     try:
         await restarted.settle()
-        assert "Шаг 8" in restarted.screen(APPLICANT)
+        assert "Шаг 5" in restarted.screen(APPLICANT)
     finally:
         await restarted.app.close()
 
 
 async def test_starting_over_needs_confirmation_and_discards_the_answers(world: World) -> None:
-    prompt = await fill_application_until(world, "address")
+    prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/start")
     confirmation = await world.presses(APPLICANT, "Подать заявку", "Начать заново")
     assert "Все ответы этого черновика будут удалены" in confirmation
     assert await world.presses(APPLICANT, "Продолжить") == prompt
     await world.says(APPLICANT, "/start")
     await world.presses(APPLICANT, "Подать заявку", "Начать заново")
-    assert "Пришлите ИНН" in await world.presses(APPLICANT, "Да, начать заново")
-    assert "ОГРН и КПП" in await world.says(APPLICANT, "5499000025")
-    assert users.participant(2).full_name not in str(await world.rows("SELECT answers FROM drafts"))
+    assert "Вставьте реквизиты" in await world.presses(APPLICANT, "Да, начать заново")
+    assert "Название организации" in await world.says(APPLICANT, "5499000025")
+    assert users.participant(2).short_name not in str(
+        await world.rows("SELECT answers FROM drafts")
+    )
 
 
 async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
-    await fill_application_until(world, "cluster_role")
+    await fill_application_until(world, "role")
     choices = world.messages(APPLICANT)[-1]
     world.clock.tick(minutes=1)
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, "Подать заявку", "Начать заново", "Да, начать заново", "Позже")
+    await world.presses(APPLICANT, "Подать заявку", "Начать заново", "Да, начать заново", "Отмена")
     await world.says(APPLICANT, "/menu")
-    prompt = await fill_application_until(world, "specialisation")
+    prompt = await fill_application_until(world, "name")
     supplier = next(b for row in choices["buttons"] for b in row if "Поставщик" in b["text"])
     world.telegram.press(APPLICANT, choices["message_id"], supplier["data"])
     await world.settle()
@@ -115,25 +123,24 @@ async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
 
 
 async def test_back_preserves_the_answers(world: World) -> None:
-    prompt = await fill_application_until(world, "address")
-    assert "Название с правовой формой" in await world.presses(APPLICANT, "Назад")
-    assert "ОГРН и КПП" in await world.presses(APPLICANT, "Назад")
-    assert await world.says(APPLICANT, users.participant(2).ogrn) == prompt, "other answers remain"
+    prompt = await fill_application_until(world, "name")
+    assert "Роль организации" in await world.presses(APPLICANT, "Назад")
+    assert "ИНН организации" in await world.presses(APPLICANT, "Назад")
+    assert await world.says(APPLICANT, users.participant(3).inn) == prompt, "other answers remain"
 
 
 async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
-    prompt = await fill_application_until(world, "name")
-    await world.presses(APPLICANT, "Назад")
-    assert users.participant(2).specialisation in world.screen(APPLICANT)
+    prompt = await fill_application_until(world, "role")
+    assert users.participant(2).inn in await world.presses(APPLICANT, "Назад")
     assert await world.presses(APPLICANT, "Оставить как есть") == prompt
-    await world.says(APPLICANT, "Анна Демидова, директор", "+7 383 000-00-02")
-    assert "+7 383 000-00-02" in await world.presses(APPLICANT, "Назад")
-    assert "Рабочая почта" in await world.says(APPLICANT, "Оставить как есть")
+    review = await world.says(APPLICANT, "Поставщик", "Анна Демидова", "+7 383 000-00-02")
+    assert "+7 383 000-00-02" in await world.presses(APPLICANT, "Исправить", "Телефон")
+    assert review.endswith(await world.says(APPLICANT, "Оставить как есть"))
 
 
 async def test_form_without_answers_leaves_no_draft(world: World) -> None:
-    await fill_application_until(world, "inn")
-    reply = await world.presses(APPLICANT, "Позже")
+    await fill_application_until(world, "organisation")
+    reply = await world.presses(APPLICANT, "Отмена")
     assert "ответов ещё не было" in reply
     assert "Черновик ждёт" not in reply
     assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
@@ -141,8 +148,8 @@ async def test_form_without_answers_leaves_no_draft(world: World) -> None:
 
 
 async def test_forged_navigation_at_the_first_question_is_refused(world: World) -> None:
-    prompt = await fill_application_until(world, "inn")
-    assert world.labels(APPLICANT) == ["Позже"]
+    prompt = await fill_application_until(world, "organisation")
+    assert world.labels(APPLICANT) == ["Отмена"]
     message = world.messages(APPLICANT)[-1]
     version = message["buttons"][-1][-1]["data"].partition(":")[2]
     for data, expected_alert in (
@@ -161,30 +168,27 @@ async def test_forged_navigation_at_the_first_question_is_refused(world: World) 
 async def test_several_fields_can_be_edited_at_review(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await world.presses(APPLICANT, "Исправить", "Краткое название")
+    await world.presses(APPLICANT, "Исправить", "Название")
     await world.says(APPLICANT, "ООО «Ромашка»")
     await world.presses(APPLICANT, "Исправить", "Роль в кластере", "Наука")
     await world.presses(APPLICANT, "Исправить", "Телефон")
     review = await world.says(APPLICANT, "8 383 000-00-77 доб. 5")
     for line in (
-        "Краткое название: ООО «Ромашка»",
+        "Название: ООО «Ромашка»",
         "Роль в кластере: Наука",
         "Телефон: +7 383 000-00-77, доб. 5",
     ):
         assert line in review
-    assert await world.presses(APPLICANT, "Исправить", "Адрес") != review
+    assert await world.presses(APPLICANT, "Исправить", "ИНН") != review
     assert await world.presses(APPLICANT, "Оставить как есть") == review
     assert "№ 1" in await world.presses(APPLICANT, "Отправить")
 
 
-async def test_button_of_an_earlier_step_shows_the_current_question(
-    world: World,
-) -> None:
-    await fill_application_until(world, "kpp")
+async def test_button_of_an_earlier_step_shows_the_current_question(world: World) -> None:
+    await fill_application_until(world, "inn")
     old_message = world.messages(APPLICANT)[-1]
     old_callbacks = [b["data"] for row in old_message["buttons"] for b in row]
-    await world.presses(APPLICANT, "Пропустить")
-    prompt = await world.says(APPLICANT, "Кооператив «Ромашка»")
+    prompt = await world.says(APPLICANT, users.participant(2).inn)
     for data in old_callbacks:
         world.telegram.press(APPLICANT, old_message["message_id"], data)
         await world.settle()
@@ -192,16 +196,16 @@ async def test_button_of_an_earlier_step_shows_the_current_question(
     assert next(
         m for m in world.messages(APPLICANT) if m["message_id"] == old_message["message_id"]
     )["text"].endswith(prompt)
-    assert "Адрес организации" in await world.presses(APPLICANT, "Другая")
+    assert "Ваши ФИО" in await world.presses(APPLICANT, "Поставщик")
 
 
 async def test_message_edit_applies_only_while_the_form_is_open(world: World) -> None:
-    prompt = await fill_application_until(world, "specialisation")
+    prompt = await fill_application_until(world, "organisation")
     message = world.telegram.say(APPLICANT, "имплантаты")
     await world.settle()
     world.telegram.edit(APPLICANT, message.message_id, "протезы")
     await world.settle()
-    assert "Шаг 7" in world.screen(APPLICANT) != prompt
+    assert "Шаг 2" in world.screen(APPLICANT) != prompt
     assert "протезы" in str(await world.rows("SELECT answers FROM drafts"))
     await world.says(APPLICANT, "/menu")
     before = len(world.messages(APPLICANT))
@@ -224,7 +228,7 @@ async def test_old_submit_button_shows_the_application(
     world.telegram.press(APPLICANT, review["message_id"], submit_data)
     await world.settle()
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
-    assert "Заявка № 1: на проверке" in world.screen(APPLICANT)
+    assert "Состояние: ждёт решения" in world.screen(APPLICANT)
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
 
 
@@ -232,13 +236,11 @@ async def test_two_drafts_of_one_person_are_independent(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
     await world.presses(APPLICANT, "Отправить")
-    own_prompt = await fill_application_until(
-        world, "address", person=users.ORGANISER, participant=users.participant(3)
-    )
+    own_prompt = await start_meeting_form(world)
     await world.presses(users.ORGANISER, "Отклонить")
-    assert "Почему вы отклоняете" in chat_transcript(world, users.ORGANISER)
+    assert "Причина отказа" in chat_transcript(world, users.ORGANISER)
     await world.says(users.ORGANISER, "не по адресу")
-    assert "Итог: отклонена" in await world.presses(users.ORGANISER, "Отклонить заявку")
+    assert "Состояние: отклонена" in await world.presses(users.ORGANISER, "Отклонить заявку")
     await world.says(users.ORGANISER, "/menu")
     assert await world.presses(users.ORGANISER, "Продолжить") == own_prompt
 
@@ -249,31 +251,19 @@ async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
     await world.presses(APPLICANT, "Отправить")
     await world.presses(users.ORGANISER, "Отклонить")
     await world.presses(users.SECOND_ORGANISER, "Принять")
-    late_reply = await world.says(users.ORGANISER, "не подходит")
-    assert "Заявка уже принята" in late_reply
-    assert "Итог: принята" in late_reply
+    await world.says(users.ORGANISER, "не подходит")
+    late_reply = await world.presses(users.ORGANISER, "Отклонить заявку")
+    assert "заявка уже принята" in late_reply
+    assert "Состояние: принята" in late_reply
     assert "Что сделать с этим текстом?" in await world.says(users.ORGANISER, "а всё же")
     assert "отклонена" not in world.screen(APPLICANT)
-
-
-async def test_late_applicant_reply_shows_the_decision(world: World) -> None:
-    await register_organisers(world)
-    await fill_application(world)
-    await world.presses(APPLICANT, "Отправить")
-    await world.presses(users.ORGANISER, "Задать вопрос")
-    await world.says(users.ORGANISER, "Где ваш участок?")
-    await world.presses(APPLICANT, "Ответить")
-    await world.presses(users.SECOND_ORGANISER, "Принять")
-    late_reply = await world.says(APPLICANT, "В Бердске")
-    assert "Вопроса, который ждёт ответа, сейчас нет" in late_reply
-    assert "Заявка № 1: принята" in late_reply
 
 
 async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
     await world.presses(APPLICANT, "Отправить")
-    await world.presses(users.ORGANISER, "Вернуть на доработку")
+    await world.presses(users.ORGANISER, "Написать заявителю")
     assert "Заявка № 1" in await world.presses(users.ORGANISER, "Отмена")
     await start_and_consent(world, users.STRANGER)
     assert "Что сделать с этим текстом?" in await world.says(users.ORGANISER, "без причины")
@@ -304,6 +294,6 @@ async def test_starting_over_keeps_the_prefilled_answers(world: World) -> None:
 
 
 async def test_step_numbers_have_no_total_and_never_repeat(world: World) -> None:
-    prompts = [await fill_application_until(world, "name")]
-    prompts += [await world.says(APPLICANT, text) for text in ("Анна Демидова", "Директор")]
-    assert [p.partition("\n")[0] for p in prompts if "Шаг" in p] == ["Шаг 7", "Шаг 8"]
+    prompts = [await fill_application_until(world, "role")]
+    prompts += [await world.says(APPLICANT, text) for text in ("Поставщик", "Анна Демидова")]
+    assert [p.partition("\n")[0] for p in prompts if "Шаг" in p] == ["Шаг 3", "Шаг 4", "Шаг 5"]

@@ -32,7 +32,7 @@ async def test_rejected_answer_can_be_fixed_by_editing(world: World) -> None:
     prompt = await world.says(ANNA, invalid_inn)
     assert "ИНН" in prompt
     await edit_own_message(world, invalid_inn, valid_inn, person=ANNA)
-    assert "ОГРН и КПП" in world.screen(ANNA)
+    assert "Название организации" in world.screen(ANNA)
 
 
 async def test_editing_an_earlier_answer_updates_the_draft(world: World) -> None:

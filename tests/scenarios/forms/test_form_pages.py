@@ -171,21 +171,20 @@ async def test_pasted_requisites_are_shown_for_checking_before_sending(world: Wo
         users.participant(6),
     )
     assert "Проверьте их" in await page.fills(
-        inn=requisites_text(participant),
-        address="г. Бердск, ул. Мира, 2",
-        cluster_role="supplier",
-        specialisation="Упаковка",
-        name="Вера Полевая, директор",
-        phone="+7 913 000-00-01",
-        email="vera@example.org",
+        applicant_organisation=requisites_text(participant),
+        applicant_address="г. Бердск, ул. Мира, 2",
+        applicant_role="supplier",
+        applicant_name="Вера Полевая, директор",
+        applicant_phone="+7 913 000-00-01",
     )
     assert not page.errors
-    assert {participant.ogrn, "г. Бердск, ул. Мира, 2", "head"} < {*page.input_form.fields.values()}
-    await page.fills(email="vera@example,org", position="заведующая")
-    assert page.input_form.fields["basis"] == "head"
+    filled = {participant.ogrn, "г. Бердск, ул. Мира, 2", "директор"}
+    assert filled < {*page.input_form.fields.values()}
+    await page.fills(applicant_inn="5499OOOO64")
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(0,)]
-    await page.presses("Да, vera@example.org")
-    assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
+    await page.presses("Да, 5499000064")
+    [(answers,)] = await world.rows("SELECT answers FROM applications")
+    assert all(value in str(answers) for value in filled)
 
 
 async def test_chat_review_says_how_to_attach_materials(world: World) -> None:
@@ -211,24 +210,18 @@ async def test_opening_a_page_leaves_the_chat_question_waiting(
 async def test_a_phone_extension_is_shown_in_words_and_survives_saving(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     page = await open_form(world, "/", "Подать заявку", users.STRANGER)
-    await page.fills(phone="8 383 000-00-01 доб. 214")
-    await page.fills(name="Вера Полевая")
-    assert "phone" not in page.errors
-    assert "доб. 214" in page.input_form.fields["phone"]
+    await page.fills(applicant_phone="8 383 000-00-01 доб. 214")
+    await page.fills(applicant_name="Вера Полевая")
+    assert "applicant_phone" not in page.errors
+    assert "доб. 214" in page.input_form.fields["applicant_phone"]
     assert ";ext=" not in page.html
 
 
-async def test_unanswered_authority_question_is_flagged_instead_of_its_hidden_fields(
-    world: World,
-) -> None:
+async def test_paste_box_fills_in_the_fields_without_reporting_the_empty_ones(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     page = await open_form(world, "/", "Подать заявку", users.STRANGER)
-    assert "У нас нет ИНН" not in page.text
-    await page.fills(name="Вера Полевая", position="дир")
-    assert not page.input_form.fields["basis"]
-    assert page.errors.keys() & {"basis", "proxy_number", "proxy_date"} == {"basis"}
-
-    await page.fills(basis="proxy")
-    await page.presses(next(form.label for form in page.forms if "руководитель" in form.label))
-    assert page.input_form.fields["basis"] == "head"
-    assert not page.input_form.fields["proxy_number"]
+    participant = users.participant(2)
+    text = requisites_text(participant)
+    await page.submits(page.button("Заполнить поля"), applicant_organisation=text)
+    assert not page.errors
+    assert {participant.short_name, participant.inn} < {*page.input_form.fields.values()}

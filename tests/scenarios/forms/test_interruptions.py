@@ -20,29 +20,29 @@ async def interrupt_organiser_form(world: World) -> str:
     """Submit an application while the organiser is in a form; return that form's prompt."""
     await register_organisers(world)
     await fill_application(world)
-    prompt = await fill_application_until(
-        world, "address", person=ORGANISER, participant=users.participant(3)
-    )
+    await world.says(ORGANISER, "/meetings")
+    await world.presses(ORGANISER, "Созвать собрание")
+    prompt = await world.says(ORGANISER, "Общее собрание")
     await world.presses(APPLICANT, "Отправить")
     return prompt
 
 
 async def test_form_accepts_an_answer_after_an_unrelated_callback(world: World) -> None:
     await interrupt_organiser_form(world)
-    await world.presses(ORGANISER, "Все заявки")
-    assert "Шаг 5" in await world.says(ORGANISER, "630000, г. Новосибирск")
+    await world.presses(ORGANISER, "Принять как…")
+    assert "Шаг 3" in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
 async def test_review_can_be_submitted_after_opening_another_screen(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await fill_application(world, person=ORGANISER, participant=users.participant(3))
+    await world.says(ORGANISER, "/announce", "Субботник")
     await world.presses(APPLICANT, "Отправить")
-    await world.presses(ORGANISER, "Все заявки")
+    await world.presses(ORGANISER, "Принять как…")
     restarted = await world.restart()
     try:
         await restarted.presses(ORGANISER, "Отправить")
-        assert await restarted.rows("SELECT COUNT(*) FROM applications") == [(2,)]
+        assert await restarted.rows("SELECT COUNT(*) FROM announcements") == [(1,)]
     finally:
         await restarted.app.close()
 
@@ -55,12 +55,12 @@ async def test_older_form_resumes_when_the_newer_one_ends(
     await world.says(ORGANISER, "не по адресу")
     assert "отклонена" in await world.presses(ORGANISER, "Отклонить заявку")
     assert "К начатому" in world.labels(ORGANISER)
-    assert "Шаг 5" in await world.says(ORGANISER, "630000, г. Новосибирск")
+    assert "Шаг 3" in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
 async def test_interrupted_form_can_be_reopened(world: World) -> None:
     prompt = await interrupt_organiser_form(world)
-    await world.presses(ORGANISER, "Вернуть на доработку", "Отмена")
+    await world.presses(ORGANISER, "Написать заявителю", "Отмена")
     assert await world.presses(ORGANISER, "К начатому") == prompt
 
 
@@ -77,15 +77,15 @@ async def test_saved_draft_is_offered_after_an_inquiry(
     await world.says(APPLICANT, "И подпись?")
     await world.presses(APPLICANT, "Передать организаторам")
     assert await world.presses(APPLICANT, "К начатому") == prompt
-    assert "почта" in await world.says(APPLICANT, "+7 (383) 000-00-01")
+    assert "Проверьте ответы" in await world.says(APPLICANT, "+7 (383) 000-00-01")
 
 
 async def test_typed_cancel_is_not_an_answer(world: World) -> None:
     await interrupt_organiser_form(world)
-    await world.presses(ORGANISER, "Задать вопрос")
+    await world.presses(ORGANISER, "Написать заявителю")
     await world.says(ORGANISER, "отмена")
     assert "отмена" not in chat_transcript(world)
-    assert "Шаг 5" in await world.says(ORGANISER, "630000, г. Новосибирск")
+    assert "Шаг 3" in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
 async def test_cancelling_a_meeting_discards_drafts_of_its_edits(world: World) -> None:

@@ -62,7 +62,7 @@ async def create_cluster(folder: Path) -> World:
     for member in members():
         world.telegram.add_person(member.name, person_id=member.person)
         await start_and_consent(world, member.person)
-        await apply_for(world, member, user_id=member.person, today=world.clock.now().date())
+        await apply_for(world, member, user_id=member.person)
         decision = "Принять" if member.voting else "Принять наблюдателем"
         has_choice = decision in world.labels(users.ORGANISER)
         await world.presses(users.ORGANISER, decision if has_choice else "Принять")

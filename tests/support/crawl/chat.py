@@ -20,7 +20,7 @@ from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.ui.confirmation import Confirm
 from bot.ui.feature import Command, Route
 from bot.ui.forms import callbacks as forms
-from bot.ui.forms.engine import Draft, Widget, current_question, review_questions
+from bot.ui.forms.engine import Draft, Widget, current_question, applicable_questions
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
@@ -260,7 +260,7 @@ class ChatCrawler:
                 (forms.KeepAnswer, forms.PickOption) if is_picked else (forms.PickOption,)
             )
         elif form.is_edit and not draft.has_changes:
-            typed = (q for q in review_questions(form, draft.answers) if q.widget in _TEXT_WIDGETS)
+            typed = (q for q in applicable_questions(form, draft.answers) if q.widget in _TEXT_WIDGETS)
             if question is None and (edited := next(typed, None)):
                 return forms.EditAnswer(draft.version, edited.key)
             button_types = ()

@@ -9,19 +9,7 @@ from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.world import World
 
-PROXY_QUESTIONS = ("proxy_number", "proxy_date", "proxy_until", "scan")
-PROXY_ANSWERS = {"proxy_number": "3/16", "proxy_date": "01.02.2026", "proxy_until": "31.12.2026"}
 REVIEW = "review"
-
-
-def application_answers(participant: DemoParticipant) -> dict[str, str]:
-    """Return question key -> the answer that the organisation's head would type."""
-    return {
-        **vars(participant),
-        "name": participant.name,
-        "position": participant.head_position,
-        **PROXY_ANSWERS,
-    }
 
 
 @cached_step
@@ -33,14 +21,19 @@ async def fill_application_until(
     participant: DemoParticipant | None = None,
     **overrides: str,
 ) -> str:
-    """Start an application, answer everything before `question` and return its prompt.
+    """Start an application, type the answers before `question` and return its prompt.
 
-    Answers come from `participant` (by default demo organisation 2); `overrides` replaces them by
-    question key.
+    The questions are "organisation", "inn", "role", "name" and "phone". Answers come from
+    `participant` (by default demo organisation 2); `overrides` replaces them.
     """
-    answers = application_answers(participant or users.participant(2)) | overrides
-    if question in PROXY_QUESTIONS and "position" not in overrides:
-        answers["position"] = "Главный инженер"
+    participant = participant or users.participant(2)
+    answers = {
+        "organisation": participant.short_name,
+        "inn": participant.inn,
+        "role": participant.cluster_role,
+        "name": f"{participant.name}, {participant.position}",
+        "phone": participant.phone,
+    } | overrides
     if not world.messages(person):
         await start_and_consent(world, person)
     await world.presses(person, "Подать заявку")
@@ -52,13 +45,13 @@ async def fill_application_until(
 
 
 async def current_question(world: World, person: int) -> str:
-    """Return the key of the question in the person's open form; fail if none is open."""
+    """Return the question of the person's open application form; fail if none is open."""
 
     def work(store: Store) -> str:
         facts = store.people.find_role_facts(telegram_address(person))
         draft = store.drafts.find_open(facts.person.id) if facts else None
         assert draft is not None, "no form is open"
-        return draft.step
+        return draft.step.removeprefix("applicant_")
 
     return await world.app.database.read(work)
 

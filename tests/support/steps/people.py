@@ -50,7 +50,7 @@ async def submit_application(
     """Submit an organisation's application as `person` and return their screen."""
     if "Подать заявку" not in str([m["buttons"] for m in world.messages(person)]):
         await start_and_consent(world, person)
-    await apply_for(world, participant, user_id=person, today=world.clock.now().date())
+    await apply_for(world, participant, user_id=person)
     return world.screen(person)
 
 
@@ -60,10 +60,10 @@ async def submit_applications(world: World, *numbers: int) -> None:
     This step is not cached, so the application under test handles every update.
     """
     for number in numbers:
-        person, today = 500 + number, world.clock.now().date()
+        person = 500 + number
         world.telegram.add_person(f"Человек {number}", person_id=person)
         await start_and_consent(world, person)
-        await apply_for(world, users.participant(number), user_id=person, today=today)
+        await apply_for(world, users.participant(number), user_id=person)
 
 
 async def download_personal_data(world: World, person: int) -> str:

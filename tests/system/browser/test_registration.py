@@ -65,7 +65,7 @@ async def test_english_demo_opens_with_three_things_to_try(
     for label, screen in {
         "Vote on the legal form": "has not voted yet",
         "Call a meeting": "What is the meeting called?",
-        "Join the cluster": "Name of the organisation or group",
+        "Join the cluster": "Type your organisation’s name",
     }.items():
         await page.get_by_role("button", name=label).click()
         await expect(page.locator("#messages > *").last).to_contain_text(screen)
@@ -104,17 +104,15 @@ async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context:
     await _enter_contact_details(newcomer)
     await expect(newcomer.get_by_text("Проверьте ответы")).to_be_visible()
     await _click_latest_button(newcomer, "Отправить заявку")
-    await expect(
-        newcomer.get_by_text("Заявка отправлена на проверку: ООО «Ромашка»")
-    ).to_be_visible()
+    await expect(newcomer.get_by_text("Заявка у организаторов")).to_be_visible()
 
     await expect(organiser.get_by_text("Заявка № 1: ООО «Ромашка»")).to_be_visible()
     await _click_latest_button(organiser, "Принять")
-    await expect(organiser.get_by_text("Итог: принята.")).to_be_visible()
+    await expect(organiser.get_by_text("Состояние: принята")).to_be_visible()
 
-    await expect(newcomer.get_by_text("Организация подтверждена: ООО «Ромашка»")).to_be_visible()
-    await _click_latest_button(newcomer, "Моя организация")
-    await expect(newcomer.get_by_text("Участие: с правом голоса")).to_be_visible()
+    await expect(newcomer.get_by_text("с правом голоса")).to_be_visible()
+    await _click_latest_button(newcomer, "Карточка организации")
+    await expect(newcomer.locator("#messages > *").last).to_contain_text("5499000272")
 
 
 async def _open_in_english(context: BrowserContext, address: str) -> Page:
@@ -137,10 +135,7 @@ async def _open_chat_and_consent(context: BrowserContext, address: str, person: 
 
 async def _describe_organisation(page: Page) -> None:
     await send_text(page, load_content(Language.RU).sample_organisation)
-    await _click_latest_button(page, "Всё верно")
     await _click_latest_button(page, "Поставщик")
-    await _wait_for_step(page, 3)
-    await send_text(page, "Перевязочные материалы")
 
 
 async def _enter_contact_details(page: Page) -> None:
@@ -148,8 +143,6 @@ async def _enter_contact_details(page: Page) -> None:
     await send_text(page, "Нина Новичкова, директор")
     await button(page, "Отправить мой телефон").click()
     await page.get_by_role("dialog").get_by_role("button", name="Отправить").click()
-    await _wait_for_step(page, 6)
-    await send_text(page, "nina@example.org")
 
 
 async def _wait_for_step(page: Page, number: int) -> None:

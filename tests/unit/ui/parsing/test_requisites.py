@@ -7,8 +7,6 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
-from bot.people.applications.rules import infer_basis
-from bot.people.models import Basis
 from bot.sandbox.demo.cluster import DemoParticipant, load_participants, requisites_text
 from bot.ui.parsing.person_names import NameAndPosition, split_name_and_position
 from bot.ui.parsing.requisites import extract_requisites
@@ -276,7 +274,6 @@ def test_name_over_several_lines_is_joined(header, name):
 def test_abbreviated_title_names_the_head(title):
     head = extract_requisites(f"Фин. директор Югов А.А.\n{title} Ладов И.И.").person
     assert (head.name, head.position) == ("Ладов И.И.", title)
-    assert infer_basis(title) is (None if title.startswith("И.о.") else Basis.HEAD)
 
 
 @pytest.mark.parametrize(

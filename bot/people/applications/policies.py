@@ -1,0 +1,29 @@
+"""Who may read and decide an application."""
+
+from __future__ import annotations
+
+from bot.people.applications.models import Application
+from bot.ui.permissions import Permission
+from bot.ui.policies import Condition, Policy
+from bot.ui.request import Request
+from storage.people.applications import ApplicationRepository
+
+
+def _load(request: Request, application_id: int) -> Application:
+    return request.store.use(ApplicationRepository).get(application_id)
+
+
+def _is_applicant_or_staff(request: Request, application: Application) -> bool:
+    return request.actor.is_organiser or application.person_id == request.actor.id
+
+
+_APPLICANT_OR_STAFF = Condition(_is_applicant_or_staff, "application-none")
+
+POLICY = Policy(
+    any_object={Permission.MANAGE},
+    only_if={
+        Permission.USE_OWN_DATA: _APPLICANT_OR_STAFF,
+        Permission.ASK_ORGANISERS: _APPLICANT_OR_STAFF,
+    },
+    load=_load,
+)

@@ -1,0 +1,119 @@
+# The application form.
+
+menu-apply = Подать заявку
+menu-own-application = Моя заявка
+form-name-application = заявка организации
+form-send-application = Отправить заявку
+question-applicant_organisation = <b>Вставьте реквизиты организации целиком</b> или напишите её название либо ИНН.
+field-applicant_organisation = <b>Название организации</b>
+question-applicant_short_name = <b>Название организации.</b> Например: ООО «Ромашка».
+field-applicant_short_name = <b>Название организации</b>
+question-applicant_full_name = <b>Полное название</b>
+question-applicant_inn = <b>ИНН организации.</b> Если его нет, напишите организаторам: они добавят вас сами.
+question-applicant_ogrn = <b>ОГРН</b>
+question-applicant_kpp = <b>КПП</b>
+question-applicant_address = <b>Адрес организации</b>
+question-applicant_role = <b>Роль организации в кластере</b>
+question-applicant_specialisation = <b>Чем занимается организация?</b>
+question-applicant_name = <b>Ваши ФИО и должность.</b> Например: Иванова Анна Петровна, директор.
+field-applicant_name = <b>Ваши фамилия, имя и отчество</b>
+question-applicant_position = <b>Ваша должность</b>
+question-applicant_phone = <b>Ваш рабочий телефон</b>
+label-applicant_organisation = Название
+label-applicant_full_name = Полное название
+label-applicant_inn = ИНН
+label-applicant_ogrn = ОГРН
+label-applicant_kpp = КПП
+label-applicant_address = Адрес
+label-applicant_role = Роль в кластере
+label-applicant_specialisation = Специализация
+label-applicant_name = ФИО
+label-applicant_position = Должность
+label-applicant_phone = Телефон
+application-head = В реквизитах: { $head }
+application-me = Это я
+application-not-read = В этом тексте не нашлось ни названия, ни верного ИНН. Напишите только название, например: ООО «Ромашка».
+application-sent = <b>{ $title }</b>
+    Заявка у организаторов. О решении вам придёт сообщение.
+application-add-email-why = Добавьте почту, чтобы получать сообщения и без Telegram.
+application-add-email = Добавить почту
+
+# The card.
+
+application-number = Заявка № { $number }
+application-title = Заявка № { $number }: { $name }
+application-state = Состояние
+application-sent-at = Отправлена
+application-reason = Причина
+application-status-pending = ждёт решения
+application-status-accepted = принята
+application-status-refused = отклонена
+application-status-withdrawn = отозвана
+application-open = Открыть заявку
+application-edit = Исправить заявку
+application-withdraw = Отозвать заявку
+application-organisation = Карточка организации
+application-none = Такой заявки нет, или она вам не видна. Откройте меню: /menu.
+application-is-accepted = Эта заявка уже принята.
+application-is-refused = Эта заявка уже отклонена.
+application-is-withdrawn = Эта заявка отозвана.
+
+# The decision.
+
+menu-applications = Заявки
+applications-none = Заявок, которые ждут решения, нет.
+task-application = рассмотреть заявку: { $name }
+application-known-as = Имя в учётной записи
+application-match = <b>Эта организация уже есть: { $name }</b>{ $inn ->
+        [none] , без ИНН
+       *[other] , ИНН { $inn }
+    }. Если принять заявку, вторая не появится: в карточку добавятся только недостающие сведения.
+application-match-votes = У организации останется один голос.
+application-match-observes = Организация останется наблюдателем.
+application-match-former = Организация выбыла из кластера и вернётся в него с правом голоса.
+application-match-listed = Заявитель уже указан среди её людей, его роль не изменится.
+application-match-colleague = Заявитель станет её представителем и сможет действовать от её имени. Основным останется { $main }.
+application-match-main = Заявитель станет её основным представителем.
+application-accept = Принять
+application-accept-existing = Принять в эту организацию
+application-accept-as = Принять как…
+application-accept-how = Как принять заявку?
+application-namesake = В списке уже есть { $name }.
+application-as-observer = Наблюдателем, без голоса
+application-as-other-voter = Это другая: с голосом
+application-as-other-observer = Это другая: наблюдателем
+application-as-person = Представителем участника
+application-refuse = Отклонить
+application-write = Написать заявителю
+application-changed = Заявитель исправил заявку. Прочитайте её и решите заново.
+application-match-changed = Список организаций изменился. Прочитайте заявку и решите заново.
+
+form-name-application_participant = представитель участника
+form-send-application_participant = Принять
+question-applicant_participant = <b>Какую организацию представляет заявитель?</b>
+label-applicant_participant = Организация
+application-list-sure = { $name } будет представлять организацию { $organisation } и сможет действовать от её имени.
+form-name-application_refusal = отказ по заявке
+form-send-application_refusal = Отклонить заявку
+application-refuse-sure = <b>Отклонить заявку?</b> { $title }
+
+    Причина: { $reason }
+question-application_refusal = <b>Причина отказа.</b> Заявитель прочитает её и сможет исправить заявку.
+form-name-application_message = сообщение заявителю
+form-send-application_message = Отправить
+question-application_message = <b>Что написать заявителю?</b> Ответ придёт организаторам.
+application-message-sent = Сообщение отправлено заявителю.
+
+# Notices.
+
+application-accepted-voter = <b>Заявка принята.</b> Вы представляете организацию { $name }: она участвует в кластере с правом голоса.
+application-accepted-observer = <b>Заявка принята.</b> Вы представляете организацию { $name }: она участвует в кластере как наблюдатель.
+application-colleague-listed = <b>{ $organisation }: новый представитель — { $name }.</b> Организаторы приняли заявку этого человека. Если это ошибка, напишите им.
+application-refused = <b>Заявка отклонена.</b> { $title }
+
+    Причина: { $reason }
+application-message = <b>Сообщение организаторов.</b> { $title }
+
+    { $text }
+
+    Чтобы ответить, нажмите кнопку или ответьте на это сообщение.

@@ -1,0 +1,339 @@
+"""Filling in the application form in the chat: pasted details, typed answers and bad input."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from bot.sandbox.demo.cluster import requisites_text, start_and_consent
+from tests.support import users
+from tests.support.steps.application_form import (
+    current_question,
+    fill_application,
+    fill_application_until,
+)
+from tests.support.steps.people import admit_organisation, register_organisers, submit_application
+from tests.support.users import APPLICANT, COLLEAGUE, FOREIGNER, ORGANISER, STRANGER
+from tests.support.world import World
+from tests.unit.ui.parsing.test_requisites import BANK, ENGLISH, TABLE
+
+MAKER = users.participant(2)
+
+
+def reply_keyboard_labels(world: World) -> list[str]:
+    keyboard: Any = world.telegram.data.chats[APPLICANT].keyboard
+    return [key["text"] for row in keyboard["rows"] for key in row] if keyboard else []
+
+
+async def make_identifiers_optional(world: World) -> None:
+    await start_and_consent(world, ORGANISER)
+    await world.says(ORGANISER, "/settings")
+    await world.presses(ORGANISER, "Сделать необязательн")
+
+
+@pytest.mark.parametrize("name", ["Борис Заречный, директор", "Борис Заречный"])
+async def test_applicant_who_pastes_company_details_applies_in_six_actions(
+    world: World, name: str
+) -> None:
+    await register_organisers(world)
+    await start_and_consent(world, APPLICANT)
+
+    await world.presses(APPLICANT, "Подать заявку")
+    await world.says(APPLICANT, requisites_text(MAKER))
+    await world.presses(APPLICANT, "Поставщик")
+    await world.says(APPLICANT, name)
+    await world.shares_contact(APPLICANT, "73830000002")
+    await world.presses(APPLICANT, "Отправить заявку")
+
+    for value in (MAKER.inn, MAKER.ogrn, MAKER.kpp, MAKER.address, "Борис Заречный", "000-00-02"):
+        assert value in world.screen(ORGANISER)
+
+
+async def test_details_sent_unasked_also_give_the_head_and_the_telephone(world: World) -> None:
+    await start_and_consent(world, APPLICANT)
+    await world.says(APPLICANT, TABLE)
+    assert "В реквизитах: Петров Пётр Петрович" in await world.presses(APPLICANT, "Поставщик")
+    review = await world.presses(APPLICANT, "Это я")
+    for line in (
+        "Название: ООО «СМС»",
+        "«Сибирские медицинские системы»",
+        "ФИО: Петров Пётр Петрович",
+        "Должность: Генеральный директор",
+        "Телефон: +7 383 000-00-01",
+    ):
+        assert line in review
+    assert "info@example.org" not in str(await world.rows("SELECT answers FROM drafts"))
+
+
+async def test_application_in_english(world: World) -> None:
+    await register_organisers(world)
+    await world.starts(FOREIGNER)
+    await world.presses(FOREIGNER, "I agree")
+    await world.says(FOREIGNER, ENGLISH)
+    assert "Check your answers" in await world.presses(FOREIGNER, "Supplier", "That’s me")
+    await world.presses(FOREIGNER, "Send application")
+    assert "Заявка № 1: LLC «Ob-Implant»" in world.screen(ORGANISER)
+
+
+@pytest.mark.parametrize("first", [MAKER.inn, MAKER.short_name])
+async def test_form_does_not_reveal_whether_an_organisation_is_known(
+    world: World, first: str
+) -> None:
+    second = MAKER.short_name if first == MAKER.inn else MAKER.inn
+
+    async def apply(person: int) -> list[tuple[str, list[str]]]:
+        await fill_application_until(world, "organisation", person=person)
+        answers = (first, second, "Поставщик", "Анна Новая", "8 383 000-00-02")
+        seen = [(await world.says(person, text), world.labels(person)) for text in answers]
+        for label in ("Отправить заявку", "Открыть заявку"):
+            shown = await world.presses(person, label)
+            seen.append((shown.replace("№ 2", "№ 1"), world.labels(person)))
+        return seen
+
+    await register_organisers(world)
+    while_unknown = await apply(APPLICANT)
+    await admit_organisation(world, MAKER, person=COLLEAGUE)
+    assert await apply(STRANGER) == while_unknown
+
+
+async def test_name_alone_is_enough_where_identifiers_are_optional(world: World) -> None:
+    await make_identifiers_optional(world)
+    await start_and_consent(world, APPLICANT)
+    await world.presses(APPLICANT, "Подать заявку")
+    await world.says(APPLICANT, "Acme Ltd", "Поставщик", "John Smith")
+    assert "Не хватает кода страны" in await world.says(APPLICANT, "(415) 555-0123")
+    assert "ИНН" not in await world.says(APPLICANT, "+1 (415) 555-0123")
+    await world.presses(APPLICANT, "Отправить заявку")
+    await world.presses(ORGANISER, "Принять")
+    assert await world.rows("SELECT short_name, inn FROM organisations") == [("Acme Ltd", None)]
+    assert await world.rows("SELECT phone FROM listings") == [("+14155550123",)]
+
+
+async def test_applicant_without_a_required_inn_is_told_what_to_do(world: World) -> None:
+    assert "напишите организаторам" in await fill_application_until(world, "inn")
+    assert "Пропустить" not in world.labels(APPLICANT)
+
+
+async def test_entrepreneur_gets_the_legal_form_from_the_inn(world: World) -> None:
+    await register_organisers(world)
+    await fill_application(world, organisation="Мастерская Образцова", inn="549900001242")
+    await world.presses(APPLICANT, "Отправить заявку")
+    await world.presses(ORGANISER, "Принять")
+    assert await world.rows("SELECT legal_form, kpp FROM organisations") == [("ip", None)]
+
+
+async def test_corrected_name_leaves_no_typo_in_the_full_name(world: World) -> None:
+    await register_organisers(world)
+    await fill_application_until(world, "organisation")
+    await world.says(APPLICANT, "ООО «Ромшка», ИНН 5499000025", "Поставщик", "Анна Демидова")
+    await world.says(APPLICANT, "8 383 000-00-02")
+    await world.presses(APPLICANT, "Исправить", "Название")
+    await world.says(APPLICANT, "ООО «Ромашка»")
+    await world.presses(APPLICANT, "Отправить заявку")
+    await world.presses(ORGANISER, "Принять")
+    assert await world.rows("SELECT full_name FROM organisations") == [
+        ("Общество с ограниченной ответственностью «Ромашка»",)
+    ]
+
+
+async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
+    world: World,
+) -> None:
+    await fill_application_until(world, "inn")
+    await world.says(APPLICANT, TABLE, "Поставщик")
+    assert "ОГРН: 1165499000017" in await world.says(APPLICANT, "Анна Демидова")
+    review = await world.says(APPLICANT, "ООО «Лад», ИНН 5499000025")
+    assert "Название: ООО «Лад»\nИНН: 5499000025" in review
+    assert "1165499000017" not in review
+    assert "Сибирские" not in review
+    assert "+7 913 000-00-07" in await world.says(APPLICANT, "8 913 000-00-07")
+
+
+async def test_edited_details_are_read_again(world: World) -> None:
+    await start_and_consent(world, APPLICANT)
+    pasted = world.telegram.say(APPLICANT, TABLE)
+    await world.settle()
+    world.telegram.edit(APPLICANT, pasted.message_id, TABLE.replace('"СМС"', '"СибМед"'))
+    await world.settle()
+    assert "Название: ООО «СибМед»" in await world.presses(APPLICANT, "Поставщик", "Это я")
+
+
+async def test_inn_is_asked_if_the_details_have_two(world: World) -> None:
+    await fill_application_until(world, "organisation")
+    two = "ООО «Обь-Имплант»\nИНН 5499000018 КПП 540701001\nИНН 5499000025 КПП 549901001"
+    assert "ИНН организации" in await world.says(APPLICANT, two)
+
+
+async def test_details_are_not_saved_before_consent(world: World) -> None:
+    await world.says(APPLICANT, TABLE)
+    assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
+
+
+async def test_details_sent_by_a_member_or_an_applicant_start_nothing(world: World) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(3), person=COLLEAGUE)
+    await submit_application(world, MAKER)
+    for person in (APPLICANT, COLLEAGUE, ORGANISER):
+        await world.says(person, TABLE)
+    assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
+
+
+@pytest.mark.parametrize(
+    ("question", "typed", "error"),
+    [
+        ("organisation", "5499000019", "В ИНН ошибка: контрольное число не сходится"),
+        ("organisation", "ИНН 549900001", "Вы ввели 9 цифр"),
+        ("organisation", BANK, "не нашлось ни названия, ни верного ИНН"),
+        ("organisation", "Рог" * 34, "до 100 знаков"),
+        ("organisation", "\u200b\u200b \u2060", "Ответ пуст"),
+        ("organisation", "\N{GRINNING FACE}\N{ROCKET}", "хотя бы одна буква"),
+        ("inn", "0000000000", "ИНН из одних нулей не бывает"),
+        ("inn", "здравствуйте", "В ответе нет цифр"),
+        ("role", "самая лучшая", "Выберите один из ответов на кнопках"),
+        ("name", "123", "хотя бы одна буква"),
+        ("name", "аааааа", ""),
+        ("phone", "000-00-01", "не хватает кода города"),
+        ("phone", "позвоните мне", "В ответе нет цифр"),
+    ],
+)
+async def test_invalid_answer_repeats_the_question_with_an_error(
+    world: World, question: str, typed: str, error: str
+) -> None:
+    prompt = await fill_application_until(world, question)
+    answer = await world.says(APPLICANT, typed)
+    assert error in answer
+    assert answer.endswith(prompt)
+    assert answer != prompt
+
+
+@pytest.mark.parametrize("question", ["organisation", "inn"])
+async def test_inn_with_o_for_zero_gets_a_suggested_correction(world: World, question: str) -> None:
+    await fill_application_until(world, question)
+    assert "Похоже, вы имели в виду 5499000018" in await world.says(APPLICANT, "5499OOOO18")
+    await world.presses(APPLICANT, "Да, 5499000018")
+    assert "5499000018" in str(await world.rows("SELECT answers FROM drafts"))
+
+
+async def test_ogrn_must_be_of_the_same_kind_as_the_inn(world: World) -> None:
+    await start_and_consent(world, APPLICANT)
+    await world.says(APPLICANT, TABLE)
+    await world.presses(APPLICANT, "Поставщик", "Это я", "Исправить", "ОГРН")
+    assert "ОГРНИП из 15 цифр" in await world.says(APPLICANT, "316549900000122")
+
+
+@pytest.mark.parametrize("send_method", ["send_sticker", "send_voice", "send_location"])
+async def test_non_text_message_is_rejected_at_a_text_question(
+    world: World, send_method: str
+) -> None:
+    prompt = await fill_application_until(world, "name")
+    getattr(world.telegram, send_method)(APPLICANT)
+    await world.settle()
+    assert "Здесь нужен ответ текстом" in world.screen(APPLICANT)
+    assert world.screen(APPLICANT).endswith(prompt)
+
+
+async def test_file_or_contact_in_place_of_an_answer_says_what_is_needed(world: World) -> None:
+    await fill_application_until(world, "inn")
+    assert "Здесь нужен ответ текстом" in await world.shares_contact(APPLICANT, "73830000002")
+    await world.says(APPLICANT, MAKER.inn)
+    answer = await world.sends_file(APPLICANT, "card.pdf", b"%PDF", mime="application/pdf")
+    assert "Выберите один из ответов на кнопках" in answer
+
+
+async def test_unexpected_input_at_review_points_to_the_buttons(world: World) -> None:
+    review = await fill_application(world)
+    for answer in (
+        await world.says(APPLICANT, "всё верно"),
+        await world.sends_file(APPLICANT, "card.pdf", b"%PDF", mime="application/pdf"),
+    ):
+        assert "Все ответы уже есть. Отправьте их кнопкой или выберите, что исправить" in answer
+        assert answer.endswith(review)
+
+
+async def test_tail_of_a_split_message_is_not_taken_as_an_answer(world: World) -> None:
+    prompt = await fill_application_until(world, "name")
+    before = len(world.messages(APPLICANT))
+    answer = await world.says(APPLICANT, "и" * 4097)
+    assert len(world.messages(APPLICANT)) == before + 1, "both parts get a single reply"
+    assert "помещается до 100 знаков. Он занял целое сообщение Telegram" in answer
+    assert answer.endswith(prompt)
+    world.clock.tick(seconds=5)
+    assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"),
+    [
+        ("ООО </b><a href='tg://x'>&#x41; &lt;", "ООО </b><a href='tg://x'>&#x41; &lt;"),
+        ("ООО \u202e«гоР\u200b\u2066а»\u200f\x07", "ООО «гоРа»"),
+        ("ООО «Пуск \N{ROCKET}»", "ООО «Пуск \N{ROCKET}»"),
+        ("Акционерное общество «Завод № 5»", "АО «Завод № 5»"),
+        ("ООО 1С", "ООО 1С"),
+    ],
+)
+async def test_typed_name_is_cleaned_and_shown_literally(
+    world: World, typed: str, shown: str
+) -> None:
+    assert f"Название: {shown}\n" in await fill_application(world, organisation=typed)
+
+
+async def test_account_with_an_invisible_name_can_apply(world: World) -> None:
+    world.telegram.add_person("\u202e\u200b", person_id=777)
+    await fill_application(world, person=777)
+    assert "Заявка № 1" in await world.presses(777, "Отправить заявку")
+
+
+async def test_only_the_senders_own_contact_is_accepted(world: World) -> None:
+    await fill_application_until(world, "phone")
+    answer = await world.shares_contact(APPLICANT, "+7 383 000-00-99", of=STRANGER)
+    assert "Это контакт другого человека" in answer
+    assert "+7 383 000-00-02" in await world.shares_contact(APPLICANT, "73830000002")
+
+
+async def test_phone_typo_gets_a_suggestion_on_the_keyboard(world: World) -> None:
+    await fill_application_until(world, "phone")
+    suggestion = await world.says(APPLICANT, "+7 383 OOO-OO-O2")
+    assert "Похоже, вы имели в виду +7 383 000-00-02" in suggestion
+    assert reply_keyboard_labels(world)[0] == "+7 383 000-00-02"
+    assert "Проверьте ответы" in await world.says(APPLICANT, reply_keyboard_labels(world)[0])
+
+
+async def test_back_and_cancel_remove_the_phone_keyboard(world: World) -> None:
+    await fill_application_until(world, "phone")
+    assert reply_keyboard_labels(world) == ["Отправить мой телефон", "Назад", "Отмена"]
+    assert "этот вопрос пропустить нельзя" in (await world.says(APPLICANT, "Пропустить")).lower()
+    assert "Ваши ФИО" in await world.says(APPLICANT, "Назад")
+    assert reply_keyboard_labels(world) == []
+    assert world.messages(APPLICANT)[-2]["text"] == "Шаг 4", "keyboard removal shows the step"
+    await world.says(APPLICANT, "Анна Демидова, директор")
+    assert reply_keyboard_labels(world)
+    menu = await world.says(APPLICANT, "отмена")
+    assert "Ответы сохранены в черновике: шаг 5" in world.messages(APPLICANT)[-2]["text"]
+    assert "Черновик ждёт" in menu
+    assert reply_keyboard_labels(world) == []
+
+
+async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world: World) -> None:
+    await register_organisers(world)
+    await start_and_consent(world, APPLICANT)
+    await world.presses(APPLICANT, "Спросить организаторов")
+    await world.says(APPLICANT, "Нужна ли печать?")
+    await world.presses(ORGANISER, "Ответить")
+    await world.says(ORGANISER, "Не нужна")
+    answer_id = world.messages(APPLICANT)[-1]["message_id"]
+    await world.says(APPLICANT, "/menu")
+    await fill_application_until(world, "phone")
+    world.telegram.say(APPLICANT, "Спасибо", reply_to=answer_id)
+    await world.settle()
+    assert "передано организаторам" in world.screen(APPLICANT)
+    assert "Телефон записан" not in world.messages(APPLICANT)[-2]["text"]
+    assert await current_question(world, APPLICANT) == "phone"
+
+
+async def test_command_removes_the_phone_keyboard(world: World) -> None:
+    await fill_application_until(world, "phone")
+    await world.says(APPLICANT, "/menu")
+    assert reply_keyboard_labels(world) == []
+    assert "рабочий телефон" in await world.presses(APPLICANT, "Продолжить")
+    assert reply_keyboard_labels(world)

@@ -1,0 +1,328 @@
+"""Deciding, correcting and withdrawing applications."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.sandbox.demo.cluster import start_and_consent
+from tests.support import users
+from tests.support.steps.application_form import chat_transcript, fill_application
+from tests.support.steps.people import (
+    admit_organisation,
+    list_by_email,
+    register_organisers,
+    submit_application,
+)
+from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, SECOND_ORGANISER, STRANGER
+from tests.support.world import World
+
+MAKER = users.participant(2)
+ORGANISATIONS = "SELECT short_name, inn, status FROM organisations ORDER BY id"
+LISTINGS = """SELECT p.name, l.role FROM listings l JOIN people p ON p.id = l.person_id
+    WHERE l.ended_at IS NULL ORDER BY l.id"""
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await register_organisers(world)
+    return world
+
+
+def find_button(world: World, person: int, label: str) -> tuple[int, str]:
+    """Return the message id and data of a button, to press it when it is out of date."""
+    message = world.messages(person)[-1]
+    [data] = [b["data"] for row in message["buttons"] for b in row if b["text"] == label]
+    return message["message_id"], data
+
+
+async def press(world: World, person: int, button: tuple[int, str]) -> None:
+    world.telegram.press(person, *button)
+    await world.settle()
+
+
+async def let_cards_update(world: World) -> None:
+    world.clock.tick(minutes=1)
+    await world.settle()
+
+
+async def correct_address(world: World) -> None:
+    await world.says(APPLICANT, "/menu")
+    await world.presses(APPLICANT, "Моя заявка", "Исправить заявку", "Исправить", "Адрес")
+    await world.says(APPLICANT, "г. Бердск, ул. Новая, 5")
+    await world.presses(APPLICANT, "Отправить заявку")
+
+
+async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
+    assert "Заявка № 1: ООО «Обь-Имплант»" in await submit_application(cluster, MAKER)
+    card = cluster.screen(ORGANISER)
+    assert MAKER.inn in card
+    assert "+7 383 000-00-02" in card
+    assert cluster.screen(SECOND_ORGANISER) == card
+    assert "рассмотреть заявку: ООО «Обь-Имплант»" in await cluster.says(ORGANISER, "/desk")
+
+    assert "Состояние: принята" in await cluster.presses(ORGANISER, "Открыть заявку", "Принять")
+
+    assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]
+    assert await cluster.rows("SELECT full_name, ogrn, kpp, legal_form FROM organisations") == [
+        (MAKER.full_name, MAKER.ogrn, MAKER.kpp, "ooo")
+    ]
+    assert await cluster.rows(LISTINGS) == [("Борис Заречный", "main")], "not the Telegram name"
+    assert "с правом голоса" in cluster.screen(APPLICANT)
+    assert MAKER.inn in await cluster.presses(APPLICANT, "Карточка организации")
+    assert "рассмотреть заявку" not in await cluster.says(ORGANISER, "/desk")
+    await let_cards_update(cluster)
+    assert "Состояние: принята" in cluster.screen(SECOND_ORGANISER)
+    assert "Принять" not in cluster.labels(SECOND_ORGANISER)
+
+
+async def test_two_organisers_accepting_at_once_add_one_organisation(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.all_press(dict.fromkeys((ORGANISER, SECOND_ORGANISER), "Принять"))
+    assert len(await cluster.rows(ORGANISATIONS)) == 1
+    assert "уже принята" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
+    assert chat_transcript(cluster).count("Заявка принята") == 1
+
+
+@pytest.mark.parametrize("listed_as", ["ООО «Обь-Имплант»", "Обь-Имплант", 'ооо "обь-имплант"'])
+async def test_organisation_listed_without_an_inn_does_not_get_a_second_vote(
+    cluster: World, listed_as: str
+) -> None:
+    await list_by_email(cluster, "Вера Главная", "director@example.org", organisation=listed_as)
+    [(main, _)] = await cluster.rows(LISTINGS)
+    await submit_application(cluster, MAKER)
+    assert f"Эта организация уже есть: {listed_as}, без ИНН" in cluster.screen(ORGANISER)
+    assert f"Основным останется {main}" in cluster.screen(ORGANISER)
+    assert cluster.labels(ORGANISER)[0] == "Принять в эту организацию"
+
+    await cluster.presses(ORGANISER, "Принять")
+
+    assert await cluster.rows(ORGANISATIONS) == [(listed_as, MAKER.inn, "votes")]
+    assert await cluster.rows(LISTINGS) == [(main, "main"), (MAKER.name, "representative")]
+
+
+async def test_known_organisation_keeps_its_details_and_is_told(cluster: World) -> None:
+    await admit_organisation(cluster, MAKER, person=COLLEAGUE)
+    before = await cluster.rows("SELECT * FROM organisations")
+    await submit_application(cluster, replace(MAKER, short_name="ООО «ОИ»", name="Анна Новая"))
+    await cluster.presses(ORGANISER, "Принять как…")
+    assert cluster.labels(ORGANISER) == ["Представителем участника", "Назад"]
+
+    await cluster.presses(ORGANISER, "Назад", "Принять в эту организацию")
+
+    assert await cluster.rows("SELECT * FROM organisations") == before
+    assert "ООО «Обь-Имплант»: новый представитель — Анна Новая" in cluster.screen(COLLEAGUE)
+
+
+async def test_applicant_becomes_main_if_there_is_none_and_a_former_participant_returns(
+    cluster: World,
+) -> None:
+    await list_by_email(
+        cluster, "Вера Главная", "director@example.org", organisation=MAKER.short_name
+    )
+    await cluster.execute("UPDATE listings SET role = 'contact'")
+    await cluster.execute("UPDATE organisations SET status = 'former'")
+    await submit_application(cluster, MAKER)
+    assert "вернётся в него с правом голоса" in cluster.screen(ORGANISER)
+    assert "станет её основным представителем" in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, "Принять")
+    assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]
+    assert (await cluster.rows(LISTINGS))[-1] == (MAKER.name, "main")
+
+
+async def test_button_from_before_a_match_appeared_asks_again(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    accept = find_button(cluster, ORGANISER, "Принять")
+    await submit_application(cluster, MAKER, person=STRANGER)
+    await cluster.presses(ORGANISER, "Принять")
+    await press(cluster, ORGANISER, accept)
+    assert "Список организаций изменился" in cluster.alert(ORGANISER)
+    assert "Эта организация уже есть" in chat_transcript(cluster, ORGANISER)
+    assert len(await cluster.rows(ORGANISATIONS)) == len(await cluster.rows(LISTINGS)) == 1
+
+
+async def test_applicant_is_accepted_as_an_observer(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Принять как…", "Наблюдателем")
+    assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "observes")]
+    assert "как наблюдатель" in cluster.screen(APPLICANT)
+
+
+async def test_namesake_can_be_accepted_separately(cluster: World) -> None:
+    await list_by_email(cluster, "Вера Главная", "director@example.org", organisation="Обь-Имплант")
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Принять как…", "Это другая: с голосом")
+    assert [inn for _, inn, _ in await cluster.rows(ORGANISATIONS)] == [None, MAKER.inn]
+
+
+async def test_applicant_is_accepted_for_another_participant(cluster: World) -> None:
+    other = users.participant(3)
+    await admit_organisation(cluster, other, person=COLLEAGUE)
+    await admit_organisation(cluster, users.participant(4), person=STRANGER)
+    before = await cluster.rows(ORGANISATIONS)
+    await submit_application(cluster, MAKER)
+    review = await cluster.presses(
+        ORGANISER, "Принять как…", "Представителем участника", other.short_name
+    )
+    assert f"{MAKER.name} будет представлять организацию {other.short_name}" in review
+    await cluster.presses(ORGANISER, "Принять")
+    assert await cluster.rows(ORGANISATIONS) == before
+    assert (await cluster.rows(LISTINGS))[-1] == (MAKER.name, "representative")
+    assert MAKER.name in cluster.screen(COLLEAGUE)
+
+
+async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World) -> None:
+    await admit_organisation(cluster, users.participant(3))
+    [(listed_name, _)] = await cluster.rows(LISTINGS)
+    await cluster.execute("UPDATE listings SET ended_at = listed_at")
+    await cluster.says(APPLICANT, "/menu")
+    await submit_application(cluster, MAKER)
+    assert f"Имя в учётной записи: {listed_name}" in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, "Принять")
+    assert await cluster.rows(LISTINGS) == [(listed_name, "main")]
+
+
+async def test_refused_application_is_corrected_and_sent_again(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Отклонить")
+    await cluster.says(ORGANISER, "Неверный адрес")
+    assert "Состояние: отклонена" in await cluster.presses(ORGANISER, "Отклонить заявку")
+    assert "Причина: Неверный адрес" in cluster.screen(APPLICANT)
+    assert MAKER.inn in await cluster.presses(APPLICANT, "Исправить заявку")
+    await cluster.presses(APPLICANT, "Исправить", "Адрес")
+    await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")
+    assert "Заявка № 2" in await cluster.presses(APPLICANT, "Отправить заявку")
+    await cluster.presses(ORGANISER, "Принять")
+    assert await cluster.rows("SELECT address FROM organisations") == [("г. Бердск, ул. Новая, 5",)]
+
+
+async def test_correction_updates_the_one_message_and_outdates_its_buttons(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    accept, count = find_button(cluster, ORGANISER, "Принять"), len(cluster.messages(ORGANISER))
+    await correct_address(cluster)
+    await let_cards_update(cluster)
+    assert len(cluster.messages(ORGANISER)) == count
+    assert "Бердск" in cluster.screen(ORGANISER)
+    await press(cluster, ORGANISER, accept)
+    assert "Заявитель исправил заявку" in cluster.alert(ORGANISER)
+    assert await cluster.rows(ORGANISATIONS) == []
+    assert "Состояние: принята" in await cluster.presses(ORGANISER, "Принять")
+
+
+async def test_refusal_begun_before_a_correction_is_not_applied(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Отклонить")
+    await cluster.says(ORGANISER, "Неверный адрес")
+    await correct_address(cluster)
+    shown = await cluster.presses(ORGANISER, "Отклонить заявку")
+    assert "Заявитель исправил заявку" in shown + cluster.alert(ORGANISER)
+    assert "Бердск" in shown
+    assert await cluster.rows("SELECT status FROM applications") == [("pending",)]
+
+
+async def test_correction_sent_after_acceptance_changes_nothing(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(APPLICANT, "Открыть заявку", "Исправить заявку", "Исправить", "Адрес")
+    await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")
+    await cluster.presses(ORGANISER, "Принять")
+    shown = await cluster.presses(APPLICANT, "Отправить заявку")
+    assert "уже принята" in shown + cluster.alert(APPLICANT)
+    assert await cluster.rows("SELECT status FROM applications") == [("accepted",)]
+
+
+async def test_withdrawn_application_cannot_be_accepted(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    accept = find_button(cluster, ORGANISER, "Принять")
+    assert "отозвана" in await cluster.presses(APPLICANT, "Открыть заявку", "Отозвать заявку")
+    await press(cluster, ORGANISER, accept)
+    assert "отозвана" in cluster.alert(ORGANISER)
+    assert await cluster.rows(ORGANISATIONS) == []
+
+
+async def test_question_to_the_applicant_is_answered_through_the_inbox(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Написать заявителю")
+    await cluster.says(ORGANISER, "Где ваш участок?")
+    question = cluster.messages(APPLICANT)[-1]
+    assert "Где ваш участок?" in question["text"]
+    cluster.telegram.say(APPLICANT, "В Бердске", reply_to=question["message_id"])
+    await cluster.settle()
+    assert "В Бердске" in cluster.screen(SECOND_ORGANISER)
+    assert "Заявка № 1" in cluster.screen(SECOND_ORGANISER)
+
+
+async def test_staff_find_pending_applications_in_the_menu(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/menu")
+    assert "Заявки" not in await cluster.all_labels(ORGANISER)
+    await submit_application(cluster, MAKER)
+    await cluster.says(ORGANISER, "/menu")
+    assert MAKER.inn in await cluster.presses(ORGANISER, "Заявки", MAKER.short_name)
+
+
+async def test_only_staff_decide_and_others_cannot_read_or_withdraw(cluster: World) -> None:
+    await admit_organisation(cluster, users.participant(3), person=COLLEAGUE)
+    await submit_application(cluster, MAKER)
+    _, accept = find_button(cluster, ORGANISER, "Принять")
+    _, show = find_button(cluster, APPLICANT, "Открыть заявку")
+    await cluster.presses(APPLICANT, "Открыть заявку")
+    _, withdraw = find_button(cluster, APPLICANT, "Отозвать заявку")
+    await start_and_consent(cluster, STRANGER)
+    await cluster.says(COLLEAGUE, "/menu")
+    forged = [
+        (person, data) for person in (STRANGER, COLLEAGUE) for data in (accept, show, withdraw)
+    ]
+    for person, data in [*forged, (APPLICANT, accept), (ORGANISER, withdraw)]:
+        await press(cluster, person, (cluster.messages(person)[-1]["message_id"], data))
+    assert await cluster.rows("SELECT status FROM applications") == [("pending",)]
+    assert "Имплант" not in chat_transcript(cluster, STRANGER) + chat_transcript(cluster, COLLEAGUE)
+
+
+async def test_fourth_application_of_a_day_stays_a_draft(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    for _ in range(3):
+        await cluster.presses(APPLICANT, "Открыть заявку", "Отозвать заявку", "Исправить заявку")
+        shown = await cluster.presses(APPLICANT, "Отправить заявку")
+    assert "Проверьте ответы" in shown
+    assert "Суточный предел" in cluster.alert(APPLICANT)
+    cluster.clock.tick(days=1, minutes=1)
+    assert "№ 4" in await cluster.presses(APPLICANT, "Отправить заявку")
+
+
+async def test_answers_of_closed_applications_are_erased_after_thirty_days(cluster: World) -> None:
+    await submit_application(cluster, users.participant(3), person=STRANGER)
+    await submit_application(cluster, users.participant(4), person=COLLEAGUE)
+    await cluster.presses(COLLEAGUE, "Открыть заявку", "Отозвать заявку")
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Отклонить")
+    await cluster.says(ORGANISER, "Не наш профиль")
+    await cluster.presses(ORGANISER, "Отклонить заявку")
+    kept = "SELECT status FROM applications WHERE answers <> '{}' OR reason IS NOT NULL ORDER BY id"
+    for days, statuses in ((29, ["pending", "withdrawn", "refused"]), (2, ["pending"])):
+        cluster.clock.tick(days=days)
+        await cluster.app.cleanup.purge_expired()
+        assert [status for (status,) in await cluster.rows(kept)] == statuses
+    assert "Состояние: отклонена" in await cluster.presses(APPLICANT, "Открыть заявку")
+    assert "Исправить заявку" not in cluster.labels(APPLICANT)
+
+
+async def test_journal_records_the_decision_without_personal_data(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    await cluster.presses(ORGANISER, "Принять")
+    journal = str(await cluster.rows("SELECT * FROM journal"))
+    assert "application sent" in journal
+    assert "application accepted" in journal
+    assert "Заречный" not in journal
+    assert "3830000002" not in journal
+
+
+async def test_markup_in_a_name_is_escaped_everywhere(cluster: World) -> None:
+    name = '<b>ООО</b> & "Рога"'
+    assert f"Название: {name}" in await fill_application(cluster, organisation=name, name=name)
+    assert f"Заявка № 1: {name}" in await cluster.presses(APPLICANT, "Отправить заявку")
+    assert f"Заявка № 1: {name}" in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, "Написать заявителю")
+    await cluster.says(ORGANISER, name)
+    assert cluster.screen(APPLICANT).count(name) == 2
+    await cluster.presses(ORGANISER, "Принять")
+    assert f"Вы представляете организацию {name}" in cluster.screen(APPLICANT)
