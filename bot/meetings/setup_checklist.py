@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import ShowChecklist, StartScheduleMeeting
 from bot.meetings.overview.rules import MeetingStatus
+from bot.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
 from bot.refusal import Refusal
 from bot.ui.feature import DashboardSection, Feature, Route
 from bot.ui.permissions import Permission
@@ -36,11 +37,20 @@ def show_checklist(request: Request, callback: ShowChecklist) -> Screen:
         _step(joining if total else Text("checklist-wait"), is_done=0 < total == joined),
         _step(Text("checklist-meeting"), is_done=has_meeting),
     ]
-    next_step = Button(Text("checklist-call-meeting"), StartScheduleMeeting())
+    actions = []
+    if not total:
+        actions.append(Button(Text("directory-import"), ImportList()))
+        actions.append(Button(Text("organisation-new"), NewOrganisation()))
+    if joined < total:
+        actions.append(Button(Text("checklist-invite"), ShowNotJoined()))
+    if total and not has_meeting:
+        call_meeting = Button(Text("checklist-call-meeting"), StartScheduleMeeting())
+        actions.insert(0 if have_most_joined else len(actions), call_meeting)
+    next_step, *others = actions
     return screen(
         Heading(Text("checklist")),
         Table(steps, lambda row: row),
-        buttons=[next_step.as_primary(), menu_button()],
+        buttons=[next_step.as_primary(), *others, menu_button()],
         source=callback,
     )
 

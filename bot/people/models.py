@@ -112,8 +112,10 @@ class PowerOfAttorney:
 class Basis(StrEnum):
     """On what a check-in says that a person acts for an organisation."""
 
+    LISTED = "listed"
+    """A representative with no power of attorney on record, of whose authority nothing is said."""
     HEAD = "head"
-    """No power of attorney is recorded."""
+    """Staff said so at the check-in."""
     SELF = "self"
     """An individual entrepreneur; stored as HEAD."""
     POWER_OF_ATTORNEY = "proxy"
@@ -190,7 +192,7 @@ class Listing:
         if self.is_contact:
             return Authority(Basis.CONTACT)
         if self.power is None:
-            return Authority(Basis.HEAD)
+            return Authority(Basis.LISTED)
         return Authority(Basis.POWER_OF_ATTORNEY, **vars(self.power))
 
 

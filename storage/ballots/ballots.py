@@ -9,6 +9,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+from bot.ballots.cluster_rules.rules import RollChange
 from bot.ballots.manual_votes.rules import RollEntry
 from bot.ballots.opening.rules import Roll
 from bot.ballots.overview.rules import Ballot, BallotKind, Option, Procedure
@@ -348,6 +349,14 @@ class BallotRepository(Repository):
     def has_any_opened(self) -> bool:
         """Return whether the cluster's first formal ballot has opened."""
         return self.next_number() > 1
+
+    def list_roll_changes(self, ballot_id: int) -> list[RollChange]:
+        """Compare an opened ballot's voters with those of the previous one; [] for the first."""
+        previous_id = self._sql.value("find_previous_ballot_id", id=ballot_id)
+        if previous_id is None:
+            return []
+        ids = {"id": ballot_id, "previous_id": previous_id}
+        return self._sql.list_of("list_roll_changes", RollChange, **ids)
 
     def list_voters(self, ballot_id: int) -> list[Invitee]:
         """Return one item per representative and confirmed organisation on the roll."""

@@ -39,7 +39,7 @@ class SecretVoteRepository(Repository):
     def list_unable_to_vote(
         self, organisation_ids: Collection[int], channels: Sequence[str]
     ) -> list[str]:
-        """Return the names of those where nobody with authority on that day can use the bot."""
+        """Return the names of those where nobody who votes can use the bot."""
         rows = self._sql.all("list_unable_to_vote", channels=json.dumps(channels))
         return [row["short_name"] for row in rows if row["id"] in organisation_ids]
 

@@ -27,8 +27,10 @@ from storage.sql import Repository, from_row
 class AttendanceRepository(Repository):
     """Meeting rolls and check-ins."""
 
-    def create_roll(self, meeting_id: int) -> int:
-        """Copy the present participants to the roll, and return their number."""
+    def create_roll(self, meeting_id: int, *, as_of: datetime | None = None) -> int:
+        """Copy the present participants, or those at `as_of`, to the roll; return their number."""
+        if as_of is not None:
+            return self._sql.change("insert_meeting_roll_as_of", meeting_id=meeting_id, at=as_of)
         return self._sql.change("insert_meeting_roll", meeting_id=meeting_id)
 
     def delete_roll(self, meeting_id: int) -> None:

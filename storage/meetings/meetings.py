@@ -126,11 +126,11 @@ class MeetingRepository(Repository):
 
 
 def invitee_from_row(row: Any) -> Invitee:  # noqa: ANN401 - untyped database row
-    return from_row(Invitee, row, seat=seat_from_row(row))
+    return from_row(Invitee, row, seat=from_row(Seat, row, name=row["short_name"]))
 
 
 def seat_from_row(row: Any) -> Seat:  # noqa: ANN401 - untyped database row
-    return from_row(Seat, row, name=row["short_name"])
+    return from_row(Seat, row, name=row["short_name"], is_contact=False)
 
 
 def _plan_to_columns(plan: MeetingPlan) -> dict[str, object]:

@@ -3,6 +3,20 @@
 INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
 SELECT :meeting_id, id, CASE status WHEN 'votes' THEN 1 ELSE 0 END FROM organisations WHERE status <> 'former';
 
+-- name: insert_meeting_roll_as_of!
+-- Snapshot the participants at :at, according to the activity log. Merged and deleted rows were mistakes, and are left out.
+-- Full scan: once for a meeting that is recorded afterwards.
+INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
+SELECT :meeting_id, id, CASE status WHEN 'votes' THEN 1 ELSE 0 END FROM (
+    SELECT o.id, (
+        SELECT a.value FROM activity a
+        WHERE a.organisation_id = o.id AND a.at <= :at AND a.act IN ('organisation_added', 'status_changed')
+        ORDER BY a.id DESC LIMIT 1
+    ) AS status
+    FROM organisations o WHERE o.merged_into_id IS NULL AND o.deleted_at IS NULL
+) AS earlier
+WHERE status <> 'former';
+
 -- name: delete_meeting_roll!
 -- Used when the opening of check-in is undone.
 DELETE FROM meeting_roll WHERE meeting_id = :meeting_id;

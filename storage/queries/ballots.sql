@@ -166,7 +166,7 @@ SELECT id FROM organisations WHERE status = 'votes' ORDER BY id;
 -- name: list_meeting_ballot_eligible_ids
 -- The voting organisations on a meeting's roll. If it is recorded afterwards, their present status does not matter.
 SELECT o.id FROM meeting_roll l JOIN organisations o ON o.id = l.organisation_id
-WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND o.status = 'votes' AND (o.status <> 'former' OR :is_retroactive = 1)
+WHERE l.meeting_id = :meeting_id AND l.votes = 1 AND (o.status = 'votes' OR :is_retroactive = 1)
 ORDER BY o.id;
 
 -- name: list_meeting_ballots
@@ -189,7 +189,7 @@ WHERE id = :id AND meeting_id IS NOT NULL AND called_at IS NULL AND discarded_at
 -- name: count_checked_in_ballot_eligible$
 -- The voting organisations currently checked in at a meeting.
 SELECT COUNT(*) FROM meeting_roll l
-JOIN organisations o ON o.id = l.organisation_id AND o.status = 'votes' AND (o.status <> 'former' OR :is_retroactive = 1)
+JOIN organisations o ON o.id = l.organisation_id AND (o.status = 'votes' OR :is_retroactive = 1)
 JOIN attendance a ON a.meeting_id = l.meeting_id AND a.organisation_id = l.organisation_id AND a.withdrawn_at IS NULL
 WHERE l.meeting_id = :meeting_id AND l.votes = 1;
 
@@ -338,7 +338,8 @@ UPDATE ballots SET final_at = :at WHERE id = :id AND verdict <> '' AND final_at 
 
 -- name: list_ballot_voters
 -- One row per representative and participant on the roll.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes,
+    r.role = 'contact' AS is_contact
 FROM ballot_rolls b
 JOIN organisations o ON o.id = b.organisation_id
 JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
@@ -348,7 +349,8 @@ ORDER BY p.id, r.id;
 
 -- name: list_ballot_non_voters
 -- Representatives of organisations on the roll that have not voted; at a meeting, only those checked in.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes,
+    r.role = 'contact' AS is_contact
 FROM ballot_rolls b
 JOIN organisations o ON o.id = b.organisation_id
 JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
@@ -362,7 +364,8 @@ ORDER BY p.id, r.id;
 
 -- name: list_ballot_non_voters_for_person
 -- The rows of list_ballot_non_voters for one person.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes,
+    r.role = 'contact' AS is_contact
 FROM people p
 JOIN listings r ON r.person_id = p.id AND r.ended_at IS NULL
 JOIN organisations o ON o.id = r.organisation_id AND o.status <> 'former'
@@ -399,3 +402,43 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
         WHERE a.meeting_id = b.meeting_id AND a.organisation_id = o.id AND a.withdrawn_at IS NULL
     ))
 ORDER BY b.id, r.id LIMIT 20;
+
+-- name: find_previous_ballot_id$
+-- The formal ballot that opened last before this one. Polls have no number.
+SELECT id FROM ballots WHERE number < (SELECT b.number FROM ballots b WHERE b.id = :id) ORDER BY number DESC LIMIT 1;
+
+-- name: list_roll_changes
+-- Organisations on only one of two rolls, and the representatives whom staff listed for the others between the openings:
+-- directly, by promoting a contact, or by an invitation that was taken.
+SELECT 'added' AS kind, COALESCE(r.name, o.short_name) AS organisation, NULL AS person
+FROM ballot_rolls r JOIN organisations o ON o.id = r.organisation_id
+WHERE r.ballot_id = :id
+    AND NOT EXISTS (SELECT 1 FROM ballot_rolls x WHERE x.ballot_id = :previous_id AND x.organisation_id = o.id)
+UNION ALL
+SELECT 'removed', COALESCE(r.name, o.short_name), NULL
+FROM ballot_rolls r JOIN organisations o ON o.id = r.organisation_id
+WHERE r.ballot_id = :previous_id
+    AND NOT EXISTS (SELECT 1 FROM ballot_rolls x WHERE x.ballot_id = :id AND x.organisation_id = o.id)
+UNION ALL
+SELECT 'listed', COALESCE(r.name, o.short_name), COALESCE(l.name, p.name)
+FROM ballot_rolls r
+JOIN ballots b ON b.id = r.ballot_id
+JOIN ballot_rolls x ON x.ballot_id = :previous_id AND x.organisation_id = r.organisation_id
+JOIN ballots previous ON previous.id = x.ballot_id
+JOIN organisations o ON o.id = r.organisation_id
+JOIN listings l ON l.organisation_id = o.id
+JOIN people p ON p.id = l.person_id
+WHERE r.ballot_id = :id AND (l.ended_at IS NULL OR l.ended_at > b.opens_at) AND EXISTS (
+    SELECT 1 FROM activity a
+    JOIN organisers g ON g.person_id = CASE a.act WHEN 'person_listed' THEN l.listed_by ELSE a.actor_id END
+        AND g.since <= a.at AND (g.ended_at IS NULL OR g.ended_at >= a.at)
+    WHERE a.organisation_id = o.id AND a.listing_id = l.id AND a.at > previous.opens_at AND a.at <= b.opens_at AND (
+        (a.act = 'person_listed' AND a.value <> 'contact')
+        OR (a.act = 'role_changed' AND a.value <> 'contact' AND 'contact' = (
+            SELECT e.value FROM activity e
+            WHERE e.organisation_id = o.id AND e.listing_id = l.id AND e.id < a.id AND e.act IN ('person_listed', 'role_changed')
+            ORDER BY e.id DESC LIMIT 1
+        ))
+    )
+)
+ORDER BY 1, 2, 3;

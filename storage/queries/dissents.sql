@@ -22,10 +22,11 @@ WHERE d.ballot_id = :ballot_id AND d.superseded_at IS NULL ORDER BY 3, d.organis
 
 -- name: list_voters_against
 -- One row per representative and organisation that voted against.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes,
+    r.role = 'contact' AS is_contact
 FROM votes v
 JOIN organisations o ON o.id = v.organisation_id AND o.status <> 'former'
 JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
-WHERE v.ballot_id = :ballot_id AND v.superseded_at IS NULL AND v.choice = 'against'
+WHERE v.ballot_id = :ballot_id AND v.superseded_at IS NULL AND v.choice = 'against' AND r.role <> 'contact'
 ORDER BY p.id, r.id;

@@ -48,7 +48,8 @@ SELECT id AS organisation_id, short_name, status = 'votes' AS votes FROM organis
 
 -- name: list_meeting_invitees
 -- One row per current representative and participant.
-SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes
+SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes,
+    r.role = 'contact' AS is_contact
 FROM organisations o
 JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
 JOIN people p ON p.id = r.person_id
@@ -137,6 +138,6 @@ ORDER BY p.id LIMIT 10000;
 -- name: count_joined_organisations$
 -- The participants for which somebody has signed in.
 SELECT COUNT(*) FROM organisations o WHERE o.status <> 'former' AND EXISTS (
-    SELECT 1 FROM listings r JOIN identities i ON i.person_id = r.person_id
-    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND i.verified_at IS NOT NULL
+    SELECT 1 FROM listings r JOIN people p ON p.id = r.person_id
+    WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND p.signed_in_at IS NOT NULL
 );

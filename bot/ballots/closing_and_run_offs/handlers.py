@@ -17,7 +17,7 @@ from bot.ballots.overview.views import manage_meeting_button
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.views import ballot_button, ballot_list_button, ballot_text, deadline_text
-from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.meetings.overview.rules import group_seats_by_person, votable_names
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, Route, always_send
 from bot.ui.permissions import Permission
@@ -62,7 +62,7 @@ def extend_ballot(request: Request, callback: callbacks.ExtendBallot) -> Screen:
     request.audit("ballot extended", ballot=ballot.id, until=closes_at.isoformat())
     key = f"{extended.id}:{extended.number}"
     non_voters = group_seats_by_person(request.store.ballots.list_non_voters(extended.id))
-    names = {person.person_id: seat_names_by_id(seats) for person, seats in non_voters.items()}
+    names = {person.person_id: votable_names(seats) for person, seats in non_voters.items()}
     request.notify_each(
         Notification(
             person,
@@ -113,7 +113,7 @@ def ask_to_close_ballot(request: Request, callback: callbacks.AskToCloseBallot) 
 def close_ballot(request: Request, callback: callbacks.CloseBallot) -> Screen:
     """Stop accepting votes now and schedule the job that counts them and sends the result."""
     ballot = _get_closable_ballot(request, callback)
-    if not (entry_hash := close_and_commit(request, ballot.id, at=request.now)):
+    if not close_and_commit(request, ballot.id, at=request.now):
         raise Refusal("ballot-closed", at=request.now)
     request.store.jobs.schedule(CLOSING_JOB, str(ballot.id), request.now)
     text = ballot_text("ballot-close-done", ballot)

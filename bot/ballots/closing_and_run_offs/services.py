@@ -28,7 +28,7 @@ from bot.ballots.verification.services import (
     void_ballot,
 )
 from bot.ballots.verification.views import with_ballot_file
-from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.meetings.overview.rules import group_seats_by_person, votable_names
 from bot.ui.feature import id_from_key
 from bot.ui.request import SYSTEM_ACTOR_REF, Context, JobContext, Notification, Recipient
 from bot.ui.screen import Screen, Text
@@ -139,7 +139,7 @@ def _list_possible_dissents(context: Context, ballot: Ballot) -> dict[int, dict[
     decision = context.store.decisions.find_for_ballot(ballot.id)
     opponents = context.store.dissents.list_voters_against(ballot.id) if decision else []
     seats_by_person = group_seats_by_person(opponents)
-    return {person.person_id: seat_names_by_id(seats) for person, seats in seats_by_person.items()}
+    return {person.person_id: votable_names(seats) for person, seats in seats_by_person.items()}
 
 
 def _send_result(

@@ -9,6 +9,8 @@ from bot.ballots.callbacks import ChangeRules
 from bot.ballots.quorum_and_counting.majorities import ClusterRules
 from bot.home.callbacks import SetIdentifiersRequired, ShowClusterSettings
 from bot.home.menu.views import menu_button
+from bot.people import activity
+from bot.people.models import Act
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, MenuEntry, Route
 from bot.ui.forms.engine import Draft, Form
@@ -86,7 +88,7 @@ def submit_rules(request: Request, draft: Draft) -> Screen:
     columns = {key.removeprefix(_PREFIX): value for key, value in draft.answers.items()}
     terms = {**columns, "notice_days": int(columns["notice_days"])}
     request.store.cluster_settings.save_rules(terms)
-    request.audit("rules changed", **terms)
+    activity.record(request, Act.RULES_CHANGED)
     return show_settings(request, None).prepend(Text("settings-saved"))
 
 

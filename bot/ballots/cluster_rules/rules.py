@@ -1,8 +1,10 @@
-"""Whether a ballot keeps to the cluster's rules, and when it may close early."""
+"""A ballot's terms against the cluster's rules, early closing, and changes of the roll."""
 
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import dataclass
+from enum import StrEnum
 
 from bot.ballots.overview.rules import Ballot, BallotKind
 from bot.ballots.quorum_and_counting.majorities import (
@@ -59,3 +61,20 @@ def has_everyone_voted(
         vote for vote in votes if not vote.manual_source or vote.organisation_id in confirmed_ids
     ]
     return len(own) == ballot.eligible
+
+
+class RollChangeKind(StrEnum):
+    ADDED = "added"
+    REMOVED = "removed"
+    LISTED = "listed"
+    """Staff gave a representative to an organisation that was on both rolls."""
+
+
+@dataclass(frozen=True)
+class RollChange:
+    """One difference between a ballot's voters and those of the previous ballot."""
+
+    kind: RollChangeKind
+    organisation: str
+    person: str | None
+    """The name of the representative who was LISTED; None otherwise, or if it is erased."""

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.ballots.closing_and_run_offs.rules import run_off_times
 from bot.ballots.cluster_rules.services import has_weaker_terms
-from bot.ballots.cluster_rules.views import weaker_terms_lines
+from bot.ballots.cluster_rules.views import roll_change_lines, weaker_terms_lines
 from bot.ballots.opening import views
 from bot.ballots.opening.rules import (
     build_roll,
@@ -19,7 +19,7 @@ from bot.ballots.overview.views import paper_count_button
 from bot.ballots.reminders.services import schedule_vote_reminders
 from bot.ballots.verification.comparison import compute_commitments
 from bot.ballots.voting.views import ballot_text
-from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, seat_names_by_id
+from bot.meetings.overview.rules import MeetingStatus, group_seats_by_person, votable_names
 from bot.refusal import Refusal
 from bot.ui.feature import id_from_key
 from bot.ui.i18n import refusal_text
@@ -113,13 +113,14 @@ def open_published_ballot(context: Context, ballot: Ballot) -> None:
         context.store.jobs.schedule(CLOSING_JOB, str(ballot.id), closing)
     schedule_vote_reminders(context, ballot)
     key = f"{ballot.id}:{ballot.number}"
-    notes = weaker_terms_lines(ballot)
+    changes = context.store.ballots.list_roll_changes(ballot.id)
+    notes = [*weaker_terms_lines(ballot), *roll_change_lines(ballot, changes)]
     is_past = context.store.meetings.is_past(ballot.meeting_id, context.now)
     voters = group_seats_by_person([] if is_past else context.store.ballots.list_voters(ballot.id))
     context.notify_each(
         Notification(
             person,
-            views.ballot_opened_notice(ballot, seat_names_by_id(seats)).append(*notes),
+            views.ballot_opened_notice(ballot, votable_names(seats)).append(*notes),
             kind="ballot opened",
             key=key,
         )

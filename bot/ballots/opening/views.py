@@ -181,11 +181,13 @@ def ballot_opened_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
     """Build the invitation to vote, with the question, deadline and voting buttons.
 
     Args:
-        names: Names of the organisations that the recipient votes for, by id.
+        names: Names of the organisations that the recipient votes for, by id; empty for a contact.
     """
     eligibility_note = Text("ballot-who-votes-there" if ballot.meeting_id else "ballot-who-votes")
     if ballot.is_on_paper:
         eligibility_note = Text("ballot-take-paper")
+    if not names:
+        eligibility_note = Text("ballot-for-contact")
     return screen(
         *question_blocks(ballot, "ballot-opened", votable_count=len(names)),
         Text.of("lines", lines=(deadline_text(ballot), eligibility_note)),

@@ -7,7 +7,7 @@ from datetime import datetime
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.rules import can_close_manually, is_extendable
-from bot.ballots.cluster_rules.views import weaker_terms_lines
+from bot.ballots.cluster_rules.views import details_label, weaker_terms_lines
 from bot.ballots.overview.rules import Ballot, Procedure, is_open_at
 from bot.ballots.quorum_and_counting.rules import Verdict, describe_adoption_rule
 from bot.ballots.results.views import legal_force_text
@@ -278,8 +278,7 @@ def turnout_text(ballot: Ballot, present: int) -> Text:
 
 def details_buttons(ballot: Ballot) -> list[Button]:
     """Return a button to the voting rules, plus one to the guide or to the ballot's subject."""
-    label = Text("ballot-more-secret" if ballot.procedure is Procedure.SECRET else "ballot-more")
-    rules_button = Button(label, callbacks.ShowBallotRules(ballot.id)).as_section()
+    rules_button = Button(details_label(ballot), callbacks.ShowBallotRules(ballot.id)).as_section()
     if ballot.subject_kind:
         subject = Text(f"ballot-subject-{ballot.subject_kind}")
         return [Button(subject, callbacks.ShowBallotSubject(ballot.id)), rules_button]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.rules import check_is_not_on_paper, quorum_shortfall
@@ -16,7 +16,7 @@ from bot.ballots.overview.views import (
 )
 from bot.ballots.reminders.rules import is_reminder_current, upcoming_reminders
 from bot.ballots.voting.views import ballot_button, ballot_text, choice_buttons, deadline_text
-from bot.meetings.overview.rules import group_seats_by_person, seat_names_by_id
+from bot.meetings.overview.rules import Seat, group_seats_by_person, votable_names
 from bot.people.non_responders.views import (
     MAX_CONTACTS_ON_CARD,
     non_responders_button,
@@ -93,7 +93,7 @@ def refresh_vote_reminder(context: Context, person_id: int, key: str) -> Screen 
     non_voters = context.store.ballots.list_non_voters_for_person(ballot.id, person_id)
     if not non_voters or not is_reminder_current(ballot, int(hours), context.now):
         return False
-    return reminder_notice(ballot, seat_names_by_id([member.seat for member in non_voters]))
+    return reminder_notice(ballot, [member.seat for member in non_voters])
 
 
 def combine_vote_reminders(context: Context, _person_id: int, keys: Sequence[str]) -> Screen:
@@ -124,10 +124,7 @@ def _get_pending_votes(context: Context, ballot_id: int) -> PendingResponseList:
 def _build_reminders(context: Context, ballot_id: int) -> Reminders:
     ballot = context.store.ballots.get(ballot_id)
     non_voters = group_seats_by_person(context.store.ballots.list_non_voters(ballot.id))
-    return [
-        (person, reminder_notice(ballot, seat_names_by_id(non_voters[person])))
-        for person in non_voters
-    ]
+    return [(person, reminder_notice(ballot, seats)) for person, seats in non_voters.items()]
 
 
 def _has_pending_vote(context: Context, ballot_id: int, person_id: int) -> bool:
@@ -136,11 +133,12 @@ def _has_pending_vote(context: Context, ballot_id: int, person_id: int) -> bool:
     return is_open_at(ballot, context.now) and bool(non_voters)
 
 
-def reminder_notice(ballot: Ballot, names: Mapping[int, str]) -> Screen:
-    """Build a reminder with voting buttons for the organisations in `names` (id to name)."""
+def reminder_notice(ballot: Ballot, seats: Sequence[Seat]) -> Screen:
+    """Build a reminder with voting buttons for those of `seats` that the person votes for."""
+    names = votable_names(seats)
     return screen(
         *question_blocks(ballot, votable_count=len(names)),
-        *(Text.of("ballot-reminder", name=name) for name in names.values()),
+        *(Text.of("ballot-reminder", name=seat.name) for seat in seats),
         deadline_text(ballot),
         buttons=[*choice_buttons(ballot, names), *details_buttons(ballot)],
     )

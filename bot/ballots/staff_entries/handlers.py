@@ -48,7 +48,7 @@ def show_entry(request: Request, callback: callbacks.StaffEntryCallback) -> Scre
     buttons = []
     can_act = entry.is_disputed and services.can_confirm(request, entry, request.actor.id)
     ballot = request.store.ballots.find(entry.ballot_id or 0)
-    if can_act and ballot and is_open_at(ballot, request.now):
+    if can_act and ballot and not ballot.is_secret and is_open_at(ballot, request.now):
         vote = callbacks.ShowChoices(ballot.id, entry.organisation_id)
         buttons.append(Button(Text("entry-vote-yourself"), vote).as_primary())
     if can_act and entry.answered_by == request.actor.id:

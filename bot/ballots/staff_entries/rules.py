@@ -271,4 +271,6 @@ class Assessment:
         """Papers cannot be recounted, but there must be somebody present for each one issued."""
         if self.teller_id:
             return bool(doubts) and self.outcome.took_part > self.attendance - len(doubts)
+        if self.ballot.is_secret and any(doubt.choice for doubt in doubts):
+            return True  # a secret vote cannot be taken out of the count
         return depends_on(self.ballot, self.outcome, self.choices, doubts)

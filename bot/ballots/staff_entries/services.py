@@ -93,9 +93,11 @@ def list_covered_entries(context: Context, entry: StaffEntry, person_id: int) ->
 
 
 def can_confirm(context: Context, entry: StaffEntry, person_id: int) -> bool:
-    """Return whether the person may speak for the organisation and is not the entry's author."""
+    """Return whether the person's vote would be the organisation's own, and is not the author."""
     return person_id != entry.author_id and any(
-        person.person_id == person_id and not person.is_contact
+        person.person_id == person_id
+        and not person.is_contact
+        and not (person.power and person.power.is_expired(context.today))
         for person in context.store.listings.list_for(entry.organisation_id)
     )
 

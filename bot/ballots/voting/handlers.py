@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.ballots import callbacks
 from bot.ballots.closing_and_run_offs.views import with_follow_up_buttons
+from bot.ballots.cluster_rules.views import roll_changes_table
 from bot.ballots.dissents.services import with_dissents
 from bot.ballots.overview import views
 from bot.ballots.overview.handlers import show_ballots
@@ -116,7 +117,9 @@ def ask_to_cast_vote(request: Request, callback: callbacks.AskToCastVote) -> Scr
     seat = _get_votable_seat(request, ballot, callback.organisation_id)
     is_marking = ballot.has_selection and callback.choice != Choice.ABSTAIN
     choice = Choice.ABSTAIN if is_marking else callback.choice  # the screen checks the marks
-    rules.check_choice(ballot, choice, previous=seat.vote, ref=request.actor.ref)
+    rules.check_choice(
+        ballot, choice, previous=seat.vote, ref=request.actor.ref, source=seat.source
+    )
     return voting_views.vote_confirmation_screen(
         ballot, seat, callback.choice, ref=request.actor.ref
     ).append(secrecy.publicity_text(ballot))
@@ -132,15 +135,19 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     """
     ballot = request.store.ballots.get(callback.ballot_id)
     seat = _get_votable_seat(request, ballot, callback.organisation_id)
-    change = rules.check_choice(ballot, callback.choice, previous=seat.vote, ref=request.actor.ref)
+    change = rules.check_choice(
+        ballot, callback.choice, previous=seat.vote, ref=request.actor.ref, source=seat.source
+    )
     if seat.vote and change is VoteChange.REPEATED:
         return voting_views.vote_receipt(ballot, seat, seat.vote)
     if callback.seen_vote_id != (seat.vote.id if seat.vote else 0):
         raise Refusal("ballot-vote-conflict")
     organisation_id = seat.organisation.id
-    vote, entry_hash = save_vote(request, ballot, organisation_id, callback.choice, seen=seat.vote)
+    vote, entry_hash = save_vote(
+        request, ballot, organisation_id, callback.choice, seen=seat.vote, manual_source=seat.source
+    )
     actor, organisations = request.actor, request.store.organisations
-    for colleague in seat.representatives:
+    for colleague in () if vote.is_manual else seat.representatives:  # an entry has its own notice
         if colleague.person_id != actor.id:
             notice = voting_views.colleague_voted_notice(ballot, seat, vote, voter_name=actor.name)
             request.notify(colleague, notice, kind="vote", key=entry_hash, mentions_id=actor.id)
@@ -179,7 +186,9 @@ def download_ballot_text(request: Request, callback: callbacks.DownloadBallotTex
 
 def show_ballot_rules(request: Request, callback: callbacks.ShowBallotRules) -> Screen:
     ballot = request.store.ballots.get(callback.ballot_id)
-    return ballot_rules_screen(ballot, request.store.ballots.count_eligible(ballot))
+    view = ballot_rules_screen(ballot, request.store.ballots.count_eligible(ballot))
+    changes = request.store.ballots.list_roll_changes(ballot.id)
+    return view.append(roll_changes_table(changes)) if changes else view
 
 
 def _build_ballot_text(request: Request, ballot: Ballot) -> Screen:
@@ -257,9 +266,14 @@ def _load_seat(request: Request, ballot: Ballot, organisation: Organisation) -> 
     voter = Voter(organisation, user.authority, on_roll, checked_in, is_past)
     try:
         rules.check_may_vote(ballot, voter, now=request.now)
-    except Refusal as refusal:
+    except Refusal as obstacle:
+        return BallotSeat(organisation, vote, obstacle)
+    if not (user.power and user.power.is_expired(request.today)):
+        return BallotSeat(organisation, vote, None, representatives)
+    if vote and not vote.is_manual:
+        refusal = Refusal("ballot-own-vote-stands", name=organisation.details.short_name)
         return BallotSeat(organisation, vote, refusal)
-    return BallotSeat(organisation, vote, None, representatives)
+    return BallotSeat(organisation, vote, None, representatives, rules.VoteSource.EXPIRED_POWER)
 
 
 def _get_votable_seat(request: Request, ballot: Ballot, organisation_id: int) -> BallotSeat:

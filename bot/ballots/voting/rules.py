@@ -29,11 +29,13 @@ _TYPED_VOTE = re.compile(
 
 
 class VoteSource(StrEnum):
-    """How staff received a vote that they enter for an organisation."""
+    """Why a vote is not the organisation's own: mostly, how the staff who entered it got it."""
 
     HAND = "hand"
     PAPER = "paper"
     PHONE = "phone"
+    EXPIRED_POWER = "expired"
+    """Pressed by a representative whose power of attorney had ended."""
 
 
 @dataclass(frozen=True)
@@ -191,10 +193,10 @@ def reads_like_secret_vote(ballot: Ballot, text: str) -> bool:
 
 
 def check_is_participant(organisation: Organisation) -> None:
-    """Raise Refusal if the organisation is suspended, excluded or has withdrawn."""
+    """Raise Refusal if the organisation has left, or was merged or deleted."""
     if not organisation.is_participant:
         name = organisation.details.short_name
-        raise Refusal(f"ballot-organisation-{organisation.status}", name=name)
+        raise Refusal("ballot-organisation-former", name=name)
 
 
 def _check_organisation_may_vote(voter: Voter) -> None:
@@ -206,8 +208,13 @@ def _check_organisation_may_vote(voter: Voter) -> None:
         raise Refusal("ballot-not-on-roll", name=name)
 
 
-def check_choice(ballot: Ballot, choice: str, *, previous: Vote | None, ref: str) -> VoteChange:
+def check_choice(
+    ballot: Ballot, choice: str, *, previous: Vote | None, ref: str, source: str = ""
+) -> VoteChange:
     """Validate a choice by the person `ref` and classify it against the previous vote.
+
+    Args:
+        source: `VoteSource.EXPIRED_POWER` if their power of attorney has ended, else "".
 
     Raises:
         Refusal: If the ballot does not offer the choice, or it would change a final vote.
@@ -215,9 +222,9 @@ def check_choice(ballot: Ballot, choice: str, *, previous: Vote | None, ref: str
     check_is_valid_choice(ballot, choice)
     if previous is None:
         return VoteChange.FIRST
-    if previous.choice == choice and not previous.is_manual:
+    if previous.choice == choice and previous.manual_source == source:
         return VoteChange.REPEATED
-    if not ballot.may_change and not previous.is_manual:
+    if not ballot.may_change and previous.manual_source in {"", source}:
         raise Refusal("ballot-vote-is-final")
     return VoteChange.CHANGED if previous.ref == ref else VoteChange.CHANGED_BY_COLLEAGUE
 
@@ -232,6 +239,8 @@ class BallotSeat:
     """Why the user cannot vote for the organisation now; None if they can."""
     representatives: Sequence[Listing] = ()
     """All the organisation's people, if the user can vote."""
+    source: str = ""
+    """The `Vote.manual_source` that the user's vote would get."""
 
     @property
     def name(self) -> str:

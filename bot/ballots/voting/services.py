@@ -29,7 +29,7 @@ def save_vote(
 
     Args:
         seen: The vote that this one replaces; None for a first vote.
-        manual_source: A `VoteSource` value if staff enter the vote.
+        manual_source: A `VoteSource` value unless it is the organisation's own vote.
 
     Raises:
         Refusal: If `seen` is outdated or the ballot is not open.

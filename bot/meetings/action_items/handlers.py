@@ -15,7 +15,8 @@ from bot.meetings.action_items.services import notify_assignees
 from bot.meetings.minutes.handlers import start_late_item_reason
 from bot.meetings.minutes.rules import NotesLocation, NotesSection
 from bot.meetings.overview.services import list_own_seats
-from bot.people.models import Basis, Listing, Organisation
+from bot.people.models import Listing, Organisation
+from bot.people.organisations.rules import ENTREPRENEUR
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route, Task, always_send
 from bot.ui.forms.engine import Draft
@@ -69,8 +70,8 @@ def _resolve_assignee(request: Request, line_number: int, line: forms.ActionItem
     if rules.means_all_participants(line.assignee):
         return None, None
     if person := _find_representative(request, line_number, line.assignee):
-        is_organisation = person.authority.basis is Basis.SELF
         organisation = request.store.organisations.get(person.organisation_id)
+        is_organisation = person.is_main and organisation.details.legal_form == ENTREPRENEUR
         return organisation, None if is_organisation else person
     for organiser in request.store.organisers.list_all():
         if organiser.name and matches_name(line.assignee, organiser.name):

@@ -77,7 +77,8 @@ def _get_openable_meeting(request: Request, meeting_id: int) -> Meeting:
 def _open_check_in(request: Request, meeting: Meeting) -> Screen:
     """Freeze the roll, create the code and, unless the meeting is past, notify invitees."""
     request.store.meetings.open_check_in(meeting.id, request.now)
-    request.store.attendance.create_roll(meeting.id)
+    as_of = meeting.plan.starts if meeting.plan.is_past(request.now) else None
+    request.store.attendance.create_roll(meeting.id, as_of=as_of)
     codes_in_use = {code.code for code in request.store.check_in_codes.list_active()}
     code = rules.generate_check_in_code(meeting.id, request.app.new_ref(), codes_in_use)
     request.store.check_in_codes.save(code)

@@ -11,7 +11,6 @@ from bot.ballots.voting.views import choice_text
 from bot.home.menu.views import menu_button
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import (
-    NO_AUTHORITY,
     Attendee,
     CheckInRecord,
     ExpectedAttendee,
@@ -155,9 +154,9 @@ def _guest_row(meeting: Meeting, guest_id: int, guest: CheckInRecord) -> Row:
 def attendee_recorded_text(attendee: Attendee) -> Text:
     """Confirm a check-in by staff, with the authority as the minutes will state it."""
     name = ", ".join(filter(None, (attendee.name, attendee.position))) or None
-    if attendee.authority == NO_AUTHORITY:
-        return Text.of("attendance-recorded", name=name)
     authority = minutes_authority_text(attendee.authority)
+    if authority is None:
+        return Text.of("attendance-recorded", name=name)
     return Text.of("attendance-recorded-authority", name=name, authority=authority)
 
 
@@ -289,8 +288,14 @@ def wrong_code_screen(
     )
 
 
-def minutes_authority_text(authority: Authority) -> Text:
-    """Word the basis on which a person acted for the minutes, without the expiry date."""
-    if authority.basis is Basis.POWER_OF_ATTORNEY and authority.number:
-        return Text.of("minutes-acts-by-number", number=authority.number, issued=authority.issued)
-    return Text.of(f"minutes-acts-as-{authority.basis}", issued=authority.issued)
+def minutes_authority_text(authority: Authority) -> Text | None:
+    """Word the basis on which a person acted, without the expiry date; None if none is recorded."""
+    if authority.basis in {Basis.LISTED, Basis.CONTACT}:
+        return None
+    if authority.basis is not Basis.POWER_OF_ATTORNEY:
+        return Text(f"minutes-acts-as-{authority.basis}")
+    if authority.issued is None:
+        key = "minutes-acts-by-undated-number" if authority.number else "minutes-acts-by-power"
+    else:
+        key = "minutes-acts-by-number" if authority.number else "minutes-acts-as-proxy"
+    return Text.of(key, number=authority.number, issued=authority.issued)

@@ -35,7 +35,6 @@ from bot.ballots.voting.views import choice_text, plain_verdict_text
 from bot.meetings import callbacks
 from bot.meetings.action_items.views import action_item_line, assignee_text
 from bot.meetings.attendance.rules import (
-    NO_AUTHORITY,
     AttendanceMode,
     Attendee,
     RollEntry,
@@ -246,8 +245,11 @@ def _attendees(
 ) -> Iterable[models.Attendee]:
     guests = context.store.attendance.list_guests(meeting.id).values()
     members = [(entry.seat, entry.check_in) for entry in roll if entry.check_in]
+    held_on = meeting.plan.local_date(context.app.zone)
     for seat, check_in in (*members, *((None, guest) for guest in guests)):
+        valid_until = check_in.attendee.authority.valid_until
         remarks = {
+            "minutes-line-expired": valid_until is not None and valid_until < held_on,
             "minutes-line-late": rules.is_retroactive_check_in(check_in, meeting, minutes),
             "minutes-line-left": seat is not None and seat.organisation_id in leaver_ids,
         }
@@ -262,12 +264,12 @@ def attendee_row(
     seat: Seat | None, attendee: Attendee, translate: TranslateText
 ) -> models.Attendee:
     """Return a row for the minutes or the sign-in sheet. A guest has no seat."""
-    has_authority = attendee.authority != NO_AUTHORITY
+    authority = minutes_authority_text(attendee.authority)
     return models.Attendee(
         seat.name if seat else translate(Text("minutes-guest")),
         attendee.name,
         attendee.position,
-        translate(minutes_authority_text(attendee.authority)) if has_authority else "",
+        translate(authority) if authority else "",
         has_vote=seat is not None and seat.votes,
     )
 

@@ -147,6 +147,8 @@ class Seat:
     name: str
     votes: bool
     """False for an observer."""
+    is_contact: bool = field(default=False, compare=False)
+    """Whether the person to whom it is shown is only its contact, who may RSVP but not vote."""
 
 
 @dataclass(frozen=True)
@@ -196,9 +198,9 @@ def group_seats_by_person(invitees: Sequence[Invitee]) -> dict[Invitee, tuple[Se
     return {entries[0]: tuple(entry.seat for entry in entries) for entries in by_person_id.values()}
 
 
-def seat_names_by_id(seats: Sequence[Seat]) -> dict[int, str]:
-    """Map organisation ids to organisation names."""
-    return {seat.organisation_id: seat.name for seat in seats}
+def votable_names(seats: Sequence[Seat]) -> dict[int, str]:
+    """Map to their names the ids of the organisations for which a person is not just a contact."""
+    return {seat.organisation_id: seat.name for seat in seats if not seat.is_contact}
 
 
 _GENERIC_TITLE_WORD = re.compile(r"\w{,3}|собрани\w*|meetings?|with")

@@ -130,11 +130,12 @@ def recipient_count_text(context: Context) -> Text:
 
 def list_person_seats(context: Context, person_id: int) -> tuple[Seat, ...]:
     """Return the confirmed organisations, observers included, that a person represents."""
-    organisations = context.store.organisations.list_for_person(person_id)
+    listings = context.store.listings.list_for_person(person_id)
+    contact_ids = {listing.organisation_id for listing in listings if listing.is_contact}
     return tuple(
-        Seat(organisation.id, organisation.details.short_name, organisation.votes)
-        for organisation in organisations
-        if organisation.is_participant
+        Seat(each.id, each.details.short_name, each.votes, is_contact=each.id in contact_ids)
+        for each in context.store.organisations.list_for_person(person_id)
+        if each.is_participant
     )
 
 

@@ -220,6 +220,8 @@ def rsvp_or_check_in_buttons(
     keyed by organisation id, is marked.
     """
     can_check_in = is_check_in_open(meeting, now)
+    if can_check_in:
+        seats = [seat for seat in seats if not (seat.votes and seat.is_contact)]
     if not seats or not (can_check_in or is_before_start(meeting, now)):
         return []
     if len(seats) > 1:

@@ -59,7 +59,7 @@ CANCEL_MEETING_FORM = single_question_form(
     "meeting_cancel", paragraph_parser(500), is_irreversible=True
 )
 
-MEETING_ROLE_FORM = single_question_form("officer", line_parser(60), Widget.LINE)
+MEETING_ROLE_FORM = single_question_form("officer", line_parser(200), Widget.LINE)
 
 
 def _parse_title(text: str, _context: ParseContext) -> str:

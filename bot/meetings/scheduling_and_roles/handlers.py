@@ -263,7 +263,9 @@ def _carry_over(request: Request, previous_id: int, meeting: Meeting) -> None:
         role = holder.role
         store.meeting_roles.assign(meeting.id, holder.person_id, role, actor_id=actor_id, now=now)
         key = _audit_role(request, meeting.id, holder.person_id, role, "meeting role given")
-        notice = views.role_assigned_notice(meeting, role)
+        notice = views.role_assigned_notice(
+            meeting, role, request.store.meetings.list_agenda(meeting.id)
+        )
         request.notify_all([holder], notice, kind="meeting role", key=key)
 
 
@@ -299,7 +301,12 @@ def submit_meeting_role(request: Request, draft: Draft) -> Screen:
     key = _audit_role(request, meeting.id, person.person_id, role, "meeting role given")
     if person.person_id != actor_id:
         request.notify(
-            person, views.role_assigned_notice(meeting, role), kind="meeting role", key=key
+            person,
+            views.role_assigned_notice(
+                meeting, role, request.store.meetings.list_agenda(meeting.id)
+            ),
+            kind="meeting role",
+            key=key,
         )
     receipt = Text.of("staff-named", name=person.name, role=Text(f"role-{role}"))
     return _load_roles_screen(request, meeting.id).prepend(receipt)

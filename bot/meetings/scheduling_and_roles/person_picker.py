@@ -7,7 +7,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.meetings.scheduling_and_roles import rules
-from bot.meetings.scheduling_and_roles.rules import RoleCandidate
+from bot.meetings.scheduling_and_roles.rules import MeetingRole, RoleCandidate
+from bot.people.listings.services import find_or_add_person, find_other_holder
 from bot.refusal import Refusal
 from bot.ui.forms.callbacks import ChooseAnswer
 from bot.ui.forms.engine import Draft, Form
@@ -28,24 +29,39 @@ def start_person_picker(request: Request, form: Form, role: str, *, subject_id: 
     """Open a form that asks who gets `role`, listing everybody if they fit on one page."""
     question = open_form(request, form, subject_id=subject_id, initial={DRAFT_ROLE_KEY: role})
     people = request.store.meeting_roles.list_candidates()
-    return _show_candidates(request, people) if len(people) <= MAX_PICKER_CANDIDATES else question
+    if len(people) <= MAX_PICKER_CANDIDATES:
+        question = _show_candidates(request, people)
+    return _with_guest_hint(question, role)
+
+
+def _with_guest_hint(view: Screen, role: str) -> Screen:
+    return view.append(Text("guest-how-to-add")) if role == MeetingRole.INVITED else view
 
 
 def search_person_picker(request: Request, draft: Draft, answer: str) -> Screen | None:
     """Check a person picker's answer: show the people matching a typed name.
 
-    The question then stays open. Returns None, accepting the answer, once a person is picked.
+    The question then stays open. Returns None, accepting the answer, once a person is picked or
+    a guest's name and email are typed.
     """
     if PICKED_PERSON_PATTERN.fullmatch(answer):
         return None
-    candidates = rules.search_candidates(
-        request.store.meeting_roles.list_candidates(), answer, actor_id=request.actor.id
+    role, people = (
+        draft.initial_answers[DRAFT_ROLE_KEY],
+        request.store.meeting_roles.list_candidates(),
     )
-    if len(candidates) == 1:
-        return _show_candidates(
-            request, candidates, role_to_confirm=draft.initial_answers[DRAFT_ROLE_KEY]
+    if role == MeetingRole.INVITED and (guest := rules.split_name_and_email(answer)):
+        holder = find_other_holder(request, *guest)
+        if holder is None:
+            return None
+        view = _show_candidates(
+            request, [rules.get_candidate(people, holder.id)], role_to_confirm=role
         )
-    return _show_candidates(request, candidates)
+        return view.prepend(Text("guest-address-known"))
+    candidates = rules.search_candidates(people, answer, actor_id=request.actor.id)
+    if len(candidates) == 1:
+        return _show_candidates(request, candidates, role_to_confirm=role)
+    return _with_guest_hint(_show_candidates(request, candidates), role)
 
 
 def _show_candidates(
@@ -61,8 +77,12 @@ def _show_candidates(
 
 
 def get_picked_person(request: Request, draft: Draft) -> RoleCandidate:
-    """Return the person chosen in a submitted picker; raise Refusal if since erased."""
-    person_id = int(draft.answers["text"].removeprefix(PERSON_ID_PREFIX))
+    """Return the person chosen in a submitted picker, adding a new guest; refuse if erased."""
+    answer = draft.answers["text"]
+    if guest := rules.split_name_and_email(answer):
+        person_id = find_or_add_person(request, *guest).id
+    else:
+        person_id = int(answer.removeprefix(PERSON_ID_PREFIX))
     return rules.get_candidate(request.store.meeting_roles.list_candidates(), person_id)
 
 

@@ -215,11 +215,14 @@ def role_line(name: str | None, role: str) -> Text:
     return Text.of("staff-line", name=name, role=Text(f"role-{role}"))
 
 
-def role_assigned_notice(meeting: Meeting, role: MeetingRole) -> Screen:
-    """Build the notice for a new role holder, with the meeting's time and venue."""
+def role_assigned_notice(
+    meeting: Meeting, role: MeetingRole, agenda: Sequence[AgendaItem]
+) -> Screen:
+    """Build the notice for a new role holder, with the meeting's time, venue and agenda."""
     return screen(
         Heading(Text.of(f"staff-you-{role}", title=meeting.title)),
         plan_facts(meeting.plan),
+        agenda_table(agenda),
         Text(f"staff-you-{role}-hint"),
         buttons=[materials_button(meeting), *_notice_buttons(meeting)],
     )

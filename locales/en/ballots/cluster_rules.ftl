@@ -60,3 +60,11 @@ minutes-quorum-rule = Under the cluster’s rules, { $quorum ->
         [two_thirds] the quorum is two thirds of those entitled to vote.
         [none] no quorum is needed.
     }
+roll-changed = Since the previous ballot: { $changes }. For the names, press “{ $button }”.
+roll-count-added = organisations added to the roll: { $count }
+roll-count-removed = organisations no longer on the roll: { $count }
+roll-count-listed = representatives listed by the organisers: { $count }
+roll-changes = What changed since the previous ballot
+roll-change-added = { $organisation }: added to the roll
+roll-change-removed = { $organisation }: no longer on the roll
+roll-change-listed = { $organisation }: the organisers listed { $name }

@@ -119,3 +119,4 @@ ballot-options-fixed = Options can be chosen only in the first round of a ballot
 ballot-subject-fixed = The kind, question, options and seats of this ballot come from what it decides or from its previous round, so put them back. To ask something else, create a new ballot.
 ballot-run-off-announced = Participants were told when the run-off is held, so it can only be postponed or lengthened, and not moved to a meeting. First set it to close no earlier than { $closes }, then to open no earlier than { $opens }.
 ballot-subject-busy = Wait for the result of “{ $title }”.
+ballot-for-contact = You are a contact, so this is for your information. Your organisation’s representative votes.

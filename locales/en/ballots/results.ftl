@@ -43,6 +43,7 @@ vote-by-name-entered = entered on its behalf: { $ground ->
         [hand] raised hand
         [online] by video link
         [paper] on paper
+        [expired] under an expired power of attorney
        *[phone] by phone
     }
 result-entered = Votes entered on participants’ behalf: { $count }.

@@ -2,6 +2,7 @@ entry-notice = Entered for { $organisation }
 entry-vote = Vote “{ $choice }” in ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”, { $ground ->
         [hand] cast at the meeting
         [paper] from paper
+        [expired] under an expired power of attorney
        *[phone] from a phone call
     }. Entered by: { $name }.
 entry-check_in = Present at the meeting “{ $title }”. Entered by: { $name }.
@@ -34,19 +35,19 @@ result-proposed-text = Proposed: { $text }
 result-leading = Provisionally in the lead: { $options }.
 provisional-names = { $name }
 provisional-waiting = The result is provisional: it depends on unconfirmed entries (entered by: { $authors }). It takes effect when { $entered ->
-        [late] an independent person confirms
-       *[in_time] the organisations or an independent person confirm
+        [late] a second person confirms
+       *[in_time] the organisations or a second person confirm
     } them or, if undisputed, on { $at }.
 provisional-ask-reviewer = The result of ballot No. { NUMBER($number, useGrouping: 0) } is provisional: entries were made for organisations. { $entered ->
         [late] { $names } can confirm them with one press
        *[in_time] They can confirm, or { $names } with one press
     }; otherwise it takes effect on { $at }.
 provisional-name-chair = The result of ballot No. { NUMBER($number, useGrouping: 0) } is provisional: entries were made for organisations. { $entered ->
-        [late] Name an independent chair, who can confirm them with one press
-       *[in_time] Wait for them to confirm, or name an independent chair, who can with one press
+        [late] Name somebody else as chair, who can confirm them with one press
+       *[in_time] Wait for them to confirm, or name somebody else as chair, who can with one press
     }. Otherwise it takes effect on { $at }.
-provisional-paper = The result is provisional until an independent person confirms the totals (entered by: { $authors }).
-provisional-blocked = The result is provisional: a dispute could change it (entered by: { $authors }). An independent person must rule on it, or the vote is repeated.
+provisional-paper = The result is provisional until a second person confirms the totals (entered by: { $authors }).
+provisional-blocked = The result is provisional: a dispute could change it (entered by: { $authors }). A second person must rule on it, or the vote is repeated.
 provisional-agreed = The organisations have confirmed the entries on which the result depends.
 provisional-confirmed = Entered by: { $authors }. Confirmed by: { $name }.
 provisional-upheld = Entered by: { $authors }. The disputed entries stand. Ruling by: { $name }. Reason: { $reason }

@@ -6,9 +6,6 @@ ballot-awaits-item = The ballot is not open yet: it will be opened at the meetin
 ballot-not-on = This ballot is not open at the moment. If it opens, you will receive a message.
 ballot-not-open-yet = The ballot will open on { $at }. This vote was not counted: please vote once it opens.
 ballot-for-participants = Only accepted participants can vote. If your application is under review, wait for the decision; if you have not applied yet, please do so.
-ballot-organisation-suspended = { $name }: participation is suspended, so the vote was not counted. Ask the organisers what needs to be done.
-ballot-organisation-excluded = { $name } has been excluded from the cluster, so the vote was not counted. The reason is in its history.
-ballot-organisation-withdrawn = { $name } has left the cluster, so the vote was not counted.
 ballot-observer = Only accepted participants can vote. { $name } is an observer, without a vote. You will still receive the result.
 ballot-not-on-roll = { $name } is not on the list of organisations entitled to vote in this ballot: the list was fixed when the ballot opened. It can vote in future ballots.
 ballot-meeting-past = The meeting is over, and the organisers are now recording its votes. If your organisation voted there, tell them.
@@ -44,3 +41,7 @@ ballot-cast-by-colleague-body = Your colleague voted: { $by }.
 ballot-vote-conflict = Your organisation’s vote has changed in the meantime, so yours was not recorded. Check the current vote and choose again.
 
 ballot-receipt-body = Ballot No. { NUMBER($number, useGrouping: 0) } “{ $title }”.
+ballot-power-expired = Your power of attorney has ended, so the vote is marked and counts as entered for the organisation. Please give the organisers a new one.
+ballot-own-vote-stands = { $name } has already voted. An expired power of attorney cannot replace that vote: please give the organisers a new one.
+ballot-replaces-expired = The current vote was cast under an expired power of attorney: “{ $choice }”. The new vote will replace it.
+ballot-organisation-former = { $name } is no longer a participant and cannot vote. If that is a mistake, write to the organisers.

@@ -41,7 +41,7 @@ role-guest = guest expert
 role-chair = chair
 role-minute_taker = meeting secretary
 role-teller = counting committee
-role-invited = guest expert
+role-invited = guest
 
 # Command descriptions: up to 60 characters, no full stop.
 command-menu = open the menu

@@ -6,8 +6,9 @@ checklist-add = { $count ->
         [0] Add participants: a list, or one by one
        *[other] Participants added: { $count }
     }
-checklist-wait = See who has joined
+checklist-wait = Invite them to join
 checklist-meeting = Schedule the first meeting
 checklist-call-meeting = Schedule first meeting
 checklist-done = The first steps are complete.
 checklist-joined = { $joined } of { $total } have joined
+checklist-invite = Invite the participants

@@ -60,3 +60,11 @@ minutes-quorum-rule = По правилам кластера кворум { $quo
         [two_thirds] — две трети участников с правом голоса.
         [none] не нужен.
     }
+roll-changed = С прошлого голосования: { $changes }. Имена — в «{ $button }».
+roll-count-added = новых организаций в списке голосующих — { $count }
+roll-count-removed = выбыло из списка голосующих — { $count }
+roll-count-listed = представителей внесено организаторами — { $count }
+roll-changes = Что изменилось с прошлого голосования
+roll-change-added = { $organisation }: теперь голосует
+roll-change-removed = { $organisation }: больше не голосует
+roll-change-listed = { $organisation }: организаторы внесли представителя — { $name }

@@ -43,6 +43,7 @@ vote-by-name-entered = внесено за участника: { $ground ->
         [hand] по поднятой руке
         [online] по видеосвязи
         [paper] с бумаги
+        [expired] по истёкшей доверенности
        *[phone] по телефону
     }
 result-entered = Голосов внесено за участников: { $count }.

@@ -41,7 +41,7 @@ role-guest = приглашённый эксперт
 role-chair = председатель
 role-minute_taker = секретарь собрания
 role-teller = счётная комиссия
-role-invited = приглашённый эксперт
+role-invited = гость
 
 # Command descriptions: up to 60 characters, no full stop.
 command-menu = открыть меню

@@ -6,8 +6,9 @@ checklist-add = { $count ->
         [0] Добавьте участников: списком или по одному
        *[other] Добавлено участников: { $count }
     }
-checklist-wait = Посмотрите, кто присоединился
+checklist-wait = Пригласите их присоединиться
 checklist-meeting = Созовите первое собрание
 checklist-call-meeting = Созвать первое собрание
 checklist-done = Первые шаги пройдены.
 checklist-joined = Присоединились { $joined } из { $total }
+checklist-invite = Пригласить участников
