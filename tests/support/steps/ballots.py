@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
-from datetime import date, datetime
+from datetime import date
 
 from bot.address import telegram_address
-from bot.people.models import Authority, Basis, OrganisationDetails
 from bot.people.accounts.consent import Consent
-from storage.store import Store
+from bot.people.listings.services import add_listing
+from bot.people.models import (
+    ListingDetails,
+    OrganisationStatus,
+    PowerOfAttorney,
+)
+from bot.people.organisations.rules import find_same
+from bot.people.organisations.services import add_organisation
+from bot.ui.request import Request
 from tests.support import users
 from tests.support.snapshots import cached_step
-from tests.support.steps.people import register_organisers
+from tests.support.steps.people import as_organiser, organisation_details, register_organisers
 from tests.support.world import World
 
 QUESTION = "Согласовать проект соглашения об участии в кластере"
@@ -29,8 +36,8 @@ VOTER_BASE = 500
 async def add_voters(world: World, *numbers: int, until: date | None = None) -> None:
     """Register both organisers and insert these demo organisations, without applications.
 
-    Each gets one representative with the account `VOTER_BASE + number`: its head or, if `until` is
-    given, a proxy whose power of attorney ends on that day.
+    Each gets one representative with the account `VOTER_BASE + number` and, if `until` is given,
+    a power of attorney that ends on that day.
     """
     await register_organisers(world)
     for number in numbers:
@@ -47,53 +54,24 @@ async def add_representative(
     if person not in world.telegram.data.people:
         world.telegram.add_person(f"Человек {person}", person_id=person)
 
-    def work(store: Store) -> None:
-        _insert_representative(
-            store, number, person, authority=_authority(until), now=world.clock.now()
-        )
-
-    await world.app.database.transaction(work)
-    await world.starts(person)
-
-
-def _authority(until: date | None) -> Authority:
-    if until is None:
-        return Authority(Basis.HEAD)
-    return Authority(
-        Basis.POWER_OF_ATTORNEY, number="7", issued=date(2026, 1, 12), valid_until=until
-    )
-
-
-def _insert_representative(
-    store: Store, number: int, person: int, *, authority: Authority, now: datetime
-) -> None:
+    power = PowerOfAttorney("7", date(2026, 1, 12), until) if until else None
+    details = ListingDetails(position="Директор", phone="+73830000001", power=power)
     participant = users.participant(number)
-    existing = store.organisations.find_by_inn(participant.inn)
-    details = OrganisationDetails(
-        **{name: getattr(participant, name) for name in OrganisationDetails.__dataclass_fields__}
-    )
-    organisation_id = (
-        existing.id if existing else store.organisations.add(details, votes=participant.voting)
-    )
-    representative = store.people.find_by_address(
-        telegram_address(person)
-    ) or store.people.add_with_identity(
-        telegram_address(person),
-        ref=f"ref-{person}",
-        name=f"Человек {person}",
-        language="ru",
-        now=now,
-    )
-    store.people.record_consent(representative.id, Consent("2026-11", "ru", "ab" * 32, now))
-    store.organisations.add_representative(
-        organisation_id,
-        representative.id,
-        position="Директор",
-        phone="+73830000001",
-        email="org@example.org",
-        authority=authority,
-        now=now,
-    )
+
+    def work(request: Request) -> None:
+        store, address, now = request.store, telegram_address(person), request.now
+        wanted = organisation_details(participant)
+        same = find_same(wanted, store.organisations.list_all())
+        status = OrganisationStatus.VOTES if participant.voting else OrganisationStatus.OBSERVES
+        organisation_id = same.id if same else add_organisation(request, wanted, status)
+        holder = store.people.find_by_address(address) or store.people.add_with_identity(
+            address, ref=f"ref-{person}", name=f"Человек {person}", language="ru", now=now
+        )
+        store.people.record_consent(holder.id, Consent("2026-11", "ru", "ab" * 32, now))
+        add_listing(request, organisation_id, holder.id, None, details)
+
+    await as_organiser(world, work)
+    await world.starts(person)
 
 
 async def draft_ballot(

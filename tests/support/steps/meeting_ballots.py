@@ -114,7 +114,7 @@ async def close_voting(world: World) -> str:
 
 
 async def confirm_results(world: World, person: int = users.SECOND_ORGANISER) -> str:
-    """Have an independent person confirm the provisional results in their latest notice."""
+    """Have a second person confirm the provisional results in their latest notice."""
     return await world.presses(person, "Подтвердить итог")
 
 
