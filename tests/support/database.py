@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from contextlib import AbstractContextManager
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
-from types import MappingProxyType
 from typing import Any
 
 from bot.address import telegram_address
-from bot.people.applications.rules import ApplicationKind
-from bot.people.models import Authority, Basis, OrganisationDetails
+from bot.people.models import (
+    ListingDetails,
+    ListingRole,
+    OrganisationDetails,
+    OrganisationStatus,
+)
 from storage.database import Database
 from storage.sql import RawConnection
 from storage.store import Store
@@ -23,14 +26,6 @@ MINUTE = timedelta(minutes=1)
 MICROSECOND = timedelta(microseconds=1)
 INN = "5499000018"
 OTHER_INN = "5499000025"
-APPLICATION_ANSWERS: Mapping[str, str] = MappingProxyType(
-    {
-        "inn": INN,
-        "ogrn": "1165499000017",
-        "short_name": "АО «Обской медтехнопарк»",
-        "offers": "Чистые помещения\nОфисы — 100 м²",
-    }
-)
 TECHNOPARK = OrganisationDetails(
     inn=INN,
     ogrn="1165499000017",
@@ -44,7 +39,6 @@ TECHNOPARK = OrganisationDetails(
     needs="Резиденты",
     address="630000, г. Новосибирск, ул. Примерная, д. 1",
 )
-HEAD_AUTHORITY = Authority(Basis.HEAD)
 
 
 class DatabaseHarness:
@@ -91,31 +85,18 @@ class DatabaseHarness:
 
         return await self.run(work)
 
-    async def add_application(self, person_id: int, inn: str = INN, **overrides: Any) -> int | None:
-        """Submit an application, by default for a new organisation.
-
-        Returns its id, or None if the repository rejects it.
-        """
-        fields = {"answers": {**APPLICATION_ANSWERS, "inn": inn}, "now": NOW} | overrides
-        kind = fields.pop("kind", ApplicationKind.ORGANISATION)
-        return await self.run(lambda s: s.applications.add(kind, person_id, inn=inn, **fields))
-
     async def add_organisation(self, inn: str = INN) -> int:
         """Add a voting organisation and return its id."""
         details = replace(TECHNOPARK, inn=inn)
-        return await self.run(lambda s: s.organisations.add(details, votes=True))
+        return await self.run(lambda s: s.organisations.add(details, OrganisationStatus.VOTES))
 
     async def add_representative(
-        self, organisation_id: int, person_id: int, **overrides: Any
-    ) -> int | None:
-        """Add a representative, by default the head; return the id, or None if rejected."""
-        fields = {
-            "position": "Директор",
-            "phone": "+73830000001",
-            "email": "org01@example.org",
-            "authority": HEAD_AUTHORITY,
-            "now": NOW,
-        } | overrides
+        self, organisation_id: int, person_id: int, role: ListingRole = ListingRole.MAIN
+    ) -> int:
+        """List a person for an organisation and return the listing's id."""
+        details = ListingDetails(position="Директор", phone="+73830000001")
         return await self.run(
-            lambda s: s.organisations.add_representative(organisation_id, person_id, **fields)
+            lambda s: s.listings.add(
+                organisation_id, person_id, role, details, listed_by=None, now=NOW
+            )
         )
