@@ -32,7 +32,7 @@ from bot.channels.telegram.updates import UpdateReceiver
 from bot.channels.telegram.upload_cache import UploadCache
 from bot.channels.web.actions import WebActions
 from bot.channels.web.limits import RequestLimits
-from bot.channels.web.login import EmailLogin
+from bot.channels.web.login import EmailLimits, EmailLogin, LinkLogin
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.routes import WebRoutes, show_login_by_chat
 from bot.channels.web.sessions import Authenticator, SessionGuard
@@ -48,6 +48,7 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
 from bot.core.inbound.throttling import Throttle
+from bot.core.workers.account_messages import AccountMessageWorker, SendToAddress
 from bot.core.workers.base import Worker, wake_workers_when_due
 from bot.core.workers.cleanup import CleanupWorker
 from bot.core.workers.file_download import FileDownloadWorker
@@ -74,6 +75,8 @@ class App:
     telegram_sender: TelegramSender
     update_receiver: UpdateReceiver
     telegram_outbox: OutboxWorker
+    account_messengers: Sequence[AccountMessageWorker]
+    """One for each configured channel."""
     scheduler: Scheduler
     live_card_updater: LiveCardUpdater
     cleanup: CleanupWorker
@@ -111,7 +114,7 @@ class App:
             workers += [self.telegram_outbox, self.live_card_updater]
         if self.email_outbox:
             workers.append(self.email_outbox)
-        workers += [self.scheduler, self.cleanup, self.upload_reader]
+        workers += [*self.account_messengers, self.scheduler, self.cleanup, self.upload_reader]
         workers.append(Monitor(self.database, self.context, self.metrics, now=self.now))
         workers += [self.minutes_publisher, self.file_fetcher, *extra_workers]
         self.workers[:] = workers
@@ -203,10 +206,12 @@ def build_app(
     )
     outbox = create_outbox(TelegramChannel(sender), limiter, on_sent=throttle.grant_free_press)
     email_outbox = None
+    send_exactly: dict[str, SendToAddress] = {TELEGRAM: TelegramChannel(sender).deliver}
     if mailer:
         attachments = AttachmentCollector(database, files, context.renderer.codec, dispatcher)
         channel = EmailChannel(mailer, database, context, attachments, settings.has_mailbox)
         email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
+        send_exactly[EMAIL] = channel.send_alone
 
     def wake_outboxes() -> None:
         outbox.wake()
@@ -244,6 +249,11 @@ def build_app(
         telegram_sender=sender,
         update_receiver=updates,
         telegram_outbox=outbox,
+        account_messengers=[
+            AccountMessageWorker(database, name, send, now=now)
+            for name, send in send_exactly.items()
+            if name in context.channels
+        ],
         scheduler=Scheduler(
             database,
             context,
@@ -326,10 +336,12 @@ def build_web_routes(
     auth = Authenticator(secret, is_secure=is_secure)
     pages = PageRenderer(dispatcher, app.context, auth, app.throttle)
     sessions = SessionGuard(app.database, auth, now)
-    site = WebRoutes(WebActions(dispatcher, app.database, pages, sessions, app.file_store))
+    actions = WebActions(dispatcher, app.database, pages, sessions, app.file_store)
+    site, login_routes = WebRoutes(actions), LinkLogin(actions).routes
     if send_email is None:
-        login_routes = [Route("/login", partial(show_login_by_chat, pages))]
+        login_routes.append(Route("/login", partial(show_login_by_chat, pages)))
     else:
-        login_routes = EmailLogin(pages, sessions, send_email, public_url, clock).routes
+        login = EmailLogin(actions, send_email, EmailLimits(clock))
+        login_routes += login.routes
     limits = Middleware(RequestLimits, pages, request_clock)
     return [Mount("", routes=[*login_routes, *site.routes], middleware=[limits])]

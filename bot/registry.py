@@ -61,7 +61,7 @@ from bot.meetings.rsvp.handlers import FEATURE as RSVP
 from bot.meetings.running.handlers import FEATURE as RUNNING
 from bot.meetings.scheduling_and_roles.handlers import FEATURE as SCHEDULING
 from bot.meetings.setup_checklist import FEATURE as SETUP_CHECKLIST
-from bot.people.accounts.handlers import show_start
+from bot.people.accounts.start import show_start
 from bot.roadmap.milestones.handlers import FEATURE as MILESTONES
 from bot.roadmap.overview.handlers import FEATURE as ROADMAP_OVERVIEW
 from bot.roadmap.planning.handlers import FEATURE as PLANNING

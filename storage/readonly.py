@@ -8,6 +8,7 @@ from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import TypeVar
 
+from bot.people.accounts.rules import RemovedAddress
 from storage.database import load_queries
 from storage.files import FileRepository
 from storage.migrate import SchemaError, UnsupportedSchemaError, check_schema
@@ -65,11 +66,11 @@ def list_erased_refs(path: Path) -> list[str]:
         return []
 
 
-def list_withdrawn_consents(path: Path) -> list[dict[str, object]]:
-    """Return the consents of removed sign-in methods; [] if the database is unreadable."""
+def list_removed_addresses(path: Path) -> list[RemovedAddress]:
+    """Return the addresses that people removed; [] if the database is unreadable."""
     try:
         with connect_read_only(path) as connection:
-            return AccountRepository(Sql(connection, load_queries())).list_withdrawn_consents()
+            return AccountRepository(Sql(connection, load_queries())).list_removed_addresses()
     except sqlite3.Error:
         return []
 

@@ -1,68 +1,59 @@
-"""Web sessions and used sign-in links. Only the SHA-256 of each token is stored."""
+"""Browser sessions, and the chat's links that start one. Each is named by its token's SHA-256."""
 
 from __future__ import annotations
 
-from datetime import datetime, timedelta
-from hashlib import sha256
+from datetime import datetime
 
 from bot.address import Address
+from bot.people.accounts.rules import Session
 from storage.sql import Repository
-
-_TOUCH_INTERVAL = timedelta(hours=1)
 
 
 class SessionRepository(Repository):
-    """Server-side sessions, which a person can end singly or all at once."""
+    """A session or link ends with its address."""
 
-    def add(self, address: Address, token: str, now: datetime, ttl: timedelta) -> bool:
-        """Start a session for the owner of an address, valid for `ttl`.
+    def add(self, session: str, address: Address | None, expires_at: datetime) -> None:
+        """Start a session: without an address if its owner has not consented yet."""
+        self._insert(session, address or Address("", ""), expires_at, is_link=False)
 
-        Returns False if the session exists or the address is not registered, as before consent.
-        """
-        params = {"token_sha256": _hash_token(token), "now": now, "expires_at": now + ttl}
-        return self._sql.change("insert_session", **params, **address._asdict()) > 0
+    def add_link(self, link: str, address: Address, expires_at: datetime) -> None:
+        self._insert(link, address, expires_at, is_link=True)
 
-    def is_active(self, address: Address, token: str, now: datetime) -> bool:
-        """Return whether the token belongs to an unexpired session of this address."""
-        params = {"token_sha256": _hash_token(token), "now": now, **address._asdict()}
-        return bool(self._sql.value("is_session_active", **params))
+    def _insert(self, token: str, address: Address, expires_at: datetime, *, is_link: bool) -> None:
+        params = {"token": token, "expires_at": expires_at, "is_link": int(is_link)}
+        self._sql.change("insert_session", **params, **address._asdict())
 
-    def touch(self, token: str, now: datetime) -> None:
-        """Update the session's last-seen time, at most hourly. Its expiry is not extended."""
-        self._sql.change(
-            "touch_session", token_sha256=_hash_token(token), now=now, before=now - _TOUCH_INTERVAL
-        )
+    def find(self, session: str, now: datetime) -> Session | None:
+        """Return an unexpired session."""
+        row = self._sql.one("find_session", token=session, now=now, is_link=0)
+        if row is None:
+            return None
+        return Session(Address(row["channel"], row["address"]) if row["address"] else None)
 
-    def end(self, token: str, until: datetime) -> None:
-        """Sign out one browser: delete its session and mark the token as used up to `until`.
+    def find_link(self, link: str, now: datetime) -> Address | None:
+        """Return the address that an unused, unexpired link signs in."""
+        row = self._sql.one("find_session", token=link, now=now, is_link=1)
+        return Address(row["channel"], row["address"]) if row and row["address"] else None
 
-        The mark also covers a visitor who has not consented yet and so has no stored session.
-        """
-        self.mark_token_used(token, until)
-        self._sql.change("delete_session", token_sha256=_hash_token(token))
+    def attach(self, session: str, address: Address, expires_at: datetime) -> None:
+        """Let a session act under a stored address. Does nothing if there is no such session."""
+        params = {"token": session, "expires_at": expires_at}
+        self._sql.change("attach_session", **params, **address._asdict())
 
-    def end_all(self, person_id: int) -> int:
-        """Delete all sessions of a person and return how many there were."""
-        return self._sql.change("delete_sessions_for_person", person_id=person_id)
+    def detach(self, session: str) -> None:
+        """Let a session outlive its address, to be attached to another in the same transaction."""
+        self._sql.change("detach_session", token=session)
+
+    def end(self, session_or_link: str) -> None:
+        self._sql.change("delete_session", token=session_or_link)
+
+    def end_all(self, person_id: int) -> None:
+        """End a person's sessions and unused links."""
+        self._sql.change("delete_sessions_for_person", person_id=person_id)
 
     def is_signed_in(self, person_id: int, now: datetime) -> bool:
-        """Return whether the person has any unexpired web session."""
+        """Return whether the person has an unexpired session or link."""
         return bool(self._sql.value("is_person_signed_in", person_id=person_id, now=now))
 
-    def mark_token_used(self, token: str, expires_at: datetime) -> bool:
-        """Record a single-use token as used until `expires_at`; False if it already was."""
-        digest = _hash_token(token)
-        return self._sql.change("insert_used_token", token_sha256=digest, expires_at=expires_at) > 0
-
-    def is_token_used(self, token: str) -> bool:
-        """Return whether the token is from a used sign-in link or a signed-out browser."""
-        return bool(self._sql.value("is_token_used", token_sha256=_hash_token(token)))
-
     def delete_expired(self, now: datetime) -> None:
-        """Delete expired sessions and the records of used tokens that have expired."""
         self._sql.change("delete_expired_sessions", now=now)
-        self._sql.change("delete_expired_used_tokens", now=now)
-
-
-def _hash_token(token: str) -> str:
-    return sha256(token.encode()).hexdigest()

@@ -38,6 +38,7 @@ from storage.meetings.meetings import MeetingRepository, MeetingRoleRepository
 from storage.meetings.minutes import MinutesRepository
 from storage.meetings.rsvp import RsvpRepository
 from storage.outbox import AttemptRepository, NoticeRepository, OutboxRepository
+from storage.people.account_messages import AccountMessageRepository
 from storage.people.accounts import AccountRepository
 from storage.people.listings import ListingRepository
 from storage.people.non_responders import NonResponderRepository
@@ -63,6 +64,7 @@ def _repository(repository_class: Callable[[Sql], R]) -> cached_property[R]:
 class Store:
     """All repositories, bound to one database connection."""
 
+    account_messages = _repository(AccountMessageRepository)
     accounts = _repository(AccountRepository)
     action_items = _repository(ActionItemRepository)
     agendas = _repository(AgendaRepository)

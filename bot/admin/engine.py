@@ -23,6 +23,7 @@ from bot.admin.progress_bar import ProgressBar
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.people.accounts.rules import RemovedAddress
 from storage import readonly
 from storage.store import Store
 
@@ -59,8 +60,8 @@ class Engine(Protocol):
     def lock(self) -> AbstractContextManager[None]:
         """Keep the bot from starting; raise DataDirLockedError or ClusterOwnedError if it runs."""
 
-    def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
-        """Return the refs of erased people and the withdrawn consents; empty if unreadable."""
+    def list_withdrawals(self) -> tuple[list[str], list[RemovedAddress]]:
+        """Return the refs of erased people and the removed addresses; empty if unreadable."""
 
     def save_unarchived(self, target: Path, error: FatalError, /) -> None:
         """Save the bare database after `back_up` failed with `error`, or refuse with FatalError."""
@@ -127,8 +128,8 @@ class SqliteEngine:
     def lock(self) -> AbstractContextManager[None]:
         return data_dir.exclusive_lock(self._folder)
 
-    def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
-        return readonly.list_erased_refs(self._path), readonly.list_withdrawn_consents(self._path)
+    def list_withdrawals(self) -> tuple[list[str], list[RemovedAddress]]:
+        return readonly.list_erased_refs(self._path), readonly.list_removed_addresses(self._path)
 
     def save_unarchived(self, target: Path, error: FatalError, /) -> None:
         """Leave the main file, so that a start after a crash never creates an empty database."""

@@ -17,6 +17,7 @@ from bot.admin.progress_bar import ProgressBar, show_progress_bar
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.people.accounts.rules import RemovedAddress
 from storage.database import Database, DatabaseUnavailableError, ReadOnlyError, load_queries
 from storage.file_contents import FolderContents
 from storage.migrate import NewerSchemaError, OlderSchemaError, UnsupportedSchemaError
@@ -125,14 +126,14 @@ class PostgresEngine:
             finally:
                 release_ownership(self._owner)
 
-    def list_withdrawals(self) -> tuple[list[str], list[dict[str, object]]]:
+    def list_withdrawals(self) -> tuple[list[str], list[RemovedAddress]]:
         if not self.exists():
             return [], []
         try:
             with self._connect() as connection:
                 store = Store(Sql(connection, load_queries()))
                 erased_refs = store.people.list_erased_refs(EPOCH)
-                return erased_refs, store.accounts.list_withdrawn_consents()
+                return erased_refs, store.accounts.list_removed_addresses()
         except FatalError as error:
             raise self._unsaved_error(error) from None
 

@@ -28,11 +28,12 @@ from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
+from bot.people.accounts.rules import RemovedAddress
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError
 from storage.migrate import NewerSchemaError, SchemaError
-from storage.readonly import has_unsupported_schema, list_erased_refs, list_withdrawn_consents
+from storage.readonly import has_unsupported_schema, list_erased_refs, list_removed_addresses
 from storage.sqlite import open_database
 from storage.store import Store
 
@@ -56,8 +57,8 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
 
     Also restores stored files, repeats later erasures, and holds overdue messages until an
     organiser decides whether to send them. All sessions, signed links, codes and invitations end,
-    because the backup does not know which of them were used or revoked later. Removed sign-in
-    methods stay removed, and ids given out since the backup are not used again, if the current
+    because the backup does not know which of them were used or revoked later. Removed
+    addresses stay removed, and ids given out since the backup are not used again, if the current
     database is readable. A ballot that may have ended since the backup is voided.
 
     Raises:
@@ -92,10 +93,10 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
                 f'cluster is "{settings.cluster_name}"; if it is the same cluster, set '
                 "CLUSTER_NAME to the name in the backup for the time of the restore"
             )
-        erased_refs, consents = engine.list_withdrawals()
+        erased_refs, removed = engine.list_withdrawals()
         engine.log_erasures(erased_refs)
-        consents += _list_earlier_withdrawn_consents(database, folder)
-        asyncio.run(_prepare_database(backup, settings, consents, _list_last_ids(engine), now))
+        removed += _list_earlier_removed_addresses(database, folder)
+        asyncio.run(_prepare_database(backup, settings, removed, _list_last_ids(engine), now))
         previous = _save_present_data(engine, settings, now) if engine.exists() else None
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
         engine.replace(backup.path, folder / FILES_DIR)
@@ -136,19 +137,19 @@ def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Pat
     return Path(name)
 
 
-def _list_earlier_withdrawn_consents(database: Path, folder: Path) -> list[dict[str, object]]:
+def _list_earlier_removed_addresses(database: Path, folder: Path) -> list[RemovedAddress]:
     """Read the databases that restores replaced, and the SQLite file. `folder` is for unpacking."""
     replaced = database.parent.glob(f"{database.name}.replaced-*[0-9]")
     archives = database.parent.glob(f"{database.name}.replaced-*.zip")
     unpacked = [extract_database(archive, folder / archive.stem) for archive in archives]
     paths = (database, *replaced, *unpacked)
-    return [consent for path in paths for consent in list_withdrawn_consents(path)]
+    return [address for path in paths for address in list_removed_addresses(path)]
 
 
 async def _prepare_database(
     backup: UnpackedBackup,
     settings: Settings,
-    consents: list[dict[str, object]],
+    removed: list[RemovedAddress],
     last_ids: dict[str, int],
     now: datetime,
 ) -> None:
@@ -162,8 +163,7 @@ async def _prepare_database(
             erase_person(
                 context, ref, actor_ref=ref, is_reviewed=ref + REVIEWED_SUFFIX in erased_refs
             )
-        for consent in consents:
-            store.accounts.repeat_unlinking(consent, now)
+        store.accounts.repeat_removals(removed)
         store.accounts.revoke_all_credentials(now)
         store.held_messages.start_hold(backup.made_at, now)
         details = {"copied": backup.made_at.isoformat()}

@@ -12,6 +12,7 @@ from bot.ui.pending_responses import ResponseKind
 
 MAX_CODE_CHARS = 22
 Code = Annotated[str, MAX_CODE_CHARS]
+Channel = Annotated[str, 8]
 ClusterRole = Annotated[str, 20]
 
 
@@ -157,6 +158,26 @@ class ShowAccount(Callback, tag="account"):
 
 class AddEmail(Callback, tag="addmail"):
     """Ask for an address, then for the code sent to it."""
+
+
+class EnterCode(Callback, tag="code"):
+    """Show the question about the code, which is typed."""
+
+
+class EditOwnName(Callback, tag="ownname"):
+    pass
+
+
+class RemoveAddress(Callback, tag="rmaddr"):
+    channel: Channel
+
+
+class SignOutEverywhere(Callback, tag="signout"):
+    pass
+
+
+class OpenWebsite(Callback, tag="website"):
+    """Make a single-use link that signs the user in."""
 
 
 # Organisers

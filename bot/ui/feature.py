@@ -258,6 +258,8 @@ class MenuEntry:
 
     is_setting: bool = False
     """Listed under "Settings" instead of in the menu itself."""
+    is_pinned: bool = False
+    """Shown last in the chat, and never moved under "More"."""
 
     def is_visible_to(self, request: Request) -> bool:
         return is_allowed(request.actor, self.permission) and not self.is_hidden(request)
@@ -398,7 +400,7 @@ class Feature:
     """What the weekly digest tells organisations besides their tasks."""
 
     confidential_message_handlers: tuple[MessageHandler, ...] = ()
-    """Answer a message that must not be stored, before any form or other handler. Read-only."""
+    """Answer a message that must not be stored, before any form or other handler."""
 
     text_handlers: Mapping[type[Callback], TextHandler] = field(default_factory=dict)
     """Handle text typed on a screen, by its target. None leaves it to `message_handlers`."""

@@ -89,6 +89,8 @@ class Sender:
     name: str
     """Empty if the channel reports none, as after signing in by email."""
     language_code: str = ""
+    session: str = ""
+    """The name of the browser session that the request came through; "" if there is none."""
 
 
 @dataclass(frozen=True)

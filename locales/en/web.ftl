@@ -1,23 +1,20 @@
 page-sign-in-title = Sign in
-page-sign-in-hint = Enter your email address and we will send you a sign-in link.
+page-sign-in-hint = Enter your email address and we will send you a code. If you are on the list of participants, use the address on that list.
 page-email = Email address
-page-send-email = Send me the link
-page-email-sent = We have sent an email to { $address }. The link in it works for { $minutes } { $minutes ->
-        [one] minute
-       *[other] minutes
-    }. If nothing arrives within a few minutes, check your spam folder.
-page-email-wait = An email has just been sent to this address. Use the link in it, and check your spam folder. You can ask for another in a few minutes.
-page-email-too-many = Too many sign-in emails have been requested. If you have signed in with this address before, yours will still arrive. Otherwise try again in ten minutes.
+page-email-wait = A code has already been sent to this address. Enter it, and check your spam folder. You can ask for another in a few minutes.
 page-email-down = Our mail server did not send the email. Try again in a few minutes; if it fails again, tell the organisers.
-page-send-again = No email has been sent yet. Check the address and press “Send me the link”.
+page-send-again = No code has been sent yet. Check the address and press “Send me a code”.
 page-email-other = No email? Check the address
 page-send-email-again = Send it again
+page-send-code = Send me a code
+page-email-later = A code was recently sent to this address. Enter it where you asked for it, or ask for another in a few minutes.
+page-login-or-chat = Do you use our Telegram bot? Press “Open the website” in its menu.
+page-link-owner = You are signing in as { $name }.
+page-link-switches = You are now signed in as somebody else. The button replaces that sign-in with this one.
+page-link-warning = If somebody sent you this link, do not press the button: close the page.
 page-login = Sign in
-page-login-hint = You are signing in as { $address }.
-page-login-name = Participant: { $name }.
-page-login-warning = If this is not your email address, do not press the button: close the page.
-page-link-expired = This link has already been used or has expired. Request a new one.
-page-logged-out = You are signed out. To come back, ask for a new link.
+page-link-expired = This link has already been used or has expired. Press “Open the website” in the bot’s menu again.
+page-logged-out = You are signed out. To come back, ask for a code.
 page-my-data = My data
 page-logout = Sign out
 page-menu = Menu
@@ -31,16 +28,6 @@ page-return = Go back
 page-too-large = The text is too long or the files are too large. At a time you can send up to { $characters } characters and { $files } files: 20 MB each, 60 MB in total. Shorten the text or send fewer files.
 page-busy = We could not save this. Try again in a minute.
 page-without-file = The file could not be generated. Try again in a few minutes.
-page-email-subject = Your sign-in link
-page-email-body =
-    Open this link to sign in to the cluster’s website.
-
-    { $link }
-
-    It works once, for { $minutes } { $minutes ->
-        [one] minute
-       *[other] minutes
-    }. If you did not request it, ignore this email.
 page-email-failed = The email to { $address } could not be sent. Check the address and try again.
 page-attached = File { $number }
 email-footer = To respond, open a link in this email and sign in with the same address.
@@ -65,7 +52,7 @@ page-search-label = Find a participant or a section, or contact the organisers
 page-search-submit = Send
 page-confirm-title = One more step
 page-login-by-chat-title = Your account
-page-login-by-chat = To open this page, press “Open website” in the bot’s menu.
+page-login-by-chat = To sign in, press “Open the website” in the bot’s menu.
 page-files = Files
 page-press-to-continue = To continue, press “{ $label }”.
 page-about = Subject

@@ -40,8 +40,6 @@ CREATE INDEX people_merged ON people (merged_into_id) WHERE merged_into_id IS NO
 
 -- A person's Telegram account and email address.
 --   verified_at: NULL for an address that others have listed, until its owner enters the emailed code.
---   linkable_until: until when the owner of this email address expects a Telegram account to be linked to it.
---   credentials_revoked_at: sign-in links and link codes sent up to this time are invalid.
 CREATE TABLE identities (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
@@ -49,8 +47,6 @@ CREATE TABLE identities (
     address TEXT NOT NULL,
     verified_at BIGINT,
     unreachable_since BIGINT,
-    linkable_until BIGINT,
-    credentials_revoked_at BIGINT,
     UNIQUE (channel, address),
     UNIQUE (person_id, channel)
 );
@@ -60,7 +56,7 @@ CREATE VIEW reachable_identities AS
 SELECT id, person_id, channel, address FROM identities
 WHERE unreachable_since IS NULL;
 
--- Consent to the processing of personal data, per channel.
+-- Consent to the processing of personal data.
 --   sha256: the hash of the text that was shown.
 CREATE TABLE consents (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -69,47 +65,45 @@ CREATE TABLE consents (
     language TEXT NOT NULL,
     sha256 TEXT NOT NULL,
     agreed_at BIGINT NOT NULL,
-    withdrawn_at BIGINT,
-    channel TEXT NOT NULL DEFAULT 'telegram'
+    withdrawn_at BIGINT
 );
-CREATE UNIQUE INDEX consents_one_in_force ON consents (person_id, channel) WHERE withdrawn_at IS NULL;
+CREATE UNIQUE INDEX consents_one_in_force ON consents (person_id) WHERE withdrawn_at IS NULL;
 
--- Browser sessions. Only the hash of a token is stored.
+-- Browser sessions, and the chat's single-use links that start one. Only the hash of a token is stored.
+--   identity_id: NULL until the visitor has consented; their address is then only in the cookie.
 CREATE TABLE sessions (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    token_sha256 TEXT NOT NULL UNIQUE,
-    identity_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
-    created_at BIGINT NOT NULL,
-    seen_at BIGINT NOT NULL,
+    token_sha256 TEXT PRIMARY KEY,
+    identity_id BIGINT REFERENCES identities (id) ON DELETE CASCADE,
+    is_link BIGINT NOT NULL CHECK (is_link IN (0, 1)),
     expires_at BIGINT NOT NULL
 );
 CREATE INDEX sessions_by_identity ON sessions (identity_id);
 CREATE INDEX sessions_expiring ON sessions (expires_at);
 
-CREATE TRIGGER mark_session_token_used AFTER DELETE ON sessions
-BEGIN
-    INSERT INTO used_tokens (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
-    ON CONFLICT DO NOTHING;
-END;
-
--- Used sign-in links and ended sessions, kept until they expire to prevent reuse.
-CREATE TABLE used_tokens (
-    token_sha256 TEXT PRIMARY KEY,
+-- Emailed codes that have not been entered.
+--   requester: a hash that stands for the browser or Telegram account where the code must be typed.
+--   code_hash: keyed with a secret from outside the database.
+CREATE TABLE sign_in_codes (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    requester TEXT NOT NULL,
+    email TEXT NOT NULL,
+    code_hash TEXT NOT NULL,
+    attempts_left BIGINT NOT NULL,
     expires_at BIGINT NOT NULL
 );
-CREATE INDEX used_tokens_expiring ON used_tokens (expires_at);
+CREATE INDEX sign_in_codes_by_requester ON sign_in_codes (requester);
+CREATE INDEX sign_in_codes_by_hash ON sign_in_codes (code_hash);
 
--- Codes that one identity asked for and another received. They end with either of them.
-CREATE TABLE link_codes (
+-- Codes and account notices that wait to be sent to one exact address, which may be nobody's.
+CREATE TABLE account_messages (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
-    requester_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
-    recipient_id BIGINT NOT NULL REFERENCES identities (id) ON DELETE CASCADE,
-    sha256 TEXT NOT NULL,
-    attempts_left BIGINT NOT NULL,
-    made_at BIGINT NOT NULL
+    channel TEXT NOT NULL,
+    address TEXT NOT NULL,
+    body TEXT NOT NULL,
+    not_before BIGINT NOT NULL,
+    expires_at BIGINT NOT NULL
 );
-CREATE INDEX link_codes_by_requester ON link_codes (requester_id);
-CREATE INDEX link_codes_by_recipient ON link_codes (recipient_id);
+CREATE INDEX account_messages_due ON account_messages (channel, not_before, id);
 
 -- Events that count against a rate limit, even after an erasure.
 --   address_hash: a keyed hash of the address; '' for a limit shared by all addresses.

@@ -1,64 +1,98 @@
-"""Sign-in methods and the codes that link them."""
+"""People's own addresses, the codes that prove them, and joining two records of one person."""
 
 from __future__ import annotations
 
+import json
+from collections.abc import Iterable
+from dataclasses import asdict
 from datetime import datetime
 
 from bot.address import TELEGRAM, Address
-from bot.people.accounts import rules
-from bot.people.accounts.rules import hash_link_code
+from bot.people.accounts.rules import RemovedAddress, SignInCode
 from storage.sql import Repository
+
+ADDRESS_REMOVED = "address removed"
+"""The journal action from which a restore learns what to remove again."""
 
 
 class AccountRepository(Repository):
-    def is_verified(self, address: Address) -> bool:
-        """Return whether the address is someone's verified sign-in method."""
-        return bool(self._sql.value("is_identity_verified", **address._asdict()))
+    def verify_address(self, person_id: int, address: Address, now: datetime) -> None:
+        """Record that a person proved an address, which is theirs already or nobody's."""
+        params = {"person_id": person_id, "now": now, **address._asdict()}
+        self._sql.change("save_verified_identity", **params)
 
-    def unlink_channel(self, person_id: int, channel: str, now: datetime) -> None:
-        """Delete a sign-in method with its consent, sessions, codes and open invitations."""
-        self._sql.change("delete_identity", person_id=person_id, channel=channel)
-        self._sql.change("withdraw_channel_consent", person_id=person_id, channel=channel, at=now)
-        if channel == TELEGRAM:
+    def remove_address(self, person_id: int, channel: str) -> RemovedAddress | None:
+        """Delete a person's address with its sessions; return it if it was a verified one."""
+        params = {"person_id": person_id, "channel": channel}
+        removed = self._sql.find("find_verified_identity", RemovedAddress, **params)
+        if self._sql.change("delete_identity", **params) and channel == TELEGRAM:
             self._sql.change("delete_live_cards_for_person", person_id=person_id)
+        return removed
 
-    def list_withdrawn_consents(self) -> list[dict[str, object]]:
-        """Return `{id, agreed_at, ref, channel, address}`, with the present address, or ""."""
-        return [dict(row) for row in self._sql.all("list_withdrawn_consents")]
+    def list_removed_addresses(self) -> list[RemovedAddress]:
+        """Return the addresses that their owners have removed or replaced, from the journal."""
+        rows = self._sql.all("list_address_removals", pattern=f'%"{ADDRESS_REMOVED}"%')
+        entries = (json.loads(row["entry"]) for row in rows)
+        details = (entry["details"] for entry in entries if entry["action"] == ADDRESS_REMOVED)
+        return [
+            RemovedAddress(each["identity"], datetime.fromisoformat(each["verified_at"]))
+            for each in details
+        ]
 
-    def repeat_unlinking(self, consent: dict[str, object], now: datetime) -> None:
-        """Delete the sign-in method behind a consent that was withdrawn in a later database."""
-        if person_id := self._sql.value("find_owner_of_removed_identity", **consent):
-            self.unlink_channel(person_id, str(consent["channel"]), now)
+    def repeat_removals(self, addresses: Iterable[RemovedAddress]) -> None:
+        """Delete the addresses that were removed in a later database."""
+        for address in addresses:
+            if row := self._sql.one("find_removed_identity", **asdict(address)):
+                self.remove_address(row["person_id"], row["channel"])
 
-    def set_linkable_until(self, address: Address, until: datetime | None) -> None:
-        self._sql.change("update_linkable_until", **address._asdict(), until=until)
+    def absorb(self, person_id: int, *, into_id: int, now: datetime) -> None:
+        """Give another record this one's addresses, consent, staff rights and correspondence.
 
-    def add_link_code(self, requester: Address, email: str, code: str, now: datetime) -> None:
-        """Save a code's hash in place of the requester's last."""
-        self._sql.change("delete_link_codes", until=now - rules.LINK_CODE_TTL)
-        self.spend_attempts(requester, rules.LINK_CODE_ATTEMPTS)
-        params = {"email": email, "sha256": hash_link_code(code), **requester._asdict()}
-        self._sql.change("insert_link_code", **params, attempts=rules.LINK_CODE_ATTEMPTS, now=now)
+        The two must not have addresses on the same channel.
+        """
+        ids = {"source_id": person_id, "target_id": into_id}
+        self._sql.change("absorb_identities", **ids)
+        self._sql.change("absorb_consent", **ids)
+        self._sql.change("absorb_organiser", **ids)
+        self._sql.change("absorb_applications", **ids)
+        self._sql.change("absorb_invitations", **ids)
+        self._sql.change("absorb_inquiries", **ids)
+        self._sql.change("absorb_deliveries", **ids)
+        self._sql.change("absorb_live_cards", **ids)
+        self._sql.change("mark_signed_in", id=into_id, at=now)
+        self._sql.change("mark_person_absorbed", **ids)
+        self._sql.change("end_absorbed_consent", source_id=person_id, now=now)
+        self._sql.change("end_absorbed_organiser", source_id=person_id, now=now)
+        self._sql.change("cancel_absorbed_deliveries", source_id=person_id, now=now)
 
-    def find_link_code(self, requester: Address, now: datetime) -> rules.LinkCode | None:
-        """Return the code that an address asked for; None if it is expired or out of attempts."""
-        since = now - rules.LINK_CODE_TTL
-        return self._sql.find("find_link_code", rules.LinkCode, **requester._asdict(), since=since)
+    def add_code(self, requester: str, code: SignInCode, expires_at: datetime) -> None:
+        params = {"requester": requester, "expires_at": expires_at}
+        self._sql.change("insert_sign_in_code", **params, **asdict(code))
 
-    def spend_attempts(self, requester: Address, count: int) -> None:
-        self._sql.change("spend_link_code_attempts", **requester._asdict(), count=count)
+    def list_codes(self, requester: str, now: datetime) -> list[SignInCode]:
+        """Return the codes that a requester can still enter, oldest first."""
+        return self._sql.list_of("list_sign_in_codes", SignInCode, requester=requester, now=now)
 
-    def revoke_emailed_credentials(self, address: Address, now: datetime) -> None:
-        """End the sign-in links and link codes sent to an address so far."""
-        self._sql.change("revoke_emailed_credentials", **address._asdict(), now=now)
+    def spend_attempt(self, requester: str) -> None:
+        """Count a wrong guess against each of the requester's codes."""
+        self._sql.change("spend_sign_in_code_attempt", requester=requester)
 
-    def is_credential_revoked(self, address: Address, issued_at: datetime) -> bool:
-        return bool(self._sql.value("is_credential_revoked", **address._asdict(), at=issued_at))
+    def delete_codes_of(self, requester: str) -> None:
+        self._sql.change("delete_sign_in_codes_of", requester=requester)
+
+    def delete_codes_sent_to(self, email: str) -> None:
+        self._sql.change("delete_sign_in_codes_sent_to", email=email)
+
+    def delete_code(self, code_hash: str) -> None:
+        self._sql.change("delete_sign_in_code", code_hash=code_hash)
+
+    def delete_expired_codes(self, now: datetime) -> None:
+        self._sql.change("delete_expired_sign_in_codes", now=now)
 
     def revoke_all_credentials(self, now: datetime) -> None:
-        """End everyone's sessions, one-time codes, unfinished invitations and handovers."""
+        """End everyone's sessions, codes, organiser links and open invitations."""
         self._sql.change("delete_all_sessions")
-        self._sql.change("delete_link_codes", until=now)
+        self._sql.change("delete_all_sign_in_codes")
+        self._sql.change("delete_all_account_messages")
         self._sql.change("void_setup_codes", at=now)
         self._sql.change("delete_open_invitations")

@@ -10,8 +10,7 @@ from functools import partial
 from typing import Any
 
 from bot.address import TELEGRAM, Address
-from bot.people.accounts.consent import Consent
-from bot.people.accounts.rules import Identity, RoleFacts
+from bot.people.accounts.rules import Consent, Identity, RoleFacts
 from bot.people.models import Person
 from storage.sql import Repository, from_row
 
@@ -29,7 +28,7 @@ recipient_from_row = partial(from_row, MessageRecipient)
 
 class PersonRepository(Repository):
     def find_role_facts(self, address: Address) -> RoleFacts | None:
-        """Return an address's owner and their roles; None without consent on that channel."""
+        """Return an address's owner and their roles; None unless they proved it and consented."""
         return self._sql.find("find_role_facts", _role_facts_from_row, **address._asdict())
 
     def get(self, person_id: int) -> Person:
@@ -48,7 +47,7 @@ class PersonRepository(Repository):
         return bool(self._sql.value("count_known_addresses", **params) == len(addresses))
 
     def list_identities(self, person_id: int) -> list[Identity]:
-        """Return a person's sign-in methods, oldest first; [] if they never signed in."""
+        """Return a person's addresses, proven or not, oldest first."""
         return self._sql.list_of("list_identities", Identity, person_id=person_id)
 
     def find_by_ref(self, ref: str) -> Person | None:
@@ -96,16 +95,10 @@ class PersonRepository(Repository):
         return self._sql.change("insert_identity", **params) > 0
 
     def record_consent(self, person_id: int, consent: Consent) -> None:
-        """Save a consent, withdrawing any earlier one for the same channel."""
-        params = {"channel": consent.channel, "at": consent.agreed_at}
-        self._sql.change("withdraw_channel_consent", person_id=person_id, **params)
+        """Save a consent in place of any earlier one. From now on the person has signed in."""
+        self._sql.change("withdraw_all_consents", person_id=person_id, at=consent.agreed_at)
         self._sql.change("insert_consent", person_id=person_id, **asdict(consent))
         self._sql.change("mark_signed_in", id=person_id, at=consent.agreed_at)
-        self._sql.change("verify_identity", id=person_id, **params)
-
-    def list_consents(self, person_id: int) -> list[Consent]:
-        """Return the consents in force, oldest first."""
-        return self._sql.list_of("list_consents", Consent, person_id=person_id)
 
     def rename(self, person_id: int, name: str | None) -> None:
         self._sql.change("update_person_name", id=person_id, name=name)

@@ -15,15 +15,6 @@ EXECUTE FUNCTION journal_is_append_only();
 CREATE TRIGGER journal_is_never_deleted BEFORE DELETE OR TRUNCATE ON journal FOR EACH STATEMENT
 EXECUTE FUNCTION journal_is_append_only();
 
-CREATE FUNCTION mark_session_token_used() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-    INSERT INTO used_tokens (token_sha256, expires_at) VALUES (OLD.token_sha256, OLD.expires_at)
-    ON CONFLICT DO NOTHING;
-    RETURN NULL;
-END $$;
-CREATE TRIGGER mark_session_token_used AFTER DELETE ON sessions FOR EACH ROW
-EXECUTE FUNCTION mark_session_token_used();
-
 CREATE FUNCTION delete_finished_upload_file() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN
     DELETE FROM files WHERE reference = OLD.file AND owner_id IS NOT NULL;

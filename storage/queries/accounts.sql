@@ -1,61 +1,137 @@
--- name: is_identity_verified$
--- Whether the address is a sign-in method. A temporary recipient has no consent and does not count.
-SELECT EXISTS (
-    SELECT 1 FROM identities i
-    JOIN consents c ON c.person_id = i.person_id AND c.channel = i.channel AND c.withdrawn_at IS NULL
-    WHERE i.channel = :channel AND i.address = :value
-);
+-- name: save_verified_identity!
+-- Keeps the time of the first proof, and never takes an address from somebody else.
+INSERT INTO identities (person_id, channel, address, verified_at) VALUES (:person_id, :channel, :value, :now)
+ON CONFLICT (channel, address) DO UPDATE
+SET verified_at = COALESCE(identities.verified_at, excluded.verified_at), unreachable_since = NULL
+WHERE identities.person_id = excluded.person_id;
 
--- name: update_linkable_until!
--- NULL means that no Telegram account is expected.
-UPDATE identities SET linkable_until = :until WHERE channel = :channel AND address = :value;
+-- name: find_verified_identity^
+-- A person's proven address on a channel.
+SELECT id AS identity_id, verified_at FROM identities
+WHERE person_id = :person_id AND channel = :channel AND verified_at IS NOT NULL;
 
--- name: insert_link_code!
--- Both addresses must be stored.
-INSERT INTO link_codes (requester_id, recipient_id, sha256, attempts_left, made_at)
-SELECT q.id, r.id, :sha256, :attempts, :now FROM identities q, identities r
-WHERE q.channel = :channel AND q.address = :value AND r.channel = 'email' AND r.address = :email;
+-- name: delete_identity!
+-- Its sessions are deleted with it.
+DELETE FROM identities WHERE person_id = :person_id AND channel = :channel;
 
--- name: find_link_code^
--- The usable code that an address asked for.
-SELECT c.sha256, c.attempts_left, r.address AS email FROM identities q
-JOIN link_codes c ON c.requester_id = q.id
-JOIN identities r ON r.id = c.recipient_id
-WHERE q.channel = :channel AND q.address = :value AND c.attempts_left > 0 AND c.made_at > :since
-    AND (r.credentials_revoked_at IS NULL OR r.credentials_revoked_at < c.made_at)
-    AND NOT EXISTS (SELECT 1 FROM used_tokens s WHERE s.token_sha256 = c.sha256);
-
--- name: revoke_emailed_credentials!
--- Applies to the sign-in links and link codes sent to an address.
-UPDATE identities SET credentials_revoked_at = :now WHERE channel = :channel AND address = :value;
-
--- name: is_credential_revoked$
--- Whether a credential sent to an address at a given time has been revoked since.
-SELECT EXISTS (
-    SELECT 1 FROM identities WHERE channel = :channel AND address = :value AND credentials_revoked_at >= :at
-);
-
--- name: spend_link_code_attempts!
--- Applies to all codes that an address asked for.
-UPDATE link_codes SET attempts_left = attempts_left - :count
-WHERE requester_id = (SELECT id FROM identities WHERE channel = :channel AND address = :value);
-
--- name: delete_link_codes!
--- Those made up to a time.
--- Full scan: holds only the codes of 15 minutes.
-DELETE FROM link_codes WHERE made_at <= :until;
-
--- name: list_withdrawn_consents
--- With the address that the person now has on that channel, if any. Must work on every supported schema.
+-- name: list_address_removals
+-- Candidates, whose action the caller checks.
 -- Full scan: only on restore.
-SELECT c.id, c.agreed_at, p.ref, c.channel, COALESCE(i.address, '') AS address
-FROM consents c JOIN people p ON p.id = c.person_id
-LEFT JOIN identities i ON i.person_id = c.person_id AND i.channel = c.channel
-WHERE c.withdrawn_at IS NOT NULL;
+SELECT entry FROM journal WHERE entry LIKE :pattern ORDER BY id;
 
--- name: find_owner_of_removed_identity$
--- Who still signs in under this consent with an address other than :address. Ids may differ after a restore.
-SELECT p.id FROM consents c JOIN people p ON p.id = c.person_id
-JOIN identities i ON i.person_id = c.person_id AND i.channel = c.channel
-WHERE c.id = :id AND c.agreed_at = :agreed_at AND c.withdrawn_at IS NULL
-    AND p.ref = :ref AND c.channel = :channel AND i.address <> :address;
+-- name: find_removed_identity^
+-- The time tells it from another row with this id, which is possible after a database was lost.
+SELECT person_id, channel FROM identities WHERE id = :identity_id AND verified_at = :verified_at;
+
+-- name: absorb_identities!
+-- Their sessions follow.
+UPDATE identities SET person_id = :target_id WHERE person_id = :source_id;
+
+-- name: absorb_consent!
+-- Unless the target has one in force.
+UPDATE consents SET person_id = :target_id WHERE person_id = :source_id AND withdrawn_at IS NULL
+    AND NOT EXISTS (SELECT 1 FROM consents t WHERE t.person_id = :target_id AND t.withdrawn_at IS NULL);
+
+-- name: end_absorbed_consent!
+-- The target's own consent covers the person.
+UPDATE consents SET withdrawn_at = :now WHERE person_id = :source_id AND withdrawn_at IS NULL;
+
+-- name: absorb_organiser!
+-- Unless the target is one already.
+UPDATE organisers SET person_id = :target_id WHERE person_id = :source_id AND ended_at IS NULL
+    AND NOT EXISTS (SELECT 1 FROM organisers t WHERE t.person_id = :target_id AND t.ended_at IS NULL);
+
+-- name: end_absorbed_organiser!
+-- Both records were organisers.
+UPDATE organisers SET ended_at = :now WHERE person_id = :source_id AND ended_at IS NULL;
+
+-- name: absorb_applications!
+-- A person has one pending application; a second stays with its record, for staff to refuse.
+UPDATE applications SET person_id = :target_id WHERE person_id = :source_id AND (
+    status <> 'pending'
+    OR NOT EXISTS (SELECT 1 FROM applications t WHERE t.person_id = :target_id AND t.status = 'pending')
+);
+
+-- name: absorb_invitations!
+-- Those that the person made.
+-- Full scan: once for a join.
+UPDATE invitations SET made_by = :target_id WHERE made_by = :source_id;
+
+-- name: absorb_inquiries!
+-- So that answers arrive.
+UPDATE inquiries SET person_id = :target_id WHERE person_id = :source_id;
+
+-- name: absorb_deliveries!
+-- Unsent messages, and chat messages that may yet be corrected, unless the target has the same one.
+UPDATE outbox SET person_id = :target_id
+WHERE person_id = :source_id AND (state = 'ready' OR (state = 'sent' AND channel = 'telegram')) AND NOT EXISTS (
+    SELECT 1 FROM outbox t WHERE t.kind = outbox.kind AND t.key = outbox.key AND t.person_id = :target_id
+);
+
+-- name: cancel_absorbed_deliveries!
+-- The target has the same messages.
+UPDATE outbox SET state = 'cancelled', finished_at = :now WHERE person_id = :source_id AND state = 'ready';
+
+-- name: absorb_live_cards!
+-- Only the record that has the Telegram account has any.
+UPDATE live_cards SET person_id = :target_id WHERE person_id = :source_id;
+
+-- name: mark_person_absorbed!
+-- Records absorbed earlier follow, so that one step always leads to the person.
+UPDATE people SET merged_into_id = :target_id WHERE id = :source_id OR merged_into_id = :source_id;
+
+-- name: insert_sign_in_code!
+-- A requester may have several.
+INSERT INTO sign_in_codes (requester, email, code_hash, attempts_left, expires_at)
+VALUES (:requester, :email, :code_hash, :attempts_left, :expires_at);
+
+-- name: list_sign_in_codes
+-- Those that a requester can still enter.
+SELECT email, code_hash, attempts_left FROM sign_in_codes
+WHERE requester = :requester AND attempts_left > 0 AND expires_at > :now ORDER BY id;
+
+-- name: spend_sign_in_code_attempt!
+-- A guess is tried against all of a requester's codes.
+UPDATE sign_in_codes SET attempts_left = attempts_left - 1 WHERE requester = :requester;
+
+-- name: delete_sign_in_codes_of!
+-- One of them was entered.
+DELETE FROM sign_in_codes WHERE requester = :requester;
+
+-- name: delete_sign_in_codes_sent_to!
+-- Full scan: holds only recent codes.
+DELETE FROM sign_in_codes WHERE email = :email;
+
+-- name: delete_sign_in_code!
+-- It came back in an email, or was never sent.
+DELETE FROM sign_in_codes WHERE code_hash = :code_hash;
+
+-- name: delete_expired_sign_in_codes!
+-- Full scan: holds only recent codes.
+DELETE FROM sign_in_codes WHERE expires_at <= :now;
+
+-- name: delete_all_sign_in_codes!
+-- Full scan: once after a restore.
+DELETE FROM sign_in_codes;
+
+-- name: insert_account_message!
+-- Due at once.
+INSERT INTO account_messages (channel, address, body, not_before, expires_at)
+VALUES (:channel, :value, :body, :now, :expires_at);
+
+-- name: find_next_account_message^
+-- The one that is due first.
+SELECT id, address, body, not_before, expires_at FROM account_messages
+WHERE channel = :channel ORDER BY not_before, id LIMIT 1;
+
+-- name: postpone_account_message!
+-- After a failure that may pass.
+UPDATE account_messages SET not_before = :until WHERE id = :id;
+
+-- name: delete_account_message!
+-- It was sent or given up.
+DELETE FROM account_messages WHERE id = :id;
+
+-- name: delete_all_account_messages!
+-- Full scan: once after a restore.
+DELETE FROM account_messages;

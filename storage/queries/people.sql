@@ -1,5 +1,5 @@
 -- name: find_role_facts^
--- The owner of an address and the facts that determine their roles; no row without consent on that channel.
+-- The owner of an address and the facts that determine their roles; no row unless they proved it and consented.
 -- CROSS JOIN fixes the join order: start from the person instead of scanning all participants.
 SELECT
     p.id, p.ref, p.name, p.language, p.signed_in_at IS NOT NULL AS has_signed_in, p.is_shared_mailbox,
@@ -16,15 +16,15 @@ SELECT
     i.unreachable_since IS NOT NULL AS is_unreachable
 FROM identities i
 JOIN people p ON p.id = i.person_id
-JOIN consents c ON c.person_id = i.person_id AND c.channel = i.channel AND c.withdrawn_at IS NULL
-WHERE i.channel = :channel AND i.address = :value;
+WHERE i.channel = :channel AND i.address = :value
+    AND i.verified_at IS NOT NULL AND p.signed_in_at IS NOT NULL AND p.is_shared_mailbox = 0;
 
 -- name: get_person^
 -- Includes erased people.
 SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE id = :id;
 
 -- name: find_person_by_address^
--- Includes group chats and temporary recipients, which have no consent.
+-- Includes group chats, and people who have never signed in.
 SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM identities i JOIN people p ON p.id = i.person_id
 WHERE i.channel = :channel AND i.address = :value;
 
@@ -54,19 +54,11 @@ DELETE FROM identities WHERE channel = :channel AND address = :value;
 -- Keeps the time of the first sign-in.
 UPDATE people SET signed_in_at = :at WHERE id = :id AND signed_in_at IS NULL;
 
--- name: verify_identity!
--- Its owner has proved it.
-UPDATE identities SET verified_at = :at WHERE person_id = :id AND channel = :channel AND verified_at IS NULL;
-
 -- name: insert_identity!
 -- Inserts nothing if the address is taken or the person already has one on this channel.
 INSERT INTO identities (person_id, channel, address, verified_at)
 VALUES (:person_id, :channel, :value, :verified_at)
 ON CONFLICT DO NOTHING;
-
--- name: delete_identity!
--- Its sessions are deleted with it.
-DELETE FROM identities WHERE person_id = :person_id AND channel = :channel;
 
 -- name: is_person_reachable$
 -- On any of the channels in a JSON array.
@@ -76,8 +68,8 @@ SELECT EXISTS (
 );
 
 -- name: list_identities
--- A person's sign-in methods, oldest first.
-SELECT channel, address, verified_at, unreachable_since, linkable_until
+-- A person's addresses, oldest first.
+SELECT channel, address, verified_at, unreachable_since
 FROM identities WHERE person_id = :person_id ORDER BY id;
 
 -- name: delete_identities_for_person!
@@ -86,17 +78,8 @@ DELETE FROM identities WHERE person_id = :person_id;
 
 -- name: insert_consent!
 -- Record which text a person accepted, and when.
-INSERT INTO consents (person_id, channel, version, language, sha256, agreed_at)
-VALUES (:person_id, :channel, :version, :language, :sha256, :agreed_at);
-
--- name: list_consents
--- The consents in force, one per channel.
-SELECT version, language, sha256, agreed_at, channel FROM consents
-WHERE person_id = :person_id AND withdrawn_at IS NULL ORDER BY id;
-
--- name: withdraw_channel_consent!
--- Used when a newer consent replaces it or the identity is unlinked.
-UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND channel = :channel AND withdrawn_at IS NULL;
+INSERT INTO consents (person_id, version, language, sha256, agreed_at)
+VALUES (:person_id, :version, :language, :sha256, :agreed_at);
 
 -- name: withdraw_all_consents!
 -- The rows remain as evidence that consent was given.

@@ -21,7 +21,8 @@ import httpx
 
 from bot.address import email_address, telegram_address
 from bot.channels.email.poller import POLL_INTERVAL_SECONDS
-from bot.channels.web.sessions import SESSION_TTL, Authenticator, Visitor
+from bot.channels.web.sessions import Authenticator, Visitor
+from bot.people.accounts.rules import SESSION_TTL
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.actions import choose_option
@@ -117,11 +118,11 @@ async def _create_signed_in_members(folder: Path) -> dict[int, Visitor]:
     secret_file.touch(mode=0o600)
     secret_file.write_text(SECRET, encoding="utf-8")
     members = range(1, MEMBERS + 1)
-    sessions = {id_: AUTH.create_visitor(telegram_address(account_of(id_))) for id_ in members}
+    sessions = {id_: Visitor.new(telegram_address(account_of(id_))) for id_ in members}
 
     def sign_in(store: Store) -> None:
         for visitor in sessions.values():
-            store.sessions.add(visitor.address, visitor.session_key, datetime.now(UTC), SESSION_TTL)
+            store.sessions.add(visitor.session, visitor.address, datetime.now(UTC) + SESSION_TTL)
 
     database = await open_database(database_path)
     await database.transaction(sign_in)
@@ -175,7 +176,7 @@ def attack(port: int) -> None:
     would keep all the others from the bot too.
     """
     resource.setrlimit(resource.RLIMIT_NOFILE, (2 * UNFINISHED_REQUESTS,) * 2)
-    visitor = AUTH.create_visitor(email_address("mallory@example.org"))
+    visitor = Visitor.new(email_address("mallory@example.org"))
     headers = _headers(visitor) | {"content-type": "application/x-www-form-urlencoded"}
     text = f"page={AUTH.create_csrf_token(visitor)}&text={'a' * 1_000_000}".encode()
     connections: deque[socket.socket] = deque(maxlen=UNFINISHED_REQUESTS)

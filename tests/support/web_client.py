@@ -15,7 +15,8 @@ from starlette.applications import Starlette
 
 from bot.address import telegram_address
 from bot.app import build_web_routes
-from bot.channels.web.sessions import SESSION_TTL, Authenticator
+from bot.channels.web.sessions import Authenticator, Visitor
+from bot.people.accounts.rules import SESSION_TTL
 
 if TYPE_CHECKING:
     from playwright.async_api import SetCookieParam
@@ -33,9 +34,9 @@ async def create_session_cookie(world: World, account: int, url: str) -> SetCook
     """Open a session for a Telegram account; return its Playwright cookie for plain HTTP."""
     authenticator, now = Authenticator(SECRET, is_secure=False), world.clock.now()
     address = telegram_address(account)
-    visitor = authenticator.create_visitor(address)
+    visitor = Visitor.new(address)
     await world.app.database.transaction(
-        lambda store: store.sessions.add(address, visitor.session_key, now, SESSION_TTL)
+        lambda store: store.sessions.add(visitor.session, address, now + SESSION_TTL)
     )
     return {
         "name": authenticator.cookie_name,
@@ -52,6 +53,12 @@ async def telegram_user_browser(world: World, account: int) -> WebClient:
     return browser
 
 
+def find_emailed_code(text: str) -> str:
+    """Return the sign-in code in the text of an email, or ""."""
+    match = re.search(r"(?:Одноразовый код|One-time code): (\d{8})", text)
+    return match[1] if match else ""
+
+
 class FakeMailer:
     """Collects outgoing emails by recipient address instead of sending them."""
 
@@ -63,7 +70,7 @@ class FakeMailer:
 
 
 class WebSite:
-    """The web interface of a world, with the mailer that receives its sign-in links."""
+    """The web interface of a world, with the mailer that receives its sign-in codes."""
 
     def __init__(
         self, world: World, address: str = PUBLIC_URL, *, limit_rate: bool = False
@@ -145,13 +152,22 @@ class WebClient:
         return self._load(await self.client.post(form.action, **options))
 
     async def logs_in(self, email: str, path: str = "/") -> Self:
-        """Open `path`, request a sign-in email and follow its link."""
-        await self.opens(path)
-        await self.submits(self.forms[0], email=email)
-        [link] = re.findall(r"https?://\S+", self.site.mail.emails[email][-1].text)
-        await self.opens(link)
-        await self.presses("Войти")
+        """Open `path`, ask for a code and enter it."""
+        await self.asks_for_code(email, path)
+        await self.enters_code(email)
         return self
+
+    async def asks_for_code(self, email: str, path: str = "/login") -> str:
+        await self.opens(path)
+        return await self.submits(self.forms[0], email=email)
+
+    async def enters_code(self, email: str) -> str:
+        """Type the code of the latest email to an address into the page that asks for it."""
+        return await self.types_code(find_emailed_code(self.site.mail.emails[email][-1].text))
+
+    async def types_code(self, text: str) -> str:
+        [form] = [form for form in self.forms if "code" in form.inputs]
+        return await self.submits(form, code=text)
 
     def button(self, label: str) -> HtmlForm:
         """Return the first form or link with exactly this label, or fail the test."""

@@ -142,6 +142,16 @@ class EmailChannel:
     def _to_url(self, callback_data: str) -> str:
         return self.app.public_url + urls.to_path(self.app.renderer.codec, callback_data)
 
+    async def send_alone(self, to: Address, rendered: RenderedScreen) -> None:
+        """Send a code or an account notice: outside any thread, and with plain links."""
+        app = self.app
+        email = render_email(
+            rendered,
+            to_url=lambda data: app.public_url + urls.to_path(app.renderer.codec, data),
+            footer="",
+        )
+        await self.mailer.send(to, email)
+
     async def reply_to_unknown_sender(self, to: Address, in_reply_to: str) -> None:
         """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
         body = self.app.in_default_language(

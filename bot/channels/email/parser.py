@@ -37,9 +37,7 @@ MAX_SUBJECT_CHARS = 500
 MAX_TEXT_CHARS = 1_000_000
 MAX_CREDENTIALS = 100
 
-LOGIN_NONCE_PREFIX = "signin"
-_LOGIN_NONCE = re.compile(LOGIN_NONCE_PREFIX.encode() + rb"[0-9a-f]{32}")
-_LINK_CODE = re.compile(rb"\b\d{8}\b")
+_SIGN_IN_CODE = re.compile(rb"\b\d{8}\b")
 _OUR_MESSAGE_ID = r"\b([0-9]{1,15}\.[0-9a-f]{20})@"
 _AUTO_REPLY_HEADERS = ("X-Autoreply", "X-Autorespond", "X-Auto-Reply")
 _AUTO_REPLY_SUBJECT = re.compile(
@@ -76,7 +74,7 @@ class IncomingEmail:
     is_verified: bool = False
     """Our own mail server confirms that it came from the sender's domain."""
     credentials: Sequence[str] = ()
-    """Whatever in it may be a link code or the nonce of a sign-in link."""
+    """Whatever in it may be a sign-in code."""
 
     @property
     def sender(self) -> Address:
@@ -125,7 +123,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         is_forged = not server and _FAILED_CHECK.search(str(message["Authentication-Results"]))
         is_gone = bounces.is_unknown_mailbox(report) and not is_forged
         gone = map(_decode_domain, bounces.ADDRESS.findall(report) if is_gone else [])
-        return Bounce(returned_id, sorted(set(gone)), _find_credentials(message, content))
+        return Bounce(returned_id, sorted(set(gone)), _find_credentials(message))
     message_id = body.read_header(message, "Message-ID")
     if not re.fullmatch(r"<[!-~]+>", message_id) or len(message_id) > MAX_MESSAGE_ID_CHARS:
         message_id = f"<{sha256(content).hexdigest()}@unnamed>"
@@ -210,13 +208,11 @@ def _find_returned_id(message: Message, content: bytes) -> str | None:
     return match[1] if match else None
 
 
-def _find_credentials(message: Message, source: bytes) -> tuple[str, ...]:
-    """Search the decoded parts and `source`, ignoring line wrapping, quoting and UTF-16."""
-    parts = [(part.get_content_maintype(), body.read_bytes(part)) for part in message.walk()]
-    everything = b"".join([source, *(content for _, content in parts)])
-    nonces = _LOGIN_NONCE.findall(everything.translate(None, b"\0\t\r\n >="))
-    codes = _LINK_CODE.findall(b" ".join(content for kind, content in parts if kind == "text"))
-    return tuple(dict.fromkeys(map(bytes.decode, nonces + codes)))[:MAX_CREDENTIALS]
+def _find_credentials(message: Message) -> tuple[str, ...]:
+    """Search the text parts, including those of attached and returned emails."""
+    texts = (part for part in message.walk() if part.get_content_maintype() == "text")
+    codes = _SIGN_IN_CODE.findall(b" ".join(map(body.read_bytes, texts)))
+    return tuple(dict.fromkeys(map(bytes.decode, codes)))[:MAX_CREDENTIALS]
 
 
 def _file_name(part: Message) -> str:

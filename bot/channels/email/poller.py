@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import partial
 
 import structlog
@@ -14,13 +14,13 @@ from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, IncomingEmail
 from bot.core.inbound.quarantine import Quarantine
 from bot.core.workers.base import Worker
+from bot.people.accounts.codes import revoke_codes
 from bot.threads import wait_for_event
+from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 POLL_INTERVAL_SECONDS = 30.0
-REVOCATION_TTL = timedelta(hours=1)
-"""Longer than any emailed link or code is valid."""
 
 log = structlog.get_logger("veche.mailbox")
 
@@ -92,9 +92,8 @@ class MailboxPoller(Worker):
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
     def _revoke(self, credentials: Sequence[str], store: Store) -> None:
-        """Use up the links and codes that came back, whoever sent them: staff can read them."""
-        for credential in credentials:
-            store.sessions.mark_token_used(credential, self._now() + REVOCATION_TTL)
+        """Cancel the sign-in codes that came back, whoever sent them: staff can read them."""
+        revoke_codes(Context(self._now(), store, self._receiver.app), credentials)
 
     def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""

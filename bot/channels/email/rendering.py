@@ -99,15 +99,6 @@ def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator
         yield (" · " if block.columns else "\n").join(parts)
 
 
-def render_link_email(subject: str, body: str, *, link: str, label: str) -> OutgoingEmail:
-    """Build an email whose HTML version shows `link` as a button with `label`.
-
-    The plain-text `body` must contain `link` exactly once.
-    """
-    before, after = (_escape(part.strip()) for part in body.split(link))
-    return OutgoingEmail(subject, body, _layout_html(before, _button_html(label, link), after))
-
-
 def _layout_html(body: str, buttons: str, footer: str) -> str:
     return (
         f'<div style="{_CONTAINER_STYLE}"><div style="{_BODY_STYLE}">{body}</div>{buttons}'

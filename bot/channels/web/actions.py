@@ -7,7 +7,7 @@ import re
 import secrets
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from starlette.requests import Request
@@ -31,6 +31,7 @@ from bot.core.inbound.events import (
     derive_update_id,
 )
 from bot.core.inbound.reply import Reply
+from bot.people.callbacks import GiveConsent
 from bot.refusal import Refusal
 from bot.ui.feature import Command
 from bot.ui.forms.callbacks import ResumeForm
@@ -47,6 +48,7 @@ _MESSAGE_IDS_PER_POST = 100
 _MAX_REFILLED_CHARS = 4 * MAX_MESSAGE_UTF16_UNITS
 """Characters of a refused text that are put back into its field for the user to shorten."""
 
+_START_LINK_PATH = "/c/start/"
 _COMMAND = re.compile(r"/([a-z_]+)(?: (.*))?")
 
 
@@ -101,12 +103,35 @@ class WebActions:
             markup, now = html.escape(text, quote=False), self.sessions.now()
             message = TextMessage(text, now, markup, self.next_message_id(), target=target)
             reply = await self.handle(request, visitor, message)
+            is_accepted = not reply.refused and (reply.takes_text or reply.rendered.source)
+            if is_accepted and data in {"", target}:
+                return await self.redirect_to_reply(request, visitor, reply)
             if reply.refused or not reply.takes_text:
                 return await self._return_with_text(request, visitor, reply)
-            if data in {"", target}:
-                return await self.redirect_to_reply(request, visitor, reply)
         event = ButtonPress(data or target, "", message_id=page_message_id(csrf_token))
-        return await self._dispatch(request, visitor, event)
+        reply = await self.handle(request, visitor, event)
+        is_consent = isinstance(self.pages.app_context.renderer.codec.find(data), GiveConsent)
+        if is_consent and not reply.refused and (visitor.next_path != "/" or visitor.pending_data):
+            return await self.continue_after_sign_in(request, visitor)
+        return await self.redirect_to_reply(request, visitor, reply)
+
+    async def continue_after_sign_in(self, request: Request, visitor: Visitor) -> Response:
+        """Set the session cookie, and do what the visitor signed in for.
+
+        If they have yet to consent, that waits in the cookie. A start link asks for consent itself.
+        """
+        is_registered = (await self.pages.read_as(visitor, basic_viewer)).is_registered
+        if not (is_registered or visitor.next_path.startswith(_START_LINK_PATH)):
+            response = redirect("/")
+            self.sessions.auth.set_session_cookie(response, visitor)
+            return response
+        arrived = replace(visitor, next_path="/", pending_data="")
+        response = redirect(visitor.next_path)
+        if is_registered and visitor.pending_data:
+            reply = await self.handle(request, arrived, ButtonPress(visitor.pending_data, ""))
+            response = await self.redirect_to_reply(request, arrived, reply, visitor.next_path)
+        self.sessions.auth.set_session_cookie(response, arrived)
+        return response
 
     async def submit_message(self, request: Request, visitor: Visitor) -> Response:
         """Handle the search field's text like a chat message; redirect to the reply."""
@@ -131,7 +156,8 @@ class WebActions:
         """Run the handler and commit. The reply is only an alert if the database is busy."""
         form = await read_form(request)
         fingerprint = "".join(f"{name}={value};" for name, value in form.multi_items())
-        fingerprint += request.url.query + type(event).__name__  # one post may make two events
+        pressed = event.data if isinstance(event, ButtonPress) else type(event).__name__
+        fingerprint += request.url.query + pressed  # one post may make two events
         if self.dispatcher.is_confidential(event):  # its hash is stored; votes are idempotent
             fingerprint = secrets.token_hex()
         try:
@@ -141,13 +167,18 @@ class WebActions:
             return self.alert_reply(viewer, Text("page-busy"))
         return reply or Reply(RenderedScreen(""))
 
-    async def redirect_to_reply(self, request: Request, visitor: Visitor, reply: Reply) -> Response:
-        """Redirect to the page that shows a reply. One without text stays on the same page."""
+    async def redirect_to_reply(
+        self, request: Request, visitor: Visitor, reply: Reply, referrer: str = ""
+    ) -> Response:
+        """Redirect to the page that shows a reply. One without text stays on the same page.
+
+        `referrer` stands in for the page that was posted from.
+        """
         screens = self.pages.screens
         response = redirect("/")
         visitor = await self.sessions.refresh_session(visitor, response)
         viewer = await self.pages.read_as(visitor, basic_viewer)
-        referrer = referring_url(request)
+        referrer = referrer or referring_url(request)
         confirmation = screens.find(visitor.session_key, viewer.access, referrer.partition("?")[0])
         origin = confirmation.origin if confirmation else referrer
         source = self.pages.app_context.renderer.codec.find(reply.rendered.source)

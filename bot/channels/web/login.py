@@ -1,13 +1,13 @@
-"""Sign-in by a one-time link sent by email."""
+"""Signing in to the website: by an emailed code, or by the chat's single-use link."""
 
 from __future__ import annotations
 
 import secrets
 from collections.abc import Awaitable, Callable
-from dataclasses import dataclass, replace
-from datetime import datetime, timedelta
+from contextlib import suppress
+from dataclasses import dataclass
 from functools import partial
-from urllib.parse import quote
+from typing import TypeVar
 
 import structlog
 from starlette.background import BackgroundTask
@@ -15,202 +15,316 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.address import Address, canonical_mailbox, email_address
-from bot.channels.email.parser import LOGIN_NONCE_PREFIX
-from bot.channels.email.rendering import OutgoingEmail, render_link_email
+from bot.address import TELEGRAM, Address, canonical_mailbox, email_address
+from bot.channels.email.rendering import OutgoingEmail, render_email
+from bot.channels.web.actions import WebActions
 from bot.channels.web.limits import RateLimit
-from bot.channels.web.rendering import PageRenderer
+from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import (
-    LoginLink,
-    SessionGuard,
+    CodeRequest,
+    Visitor,
     is_same_origin,
     read_form_field,
     read_next_path,
 )
 from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.core.http_server import client_network
-from bot.core.inbound.recent_dict import RecentDict
+from bot.people.accounts import codes, rules, services, views
+from bot.people.models import Person
 from bot.refusal import Refusal
-from bot.ui.i18n import Language, refusal_text
-from bot.ui.parsing import phone_and_email
+from bot.ui.i18n import refusal_text
+from bot.ui.parsing.phone_and_email import parse_email
+from bot.ui.request import Context
+from bot.ui.screen import Text
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 
-LOGIN_LINK_MINUTES = 20
-LOGIN_LINK_TTL = timedelta(minutes=LOGIN_LINK_MINUTES)
 EMAILS_PER_MAILBOX = 3
+EMAILS_PER_ADDRESS = 12
 EMAILS_PER_NETWORK = 60
+CODE_PATH = "/login/code"
 _MAX_ENTERED_CHARS = 1000
+_MAX_REFILLED_CHARS = 100
+_CODE_PAGE_NOTES = {"wait": "page-email-wait", "many": "code-only-if-known"}
+"""What the parameter `note` of the code page may say."""
+
+T = TypeVar("T")
 
 log = structlog.get_logger("veche.login")
 
 
+class EmailLimits:
+    """How often codes may be emailed.
+
+    A code works only in the browser that asked for it, so a limit that others can use up would
+    lock the owner of an address out. The strict limits therefore count per network, or do not
+    apply to the addresses that the cluster knows.
+    """
+
+    def __init__(self, clock: Callable[[], float]) -> None:
+        """`clock` returns monotonic seconds."""
+        limit = partial(RateLimit, clock)
+        self._repeats = limit(burst=1, interval_seconds=60)
+        self._addresses_by_network = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
+        self._addresses = limit(burst=EMAILS_PER_ADDRESS, interval_seconds=180)
+        self._mailboxes = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
+        self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=60)
+
+    def charge_address(self, email: str, network: str) -> bool:
+        """Count a request, unless it is over a limit that holds for every address."""
+        return _charge_all(self._of_address(email, network))
+
+    def charge_shared(self, email: str, network: str) -> bool:
+        """Count an email, unless it is over a limit that holds only for unknown addresses."""
+        return _charge_all([(self._mailboxes, canonical_mailbox(email)), (self._networks, network)])
+
+    def refund(self, email: str, network: str) -> None:
+        """Stop counting an email that was not sent, or whose code its recipient has entered."""
+        mailbox = (self._mailboxes, canonical_mailbox(email))
+        for limit, key in (*self._of_address(email, network), mailbox):
+            limit.charge(key, -1)
+
+    def _of_address(self, email: str, network: str) -> list[tuple[RateLimit, str]]:
+        pair = f"{network} {email}"
+        return [(self._repeats, pair), (self._addresses_by_network, pair), (self._addresses, email)]
+
+
+def _charge_all(limits: list[tuple[RateLimit, str]]) -> bool:
+    if not all(limit.allows(key) for limit, key in limits):
+        return False
+    for limit, key in limits:
+        limit.charge(key)
+    return True
+
+
 @dataclass
 class EmailLogin:
-    """Routes for signing in with a one-time link sent by email."""
+    """The routes that email a code and take it. No response tells whether an address is known."""
 
-    pages: PageRenderer
-    sessions: SessionGuard
+    actions: WebActions
     send_email: Callable[[Address, OutgoingEmail], Awaitable[None]]
-    public_url: str
-    clock: Callable[[], float]
-    """Returns monotonic seconds."""
-
-    def __post_init__(self) -> None:
-        # Shorter than a link's life, so whoever is refused for their address has a working link.
-        interval = LOGIN_LINK_TTL.total_seconds() / 2
-        self._repeats = RateLimit(self.clock, burst=1, interval_seconds=60)
-        self._addresses = RateLimit(self.clock, burst=EMAILS_PER_MAILBOX, interval_seconds=interval)
-        self._mailboxes = RateLimit(self.clock, burst=EMAILS_PER_MAILBOX, interval_seconds=interval)
-        self._networks = RateLimit(self.clock, burst=EMAILS_PER_NETWORK, interval_seconds=60)
-        self._last_link_at: RecentDict[str, datetime] = RecentDict(10_000)
+    limits: EmailLimits
 
     @property
     def routes(self) -> list[Route]:
         return [
-            Route("/login", self._show_form),
-            Route("/login", self._send_link, methods=["POST"]),
-            Route("/login/{link}", self._show_confirmation),
-            Route("/login/{link}", self._sign_in, methods=["POST"]),
+            Route("/login", self._show_email_form),
+            Route("/login", self._submit_email, methods=["POST"]),
+            Route(CODE_PATH, self._show_code_form),
+            Route(CODE_PATH, self._submit_code, methods=["POST"]),
         ]
 
-    async def _show_form(self, request: Request) -> Response:
-        """Show the form, with the address filled in if an emailed invitation leads here."""
-        address = ""
-        is_signed_out = "left" in request.query_params
-        return await self._render_page(request, "", address=address, is_signed_out=is_signed_out)
-
-    async def _send_link(self, request: Request) -> Response:
-        """Send a link; the response does not reveal whether the address is registered."""
-        entered = (await read_form_field(request, "email"))[:_MAX_ENTERED_CHARS]
-        language = self.pages.browser_language(request)
-        if not is_same_origin(request):
-            return await self._render_page(request, "page-send-again", address=entered[:100])
-        try:
-            email = phone_and_email.parse_email(entered).lower()
-        except Refusal as refusal:
-            translator = self.pages.app_context.renderer.translator
-            message = translator.to_plain_text(refusal_text(refusal), language)
-            address = refusal.suggestion or entered[:100]
-            return await self._render_page(request, "", address=address, message=message)
+    async def _show_email_form(self, request: Request) -> Response:
+        """Show the form, filled in from the parameter `email`; skip it if that user is here."""
+        email = request.query_params.get("email", "")[:_MAX_REFILLED_CHARS]
         next_path = await read_next_path(request)
-        nonce = LOGIN_NONCE_PREFIX + secrets.token_hex(16)
-        token = self.sessions.auth.create_login_token(LoginLink(email, nonce, self.sessions.now()))
-        link = f"{self.public_url.rstrip('/')}/login/{token}?next={quote(next_path)}"
-        # Replies and forwards repeat the Message-ID even if they hide the link, and so revoke it.
-        outgoing = replace(self._login_email(language, link), message_id=nonce)
-        return await self._send_within_limits(request, email, outgoing)
+        visitor = await self.actions.sessions.find_visitor(request)
+        if visitor and visitor.address == email_address(email):
+            return redirect(next_path)
+        return self._email_page(request, email, next_path)
 
-    async def _send_within_limits(
-        self, request: Request, email: str, message: OutgoingEmail
+    async def _submit_email(self, request: Request) -> Response:
+        entered = (await read_form_field(request, "email"))[:_MAX_ENTERED_CHARS]
+        refilled, next_path = entered[:_MAX_REFILLED_CHARS], await read_next_path(request)
+        if not is_same_origin(request):
+            return self._email_page(request, refilled, next_path, Text("page-send-again"))
+        try:
+            email = parse_email(entered).lower()
+        except Refusal as refusal:
+            refilled = refusal.suggestion or refilled
+            return self._email_page(request, refilled, next_path, refusal_text(refusal))
+        earlier = self.actions.sessions.auth.read_code_request(request)
+        if earlier and earlier.email == email and await read_form_field(request, "again"):
+            return await self.ask_for_code(
+                request, email, next_path=earlier.next_path, pending_data=earlier.pending_data
+            )
+        return await self.ask_for_code(request, email, next_path=next_path)
+
+    async def ask_for_code(
+        self, request: Request, email: str, *, next_path: str, pending_data: str = ""
     ) -> Response:
-        """Apply the limits per address, mailbox and network, which anybody can use up.
+        """Email a code for this browser, within the limits, and lead to the field for it.
 
-        A registered address still gets a working link, but only after the response, so that neither
-        the page nor its timing reveals who is registered.
+        Args:
+            request: A POST whose origin the caller has checked.
+            email: A valid address in lower case.
+            next_path: The local page to open after the code, and after consent if it is needed.
+            pending_data: An encoded callback to press at that point, or "".
         """
-        if not (self._repeats.allows(email) and self._addresses.allows(email)):
-            response = await self._render_page(request, "page-email-wait", address=email)
-            response.background = BackgroundTask(self._replace_revoked_link, email, message)
+        auth, network = self.actions.sessions.auth, client_network(request.client)
+        earlier = auth.read_code_request(request)
+        browser_key = earlier.browser_key if earlier else secrets.token_urlsafe()
+        asked = CodeRequest(browser_key, email, next_path, pending_data)
+        failure_page = partial(self._email_page, request, email, next_path)
+        if not self.limits.charge_address(email, network):
+            if not (earlier and earlier.email == email):
+                return failure_page(Text("page-email-later"))
+            return self._to_code_page(asked, "?note=wait")
+        try:
+            code = await _transact(
+                self.actions, lambda context: codes.issue_code(context, asked.requester, email)
+            )
+        except DatabaseUnavailableError:
+            self.limits.refund(email, network)
+            return failure_page(Text("page-busy"))
+        message = self._code_email(request, code)
+        if not self.limits.charge_shared(email, network):
+            response = self._to_code_page(asked, "?note=many")
+            # After the response, so that its timing does not reveal who is known either.
+            response.background = BackgroundTask(self._send_if_known, email, message)
             return response
-        self._last_link_at[email] = self.sessions.now()
-        network, mailbox = client_network(request.client), canonical_mailbox(email)
-        self._repeats.charge(email)
-        self._addresses.charge(email)
-        if not (self._networks.allows(network) and self._mailboxes.allows(mailbox)):
-            response = await self._render_page(request, "page-email-too-many", address=email)
-            response.background = BackgroundTask(self._send_if_registered, email, message)
-            return response
-        self._networks.charge(network)
-        self._mailboxes.charge(mailbox)
-        if error_key := await self._try_send(email, message):
-            self._repeats.charge(email, -1)
-            self._refund(email)
-            return await self._render_page(request, error_key, address=email)
-        return await self._render_page(request, "page-email-sent", address=email, is_sent=True)
+        if error := await self._try_send(email, message):
+            self.limits.refund(email, network)
+            await _transact(self.actions, lambda context: codes.revoke_codes(context, [code]))
+            return failure_page(error)
+        return self._to_code_page(asked)
 
-    async def _replace_revoked_link(self, email: str, message: OutgoingEmail) -> None:
-        """Send one email per revocation, which anybody can cause with a forged email."""
-        since = self._last_link_at.get(email, self.sessions.now())
-        self._last_link_at[email] = self.sessions.now()
-        if await self.sessions.is_link_revoked(email, since):
-            await self._try_send(email, message)
+    def _to_code_page(self, asked: CodeRequest, query: str = "") -> Response:
+        response = redirect(CODE_PATH + query)
+        self.actions.sessions.auth.set_code_request(response, asked)
+        return response
 
-    async def _send_if_registered(self, email: str, message: OutgoingEmail) -> None:
+    def _code_email(self, request: Request, code: str) -> OutgoingEmail:
+        app, language = self.actions.pages.app_context, self.actions.pages.browser_language(request)
+        message = views.code_email(app.cluster_name, code, Text("code-email-to-sign-in"))
+        return render_email(app.renderer.render(message, language), to_url=str, footer="")
+
+    async def _send_if_known(self, email: str, message: OutgoingEmail) -> None:
         address = email_address(email)
-        if await self.sessions.database.read(lambda store: store.accounts.is_verified(address)):
+        if await self.actions.database.read(lambda store: store.people.find_by_address(address)):
             await self._try_send(email, message)
 
-    async def _try_send(self, email: str, message: OutgoingEmail) -> str:
-        """Return the locale key of the reason why the email was not sent; "" if it was."""
+    async def _try_send(self, email: str, message: OutgoingEmail) -> Text | None:
+        """Return why the email was not sent; None if it was."""
         try:
             await self.send_email(email_address(email), message)
         except DeliveryError as error:
             log.warning("sign-in email failed", reason=error.failure.detail)
-            is_bad_address = error.failure.outcome is SendOutcome.RECIPIENT_GONE
-            return "page-email-failed" if is_bad_address else "page-email-down"
-        return ""
+            if error.failure.outcome is SendOutcome.RECIPIENT_GONE:
+                return Text.of("page-email-failed", address=email)
+            return Text("page-email-down")
+        return None
 
-    def _refund(self, email: str) -> None:
-        """Stop counting an email that was not sent, or whose link its recipient has used."""
-        self._addresses.charge(email, -1)
-        self._mailboxes.charge(canonical_mailbox(email), -1)
+    async def _show_code_form(self, request: Request) -> Response:
+        asked = self.actions.sessions.auth.read_code_request(request)
+        if asked is None:
+            return redirect("/login")
+        note = _CODE_PAGE_NOTES.get(request.query_params.get("note", ""))
+        return self._code_page(request, asked, note=Text(note) if note else None)
 
-    def _login_email(self, language: Language, link: str) -> OutgoingEmail:
-        translate = self.pages.translate
-        body = translate("page-email-body", language, link=link, minutes=LOGIN_LINK_MINUTES)
-        subject = translate("page-email-subject", language)
-        return render_link_email(subject, body, link=link, label=translate("page-login", language))
-
-    async def _show_confirmation(self, request: Request) -> Response:
-        """Ask for confirmation, so that email link scanners do not use up the link."""
-        token = request.path_params["link"]
-        verified = self.sessions.auth.verify_login_token(token, LOGIN_LINK_TTL)
-        if verified is None:
-            return await self._render_page(request, "page-link-expired")
-        email = verified.email
-        name = await self.sessions.database.read(partial(_account_owner_name, email))
-        return await self._render_page(request, "", address=email, login_token=token, name=name)
-
-    async def _sign_in(self, request: Request) -> Response:
-        """Use up the link and open a session; a cross-site POST only gets the confirmation."""
-        if not is_same_origin(request):
-            return await self._show_confirmation(request)
-        verified = self.sessions.auth.verify_login_token(
-            request.path_params["link"], LOGIN_LINK_TTL
-        )
+    async def _submit_code(self, request: Request) -> Response:
+        auth = self.actions.sessions.auth
+        asked = auth.read_code_request(request)
+        if asked is None or not is_same_origin(request):
+            next_path = await read_next_path(request)
+            return self._email_page(request, "", next_path, Text("code-expired"))
+        text = (await read_form_field(request, "code"))[:_MAX_ENTERED_CHARS]
         try:
-            if verified is None or not await self.sessions.claim_link(verified, LOGIN_LINK_TTL):
-                return await self._render_page(request, "page-link-expired")
+            result = await _transact(self.actions, partial(self._sign_in, asked, text))
+        except Refusal as refusal:
+            return self._email_page(request, "", asked.next_path, refusal_text(refusal))
         except DatabaseUnavailableError:
-            return await self._render_page(request, "page-busy")
-        self._refund(verified.email)
-        next_path = await read_next_path(request)
-        return await self.sessions.sign_in(email_address(verified.email), next_path)
+            return self._code_page(request, asked, error=Text("page-busy"))
+        if isinstance(result, Refusal):
+            return self._code_page(request, asked, error=refusal_text(result))
+        self.limits.refund(result.address.value, client_network(request.client))
+        response = await self.actions.continue_after_sign_in(request, result)
+        auth.clear_code_request(response)
+        return response
 
-    async def _render_page(
+    def _sign_in(self, asked: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
+        """Open a session if the text has the code. Raises Refusal for a shared mailbox."""
+        email = codes.redeem_code(context, asked.requester, text)
+        if isinstance(email, Refusal):
+            return email
+        address = email_address(email)
+        services.check_not_shared(context, address)
+        pending_data = asked.pending_data if email == asked.email else ""
+        visitor = Visitor.new(address, asked.next_path, pending_data)
+        services.open_session(context, visitor.session, address)
+        return visitor
+
+    def _email_page(
+        self, request: Request, email: str, next_path: str, error: Text | None = None
+    ) -> Response:
+        pages, is_signed_out = self.actions.pages, "left" in request.query_params
+        variables = {"email": email, "next": next_path, "is_signed_out": is_signed_out}
+        language = pages.browser_language(request)
+        has_bot = TELEGRAM in pages.app_context.channels
+        return pages.render_template(
+            "login.html", language, error=error, has_bot=has_bot, **variables
+        )
+
+    def _code_page(
         self,
         request: Request,
-        key: str,
+        asked: CodeRequest,
         *,
-        address: str = "",
-        message: str = "",
-        **variables: object,
+        note: Text | None = None,
+        error: Text | None = None,
     ) -> Response:
-        """Render the sign-in page with the locale message `key`, or else with `message`."""
-        language = self.pages.browser_language(request)
-        if key:
-            message = self.pages.translate(
-                key, language, address=address, minutes=LOGIN_LINK_MINUTES
+        pages = self.actions.pages
+        sent = Text.of("code-sent", email=asked.email, minutes=rules.CODE_MINUTES)
+        variables = {"email": asked.email, "next": asked.next_path, "note": note or sent}
+        language = pages.browser_language(request)
+        return pages.render_template("login_code.html", language, error=error, **variables)
+
+
+@dataclass
+class LinkLogin:
+    """The routes of the link that "Open the website" gives in the chat."""
+
+    actions: WebActions
+
+    @property
+    def routes(self) -> list[Route]:
+        path = rules.WEBSITE_LINK_PATH + "{token}"
+        return [Route(path, self._ask), Route(path, self._sign_in, methods=["POST"])]
+
+    async def _ask(self, request: Request) -> Response:
+        """Say whose link it is and wait for a press: it may be a preview, or a stranger's link."""
+        link = rules.hash_text(request.path_params["token"])
+        sessions, pages = self.actions.sessions, self.actions.pages
+        visitor = await sessions.find_visitor(request)
+
+        def find_people(store: Store) -> tuple[Person | None, Person | None]:
+            address, find = (
+                store.sessions.find_link(link, sessions.now()),
+                store.people.find_by_address,
             )
-        next_path = await read_next_path(request)
-        return self.pages.render_template(
-            "login.html", language, message=message, address=address, next=next_path, **variables
+            return (find(address) if address else None, find(visitor.address) if visitor else None)
+
+        owner, current = await self.actions.database.read(find_people)
+        if owner and current and owner.id == current.id:
+            return redirect("/")
+        return pages.render_template(
+            "login_link.html",
+            pages.browser_language(request),
+            owner=owner,
+            path=request.url.path,
+            is_signed_in=visitor is not None,
         )
 
+    async def _sign_in(self, request: Request) -> Response:
+        link = rules.hash_text(request.path_params["token"])
 
-def _account_owner_name(email: str, store: Store) -> str:
-    """Return who signs in with this address; having it as a contact detail is not enough."""
-    address = email_address(email)
-    person = store.people.find_by_address(address)
-    return (person.name or "") if person and store.accounts.is_verified(address) else ""
+        def use_link(context: Context) -> Visitor | None:
+            address = context.store.sessions.find_link(link, context.now)
+            if address is None:
+                return None
+            context.store.sessions.end(link)
+            visitor = Visitor.new(address)
+            services.open_session(context, visitor.session, address)
+            return visitor
+
+        visitor = None
+        with suppress(DatabaseUnavailableError):
+            visitor = await _transact(self.actions, use_link) if is_same_origin(request) else None
+        if visitor is None:
+            return await self._ask(request)
+        return await self.actions.continue_after_sign_in(request, visitor)
+
+
+async def _transact(actions: WebActions, unit: Callable[[Context], T]) -> T:
+    app, now = actions.pages.app_context, actions.sessions.now
+    return await actions.database.transaction(lambda store: unit(Context(now(), store, app)))

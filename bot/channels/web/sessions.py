@@ -7,7 +7,7 @@ import re
 import secrets
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import astuple, dataclass, replace
 from datetime import datetime, timedelta
 from urllib.parse import quote
 
@@ -16,14 +16,17 @@ from starlette.datastructures import FormData
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.address import Address, email_address
+from bot.address import Address
 from bot.channels.web.security_headers import redirect
+from bot.people.accounts.rules import SESSION_TTL, hash_text
 from bot.ui.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.request import Sender
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
-SESSION_TTL = timedelta(days=30)
+CODE_REQUEST_TTL = timedelta(days=1)
+"""Longer than a code lives, so that asking for another one keeps the page and the press."""
+ERASURE_RECEIPT_TTL = timedelta(minutes=10)
 FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
 """For a form without files, and for each text field of an upload."""
@@ -34,33 +37,52 @@ _SECTION = r"(?!login|leave|static)[a-z][a-z-]{0,30}"
 _NEXT_PATH = re.compile(
     rf"/({_SECTION})(/[\w=-][\w.:=-]{{0,120}}){{0,2}}(\?[\w:=&%+-]{{1,200}})?", re.ASCII
 )
-"""Allowed targets after sign-in. Strict, because anyone can have one put into an email."""
+"""Allowed targets after sign-in. Strict, because anyone can put one into a link."""
 
 
 @dataclass(frozen=True)
 class Visitor:
-    """A browser whose user has proved ownership of an address, registered or not."""
+    """A browser whose user has proved an address, and may have yet to consent."""
 
     address: Address
     session_key: str
     """A random secret that identifies this browser's session."""
-    display_name: str = ""
-    """The name reported by Telegram; empty after sign-in by email."""
+    next_path: str = "/"
+    """The page to open once the user has consented."""
+    pending_data: str = ""
+    """The encoded callback to press at that point, or ""."""
     accept_language: str = ""
     """The Accept-Language header of the current request."""
+
+    @classmethod
+    def new(cls, address: Address, next_path: str = "/", pending_data: str = "") -> Visitor:
+        """Return a visitor with a new session key. Nothing is saved."""
+        return cls(address, secrets.token_urlsafe(_TOKEN_BYTES), next_path, pending_data)
+
+    @property
+    def session(self) -> str:
+        """The name of the session in the database, from which the key cannot be recovered."""
+        return hash_text(self.session_key)
 
     @property
     def sender(self) -> Sender:
         """The user as handlers see them."""
-        return Sender(self.address, self.display_name, self.accept_language)
+        return Sender(self.address, "", self.accept_language, self.session)
 
 
 @dataclass(frozen=True)
-class LoginLink:
+class CodeRequest:
+    """What a browser remembers between asking for a code and entering it."""
+
+    browser_key: str
+    """A random secret, without which the code is useless."""
     email: str
-    nonce: str
-    """Marked as used instead of the token, which has several valid encodings."""
-    issued_at: datetime
+    next_path: str
+    pending_data: str
+
+    @property
+    def requester(self) -> str:
+        return hash_text(self.browser_key)
 
 
 Endpoint = Callable[[Request, Visitor], Awaitable[Response]]
@@ -72,74 +94,70 @@ class Authenticator:
     def __init__(self, secret: str, *, is_secure: bool) -> None:
         """`is_secure` means HTTPS."""
         self._secret = secret.encode()
-        self._cookie_signer = URLSafeTimedSerializer(secret, salt="visitor")
-        self._link_signer = URLSafeTimedSerializer(secret)
-        self.cookie_name = "__Host-visitor" if is_secure else "visitor"
+        self._signer = URLSafeTimedSerializer(secret)
+        prefix = "__Host-" if is_secure else ""
+        self.cookie_name, self._code_cookie_name = f"{prefix}visitor", f"{prefix}code"
         self._cookie_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
-
-    def create_login_token(self, link: LoginLink) -> str:
-        """Return a signed token that starts with the nonce, so that incoming mail reveals it."""
-        payload = [link.email, link.issued_at.isoformat()]
-        return f"{link.nonce}.{self._link_signer.dumps(payload, salt=f'link {link.nonce}')}"
-
-    def verify_login_token(self, token: str, ttl: timedelta) -> LoginLink | None:
-        """Return the link, or None if the token is invalid or older than `ttl`."""
-        nonce, _, signed = token.partition(".")
-        try:
-            email, issued_at = self._link_signer.loads(
-                signed, max_age=int(ttl.total_seconds()), salt=f"link {nonce}"
-            )
-        except (BadData, ValueError):
-            return None
-        return LoginLink(email, nonce, datetime.fromisoformat(issued_at))
 
     def create_file_token(self, visitor: Visitor, access: str, reference: str) -> str:
         """Return a URL token for a file, valid only in this session with this `Viewer.access`."""
-        return str(self._link_signer.dumps(reference, salt=visitor.session_key + access))
+        return str(self._signer.dumps(reference, salt=visitor.session_key + access))
 
     def verify_file_token(self, visitor: Visitor, access: str, token: str) -> str | None:
         """Return the file reference, or None if the token is invalid or expired."""
         salt = visitor.session_key + access
         try:
-            return str(self._link_signer.loads(token, max_age=FILE_LINK_SECONDS, salt=salt))
+            return str(self._signer.loads(token, max_age=FILE_LINK_SECONDS, salt=salt))
         except (BadData, ValueError):
             return None
 
-    def create_visitor(self, address: Address, display_name: str = "") -> Visitor:
-        """Return a Visitor with a new random session key. Nothing is saved."""
-        return Visitor(address, secrets.token_urlsafe(_TOKEN_BYTES), display_name)
-
     def cookie_value(self, visitor: Visitor) -> str:
         """Return the signed value of the visitor's session cookie."""
-        payload = [*visitor.address, visitor.session_key, visitor.display_name]
-        return str(self._cookie_signer.dumps(payload))
+        payload = [*visitor.address, visitor.session_key, visitor.next_path, visitor.pending_data]
+        return str(self._signer.dumps(payload, salt=self.cookie_name))
 
     def set_session_cookie(self, response: Response, visitor: Visitor) -> None:
-        self._write_cookie(response, self.cookie_value(visitor), int(SESSION_TTL.total_seconds()))
+        self._write_cookie(response, self.cookie_name, self.cookie_value(visitor), SESSION_TTL)
 
     def clear_session_cookie(self, response: Response) -> None:
-        """Expire the cookie, repeating its attributes, which browsers require for deletion."""
-        self._write_cookie(response, "", 0)
-
-    def _write_cookie(self, response: Response, value: str, max_age_seconds: int) -> None:
-        attributes = f"Max-Age={max_age_seconds}; Path=/; HttpOnly; {self._cookie_attributes}"
-        response.headers.append("set-cookie", f"{self.cookie_name}={value}; {attributes}")
+        self._write_cookie(response, self.cookie_name, "", timedelta())
 
     def read_session_cookie(self, request: Request) -> Visitor | None:
         """Return the cookie's visitor, or None if the cookie is missing, invalid or expired.
 
-        Does not check whether the session is still open in the database.
+        Does not check whether the session is still open: see `SessionGuard.find_visitor`.
         """
+        payload = self._read_cookie(request, self.cookie_name, SESSION_TTL)
+        if payload is None:
+            return None
+        visitor = Visitor(Address(*payload[:2]), *payload[2:])
+        return replace(visitor, accept_language=request.headers.get("accept-language", ""))
+
+    def set_code_request(self, response: Response, asked: CodeRequest) -> None:
+        value = self._signer.dumps(astuple(asked), salt=self._code_cookie_name)
+        self._write_cookie(response, self._code_cookie_name, value, CODE_REQUEST_TTL)
+
+    def clear_code_request(self, response: Response) -> None:
+        self._write_cookie(response, self._code_cookie_name, "", timedelta())
+
+    def read_code_request(self, request: Request) -> CodeRequest | None:
+        payload = self._read_cookie(request, self._code_cookie_name, CODE_REQUEST_TTL)
+        return CodeRequest(*payload) if payload else None
+
+    def _write_cookie(self, response: Response, name: str, value: str, ttl: timedelta) -> None:
+        """A cookie is deleted with the same attributes, as browsers require."""
+        max_age = int(ttl.total_seconds())
+        attributes = f"Max-Age={max_age}; Path=/; HttpOnly; {self._cookie_attributes}"
+        response.headers.append("set-cookie", f"{name}={value}; {attributes}")
+
+    def _read_cookie(self, request: Request, name: str, ttl: timedelta) -> list[str] | None:
         # `request.cookies` takes quadratic time before Python 3.11.10 (CVE-2024-7592).
         cookies = ";".join(["", *request.headers.getlist("cookie")]).replace(" ", "")
-        cookie = cookies.rpartition(f";{self.cookie_name}=")[2].partition(";")[0]
+        cookie = cookies.rpartition(f";{name}=")[2].partition(";")[0]
         try:
-            payload = self._cookie_signer.loads(cookie, max_age=int(SESSION_TTL.total_seconds()))
-            channel, value, session_key, *display_name = payload
+            return list(self._signer.loads(cookie, int(ttl.total_seconds()), salt=name))
         except (BadData, ValueError):
             return None
-        visitor = Visitor(Address(channel, value), session_key, *display_name)
-        return replace(visitor, accept_language=request.headers.get("accept-language", ""))
 
     def create_csrf_token(self, visitor: Visitor) -> str:
         """Return a new token, bound to the session, for the forms of one page."""
@@ -175,12 +193,15 @@ class SessionGuard:
         """
 
         async def check_and_call(request: Request) -> Response:
-            visitor = self.auth.read_session_cookie(request)
-            if visitor is None or not await self._is_logged_in(visitor):
-                signed_out = "&left=1" if visitor else ""
+            claimed = self.auth.read_session_cookie(request)
+            # The body is read first, or a slow one would outlast the end of its session.
+            is_forged = claimed is not None and not await self._passes_csrf_check(request, claimed)
+            visitor = await self.find_visitor(request)
+            if visitor is None:
+                signed_out = "&left=1" if claimed else ""
                 target = f"{request.url.path}?{request.url.query}".rstrip("?")
                 return redirect(f"/login?next={quote(target)}{signed_out}")
-            if request.method == "POST" and not await self._passes_csrf_check(request, visitor):
+            if is_forged:
                 return await on_invalid_form(request, visitor)
             if await _has_long_text(request):
                 return await on_long_text(request, visitor)
@@ -194,80 +215,61 @@ class SessionGuard:
 
         return guarded
 
-    async def _is_logged_in(self, visitor: Visitor) -> bool:
-        """Check the session in the database.
+    async def find_visitor(self, request: Request) -> Visitor | None:
+        """Return the browser's visitor if their session is open."""
+        claimed = self.auth.read_session_cookie(request)
+        return await self._find_current(claimed) if claimed else None
 
-        An address that is not a sign-in method yet needs no session row;
-        its key only has to be unrevoked.
+    async def _find_current(self, visitor: Visitor) -> Visitor | None:
+        """Return the visitor under the session's present address; None if it has ended.
+
+        A session from before consent ends when the consent is given somewhere else.
         """
 
-        def check(store: Store) -> bool:
-            if not store.accounts.is_verified(visitor.address):
-                return not store.sessions.is_token_used(visitor.session_key)
-            return store.sessions.is_active(visitor.address, visitor.session_key, self.now())
+        def find(store: Store) -> Visitor | None:
+            session = store.sessions.find(visitor.session, self.now())
+            if session is None:
+                return None
+            if session.address:
+                return replace(visitor, address=session.address)
+            return None if store.people.find_role_facts(visitor.address) else visitor
 
-        return await self.database.read(check)
+        return await self.database.read(find)
 
     async def _passes_csrf_check(self, request: Request, visitor: Visitor) -> bool:
+        if request.method != "POST":
+            return True
         token = await read_form_field(request, "page")
         return is_same_origin(request) and self.auth.is_valid_csrf_token(visitor, token)
 
-    async def sign_in(self, address: Address, next_path: str, display_name: str = "") -> Response:
-        """Open a session and return a redirect to `next_path` that sets its cookie."""
-        visitor = self.auth.create_visitor(address, display_name)
-        response = redirect(next_path)
-        self.auth.set_session_cookie(response, visitor)
-        await self.refresh_session(visitor, response)
-        return response
-
     async def sign_out(self, visitor: Visitor) -> Response:
         """End the session and return a redirect to /login that clears its cookie."""
-        until = self.now() + SESSION_TTL
-        await self.database.transaction(
-            lambda store: store.sessions.end(visitor.session_key, until)
-        )
+        await self.database.transaction(lambda store: store.sessions.end(visitor.session))
         response = redirect("/login?left=1")
         self.auth.clear_session_cookie(response)
         return response
 
-    async def claim_link(self, link: LoginLink, ttl: timedelta) -> bool:
-        """Mark a sign-in link as used for `ttl`; return False if it was used or revoked."""
-        is_revoked = await self.is_link_revoked(link.email, link.issued_at)
-        return not is_revoked and await self.claim_nonce(link.nonce, ttl)
-
-    async def is_link_revoked(self, email: str, issued_at: datetime) -> bool:
-        return await self.database.read(
-            lambda store: store.accounts.is_credential_revoked(email_address(email), issued_at)
-        )
-
-    async def claim_nonce(self, nonce: str, ttl: timedelta) -> bool:
-        """Mark a sign-in nonce as used for `ttl`; return False if it already was."""
-        expires_at = self.now() + ttl
-        return await self.database.transaction(
-            lambda store: store.sessions.mark_token_used(nonce, expires_at)
-        )
-
     async def refresh_session(self, visitor: Visitor, response: Response) -> Visitor:
-        """Open or touch the session and return the visitor.
+        """Return the visitor as their action has left them, perhaps under another address.
 
-        If the session was revoked, for example by erasing the account, returns a new Visitor and
-        sets its cookie on `response`. A busy database is ignored, since the user's action is
+        Somebody who has erased their data gets a new session without rights, in which to read the
+        receipt; its cookie is set on `response`. A busy database is ignored, since the action is
         already committed.
         """
-        if await self.database.read(
-            lambda store: store.sessions.is_token_used(visitor.session_key)
-        ):
-            new_visitor = self.auth.create_visitor(visitor.address, visitor.display_name)
-            self.auth.set_session_cookie(response, new_visitor)
-            return replace(new_visitor, accept_language=visitor.accept_language)
-        now = self.now()
+        if current := await self._find_current(visitor):
+            return current
+        stranger = replace(Visitor.new(visitor.address), accept_language=visitor.accept_language)
 
-        def save(store: Store) -> None:
-            if not store.sessions.add(visitor.address, visitor.session_key, now, SESSION_TTL):
-                store.sessions.touch(visitor.session_key, now)
+        def open_if_erased(store: Store) -> bool:
+            if store.people.find_by_address(visitor.address):
+                return False
+            store.sessions.add(stranger.session, None, self.now() + ERASURE_RECEIPT_TTL)
+            return True
 
         with suppress(DatabaseUnavailableError):
-            await self.database.transaction(save)
+            if await self.database.transaction(open_if_erased):
+                self.auth.set_session_cookie(response, stranger)
+                return stranger
         return visitor
 
 

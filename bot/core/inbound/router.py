@@ -263,9 +263,9 @@ class Router:
         if message.email and message.email.is_unverified:  # no feature may act on a forgery
             handlers = (inquiries.handle_reply,)
         result = _first_response(request, (handle(request, message, quoted) for handle in handlers))
-        if message.email and result and not result.is_refusal:
-            # Staff will see it, and no search finds a link or code in a screenshot.
-            request.store.accounts.revoke_emailed_credentials(request.actor.address, request.now)
+        if message.email and message.email.files and result and not result.is_refusal:
+            # Staff will see it, and no search finds a code in a screenshot.
+            request.store.accounts.delete_codes_sent_to(request.actor.address.value)
         return result
 
     def _authorised_callbacks(self, request: Request, buttons: Iterable[str]) -> Iterable[Callback]:

@@ -87,4 +87,5 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.outbox.purge(now)
     store.use(ApplicationRepository).erase_expired_answers(now)
     store.sessions.delete_expired(now)
+    store.accounts.delete_expired_codes(now)
     purge_outsider_files(store, now)

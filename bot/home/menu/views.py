@@ -22,10 +22,13 @@ from bot.ui.screen import (
 
 
 def menu_buttons(entries: Sequence[MenuEntry]) -> list[Button]:
-    first, *others = [
-        Button(Text(entry.label), entry.callback) for entry in entries if not entry.is_setting
-    ]
+    first, *others = [_entry_button(entry) for entry in entries if not entry.is_setting]
     return [first.as_primary(), *others]
+
+
+def _entry_button(entry: MenuEntry) -> Button:
+    button = Button(Text(entry.label), entry.callback)
+    return button.as_fallback() if entry.is_pinned else button
 
 
 def settings_screen(entries: Sequence[MenuEntry]) -> Screen:

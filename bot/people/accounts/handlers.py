@@ -1,136 +1,228 @@
-"""/start: the greeting, consent, and redeeming the code of a start link."""
+"""The account page, adding an email address by its code, and the chat's link to the website."""
 
 from __future__ import annotations
 
-from dataclasses import replace
-
+from bot.address import EMAIL, TELEGRAM
+from bot.home.menu.views import menu_button
 from bot.people import callbacks
-from bot.people.accounts import views
-from bot.people.accounts.consent import CONSENT_VERSIONS, Consent, hash_consent_text
-from bot.people.accounts.rules import looks_like_link_code
-from bot.people.models import Person
+from bot.people.accounts import codes, rules, services, start, views
+from bot.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM
 from bot.refusal import Refusal
-from bot.ui.feature import Command, Feature, Route
-from bot.ui.i18n import Language
-from bot.ui.permissions import Actor, Permission, Role, load_actor
-from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.confirmation import Confirmation
+from bot.ui.feature import Feature, FreeMessage, MenuEntry, Task, merge_features
+from bot.ui.forms.engine import Answers
+from bot.ui.forms.services import open_form_with_defaults
+from bot.ui.i18n import refusal_text
+from bot.ui.parsing.phone_and_email import parse_email
+from bot.ui.parsing.rich_text import strip_html
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.routing import Routes
+from bot.ui.screen import Button, Heading, Linkified, Screen, Text, screen
+
+EMAIL_START_CODE = "email"
+"""The /start code of the link that leads straight to the question about the email address."""
+
+routes = Routes(Permission.USE_OWN_DATA)
 
 
-def handle_start(request: Request, command: Command) -> Screen:
-    """Handle /start: ask a new visitor for consent, or show a known user the menu.
-
-    A known user's payload is redeemed as an organiser code, a deep link or an invitation.
-    """
-    if request.actor.person_id is None or not command.payload:
-        return show_start(request, command)
-    person = request.store.people.get(request.actor.id)
-    return _redeem_start_code(request, person, _parse_start_code(command))
-
-
-def show_start(request: Request, command: Command) -> Screen:
-    """Show the consent request or the menu, without redeeming the /start payload."""
-    if request.actor.person_id is None:
-        return _request_consent(request, request.language, _parse_start_code(command))
-    return request.app.show_home(request, None)
-
-
-def _request_consent(request: Request, language: Language, code: str) -> Screen:
-    """Ask for consent, below the invitation that `code` stands for or the reason it is invalid."""
-    return views.greeting_screen(request.app, request.actor.address.channel, language, code)
-
-
-def _parse_start_code(command: Command) -> str:
-    code = command.payload
-    return code if not code or looks_like_link_code(code) else views.INVALID_CODE
-
-
-def show_consent(request: Request, callback: callbacks.ShowConsent) -> Screen:
-    """Show the consent request in the chosen language, or the menu if consent was given."""
-    if request.actor.person_id is not None:
-        return request.app.show_home(request, None)
-    return _request_consent(request, callback.language, callback.code)
-
-
-def give_consent(request: Request, callback: callbacks.GiveConsent) -> Screen:
-    """Record consent, then redeem the /start code or show the menu.
-
-    The account is always a new one, whatever the code and whoever lists the address.
-
-    Raises:
-        Refusal: If the data operator's name or address is not configured.
-    """
-    if not (request.app.operator_name and request.app.operator_address):
-        raise Refusal("consent-operator-missing")
-    if request.actor.person_id is not None:
-        return request.app.show_home(request, None)
-    people, address = request.store.people, request.actor.address
-    person = people.find_by_address(address) or people.add_with_identity(
-        address,
-        ref=request.app.new_ref(),
-        name=request.sender.name or None,
-        language=callback.language,
-        now=request.now,
+@routes.page(callbacks.ShowAccount, path="/account")
+def show_account(request: Request) -> Screen:
+    app, store, person_id = request.app, request.store, request.actor.id
+    return views.account_screen(
+        store.people.get(person_id).name,
+        store.people.list_identities(person_id),
+        channels=app.channels,
+        removable=_list_removable(request),
+        has_sessions=store.sessions.is_signed_in(person_id, request.now),
+        bot_url=app.start_link(EMAIL_START_CODE) if app.identity.link else "",
     )
-    if person is None:
+
+
+@routes.form(callbacks.EditOwnName, OWN_NAME_FORM, refresh=show_account)
+def save_own_name(request: Request, answers: Answers) -> Screen:
+    request.store.people.rename(request.actor.id, answers["text"])
+    request.audit("own name changed", person=request.actor.ref)
+    return show_account(request).prepend(Text("account-name-saved"))
+
+
+def list_name_task(request: Request) -> list[Task]:
+    """Ask for a name once others can see the person: signing in by email gives none."""
+    if request.actor.name or not request.has_permission(Permission.READ):
+        return []
+    button = Button(Text("account-give-name"), callbacks.EditOwnName())
+    return [Task(None, Text("task-own-name"), button)]
+
+
+def _require_email(request: Request) -> Answers:
+    if EMAIL not in request.app.channels:
+        raise Refusal("account-no-email")
+    return {}
+
+
+@routes.form(callbacks.AddEmail, OWN_EMAIL_FORM, refresh=show_account, initial=_require_email)
+def submit_email(request: Request, answers: Answers) -> Screen:
+    _require_email(request)
+    return _send_code(request, answers["text"].lower())
+
+
+def _send_code(request: Request, email: str) -> Screen:
+    own_email = services.list_addresses(request, request.actor.id).get(EMAIL)
+    if own_email and own_email.value == email:
+        home = request.app.show_home(request, None)
+        return home.prepend(Text.of("account-email-already", email=Linkified(email)))
+    is_within_limits = services.send_code(request, email)
+    question = show_code_question(request)
+    return question if is_within_limits else question.prepend(Text("code-only-if-known"))
+
+
+def open_email_question(request: Request, code: str) -> Screen | None:
+    """Follow the link in the welcome email."""
+    if code != EMAIL_START_CODE:
+        return None
+    has_email = EMAIL in services.list_addresses(request, request.actor.id)
+    if has_email and request.has_permission(Permission.READ):
         return request.app.show_home(request, None)
-    if person.name is None:  # may have been the temporary recipient of a code or notice
-        people.rename(person.id, request.sender.name or None)
-        people.set_language(person.id, callback.language)
-        person = people.get(person.id)
-    people.record_consent(person.id, build_consent(request, address.channel, callback.language))
-    return _redeem_start_code(request, person, callback.code)
+    return open_form_with_defaults(request, OWN_EMAIL_FORM, 0)
 
 
-def build_consent(context: Context, channel: str, language: Language) -> Consent:
-    """Return a consent, given now, to the channel's current text."""
-    text = views.consent_text(context.app, channel)
-    sha256 = hash_consent_text(context.app.renderer.translator.to_plain_text(text, language))
-    return Consent(CONSENT_VERSIONS[channel], language, sha256, context.now, channel)
+@routes.page(callbacks.EnterCode, path="/account/code")
+def show_code_question(request: Request) -> Screen:
+    pending = request.store.accounts.list_codes(services.requester_of(request), request.now)
+    if not pending:
+        return screen(
+            Heading(Text("code-title")),
+            Text("code-none"),
+            buttons=[views.new_code_button().as_primary(), menu_button()],
+            source=callbacks.EnterCode(),
+        )
+    return views.code_screen(pending[-1].email, is_on_web=bool(request.sender.session))
 
 
-def decline_consent(_request: Request, callback: callbacks.DeclineConsent) -> Screen:
-    return views.consent_declined_screen(callback.language, callback.code)
+def take_code(request: Request, message: FreeMessage) -> Screen | None:
+    """Check a message that holds a code, before a form or the inbox could store it."""
+    text = strip_html(message.content.html)
+    is_address = "@" in text and not rules.is_bare_code(text)
+    if is_address or not rules.find_code(text):
+        return None
+    if request.store.accounts.list_codes(services.requester_of(request), request.now):
+        return _enter_code(request, text)
+    return None
 
 
-def _redeem_start_code(request: Request, person: Person, code: str) -> Screen:
-    """Show the target of a link, or else the menu.
-
-    A person who is appointed in the settings or has a valid console code becomes an organiser.
-    """
-    organisers = request.store.organisers
-    by_settings = organisers.delete_appointment(request.actor.address)
-    by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
-    is_new_organiser = (by_settings or by_code) and organisers.add(person.id, request.now)
-    signed_in = replace(request, actor=_reload_actor(request), language=Language(person.language))
-    if not is_new_organiser:
-        target = _follow_deep_link(signed_in, code)
-        if target is not None:
-            return replace(target, language=person.language)
-    home = request.app.show_home(signed_in, None)
-    if is_new_organiser:
-        origin = "settings" if by_settings else "code"
-        signed_in.audit("organiser added", organiser=person.ref, by=origin)
-    elif code and not by_code and Role.ORGANISER not in signed_in.actor.roles:
-        home = home.prepend(Text("start-code-refused"))
-    return replace(home, language=person.language)
+def explain_stray_code(request: Request, message: FreeMessage) -> Screen | None:
+    """Keep out of the inbox a code that has expired or was asked for somewhere else."""
+    text = strip_html(message.content.html)
+    if message.is_search or EMAIL not in request.app.channels or not rules.is_bare_code(text):
+        return None
+    return Screen((Text("code-not-asked-here"),), (views.new_code_button(),), is_refusal=True)
 
 
-def _reload_actor(request: Request) -> Actor:
-    facts = request.store.people.find_role_facts(request.actor.address)
-    return load_actor(request.store, request.actor.address, facts) if facts else request.actor
+def take_other_text(
+    request: Request, _callback: callbacks.EnterCode, message: FreeMessage
+) -> Screen | None:
+    """Take a corrected address, or a number that is not a valid code, at the code question."""
+    text = strip_html(message.content.html)
+    if "@" in text:
+        return _send_code(request, parse_email(text).lower())
+    is_number = any(map(str.isdecimal, text)) and len(text.split()) <= rules.CODE_DIGITS
+    return _enter_code(request, text) if is_number or message.is_from_field else None
 
 
-def _follow_deep_link(request: Request, code: str) -> Screen | None:
-    results = (handler(request, code) for handler in request.app.features.deep_links)
-    return next((result for result in results if result), None) if code else None
+def _enter_code(request: Request, text: str) -> Screen:
+    email = codes.redeem_code(request, services.requester_of(request), text)
+    if isinstance(email, Refusal):
+        can_retry = request.store.accounts.list_codes(services.requester_of(request), request.now)
+        buttons = () if can_retry else (views.new_code_button(),)
+        return Screen((refusal_text(email),), buttons, is_refusal=True)
+    joined = services.add_proven_email(request, email)
+    key = "account-email-added" if joined.has_permission(Permission.READ) else "account-not-listed"
+    home = joined.app.show_home(joined, None)
+    return home.prepend(Text.of(key, email=Linkified(email)))
 
 
-FEATURE = Feature(
-    routes=(
-        Route("start", handle_start, Permission.PUBLIC, refresh=show_start),
-        Route(callbacks.ShowConsent, show_consent, Permission.PUBLIC),
-        Route(callbacks.GiveConsent, give_consent, Permission.PUBLIC, refresh=show_consent),
-        Route(callbacks.DeclineConsent, decline_consent, Permission.PUBLIC, refresh=show_consent),
-    )
+def _list_removable(request: Request) -> list[str]:
+    """Return the channels of the addresses without which the user can still sign in."""
+    channels = services.list_addresses(request, request.actor.id).keys()
+    usable = channels & set(request.app.channels)
+    return [channel for channel in channels if usable - {channel}]
+
+
+def _confirm_removal(request: Request, channel: callbacks.Channel) -> Confirmation:
+    if channel not in _list_removable(request):
+        raise Refusal("account-last-address")
+    address = views.address_text(services.list_addresses(request, request.actor.id)[channel])
+    question = Heading(Text.of("account-remove-sure", address=address))
+    return Confirmation([question, Text("account-remove-effect")], Text("account-remove-yes"))
+
+
+@routes.button(callbacks.RemoveAddress, refresh=show_account, confirm=_confirm_removal)
+def remove_address(request: Request, channel: callbacks.Channel) -> Screen:
+    """Remove an address. A browser that does so stays signed in, under the other one."""
+    addresses = services.list_addresses(request, request.actor.id)
+    removed, [remaining] = addresses.pop(channel), addresses.values()
+    if removed == request.actor.address:
+        session_end = request.now + rules.SESSION_TTL
+        request.store.sessions.attach(request.sender.session, remaining, session_end)
+    services.remove_address(request, request.store.people.get(request.actor.id), channel)
+    if removed == request.actor.address and not request.sender.session:
+        return views.address_removed_notice(removed)
+    receipt = Text.of("account-removed", address=views.address_text(removed))
+    return show_account(request).prepend(receipt)
+
+
+@routes.button(callbacks.SignOutEverywhere, refresh=show_account)
+def sign_out_everywhere(request: Request) -> Screen:
+    request.store.sessions.end_all(request.actor.id)
+    return show_account(request).prepend(Text("account-signed-out"))
+
+
+def _can_open_website(request: Request) -> bool:
+    is_in_chat = request.actor.address.channel == TELEGRAM and not request.sender.session
+    return is_in_chat and bool(request.app.public_url)
+
+
+@routes.button(callbacks.OpenWebsite, refresh=show_account)
+def open_website(request: Request) -> Screen:
+    """Give a sign-in link. A browser gets none, or a stolen session could renew itself for ever."""
+    if not _can_open_website(request):
+        raise Refusal("button-expired")
+    return views.website_link_screen(services.create_website_link(request))
+
+
+def _may_be_listed(request: Request) -> bool:
+    if request.has_permission(Permission.READ):
+        return False
+    return EMAIL not in services.list_addresses(request, request.actor.id)
+
+
+_MENU = (
+    MenuEntry(
+        "menu-on-the-list",
+        callbacks.AddEmail(),
+        Permission.USE_OWN_DATA,
+        -1,
+        is_hidden=lambda request: not _may_be_listed(request),
+        required_channel=EMAIL,
+    ),
+    MenuEntry(
+        "menu-website",
+        callbacks.OpenWebsite(),
+        Permission.USE_OWN_DATA,
+        88,
+        is_hidden=lambda request: not _can_open_website(request),
+        is_pinned=True,
+    ),
+    MenuEntry(
+        "menu-account", callbacks.ShowAccount(), Permission.USE_OWN_DATA, 89, is_setting=True
+    ),
 )
+_HOOKS = Feature(
+    menu=_MENU,
+    tasks=(list_name_task,),
+    deep_links=(open_email_question,),
+    confidential_message_handlers=(take_code,),
+    text_handlers={callbacks.EnterCode: take_other_text},
+    message_handlers=(explain_stray_code,),
+)
+FEATURE = merge_features([start.FEATURE, routes.feature(hooks=_HOOKS)])

@@ -1,15 +1,31 @@
-"""People, their sign-in methods (identities), and the rules for linking and removing them."""
+"""Emailed codes, sessions and consent: their lifetimes, limits and formats."""
 
 from __future__ import annotations
 
 import re
 import secrets
+import unicodedata
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from hashlib import sha256
 
+from bot.address import Address
 from bot.people.models import Person
-from bot.refusal import Refusal
+
+CODE_DIGITS = 8
+CODE_ATTEMPTS = 5
+CODE_MINUTES = 20
+CODE_TTL = timedelta(minutes=CODE_MINUTES)
+
+WEBSITE_LINK_MINUTES = 5
+WEBSITE_LINK_TTL = timedelta(minutes=WEBSITE_LINK_MINUTES)
+WEBSITE_LINK_PATH = "/login/link/"
+
+SESSION_TTL = timedelta(days=30)
+SESSION_TTL_BEFORE_CONSENT = timedelta(days=1)
+
+CONSENT_VERSION = "2027-01"
+"""Any change to the consent text in `locales/` needs a new version (152-FZ, art. 9)."""
 
 SETUP_CODE_TTL = timedelta(minutes=30)
 """How long the code that creates the first organiser is valid."""
@@ -17,16 +33,11 @@ CODE_BYTES = 16
 _CODE_PATTERN = re.compile("[A-Za-z0-9_-]{22}")
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
-
-LINK_CODE_MINUTES = 15
-LINK_CODE_TTL = timedelta(minutes=LINK_CODE_MINUTES)
-LINK_CODE_DIGITS = 8
-LINK_CODE_ATTEMPTS = 5
-LINK_CODE_LIMIT_WINDOW = timedelta(hours=1)
-LINK_CODES_PER_REQUESTER = 5
-LINK_CODES_PER_MAILBOX = 3
-LINK_CODES_FOR_ALL_OUTSIDERS = 60
-NEW_METHOD_PROBATION = timedelta(days=1)
+_LABELLED_CODE = re.compile(
+    r"(?:одноразовый код|one-time code)\W{0,10}([0-9]{8})(?![0-9])", re.IGNORECASE
+)
+"""A code as the locale message `code-email-code` words it."""
+_SPACED_NUMBER = re.compile(r"[0-9]+(?:[ \t–-]+[0-9]+)*")
 
 
 @dataclass(frozen=True)
@@ -46,32 +57,48 @@ class RoleFacts:
 
 @dataclass(frozen=True)
 class Identity:
-    """A sign-in method: a person's address on one channel."""
+    """A person's address on one channel."""
 
     channel: str
     address: str
     verified_at: datetime | None
+    """None for an address that others have listed, until its owner proves it."""
     unreachable_since: datetime | None
     """When delivery to the address began to fail; None while it works."""
-    linkable_until: datetime | None = None
-    """Until when the owner, signed in with this address, expects to link a Telegram account."""
 
 
 @dataclass(frozen=True)
-class LinkCode:
-    """A code that was sent to `email`. Only the address that asked for it can enter it."""
+class Consent:
+    """A person's consent to one version of the text."""
+
+    version: str
+    language: str
+    sha256: str
+    """Of the exact text that was shown."""
+    agreed_at: datetime
+
+
+@dataclass(frozen=True)
+class SignInCode:
+    """A code that was emailed and can still be entered."""
 
     email: str
-    sha256: str
+    code_hash: str
     attempts_left: int
 
 
-def parse_link_code(text: str) -> str:
-    """Return the digits in the text; raise Refusal unless there are `LINK_CODE_DIGITS`."""
-    digits = "".join(filter(str.isdecimal, text))
-    if len(digits) != LINK_CODE_DIGITS:
-        raise Refusal("link-code-format", digits=LINK_CODE_DIGITS)
-    return digits
+@dataclass(frozen=True)
+class Session:
+    address: Address | None
+    """The address that the browser acts under; None until its owner has consented."""
+
+
+@dataclass(frozen=True)
+class RemovedAddress:
+    """Identifies a row of `identities` in the journal, which never holds an address."""
+
+    identity_id: int
+    verified_at: datetime
 
 
 @dataclass(frozen=True)
@@ -102,3 +129,35 @@ def extract_link_code(text: str) -> str:
 def hash_link_code(code: str) -> str:
     """Return the hexadecimal SHA-256 that is stored in place of a code."""
     return sha256(code.encode()).hexdigest()
+
+
+def hash_text(text: str) -> str:
+    """Return the SHA-256 of a token or a consent text as 64 hexadecimal digits."""
+    return sha256(text.encode()).hexdigest()
+
+
+def find_code(text: str) -> str:
+    """Return the code in a text, which may have spaces in it and words around it; "" if none."""
+    visible = (char for char in text if unicodedata.category(char) != "Cf")
+    text = unicodedata.normalize("NFKC", "".join(visible))
+    if labelled := _LABELLED_CODE.search(text):
+        return labelled[1]
+    joined = [re.sub(r"\D", "", number) for number in _SPACED_NUMBER.findall(text)]
+    candidates = [*re.findall("[0-9]+", text), *joined]
+    return next((digits for digits in candidates if len(digits) == CODE_DIGITS), "")
+
+
+def is_bare_code(text: str) -> bool:
+    """Return whether the text is a code and nothing else, or quotes the email that gave one."""
+    has_no_words = not any(char.isalpha() or char in "./" for char in text.strip(" ."))
+    return bool(_LABELLED_CODE.search(text) or (has_no_words and find_code(text)))
+
+
+def mask_codes(text: str) -> str:
+    """Replace each code that is quoted from our email, and its repetitions, with an ellipsis.
+
+    Codes are recognised by wording, not looked up: the result would tell which guess was right.
+    """
+    for code in _LABELLED_CODE.findall(text):
+        text = re.sub("[ -]?".join(code), "…", text)
+    return text

@@ -162,6 +162,8 @@ class ChatDriver:
             await self.app.telegram_outbox.deliver_due()
             if self.app.email_outbox:
                 await self.app.email_outbox.deliver_due()
+        for messenger in self.app.account_messengers:
+            await messenger.deliver_due()
         await self.app.live_card_updater.refresh_due_cards()
         return is_due
 

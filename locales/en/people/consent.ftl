@@ -1,5 +1,5 @@
 # Consent to personal data processing: a separate document under Russian law 152-FZ, Art. 9.
-# Any change to consent-text requires a new consent version.
+# Any change to consent-text or data-what-remains requires a new consent version.
 
 consent-text =
     <b>Consent to personal data processing</b>
@@ -9,56 +9,35 @@ consent-text =
 
     <b>1. Operator:</b> { $operator }. Address: { $address }
 
-    <b>2. Whose data:</b> mine, as one who acts { $channel ->
-        [email] on the members’ page
-       *[telegram] in this bot
-    } for an organisation or organises the work of the cluster.
+    <b>2. The one purpose:</b> coordinating the cluster’s participant organisations in the bot, on the website and by email. Cluster: { $cluster }.
 
-    <b>3. The one purpose:</b> coordinating the participant organisations of the cluster { $channel ->
-        [email] on the members’ page
-       *[telegram] in this bot
-    }. Cluster: { $cluster }.
+    <b>3. Data:</b> name, position, business phone, email address, Telegram account number and language; the number, date, term and scan of a power of attorney; my applications, replies and votes. Passport details, date of birth and health data are not needed: do not send them.
 
-    <b>4. Data:</b> { $channel ->
-        [email] the e-mail address by which I log in
-       *[telegram] number of the Telegram account
-    }, name, position, business phone and e-mail, language; basis of authority and, for a power of attorney, its number, date, term and scan if attached; { $channel ->
-        [email] my acts
-       *[telegram] acts in the bot
-    }: applications, replies, votes. Passport, date of birth and facts of health are not needed: do not send them.
+    <b>4. Source.</b> I give the data myself, or the organisers or my organisation’s main representative put me on the list. This consent also covers what they have entered or will enter.
 
-    <b>5. Actions,</b> automated ones included: collection, recording, systematisation, accumulation, storage, correction, retrieval, use, transfer (provision, access) to those named in item 6, depersonalisation, blocking, deletion, destruction.
+    <b>5. Operations,</b> including automated ones: collection, recording, systematisation, accumulation, storage, correction, retrieval, use, transfer (provision, access) to those named in item 6, depersonalisation, blocking, deletion, destruction. The operator keeps the database on its own storage.
 
-    <b>6. Who sees the data.</b> Organisers of the cluster see the whole application and card; representatives of my organisation see name, position, phone, e-mail and power of attorney; other participants see name and position. { $channel ->
-        [email] Letters are sent by the operator’s mail server and received by the mail service that holds my mailbox, which processes them by its own rules.
-       *[telegram] Messages and files pass through Telegram, which processes them by its own rules and whose servers may be outside Russia.
-    }
+    <b>6. Who sees the data.</b> The organisers see the whole application and card; my organisation’s representatives see my name, position, phone, email and power of attorney; other participants see my name and position. Telegram and mail services process messages by their own rules, and their servers may be outside Russia.
 
-    <b>7. Storage.</b> The operator keeps the database on its own storage.
+    <b>7. Messages.</b> I get messages about the cluster’s work and my organisation’s affairs. This consent does not cover advertising.
 
-    <b>8. Messages.</b> { $channel ->
-        [email] I am written to
-       *[telegram] The bot writes to me
-    } about the work of the cluster: applications, decisions, matters of my organisation. This consent does not cover advertising.
+    <b>8. Term:</b> while I represent an organisation or organise the cluster’s work, or until I withdraw this consent.
 
-    <b>9. Term:</b> while I represent an organisation or organise the work of the cluster, or until I withdraw the consent.
+    <b>9. Withdrawal:</b> at any time, with /forget or the button in /mydata. The data are erased at once, except as stated below.
 
-    <b>10. Withdrawal</b> at any time by the command /forget or the button in /mydata. Personal data are erased at once, at the latest within 30 days. Messages already delivered stay { $channel ->
-        [email] with those who got them
-       *[telegram] in the chats of those who got them
-    }.
+    { $remains }
 
-    <b>11. What remains:</b> acts of the organisation (applications, decisions, votes) under a random number, without name and contacts.
-
-    For questions about my data I can turn to the operator at the address in item 1. The consent is voluntary; without it one cannot register.
+    For questions about my data I can contact the operator at the address in item 1. Consent is voluntary; without it I cannot sign in.
 
 consent-summary = <b>Consent summary</b>
     We store your name, position, business contacts and what you do here.
     Organisers see all of it, other participants your name and position.
-    You can withdraw the consent at any time: /forget.
+    You can withdraw the consent at any time: /forget. Approved minutes keep your name.
 consent-whole = <blockquote expandable>{ $text }</blockquote>
 
 consent-agree = I agree
 consent-refuse = I do not agree
-consent-refused = <b>You have not consented, so we have not stored any of your data.</b>
-    An organisation cannot apply without it. Help is open to everyone: /help. If you change your mind, send /start.
+consent-read-again = Read it again
+consent-refused = <b>You cannot sign in without consent, and we have stored nothing new about you.</b>
+    If somebody put you on the list, you can stop the emails with the link in any of them. Help is open to everyone: /help.
+consent-operator-missing = Nobody can sign in yet: the operator of personal data is not set (OPERATOR_NAME and OPERATOR_ADDRESS). Tell the cluster’s organisers, and try again later.

@@ -17,7 +17,8 @@ from starlette.applications import Starlette
 
 from bot.app import build_web_routes
 from bot.channels.web import navigation, urls
-from bot.channels.web.sessions import SESSION_TTL, Authenticator
+from bot.channels.web.sessions import Authenticator, Visitor
+from bot.people.accounts.rules import SESSION_TTL
 from bot.registry import ALL_FEATURES
 from bot.reports.chart_cache import ChartCache
 from bot.ui.callbacks import Callback
@@ -54,9 +55,7 @@ class WebCrawler:
     def __init__(self, cluster: Cluster) -> None:
         self._cluster, self._chat = cluster, ChatCrawler(cluster)
         self._auth = Authenticator(SECRET, is_secure=True)
-        self._visitors = {
-            role: self._auth.create_visitor(role.sender.address) for role in CRAWLED_ROLES
-        }
+        self._visitors = {role: Visitor.new(role.sender.address) for role in CRAWLED_ROLES}
         routes = build_web_routes(
             cluster.app,
             secret=SECRET,
@@ -93,7 +92,7 @@ class WebCrawler:
     def _sign_in(self, store: Store) -> None:
         for role, visitor in self._visitors.items():
             store.sessions.add(
-                role.sender.address, visitor.session_key, self._cluster.clock.now(), SESSION_TTL
+                visitor.session, role.sender.address, self._cluster.clock.now() + SESSION_TTL
             )
 
     async def _open_pages(self, paths: Sequence[str]) -> list[Visit]:

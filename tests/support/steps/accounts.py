@@ -1,13 +1,26 @@
-"""Scenario steps for linking sign-in methods. The world needs a `FakeMailer`."""
+"""Scenario steps for proving an email address in the chat. The world needs a `FakeMailer`."""
 
 from __future__ import annotations
 
-import re
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from pathlib import Path
 
-from tests.support.web_client import FakeMailer
-from tests.support.world import World
+from tests.support import users
+from tests.support.web_client import PUBLIC_URL, FakeMailer, find_emailed_code
+from tests.support.world import World, make_settings
 
-SEND_CODE = "Согласен(на), прислать код"
+
+@asynccontextmanager
+async def open_world_with_mail(folder: Path) -> AsyncIterator[World]:
+    """Yield an empty cluster with a website, a fake mailer and the standard Telegram users."""
+    world = await World.open(make_settings(folder, public_url=PUBLIC_URL), mail=FakeMailer())
+    for account, (first, last, language) in users.NAMES.items():
+        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    try:
+        yield world
+    finally:
+        await world.close_and_check_message_kinds()
 
 
 def mailbox(world: World, email: str) -> list[str]:
@@ -18,16 +31,28 @@ def mailbox(world: World, email: str) -> list[str]:
 
 def emailed_code(world: World, email: str) -> str:
     """Return the code in the latest email to an address, or ""."""
-    match = re.search(r"Код: (\d{8})", "".join(mailbox(world, email)[-1:]))
-    return match[1] if match else ""
+    return find_emailed_code("".join(mailbox(world, email)[-1:]))
 
 
-async def request_code(
-    world: World, account: int, email: str, button: str = "Подключить почту"
-) -> str:
-    """Ask in Telegram to link an address; return the code that it received, or ""."""
+async def request_code(world: World, account: int, email: str) -> str:
+    """Ask in Telegram, after consent, to add an address; return the code that it got, or ""."""
+    sent_count = len(mailbox(world, email))
     await world.says(account, "/menu")
-    await world.presses(account, "Настройки", "Вход и сообщения", button)
+    await world.presses(account, "Настройки", "Учётная запись")
+    has_email = "Сменить почту" in world.labels(account)
+    await world.presses(account, "Сменить почту" if has_email else "Добавить почту")
     await world.says(account, email)
-    await world.presses(account, SEND_CODE)
-    return emailed_code(world, email)
+    return emailed_code(world, email) if len(mailbox(world, email)) > sent_count else ""
+
+
+async def prove_email(world: World, account: int, email: str) -> str:
+    """Ask for a code in Telegram and type it; return the reply."""
+    return await world.says(account, await request_code(world, account, email))
+
+
+async def website_link(world: World, account: int) -> str:
+    """Press "Open the website" in the chat's menu and return the link."""
+    await world.settle()
+    await world.says(account, "/menu")
+    await world.presses(account, "Открыть сайт")
+    return str(world.messages(account)[-1]["buttons"][0][0]["url"])

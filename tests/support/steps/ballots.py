@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 
 from bot.address import telegram_address
-from bot.people.accounts.consent import Consent
+from bot.people.accounts.rules import Consent
 from bot.people.listings.services import add_listing
 from bot.people.models import (
     ListingDetails,

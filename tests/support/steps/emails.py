@@ -10,7 +10,6 @@ from pathlib import Path
 
 from bot.address import EMAIL, Address, telegram_address
 from bot.channels.email.mime import encode_header
-from bot.people.accounts.consent import CONSENT_VERSIONS, Consent, hash_consent_text
 from storage.store import Store
 from tests.support import users
 from tests.support.smtp_server import SENDER, FakeSmtpServer, open_smtp_client, serve_smtp
@@ -51,9 +50,10 @@ async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[Em
 async def link_email(
     world: World, account: int, email: str = ANNA_EMAIL, *, is_preferred: bool = True
 ) -> None:
-    """Give a registered Telegram user an email address and consent, in the database.
+    """Give a registered Telegram user a proven email address, in the database.
 
-    With `is_preferred`, their notices go by email from now on.
+    With `is_preferred`, their Telegram counts as unreachable, so that notices go by email until
+    they next write to the bot.
     """
     now = world.clock.now()
 
@@ -61,10 +61,8 @@ async def link_email(
         person = store.people.find_by_address(telegram_address(account))
         assert person
         assert store.people.add_verified_identity(person.id, Address(EMAIL, email), now)
-        consent = Consent(CONSENT_VERSIONS[EMAIL], "ru", hash_consent_text(""), now, EMAIL)
-        store.people.record_consent(person.id, consent)
         if is_preferred:
-            store.people.set_preferred_channel(person.id, EMAIL)
+            store.people.mark_unreachable(person.id, now)
 
     await world.app.database.transaction(work)
 

@@ -21,10 +21,11 @@ from bot.announcements.callbacks import NewAnnouncement
 from bot.app import build_web_routes
 from bot.ballots.callbacks import CreateBallot
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
-from bot.channels.web.sessions import SESSION_TTL, Authenticator
+from bot.channels.web.sessions import Authenticator, Visitor
 from bot.channels.web.urls import PATHS
 from bot.health import health_routes
 from bot.meetings.callbacks import StartScheduleMeeting
+from bot.people.accounts.rules import SESSION_TTL
 from bot.people.callbacks import StartApplication
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.callbacks import Callback
@@ -105,9 +106,9 @@ def build_app(world: World) -> Starlette:
 async def sign_in(world: World, client: httpx.AsyncClient) -> str:
     """Give the client an organiser's session and the webhook secret; return a CSRF token."""
     auth = Authenticator(SECRET, is_secure=True)
-    visitor, now = auth.create_visitor(telegram_address(ORGANISER)), world.clock.now()
+    visitor, now = Visitor.new(telegram_address(ORGANISER)), world.clock.now()
     assert await world.app.database.transaction(
-        lambda store: store.sessions.add(visitor.address, visitor.session_key, now, SESSION_TTL)
+        lambda store: store.sessions.add(visitor.session, visitor.address, now + SESSION_TTL)
     )
     cookie = auth.cookie_value(visitor)
     client.headers["cookie"] = f"__Host-visitor={cookie}"

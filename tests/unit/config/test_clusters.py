@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import os
 import time
-from datetime import timedelta
 from pathlib import Path
 
 import pytest
 
 from bot.address import telegram_address
-from bot.channels.web.sessions import Authenticator, LoginLink
+from bot.channels.web.sessions import Authenticator, Visitor
 from bot.config import keys
 from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, find_cluster, read_clusters
 from bot.config.errors import SettingsError
 from bot.config.logs import list_secret_values
 from bot.config.settings import Settings, allowed_env_names, read_settings
-from tests.support.world import START_TIME
 
 MAIL = "MAIL_URL=smtp://mail.example\nMAIL_FROM=a@mail.example\n"
 
@@ -128,13 +126,11 @@ def test_links_end_at_another_cluster_and_at_a_restore(monkeypatch: pytest.Monke
         key = keys.web_signing_key(find_cluster(read_settings(), name), last_restore)
         return Authenticator(key, is_secure=True)
 
-    visitor = signer("north").create_visitor(telegram_address(101))
+    visitor = Visitor.new(telegram_address(101))
     file_token = signer("north").create_file_token(visitor, "", "file:1")
-    login_token = signer("north").create_login_token(LoginLink("a@b.example", "n", START_TIME))
     signers = (signer("north"), signer("south"), signer("north", "restored"))
     for verifier, is_valid in zip(signers, (True, False, False), strict=True):
         assert bool(verifier.verify_file_token(visitor, "", file_token)) is is_valid
-        assert bool(verifier.verify_login_token(login_token, timedelta(days=1))) is is_valid
 
 
 def test_key_in_the_data_folder_is_used(

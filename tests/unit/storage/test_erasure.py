@@ -5,13 +5,11 @@ from __future__ import annotations
 from datetime import date, timedelta
 
 import pytest
+from bot.people.applications.rules import ApplicationKind, ApplicationStatus
 
 from bot.address import telegram_address
-from bot.people.models import Person
-from bot.people.accounts.rules import RoleFacts
-from bot.people.applications.rules import ApplicationKind, ApplicationStatus
-from bot.people.models import Authority, Basis, OrganisationStatus
-from bot.people.accounts.consent import Consent
+from bot.people.accounts.rules import Consent, RoleFacts
+from bot.people.models import Authority, Basis, OrganisationStatus, Person
 from bot.ui.forms.engine import Draft
 from storage.outbox import AttemptResult, DeliveryState
 from storage.store import Store
@@ -186,7 +184,7 @@ async def test_erasure_marks_the_consent_as_withdrawn(db: DatabaseHarness):
     await populate_personal_data(db)
     await erase(db, 1)
 
-    assert await db.run(lambda s: s.people.list_consents(1)) == []
+    assert db.rows("SELECT id FROM consents WHERE person_id = 1 AND withdrawn_at IS NULL") == []
     ((version, withdrawn),) = db.rows("SELECT version, withdrawn_at FROM consents")
     assert (version, withdrawn) == (CONSENT.version, LATER.timestamp() * 1_000_000)
 

@@ -8,9 +8,8 @@ from dataclasses import replace
 import pytest
 
 from bot.address import telegram_address
+from bot.people.accounts.rules import Consent, RoleFacts
 from bot.people.models import Person
-from bot.people.accounts.rules import RoleFacts
-from bot.people.accounts.consent import Consent
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 
@@ -63,21 +62,13 @@ async def test_name_and_language_can_be_changed(db: DatabaseHarness):
     assert (changed.name, changed.language) == ("Демидова Ёлка", "en")
 
 
-async def test_consent_round_trip(db: DatabaseHarness):
-    await add_person(db)
-    assert await db.run(lambda s: s.people.list_consents(1)) == []
-    await db.run(lambda s: s.people.record_consent(1, CONSENT))
-
-    assert await db.run(lambda s: s.people.list_consents(1)) == [CONSENT]
-
-
 async def test_new_consent_supersedes_the_previous_one(db: DatabaseHarness):
     await add_person(db)
     await db.run(lambda s: s.people.record_consent(1, CONSENT))
 
     newer = replace(CONSENT, version="2027-01")
     await db.run(lambda s: s.people.record_consent(1, newer))
-    assert await db.run(lambda s: s.people.list_consents(1)) == [newer]
+    assert db.rows("SELECT version FROM consents WHERE withdrawn_at IS NULL") == [(newer.version,)]
     assert db.rows("SELECT COUNT(*) FROM consents") == [(2,)]
 
 

@@ -1,0 +1,103 @@
+"""/start: the greeting, consent, and then the code of the link that the person came by."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from bot.address import EMAIL
+from bot.people import callbacks
+from bot.people.accounts import rules, services, views
+from bot.refusal import Refusal
+from bot.ui.feature import Command, Feature, Route
+from bot.ui.i18n import Language, refusal_text
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.routing import Routes
+from bot.ui.screen import Screen, Text
+
+_START_CODE = re.compile(f"[A-Za-z0-9_-]{{0,{callbacks.MAX_CODE_CHARS}}}")
+"""What Telegram allows in a link, as far as it fits a consent button."""
+_MALFORMED_CODE = "-"
+
+routes = Routes(Permission.PUBLIC)
+
+
+def handle_start(request: Request, command: Command) -> Screen:
+    """Ask a newcomer for consent; take anybody else where their link leads."""
+    if request.actor.person_id is None:
+        return show_start(request, command)
+    return _follow_start_code(request, _start_code(command))
+
+
+def show_start(request: Request, command: Command) -> Screen:
+    """Show the consent request or the menu, without using the /start code."""
+    return show_consent(request, request.language, _start_code(command))
+
+
+def _start_code(command: Command) -> str:
+    return command.payload if _START_CODE.fullmatch(command.payload) else _MALFORMED_CODE
+
+
+@routes.page(callbacks.ShowConsent)
+def show_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    return views.consent_screen(request.app, language, code)
+
+
+@routes.button(callbacks.DeclineConsent, refresh=show_consent)
+def decline_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    return views.consent_declined_screen(language, code)
+
+
+@routes.button(callbacks.GiveConsent, refresh=show_consent)
+def give_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
+    """Sign the user in for the first time, as the listed owner of their address if there is one."""
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    app, store, address = request.app, request.store, request.actor.address
+    if not (app.operator_name and app.operator_address):
+        raise Refusal("consent-operator-missing")
+    if address.channel == EMAIL and not request.sender.session:  # only a code proves a mailbox
+        raise Refusal("button-expired")
+    services.check_not_shared(request, address)
+    person = store.people.find_by_address(address) or store.people.add(
+        ref=app.new_ref(), name=request.sender.name or None, language=language, now=request.now
+    )
+    store.people.set_language(person.id, language)
+    store.accounts.verify_address(person.id, address, request.now)
+    text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
+    consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
+    store.people.record_consent(person.id, consent)
+    store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
+    return _follow_start_code(services.as_current_actor(request), code)
+
+
+def _follow_start_code(request: Request, code: str) -> Screen:
+    """Show where a link leads, or else the menu. A refused link does not undo the consent."""
+    organisers = request.store.organisers
+    by_settings = organisers.delete_appointment(request.actor.address)
+    by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
+    if (by_settings or by_code) and organisers.add(request.actor.id, request.now):
+        origin = "settings" if by_settings else "code"
+        request.audit("organiser added", organiser=request.actor.ref, by=origin)
+        request, code = services.as_current_actor(request), ""
+    target, problem = None, Text("start-code-refused")
+    try:
+        with request.savepoint():
+            results = (handle(request, code) for handle in request.app.features.deep_links)
+            target = next(filter(None, results), None) if code else None
+    except Refusal as refusal:
+        problem = refusal_text(refusal)
+    if target is None:
+        home = request.app.show_home(request, None)
+        target = home.prepend(problem) if code else home
+    return replace(target, language=request.language)
+
+
+FEATURE = routes.feature(
+    hooks=Feature(routes=(Route("start", handle_start, Permission.PUBLIC, refresh=show_start),))
+)

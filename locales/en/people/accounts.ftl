@@ -1,0 +1,80 @@
+# Start, the emailed code, the account page and the link to the website.
+
+start-greeting = Here your organisation hears of meetings, votes and finds partners. To begin, we need your consent to process your data.
+start-before-writing = <b>You can write to the organisers as soon as you consent to the processing of your data.</b> Until then we neither keep nor pass on what you write.
+start-consent-above = Consent is given with the button in the message above. If there is none, open the link that brought you here again, or send /start.
+start-write-to-operator = Without consent you can contact the operator: { $operator }, { $address }
+start-code-refused = The link did not work. Check it, or ask whoever gave it to you for a new one.
+start-description = { $cluster }. Here the representatives of organisations hear of meetings, vote and find partners. Press “Start”.
+
+# The account page.
+menu-account = Account
+account-name = Name
+account-email = Email
+account-telegram = Telegram
+account-telegram-id = ID { $id }
+account-unreachable = { $address } (messages do not arrive)
+account-telegram-first = Messages come in Telegram, or by email when Telegram is unavailable.
+account-edit-name = Change name
+account-give-name = Give your name
+account-name-saved = Your name is saved.
+task-own-name = Give your name, for other participants to see.
+question-own_name = <b>What is your name?</b> Write your first name and surname, as others will see them.
+form-name-own_name = your name
+account-add-email = Add email
+account-change-email = Change email
+account-add-telegram = Connect Telegram
+account-remove-email = Remove email
+account-remove-telegram = Remove Telegram
+account-remove-sure = Remove { $address }?
+account-remove-effect = You will no longer be able to sign in or get messages that way.
+account-remove-yes = Yes, remove
+account-removed = Removed: { $address }.
+account-last-address = Your only way to sign in cannot be removed. Add another first.
+account-sign-out = Sign out everywhere
+account-signed-out = You are signed out of the website on all devices.
+account-erase = Erase my data
+address-telegram = Telegram (ID { $id })
+address-telegram-named = Telegram ({ $name }, ID { $id })
+
+# Proving an email address.
+menu-on-the-list = I am on the list: enter my email
+question-own_email = <b>Write your email address,</b> and we will send a code to it. If you are on the list of participants, use the address on that list.
+    Whoever reads that mailbox can sign in and vote as you, so do not use somebody else’s or a shared one.
+form-name-own_email = your email
+account-no-email = This cluster has no email. If you are on the list, ask the organisers for an invitation.
+account-email-already = { $email } is already your email.
+account-email-added = { $email } is confirmed.
+account-not-listed = { $email } is confirmed, but it is not on the list of participants. If you were listed with another address, change your email in the settings; otherwise write to the organisers or apply.
+account-shared-mailbox = { $email } is a shared mailbox, which cannot be used to sign in. Use your personal address, or ask the organisers for an invitation.
+code-title = The code from the email
+code-field = Code
+code-sent = Enter here the code from the email sent to { $email }. It is valid for { $minutes } min. If there is no email, check your spam folder.
+code-confirm = Confirm
+code-ask-again = Get a new code
+code-none = There is no valid code. Ask for a new one.
+code-format = The code has { $digits } digits. Copy it from the email.
+code-wrong = That is not the code. Attempts left: { $left }.
+code-used-up = That is not the code, and no attempts are left. Ask for a new one.
+code-expired = The code is no longer valid. Ask for a new one.
+code-not-asked-here = This looks like a code from an email. It works for a short time, and only where you asked for it: on the website or in this chat.
+code-too-many = Too many codes have been requested. Try again in an hour.
+code-only-if-known = A great many codes are being requested. If your address is on the list, or you have signed in with it before, the email will still arrive. If not, try again later.
+code-email-subject = Your code to confirm this address: { $cluster }
+# bot/people/accounts/rules.py recognises these words.
+code-email-code = One-time code: <b>{ $code }</b>
+code-email-to-sign-in = Enter it on the page of the website where you asked for it.
+code-email-to-add = The user { $requester } asked for it, to make this address theirs. If that is you, enter the code where you asked for it.
+code-email-warning = The code is valid for { $minutes } min. <b>Tell it to nobody, not even the organisers:</b> whoever enters it can vote as you. If you asked for nothing, just delete this email.
+
+# The chat's link to the website.
+menu-website = Open the website
+website-link = This link opens the website as you. It works once, within { $minutes } min. Do not forward it.
+website-link-open = Go to the website
+
+notice-new-session = A new sign-in to your account
+notice-new-session-body = Somebody signed in to the website through { $address }. If it was not you, open your account, remove that way to sign in, and write to the organisers.
+notice-address-added = An address was added to your account
+notice-address-added-body = The user { $requester } entered the code sent to { $email }, so the two are now one person. If it was not you, open your account, remove the address that is not yours, and write to the organisers.
+notice-address-removed = This address was removed from the account
+notice-address-removed-body = { $address } can no longer sign in or get messages. If you did not do this, write to the organisers.
