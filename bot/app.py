@@ -13,7 +13,6 @@ from starlette.middleware import Middleware
 from starlette.routing import BaseRoute, Mount, Route
 
 from bot.address import EMAIL, TELEGRAM, Address
-from bot.channels.email.attachments import AttachmentCollector
 from bot.channels.email.channel import EmailChannel, Mailer
 from bot.channels.email.imap import ImapClient
 from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
@@ -31,6 +30,7 @@ from bot.channels.telegram.startup import TelegramStartup
 from bot.channels.telegram.updates import UpdateReceiver
 from bot.channels.telegram.upload_cache import UploadCache
 from bot.channels.web.actions import WebActions
+from bot.channels.web.email_links import EmailLinkPages
 from bot.channels.web.limits import RequestLimits
 from bot.channels.web.login import EmailLimits, EmailLogin, LinkLogin
 from bot.channels.web.rendering import PageRenderer
@@ -38,6 +38,7 @@ from bot.channels.web.routes import WebRoutes, show_login_by_chat
 from bot.channels.web.sessions import Authenticator, SessionGuard
 from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import SettingsError
+from bot.config.keys import web_signing_key
 from bot.config.settings import Settings
 from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
@@ -48,6 +49,7 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.form_input import OpenFormTracker
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
 from bot.core.inbound.throttling import Throttle
+from bot.core.link_tokens import LinkTokens
 from bot.core.workers.account_messages import AccountMessageWorker, SendToAddress
 from bot.core.workers.base import Worker, wake_workers_when_due
 from bot.core.workers.cleanup import CleanupWorker
@@ -93,6 +95,7 @@ class App:
     file_store: FileStore
     file_fetcher: FileDownloadWorker
     minutes_publisher: MinutesPublisher
+    link_tokens: LinkTokens
     email_outbox: OutboxWorker | None
     """None if email is not configured, as is `mailer`."""
     mailer: Mailer | None
@@ -205,11 +208,15 @@ def build_app(
         outages=OutageTracker(),
     )
     outbox = create_outbox(TelegramChannel(sender), limiter, on_sent=throttle.grant_free_press)
+    link_tokens = LinkTokens(
+        lambda store: web_signing_key(settings, store.journal.find_last_restore_hash() or ""), now
+    )
     email_outbox = None
     send_exactly: dict[str, SendToAddress] = {TELEGRAM: TelegramChannel(sender).deliver}
     if mailer:
-        attachments = AttachmentCollector(database, files, context.renderer.codec, dispatcher)
-        channel = EmailChannel(mailer, database, context, attachments, settings.has_mailbox)
+        channel = EmailChannel(
+            mailer, database, context, dispatcher, link_tokens, settings.has_mailbox
+        )
         email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
         send_exactly[EMAIL] = channel.send_alone
 
@@ -276,6 +283,7 @@ def build_app(
         file_store=files,
         file_fetcher=FileDownloadWorker(files, database, now=now, has_telegram=has_telegram),
         minutes_publisher=MinutesPublisher(database, context, files, now=now),
+        link_tokens=link_tokens,
         email_outbox=email_outbox,
         mailer=mailer,
         smtp_client=smtp_client,
@@ -287,9 +295,9 @@ def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) 
     dispatcher = app.create_dispatcher(
         now=now, bot_id=EMAIL_BOT_ID, metrics=app.metrics.for_updates(EMAIL)
     )
-    codec = app.context.renderer.codec
-    attachments = AttachmentCollector(app.database, app.file_store, codec, dispatcher)
-    channel = EmailChannel(mailer, app.database, app.context, attachments, accepts_replies=True)
+    channel = EmailChannel(
+        mailer, app.database, app.context, dispatcher, app.link_tokens, accepts_replies=True
+    )
     cancel_receipts = app.cleanup.mark_receipts_redundant
     names = split_sender(app.settings.mail_from)
     return EmailReceiver(
@@ -342,6 +350,6 @@ def build_web_routes(
         login_routes.append(Route("/login", partial(show_login_by_chat, pages)))
     else:
         login = EmailLogin(actions, send_email, EmailLimits(clock))
-        login_routes += login.routes
+        login_routes += [*login.routes, *EmailLinkPages(actions, app.link_tokens, login).routes]
     limits = Middleware(RequestLimits, pages, request_clock)
     return [Mount("", routes=[*login_routes, *site.routes], middleware=[limits])]

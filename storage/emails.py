@@ -39,12 +39,29 @@ class OutboxEmail:
         return f"{self.id}.{secret[:20]}"
 
 
+@dataclass(frozen=True)
+class EmailRecipient:
+    """A person who has an email address, with what the links and footer of an email need."""
+
+    person_id: int
+    ref: str
+    language: str
+    address: str
+    is_stopped: bool
+    has_signed_in: bool
+    ended_listing_count: int
+
+
 class EmailRepository(Repository):
     """Email-specific operations on the outbox."""
 
     def find(self, delivery_id: int) -> OutboxEmail | None:
         """Return an outbox message, whatever its state or channel, or None if it is unknown."""
         return self._sql.find("find_outbox_email", OutboxEmail, id=delivery_id)
+
+    def find_recipient(self, person_id: int) -> EmailRecipient | None:
+        """Return None if the person is unknown or erased, or has no email address."""
+        return self._sql.find("find_email_recipient", EmailRecipient, person_id=person_id)
 
     def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""

@@ -20,6 +20,7 @@ from storage.cooperation.projects import ProjectRepository
 from storage.documents.library import DocumentRepository, DocumentUploadRepository
 from storage.documents.review import DocumentReviewRepository
 from storage.drafts import DraftRepository
+from storage.email_stops import EmailStopRepository
 from storage.emails import EmailRepository
 from storage.file_versions import FileVersionRepository
 from storage.files import FileRepository
@@ -82,6 +83,7 @@ class Store:
     document_uploads = _repository(DocumentUploadRepository)
     documents = _repository(DocumentRepository)
     drafts = _repository(DraftRepository)
+    email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)
     file_versions = _repository(FileVersionRepository)
     files = _repository(FileRepository)

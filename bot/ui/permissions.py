@@ -11,6 +11,7 @@ from bot.address import Address
 
 if TYPE_CHECKING:
     from bot.people.accounts.rules import RoleFacts
+    from bot.ui.records.models import Subject
     from storage.store import Store
 
 
@@ -138,6 +139,8 @@ class Actor:
     """Roles held at individual meetings, by meeting id."""
     was_unreachable: bool = False
     """Whether delivery to the address had been failing before this request."""
+    link_subject: Subject | None = None
+    """Set if the user has only an emailed link, which works for this subject and no other."""
 
     @property
     def id(self) -> int:

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
+from bot.ui.email_links import is_open_to_link
 from bot.ui.permissions import Permission
 
 if TYPE_CHECKING:
@@ -106,7 +107,9 @@ def authorise(request: Request, permission: Permission, objects: ObjectIds) -> N
 
 def authorise_callback(request: Request, callback: Callback) -> None:
     """Raise Refusal unless the user may press this button."""
-    route = request.app.routes[type(callback)]
+    route, link_subject = request.app.routes[type(callback)], request.actor.link_subject
+    if link_subject is not None and not is_open_to_link(request.app, callback, link_subject):
+        raise Refusal("button-expired")
     authorise(request, route.permission, {} if route.authorise else object_ids(callback))
     if route.authorise:
         route.authorise(request, callback)
@@ -124,7 +127,8 @@ def decode_and_authorise(request: Request, data: str) -> Callback:
 def authorise_form(request: Request, form_name: str, subject: int) -> FormRoute:
     """Return a form's route; raise Refusal unless the user may fill it in for this subject."""
     route = request.app.forms.get(form_name)
-    if route is None or (subject and route.subject is None):
+    is_link = request.actor.link_subject is not None
+    if route is None or is_link or (subject and route.subject is None):
         raise Refusal("form-out-of-date")
     if callable(route.subject):
         try:

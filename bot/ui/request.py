@@ -91,6 +91,8 @@ class Sender:
     language_code: str = ""
     session: str = ""
     """The name of the browser session that the request came through; "" if there is none."""
+    link_subject: Subject | None = field(default=None, kw_only=True)
+    """Set if the request comes from an emailed link that was signed for this subject."""
 
 
 @dataclass(frozen=True)
@@ -365,6 +367,8 @@ class Request(Context):
         The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
         delivered. Only one copy is queued per user and `key`. For `mentions_id`, see `notify`.
         """
+        if self.actor.link_subject is not None:  # the page is the receipt
+            return screen
         rendered = self.render(screen, self.language)
         self._rendered_receipts.append((screen, rendered))
         delivery_id = self.store.outbox.enqueue(

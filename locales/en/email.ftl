@@ -1,6 +1,6 @@
 # Outgoing and incoming email.
 
-email-footer-reply = A question for the organisers? Just reply to this email. To answer an invitation or vote, open a link in it and sign in with the same address.
+email-footer-reply = A question for the organisers? Just reply to this email.
 email-from-stranger-subject = Your email was not forwarded
 email-from-stranger =
     We do not recognise this address, so your email has not been forwarded or stored.
@@ -9,4 +9,25 @@ email-from-stranger =
 email-unreadable = <b>An incoming email was not passed on.</b> It may be too large, damaged, automatic, unverified or over its sender’s limit. Such emails are flagged in the cluster’s mailbox: read them there. This notice will not be repeated today.
 email-files-resend = Files not passed on: { $files }. They are too large or too many, or their contents do not match their extension. Save them again, for example as PDF, and send them separately.
 email-files-refused = Files over the limit or with suspicious contents: { $names }. They remain in the cluster’s mailbox.
-email-file-omitted = The file “{ $name }” was too large to attach. You will find it on the website: { $address }
+
+## The footer, and stopping the mail
+
+email-listed-by = { $name } listed your address for { $organisation }.
+email-listed = Your address is on the cluster’s list for { $organisation }.
+email-stop-not-me = Not me / stop these emails
+email-stop = Stop these emails
+email-stop-title = Stop these emails?
+email-stop-text = The cluster’s emails to { $address } will stop, including meeting notices and ballots. The organisers will see that this address is closed.
+email-stop-confirm = Stop these emails
+email-stopped-title = No more emails
+email-stopped-text = We no longer write to { $address }. If you change your mind, sign in on the website with this address, and the emails will resume.
+email-stop-invalid = This link no longer works. If emails still arrive, use the link in the latest one.
+email-stopped-task = { $name } ({ $organisation }): the owner of { $address } has stopped our emails. Enter another address or remove the person from the list.
+email-bounced-task = { $name } ({ $organisation }): the address { $address } does not exist. Correct it or remove the person from the list.
+
+## The page of an emailed link
+
+email-link-needs-code = You need to sign in for this. We will send a code to the address that received the email.
+email-link-send-code = Send me the code
+email-link-code-follows = We will send a sign-in code to the address that received the email.
+email-link-code-hint = If an action needs you to sign in, we will send a code to the address that received the email.

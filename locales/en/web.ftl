@@ -30,7 +30,6 @@ page-busy = We could not save this. Try again in a minute.
 page-without-file = The file could not be generated. Try again in a few minutes.
 page-email-failed = The email to { $address } could not be sent. Check the address and try again.
 page-attached = File { $number }
-email-footer = To respond, open a link in this email and sign in with the same address.
 page-more = More
 page-missing = Page not found
 page-missing-hint = It may have been removed, or it is not open to you. Check the address, or choose from the menu.

@@ -47,6 +47,7 @@ CREATE TABLE identities (
     address TEXT NOT NULL,
     verified_at BIGINT,
     unreachable_since BIGINT,
+    is_stopped BIGINT NOT NULL DEFAULT 0 CHECK (is_stopped = 0 OR unreachable_since IS NOT NULL),
     UNIQUE (channel, address),
     UNIQUE (person_id, channel)
 );
@@ -68,6 +69,16 @@ CREATE TABLE consents (
     withdrawn_at BIGINT
 );
 CREATE UNIQUE INDEX consents_one_in_force ON consents (person_id) WHERE withdrawn_at IS NULL;
+
+-- Addresses whose owners have stopped our mail, as HMAC-SHA256 under the one key below.
+CREATE TABLE email_stops (
+    address_hash TEXT NOT NULL PRIMARY KEY
+);
+
+CREATE TABLE email_stop_key (
+    id INTEGER PRIMARY KEY CHECK (id = 1),
+    key TEXT NOT NULL
+);
 
 -- Browser sessions, and the chat's single-use links that start one. Only the hash of a token is stored.
 --   identity_id: NULL until the visitor has consented; their address is then only in the cookie.

@@ -3,6 +3,13 @@
 SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
+-- name: find_email_recipient^
+-- A person with their email address, proved or not.
+SELECT p.id AS person_id, p.ref, p.language, i.address, i.is_stopped, p.signed_in_at IS NOT NULL AS has_signed_in,
+    (SELECT COUNT(*) FROM listings l WHERE l.person_id = p.id AND l.ended_at IS NOT NULL) AS ended_listing_count
+FROM people p JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
+WHERE p.id = :person_id;
+
 -- name: find_first_email_in_thread^
 -- The first earlier email to the person whose kind starts with :kind_prefix and whose key starts with :subject.
 SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language

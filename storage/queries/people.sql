@@ -99,9 +99,9 @@ UPDATE identities SET unreachable_since = :at
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NULL;
 
 -- name: mark_identity_reachable!
--- Changes nothing if the identity was already reachable.
+-- Changes nothing if the identity was already reachable, or its owner has stopped the mail.
 UPDATE identities SET unreachable_since = NULL
-WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL;
+WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL AND is_stopped = 0;
 
 -- name: delete_drafts_for_person!
 -- Part of erasing a person.

@@ -2,24 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
 
 from bot.address import EMAIL, Address
 from bot.ballots.callbacks import AskToCastVote, ShowBallot
-from bot.channels.email.attachments import AttachmentCollector
+from bot.channels.email.attachments import build_calendar_files
+from bot.channels.email.links import LinkBuilder
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.core.inbound.dispatch import Dispatcher
+from bot.core.link_tokens import LinkTokens, remove_link_tokens
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
-from bot.ui.records.files import with_file_links
-from bot.ui.records.models import Subject
 from bot.ui.rendered import RenderedButton, RenderedScreen
 from bot.ui.screen import ButtonKind, Text
 from storage.database import Database
+from storage.emails import EmailRecipient, OutboxEmail
 from storage.store import Store
 
 
@@ -41,6 +42,8 @@ class ThreadContext:
     """Id of the email being continued; "" starts a thread."""
     reply_subject: str = ""
     """If not empty, the subject is this text prefixed with "Re: "."""
+    delivery: OutboxEmail | None = None
+    """The outbox message; None for a direct reply."""
 
 
 @dataclass
@@ -52,66 +55,69 @@ class EmailChannel:
     mailer: Mailer
     database: Database
     app: AppContext
-    attachments: AttachmentCollector
+    dispatcher: Dispatcher
+    link_tokens: LinkTokens
     accepts_replies: bool
-    """Selects the footer that invites the reader to reply by email."""
+    """Whether the footer invites the reader to reply by email."""
 
     async def deliver(
         self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
         thread = await self.database.read(lambda store: self._load_thread(store, delivery_id))
-        rendered = await self.database.read(partial(self._link_files, rendered, delivery_id))
         await self.send_in_thread(to, rendered, thread, preface=repeat_mark)
         return ()
-
-    def _link_files(
-        self, rendered: RenderedScreen, delivery_id: int, store: Store
-    ) -> RenderedScreen:
-        delivery = store.emails.find(delivery_id) if rendered.files else None
-        if not (delivery and delivery.subject_type and delivery.subject_id):
-            return rendered
-        subject = Subject(delivery.subject_type, delivery.subject_id)
-        files = store.files.list_by_reference(rendered.files)
-        return with_file_links(rendered, subject, files, self.app.renderer.codec)
 
     async def send_in_thread(
         self, to: Address, rendered: RenderedScreen, thread: ThreadContext, *, preface: str = ""
     ) -> None:
-        """Send a screen as an email with attachments, below an optional HTML `preface`.
+        """Send a screen as an email, below an optional HTML `preface`.
 
-        If the server rejects the content, retries once without attachments. Raises DeliveryError on
-        failure.
+        If the server rejects the content, retries once without the calendar file. Raises
+        DeliveryError on failure.
         """
-        files, omitted = await self.attachments.collect(
-            rendered, to, is_first_in_thread=not thread.in_reply_to
-        )
-        compose = partial(self._compose, rendered, thread, preface)
+        files = await build_calendar_files(self.dispatcher, self.app.renderer.codec, rendered, to)
+        email = await self.database.read(partial(self._compose, to, rendered, thread, preface))
         try:
-            await self.mailer.send(to, replace(compose(omitted), attachments=tuple(files)))
+            await self.mailer.send(to, replace(email, attachments=tuple(files)))
         except DeliveryError as error:
             if not files or error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
-            await self.mailer.send(to, compose([*omitted, *(file.name for file in files)]))
+            await self.mailer.send(to, email)
 
-    def plain_text(self, rendered: RenderedScreen, language: Language) -> str:
-        """Return the text of the email that carries a screen, as a reply would quote it."""
-        return self._compose(rendered, ThreadContext(language), "", ()).text
+    def plain_text(self, store: Store, to: Address, delivery: OutboxEmail) -> str:
+        """Return the text of a sent email as a reply would quote it, without link tokens."""
+        thread = ThreadContext(Language(delivery.language), delivery=delivery)
+        email = self._compose(to, RenderedScreen.from_json(delivery.body), thread, "", store)
+        return remove_link_tokens(email.text)
 
     def _compose(
-        self, rendered: RenderedScreen, thread: ThreadContext, preface: str, omitted: Sequence[str]
+        self,
+        to: Address,
+        rendered: RenderedScreen,
+        thread: ThreadContext,
+        preface: str,
+        store: Store,
     ) -> OutgoingEmail:
-        url = self.app.public_url
         translate = partial(self.app.renderer.translator.to_plain_text, language=thread.language)
-        footer = translate(Text("email-footer-reply" if self.accepts_replies else "email-footer"))
-        lines = [
-            translate(Text.of("email-file-omitted", name=name, address=url)) for name in omitted
-        ]
+        person = store.people.find_by_address(to)
+        recipient = store.emails.find_recipient(person.id) if person else None
+        links = LinkBuilder(self.app, self.link_tokens, store, recipient)
+        rendered = links.link_files(rendered, thread.delivery)
         rendered = self._without_selection(rendered, translate(Text("ballot-go-vote")))
         if rendered.page_count > 1:
             whole_list = RenderedButton(translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
+        is_unasked = recipient is not None and not recipient.has_signed_in
+        footer = [Text("email-footer-reply")] if self.accepts_replies else []
+        if recipient and is_unasked:
+            footer += _describe_listings(store, recipient)
+        stop_label = translate(Text("email-stop-not-me" if is_unasked else "email-stop"))
         email = render_email(
-            rendered, to_url=self._to_url, footer=footer, preface=preface, omitted_file_lines=lines
+            rendered,
+            to_url=links.to_url,
+            footer=" ".join(map(translate, footer)),
+            preface=preface,
+            stop=RenderedButton(stop_label, "", links.stop_url) if recipient else None,
         )
         return replace(
             email,
@@ -138,9 +144,6 @@ class EmailChannel:
         others = (each for each in rendered.actions if each not in votes and each.data != data)
         to_ballot = RenderedButton(label, data, kind=ButtonKind.PRIMARY)
         return replace(rendered, actions=(to_ballot, *others))
-
-    def _to_url(self, callback_data: str) -> str:
-        return self.app.public_url + urls.to_path(self.app.renderer.codec, callback_data)
 
     async def send_alone(self, to: Address, rendered: RenderedScreen) -> None:
         """Send a code or an account notice: outside any thread, and with plain links."""
@@ -170,4 +173,16 @@ class EmailChannel:
         if delivery is None:
             return ThreadContext(self.app.default_language)
         parent_id, subject = store.emails.find_thread_parent(delivery)
-        return ThreadContext(Language(delivery.language), delivery.message_id, parent_id, subject)
+        language = Language(delivery.language)
+        return ThreadContext(language, delivery.message_id, parent_id, subject, delivery)
+
+
+def _describe_listings(store: Store, recipient: EmailRecipient) -> list[Text]:
+    """Say who listed the address, and for which organisations."""
+    texts = []
+    for listing in store.listings.list_for_person(recipient.person_id):
+        organisation = store.organisations.get(listing.organisation_id).name
+        name = store.people.get(listing.listed_by).name if listing.listed_by else None
+        key = "email-listed-by" if name else "email-listed"
+        texts.append(Text.of(key, name=name or "", organisation=organisation))
+    return texts

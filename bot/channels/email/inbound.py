@@ -221,7 +221,7 @@ class EmailReceiver:
             if delivery and delivery.person_id == person_id and delivery.body:
                 rendered = RenderedScreen.from_json(delivery.body)
                 callbacks = tuple(button.data for button in rendered.all_buttons if button.data)
-                text = self.channel.plain_text(rendered, Language(delivery.language))
+                text = self.channel.plain_text(store, email.sender, delivery)
                 return RepliedTo(0, strip_html(rendered.html), callbacks), text
         return RepliedTo(0, ""), ""
 

@@ -37,6 +37,7 @@ def build_mime_message(
             message.set_raw(header, _full_message_id(email.in_reply_to, domain))
     if email.unsubscribe_url:
         message.set_raw("List-Unsubscribe", f"<{email.unsubscribe_url}>")
+        message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
     message.set_content(email.text, cte="base64")
     if email.html:
         message.add_alternative(email.html, subtype="html", cte="base64")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import html
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from itertools import starmap
 
@@ -55,27 +55,33 @@ def render_email(
     to_url: Callable[[str], str],
     footer: str,
     preface: str = "",
-    omitted_file_lines: Sequence[str] = (),
+    stop: RenderedButton | None = None,
 ) -> OutgoingEmail:
     """Render a screen as subject, text and HTML; `to_url` turns callback data into a link.
 
-    `preface` is HTML placed above the body. `omitted_file_lines` and `footer` are plain text placed
-    below it. Both versions have the same words, so that a quotation of either is recognised.
+    `preface` is HTML placed above the body. Below it come the plain-text `footer` and `stop`, the
+    link that stops the mail. Both versions have the same words, so that a quotation of either is
+    recognised.
     """
     paragraphs = ("\n".join(_block_lines(block, to_url)) for block in rendered.blocks)
-    body = "\n\n".join(filter(None, (preface, *paragraphs, *map(_escape, omitted_file_lines))))
+    body = "\n\n".join(filter(None, (preface, *paragraphs)))
     links = [
         (action.label, action.url or to_url(action.data), action.kind)
         for action in sorted(rendered.actions, key=lambda action: _KIND_ORDER.index(action.kind))
         if action.data != ShowMenu.TAG
     ]
     link_lines = "\n".join(f"{label}: {link}" for label, link, _ in links)
+    footer_html = html.escape(footer)
+    if stop:
+        footer += f"\n{stop.label}: {stop.url}"
+        footer_html += f'<br><a href="{html.escape(stop.url)}">{html.escape(stop.label)}</a>'
     text = "\n\n".join([html_to_text_with_urls(body), link_lines, footer])
     text = re.sub(r"\n{3,}", "\n\n", text).strip()
     buttons = f"<div>{''.join(starmap(_button_html, links))}</div>"
-    html_body = _layout_html(sanitise_html(body), buttons, html.escape(footer))
+    html_body = _layout_html(sanitise_html(body), buttons, footer_html)
     opening = (block.html for block in rendered.body[:2] if block.kind == "text")
-    return OutgoingEmail(derive_subject("\n".join([rendered.title, *opening])), text, html_body)
+    subject = derive_subject("\n".join([rendered.title, *opening]))
+    return OutgoingEmail(subject, text, html_body, unsubscribe_url=stop.url if stop else "")
 
 
 def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator[str]:

@@ -32,6 +32,7 @@ from bot.core.inbound.viewports import ViewportTracker
 from bot.metrics import UpdateMetrics
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import is_marked_permanent
+from bot.ui.email_links import load_link_actor
 from bot.ui.feature import Command
 from bot.ui.forms.engine import Draft
 from bot.ui.i18n import Language, language_from_code
@@ -119,6 +120,8 @@ class Dispatcher:
         now = self._now()
         is_new = store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now)
         request = self._build_request(store, incoming.sender, now)
+        if incoming.sender.link_subject is not None:
+            return self._process_link(request, incoming, is_new=is_new)
         person_id = request.actor.person_id
         if isinstance(incoming.event, ReachabilityChange):
             if person_id is not None and incoming.event.is_reachable:
@@ -136,6 +139,16 @@ class Dispatcher:
             store.people.mark_reachable(person_id, channel=incoming.sender.address.channel)
         with self._open_forms.track(request, incoming, is_new=is_new) as draft:
             return self._throttle_and_route(request, incoming, draft, is_new=is_new)
+
+    def _process_link(
+        self, request: Request, incoming: IncomingUpdate, *, is_new: bool
+    ) -> Reply | None:
+        """It may have been forwarded: leave the person's reachability, form and screens alone."""
+        decision = self._throttle.check_and_charge(incoming.sender.address, costs_token=True)
+        if decision in {ThrottleDecision.IGNORE, ThrottleDecision.WARN}:
+            return None
+        response = self._router.route(request, incoming, None, is_new=is_new)
+        return self._build_reply(request, response, None) if response else None
 
     def _throttle_and_route(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
@@ -245,6 +258,11 @@ class Dispatcher:
         return draft is None or isinstance(incoming.event, Command | GroupCommand)
 
     def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
+        if (subject := sender.link_subject) is not None:
+            person = store.people.find_by_address(sender.address)
+            actor = load_link_actor(store, sender.address, person, subject)
+            language = Language(person.language) if person else self._app.default_language
+            return Request(now, store, self._app, actor, language, sender)
         facts = store.people.find_role_facts(sender.address)
         if facts is None:
             language = language_from_code(sender.language_code, self._app.default_language)

@@ -1,4 +1,4 @@
-"""Removes secret votes' tracking codes and sign-in codes from input, which may be stored."""
+"""Removes tracking codes, sign-in codes and link tokens from input, which may be stored."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ from typing import TypeVar
 
 from bot.ballots.verification.rules import mask_tracking_codes
 from bot.core.inbound.events import FileMessage, FormPost, InboundEvent, MessageEdit, TextMessage
+from bot.core.link_tokens import remove_link_tokens
 from bot.people.accounts.rules import mask_codes
 from bot.ui.feature import Command
 from bot.ui.parsing.rich_text import strip_html
@@ -24,7 +25,7 @@ class CodeMask:
         self._load_codes = cache(store.secret_votes.list_codes)
 
     def text(self, text: str) -> str:
-        return mask_tracking_codes(mask_codes(text), self._load_codes)
+        return mask_tracking_codes(mask_codes(remove_link_tokens(text)), self._load_codes)
 
     def _html(self, html: str) -> str:
         """A text with a code loses its formatting, since tags may split the code."""

@@ -57,6 +57,13 @@ class Router:
         update, the action is not performed and only the current state is shown. A Refusal rolls
         back the handler's changes and is returned as a screen.
         """
+        if request.actor.link_subject is not None:
+            return self._route_link(request, incoming.event, is_new=is_new)
+        return self._route_event(request, incoming, draft, is_new=is_new)
+
+    def _route_event(
+        self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
         match incoming.event:
             case ButtonPress(shown_at=shown_at) if (
                 shown_at and request.store.held_messages.is_in_lost_period(shown_at)
@@ -90,6 +97,17 @@ class Router:
         if response and draft and _has_left_contact_question(request, draft):
             response = _close_contact_keyboard(response, incoming.event)
         return response
+
+    def _route_link(self, request: Request, event: InboundEvent, *, is_new: bool) -> Screen:
+        """An emailed link can only press buttons, and is never shown the menu."""
+        try:
+            data = event.data if isinstance(event, ButtonPress) else ""
+            callback = decode_and_authorise(request, data)
+            route = self._app.routes[type(callback)]
+            with request.savepoint():
+                return (route.handler if is_new else route.read_only_handler)(request, callback)
+        except Refusal as refusal:
+            return self._with_refusal(request, None, refusal)
 
     def _handle_callback(self, request: Request, data: str, *, is_new: bool) -> Screen:
         try:

@@ -48,7 +48,8 @@ def load_agenda_screen(request: Request, meeting_id: int) -> Screen:
     can_add = request.has_permission(_STAFF) and accepts_items
     can_edit = can_add and _can_edit_agenda(request, meeting)
     items = request.store.meetings.list_agenda(meeting.id)
-    shows_other_meetings = not meeting.is_over and request.has_permission(Permission.SEE_MEETINGS)
+    sees_all = request.has_permission(Permission.SEE_MEETINGS) and not request.actor.link_subject
+    shows_other_meetings = sees_all and not meeting.is_over
     action_items = request.store.action_items.list_open() if shows_other_meetings else []
     preface = open_action_items_paragraphs(action_items, request.today)
     return views.agenda_screen(meeting, items, preface, can_edit=can_edit, can_add=can_add)

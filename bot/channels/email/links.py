@@ -1,0 +1,73 @@
+"""Turns the buttons and files of an outgoing email into links that work without a session."""
+
+from __future__ import annotations
+
+import html
+from dataclasses import dataclass, replace
+
+from bot.channels.web import urls
+from bot.core.link_tokens import LINK_PATH, STOP_PATH, LinkTokens
+from bot.ui.app_context import AppContext
+from bot.ui.email_links import NO_SUBJECT, find_subject_page, subject_of
+from bot.ui.records.files import with_file_links
+from bot.ui.records.models import Subject
+from bot.ui.rendered import RenderedBlock, RenderedScreen
+from storage.emails import EmailRecipient, OutboxEmail
+from storage.store import Store
+
+
+@dataclass(frozen=True)
+class LinkBuilder:
+    """Builds the links of one email."""
+
+    app: AppContext
+    tokens: LinkTokens
+    store: Store
+    recipient: EmailRecipient | None
+    """None if the address is nobody's; the links are then ordinary ones."""
+
+    @property
+    def stop_url(self) -> str:
+        """The page that stops the mail; "" if the address is nobody's."""
+        return self._url(NO_SUBJECT, STOP_PATH) if self.recipient else ""
+
+    def to_url(self, callback_data: str) -> str:
+        """Return the link of a button, which is signed for that button's subject only."""
+        codec = self.app.renderer.codec
+        callback = codec.find(callback_data)
+        subject = subject_of(callback) if callback else NO_SUBJECT
+        return self._url(subject, urls.to_path(codec, callback_data))
+
+    def link_files(self, rendered: RenderedScreen, delivery: OutboxEmail | None) -> RenderedScreen:
+        """Replace a message's files with links, or with their names if it is about nothing."""
+        if not rendered.files:
+            return rendered
+        codec, files = self.app.renderer.codec, self.store.files.list_by_reference(rendered.files)
+        subject = message_subject(self.app, delivery) if delivery else NO_SUBJECT
+        if subject.type in self.app.features.record_types:
+            return with_file_links(rendered, subject, files, codec)
+        lines = [html.escape(file.name) for file in files]
+        if delivery and (page := find_subject_page(self.app, subject)):
+            url = f"{self.to_url(codec.encode(page))}?message={delivery.id}"
+            lines = [
+                f'• <a href="{html.escape(url)}&amp;file={file.id}">{name}</a>'
+                for file, name in zip(files, lines, strict=True)
+            ]
+        block = RenderedBlock("text", "\n".join(lines))
+        return replace(rendered, document="", blocks=(*rendered.blocks, block))
+
+    def _url(self, subject: Subject, path: str) -> str:
+        if self.recipient is None:
+            return self.app.public_url + path
+        token = self.tokens.create(self.store, self.recipient, subject)
+        return f"{self.app.public_url}{LINK_PATH}{token}{path}"
+
+
+def message_subject(app: AppContext, delivery: OutboxEmail) -> Subject:
+    """Return what a message is about; without `about`, the subject of its first button with one."""
+    if delivery.subject_type and delivery.subject_id:
+        return Subject(delivery.subject_type, delivery.subject_id)
+    buttons = RenderedScreen.from_json(delivery.body).all_buttons if delivery.body else ()
+    callbacks = filter(None, (app.renderer.codec.find(button.data) for button in buttons))
+    subjects = map(subject_of, callbacks)
+    return next((each for each in subjects if find_subject_page(app, each)), NO_SUBJECT)

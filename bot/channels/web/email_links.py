@@ -1,0 +1,316 @@
+"""The pages behind the links of an email, which work without a session.
+
+What a link may do is decided in `bot.ui.policies`. Nothing here sets a session, and only a POST
+changes anything.
+"""
+
+from __future__ import annotations
+
+import html
+import secrets
+from collections.abc import Awaitable, Callable
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from functools import partial
+from http import HTTPStatus
+
+from starlette.requests import Request as HttpRequest
+from starlette.responses import Response
+from starlette.routing import Route
+
+from bot.channels.email.links import message_subject
+from bot.channels.web import urls
+from bot.channels.web.actions import WebActions
+from bot.channels.web.cards import Card, load_card, load_screen, without_actions
+from bot.channels.web.files import download_response
+from bot.channels.web.login import EmailLogin
+from bot.channels.web.redirects import to_status
+from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
+from bot.channels.web.sessions import is_same_origin, read_form_field
+from bot.core.delivery.channel import DeliveryError
+from bot.core.inbound.events import ButtonPress, IncomingUpdate, derive_update_id
+from bot.core.inbound.reply import Reply, render_files
+from bot.core.link_tokens import LINK_PATH, STOP_PATH, EmailLink, LinkTokens
+from bot.home.callbacks import ShowMenu
+from bot.refusal import Refusal
+from bot.reports.render_process import RenderError
+from bot.ui.email_links import find_subject_page, is_open_to_link
+from bot.ui.i18n import Language, refusal_text
+from bot.ui.policies import decode_and_authorise
+from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.ui.records.files import build_file, get_listed_file
+from bot.ui.records.models import StoredFile
+from bot.ui.rendered import RenderedBlock, RenderedScreen
+from bot.ui.request import Request, Sender
+from bot.ui.screen import ButtonKind, LazyFile, Text, TextFile
+from storage.database import DatabaseUnavailableError, ReadOnlyError
+
+_GENERATED_FILE = "generated"
+"""The parameter `file` for a page's generated file; for a stored one it is the id."""
+
+LinkEndpoint = Callable[[HttpRequest, EmailLink], Awaitable[Response]]
+
+
+@dataclass
+class EmailLinkPages:
+    """Routes under /e/<token>/. A link that is no longer valid leads to the ordinary page."""
+
+    actions: WebActions
+    tokens: LinkTokens
+    login: EmailLogin
+
+    def __post_init__(self) -> None:
+        self._app = self.actions.pages.app_context
+        self._codec = self._app.renderer.codec
+        self._read_as = self.actions.dispatcher.read_as
+
+    @property
+    def routes(self) -> list[Route]:
+        prefix = LINK_PATH + "{token}"
+        return [
+            Route(prefix + STOP_PATH, self._stop_mail, methods=["GET", "POST"]),
+            Route(prefix + "/{path:path}", self._with_link(self._show)),
+            Route(prefix + "/{path:path}", self._with_link(self._press), methods=["POST"]),
+        ]
+
+    def _with_link(self, endpoint: LinkEndpoint) -> Callable[[HttpRequest], Awaitable[Response]]:
+        async def check_and_call(request: HttpRequest) -> Response:
+            link = await self._verify(request)
+            if link is None or link.is_expired:
+                return redirect(self._ordinary_path(self._named_data(request)))
+            return await endpoint(request, link)
+
+        return check_and_call
+
+    async def _verify(self, request: HttpRequest) -> EmailLink | None:
+        verify = partial(self.tokens.verify, token=request.path_params["token"])
+        return await self.actions.database.read(verify)
+
+    def _named_data(self, request: HttpRequest) -> str:
+        """Return the callback that the path names; "" if there is no such callback."""
+        data = urls.to_callback_data(self._codec, "/" + request.path_params["path"])
+        callback = self._codec.find(data)
+        return self._codec.encode(callback) if callback else ""
+
+    def _ordinary_path(self, data: str) -> str:
+        return urls.to_path(self._codec, data) if self._codec.find(data) else "/"
+
+    def _is_open(self, link: EmailLink, data: str) -> bool:
+        callback = self._codec.find(data)
+        return callback is not None and is_open_to_link(self._app, callback, link.subject)
+
+    def _is_file(self, data: str) -> bool:
+        return isinstance(self._codec.find(data), GetStoredFile | GetGeneratedFile)
+
+    async def _find_own_session(self, request: HttpRequest, link: EmailLink) -> Sender | None:
+        """Return the browser's user if that is the person to whom the link was sent."""
+        visitor = await self.actions.sessions.find_visitor(request)
+        if visitor is None:
+            return None
+        person_id = await self._read_as(visitor.sender, lambda request: request.actor.person_id)
+        return visitor.sender if person_id == link.recipient.person_id else None
+
+    async def _show(self, request: HttpRequest, link: EmailLink) -> Response:
+        data, session = self._named_data(request), await self._find_own_session(request, link)
+        if "file" in request.query_params or self._is_file(data):
+            return await self._download(request, link, data, session or link.sender)
+        if session:
+            return redirect(self._ordinary_path(data))
+        return await self._show_page(request, link, data)
+
+    async def _show_page(
+        self, request: HttpRequest, link: EmailLink, data: str, status: Reply | None = None
+    ) -> Response:
+        """Show the page of `data` or else the link's subject, and the button still to press."""
+        page = find_subject_page(self._app, link.subject)
+        candidates = [data, self._codec.encode(page)] if page else [data]
+
+        def load(bot_request: Request) -> Card | None:
+            for path in (self._ordinary_path(each) for each in candidates if each):
+                with suppress(Refusal, ReadOnlyError):
+                    card = load_card(bot_request, path, request.query_params)
+                    if card.rendered.blocks:
+                        return card
+            return None
+
+        card = await self._read_as(link.sender, load)
+        return await self._render(link, card, wanted="" if status else data, status=status)
+
+    async def _press(self, request: HttpRequest, link: EmailLink) -> Response:
+        """Press a button that the link may use; for any other, email the sign-in code."""
+        if not is_same_origin(request):
+            return await self._show_page(request, link, self._named_data(request))
+        data = await read_form_field(request, "data")
+        if not self._is_open(link, data):
+            return await self._ask_to_sign_in(request, link, data)
+        reply = await self._dispatch(link, data)
+        source = reply.rendered.source
+        if reply.rendered.title and not self._is_open(link, source):
+            card = Card(reply.rendered, self._ordinary_path(data), reply.file)
+            return await self._render(link, card)
+        return await self._show_page(request, link, source, to_status(reply))
+
+    async def _dispatch(self, link: EmailLink, data: str) -> Reply:
+        update_id = derive_update_id(secrets.token_hex())  # the declared actions are idempotent
+        chat_id, press = derive_update_id(link.token), ButtonPress(data, "")
+        incoming = IncomingUpdate(update_id, chat_id, link.sender, press, is_from_web=True)
+        try:
+            reply = await self.actions.dispatcher.handle(incoming)
+        except DatabaseUnavailableError:
+            return self._alert(link, Text("page-busy"))
+        return reply or self._alert(link, Text("flood-warning"))
+
+    async def _ask_to_sign_in(self, request: HttpRequest, link: EmailLink, data: str) -> Response:
+        """After the code, a pressed button takes effect; otherwise the link's page is opened."""
+        is_action = self._codec.find(data) and not self.actions.dispatcher.is_read_only_callback(
+            data
+        )
+        return await self.login.ask_for_code(
+            request,
+            link.recipient.address,
+            next_path=self._ordinary_path(data or self._named_data(request)),
+            pending_data=data if is_action else "",
+        )
+
+    async def _download(
+        self, request: HttpRequest, link: EmailLink, data: str, sender: Sender
+    ) -> Response:
+        find = partial(_find_file, link=link, data=data, query=dict(request.query_params))
+        try:
+            file = await self._read_as(sender, find)
+            if isinstance(file, StoredFile):
+                content = await self.actions.file_store.read_or_download(file.reference)
+                return download_response([(file.name, content)], SECURITY_HEADERS)
+            return download_response(await render_files(file), SECURITY_HEADERS)
+        except Refusal as refusal:
+            message = refusal_text(refusal)
+        except (DeliveryError, RenderError):
+            message = Text("page-without-file")
+        response = await self._show_page(request, link, "", self._alert(link, message))
+        response.status_code = HTTPStatus.NOT_FOUND
+        return response
+
+    def _alert(self, link: EmailLink, message: Text) -> Reply:
+        translate = self._app.renderer.translator.to_plain_text
+        alert = translate(message, Language(link.recipient.language))
+        return Reply(RenderedScreen("", alert=alert), refused=True)
+
+    async def _render(
+        self, link: EmailLink, card: Card | None, *, wanted: str = "", status: Reply | None = None
+    ) -> Response:
+        """Render a card; None if the link may read nothing. `wanted` is the email's button."""
+        prefix, is_read_only = LINK_PATH + link.token, self.actions.dispatcher.is_read_only_callback
+        language = Language(link.recipient.language)
+
+        def is_plain_link(data: str) -> bool:
+            return self._is_open(link, data) and (is_read_only(data) or self._is_file(data))
+
+        cards = [card, *card.sections] if card else []
+        parts = await self._read_as(
+            link.sender, lambda request: [_for_link_page(request, each, prefix) for each in cards]
+        )
+        buttons = [button for part in parts for button in part.rendered.all_buttons]
+        is_pending = bool(wanted) and not is_plain_link(wanted)
+        return self.actions.pages.render_template(
+            "email_link.html",
+            language,
+            parts=parts,
+            status=status,
+            shown_targets=card.targets if card else (),
+            prefix=prefix,
+            form_action=prefix + (self._ordinary_path(wanted) if wanted or not card else card.path),
+            unpressed=next((each for each in buttons if is_pending and each.data == wanted), None),
+            needs_code=not card or (bool(wanted) and not self._is_open(link, wanted)),
+            has_code_buttons=any(
+                each.data and not self._is_open(link, each.data) for each in buttons
+            ),
+            to_path=lambda data: prefix + urls.to_path(self._codec, data),
+            is_read_only=is_plain_link,
+            without_actions=without_actions,
+            menu_data=self._codec.encode(ShowMenu()),
+        )
+
+    async def _stop_mail(self, request: HttpRequest) -> Response:
+        """Ask, and on POST stop the mail. Mail providers post here too (RFC 8058)."""
+        link, pages = await self._verify(request), self.actions.pages
+        if link is None:
+            language = pages.browser_language(request)
+            message = pages.translate("email-stop-invalid", language)
+            response = pages.render_template("error.html", language, message=message)
+            response.status_code = HTTPStatus.NOT_FOUND
+            return response
+        is_stopped, is_busy = link.recipient.is_stopped, False
+        if request.method == "POST":
+            address, now = link.recipient.address, self.actions.sessions.now()
+            try:
+                await self.actions.database.transaction(
+                    lambda store: store.email_stops.add(address, now)
+                )
+                is_stopped = True
+            except DatabaseUnavailableError:
+                is_busy = True
+        response = pages.render_template(
+            "email_stop.html",
+            Language(link.recipient.language),
+            address=link.recipient.address,
+            action=request.url.path,
+            is_stopped=is_stopped,
+            is_busy=is_busy,
+        )
+        response.status_code = HTTPStatus.SERVICE_UNAVAILABLE if is_busy else HTTPStatus.OK
+        return response
+
+
+def _for_link_page(request: Request, card: Card, prefix: str) -> Card:
+    """Link a card's files, and drop its charts and ways back, which need a session."""
+    rendered = card.rendered
+    files = {
+        str(each.id): each.name for each in request.store.files.list_by_reference(rendered.files)
+    }
+    if card.file:
+        files[_GENERATED_FILE] = card.file.name
+    blocks = [block for block in rendered.blocks if not block.chart]
+    base_url = html.escape(request.app.public_url + prefix + card.path)
+    blocks += [
+        RenderedBlock("text", f'<a href="{base_url}?file={key}">{html.escape(name)}</a>')
+        for key, name in files.items()
+    ]
+    actions = tuple(each for each in rendered.actions if each.kind != ButtonKind.BACK)
+    return replace(card, rendered=replace(rendered, blocks=tuple(blocks), actions=actions))
+
+
+def _find_file(
+    request: Request, link: EmailLink, data: str, query: dict[str, str]
+) -> StoredFile | TextFile | LazyFile:
+    """Return a file of a record, of a page, or of a message about the link's subject.
+
+    Raises:
+        Refusal: If there is no such file, or the page may not be read.
+    """
+    callback = decode_and_authorise(request, data)
+    if not is_open_to_link(request.app, callback, link.subject):
+        raise Refusal("button-expired")
+    if isinstance(callback, GetStoredFile):
+        return get_listed_file(request, callback)
+    if isinstance(callback, GetGeneratedFile):
+        return build_file(request, callback)
+    if "message" in query:
+        references = _list_message_files(request, link, query["message"])
+    else:
+        screen = load_screen(request, urls.to_path(request.app.renderer.codec, data))
+        if query["file"] == _GENERATED_FILE and screen.file:
+            return screen.file
+        references = request.render(screen, request.language).files
+    for file in request.store.files.list_by_reference(references):
+        if str(file.id) == query["file"]:
+            return file
+    raise Refusal("record-file-is-deleted")
+
+
+def _list_message_files(request: Request, link: EmailLink, number: str) -> tuple[str, ...]:
+    message = request.store.emails.find(int(number[:15])) if number.isdecimal() else None
+    if not (message and message.body and message.person_id == link.recipient.person_id):
+        return ()
+    is_own_subject = message_subject(request.app, message) == link.subject
+    is_record = link.subject.type in request.app.features.record_types  # its files can be recalled
+    return RenderedScreen.from_json(message.body).files if is_own_subject and not is_record else ()

@@ -1,0 +1,25 @@
+-- name: insert_email_stop_key!
+-- The first key stays.
+INSERT INTO email_stop_key (id, key) VALUES (1, :key) ON CONFLICT DO NOTHING;
+
+-- name: find_email_stop_key$
+-- No row before the first stop.
+SELECT key FROM email_stop_key WHERE id = 1;
+
+-- name: insert_email_stop!
+-- A repeated stop changes nothing.
+INSERT INTO email_stops (address_hash) VALUES (:hash) ON CONFLICT DO NOTHING;
+
+-- name: delete_email_stop!
+-- The owner has proved the address.
+DELETE FROM email_stops WHERE address_hash = :hash;
+
+-- name: close_stopped_address!
+-- Affects no row unless the address was stopped.
+UPDATE identities SET is_stopped = 1, unreachable_since = COALESCE(unreachable_since, :at)
+WHERE channel = 'email' AND address = :address AND EXISTS (SELECT 1 FROM email_stops WHERE address_hash = :hash);
+
+-- name: reopen_address!
+-- After a stop or a bounce.
+UPDATE identities SET is_stopped = 0, unreachable_since = NULL
+WHERE channel = 'email' AND address = :address AND unreachable_since IS NOT NULL;
