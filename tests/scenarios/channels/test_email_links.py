@@ -1,0 +1,205 @@
+"""People who never signed in: what the links of their emails can and cannot do."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import AsyncIterator
+from pathlib import Path
+
+import pytest
+
+from bot.ballots.callbacks import CastVote
+from tests.support import users
+from tests.support.steps import ballots, documents, meetings
+from tests.support.steps.announcements import (
+    ANNOUNCEMENT_TEXT,
+    compose_announcement,
+    send_announcement,
+)
+from tests.support.steps.emails import (
+    ANNA_EMAIL,
+    EmailWorld,
+    email_attachments,
+    email_links,
+    email_text,
+    link_email,
+    open_email_world,
+)
+from tests.support.steps.people import list_by_email
+from tests.support.users import ORGANISER
+from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, telegram_user_browser
+
+PDF = b"%PDF-1.7 charter"
+
+
+@pytest.fixture
+async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
+    async with open_email_world(tmp_path) as world:
+        await meetings.set_up_members(world)
+        await list_by_email(world, "Лад", ANNA_EMAIL)
+        yield world
+
+
+@pytest.fixture
+def browser(cluster: EmailWorld) -> WebClient:
+    return WebSite(cluster).new_client()
+
+
+def links(world: EmailWorld) -> dict[str, str]:
+    return email_links(world.mail.emails_to(ANNA_EMAIL)[-1])
+
+
+async def list_rsvps(world: EmailWorld) -> list[tuple[object, ...]]:
+    return await world.rows("SELECT answer FROM rsvps")
+
+
+async def test_meeting_notice_is_answered_in_two_actions_with_no_second_email(
+    cluster: EmailWorld, browser: WebClient
+) -> None:
+    await meetings.schedule_meeting(cluster)
+    page = await browser.opens(links(cluster)["Буду очно"])
+    assert meetings.TITLE in page
+    assert "О создании кластера" in page
+    assert await list_rsvps(cluster) == [], "a mail scanner opens every link"
+
+    assert "Буду очно" in await browser.presses("Буду очно")
+    assert await list_rsvps(cluster) == [("in_person",)]
+    cluster.clock.tick(minutes=5)
+    await cluster.settle()
+    [notice] = cluster.mail.emails_to(ANNA_EMAIL)
+    assert list(email_attachments(notice)) == ["meeting.ics"]
+    assert not browser.client.cookies
+
+
+async def test_first_vote_takes_at_most_seven_actions(
+    cluster: EmailWorld, browser: WebClient
+) -> None:
+    await ballots.open_ballot(cluster)
+    assert ballots.TITLE in await browser.opens(links(cluster)["За"])  # 1
+    await browser.presses("За")  # 2
+    await browser.enters_code(ANNA_EMAIL)  # 3 and 4
+    await browser.presses("Согласен(на)", "Подтвердить голос")  # 5 and 6
+    assert await cluster.rows("SELECT choice FROM votes") == [("for",)]
+
+
+async def test_forwarded_email_cannot_vote(cluster: EmailWorld, browser: WebClient) -> None:
+    await ballots.open_ballot(cluster)
+    await browser.opens(links(cluster)["За"])
+    form = browser.button("За")
+    _, ballot_id, organisation_id, choice = form.fields["data"].split(":")
+    tag = cluster.app.context.renderer.codec.encode(CastVote(0, 0, 0, choice)).partition(":")[0]
+    await browser.submits(form, data=f"{tag}:{ballot_id}:{organisation_id}:0:{choice}")
+    assert browser.url.startswith("/login")
+    assert await cluster.rows("SELECT 1 FROM votes") == []
+
+
+async def test_another_site_cannot_press_a_button(cluster: EmailWorld, browser: WebClient) -> None:
+    await ballots.open_ballot(cluster)
+    await browser.opens(links(cluster)["За"])
+    browser.client.headers["sec-fetch-site"] = "cross-site"
+    await browser.presses("За")
+    await cluster.settle()
+    assert len(cluster.mail.emails_to(ANNA_EMAIL)) == 1
+
+
+async def test_poll_is_answered_from_the_email(cluster: EmailWorld, browser: WebClient) -> None:
+    await cluster.says(ORGANISER, "/poll Где встретимся?\nВ зале\nВ парке")
+    await cluster.presses(ORGANISER, "Отправить опрос")
+    await browser.opens(links(cluster)["В парке"])
+    assert "В парке — 1" in await browser.presses("В парке")
+
+
+async def test_announcement_is_acknowledged_and_its_file_closes_with_it(
+    cluster: EmailWorld, browser: WebClient
+) -> None:
+    await compose_announcement(cluster)
+    await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
+    await cluster.presses(ORGANISER, "Просить подтвердить")
+    await cluster.presses(ORGANISER, "Отправить")
+    [email] = cluster.mail.emails_to(ANNA_EMAIL)
+    paths = email_links(email)
+    assert not email_attachments(email)
+    assert (await browser.client.get(paths["Устав.pdf"])).content == PDF
+    assert ANNOUNCEMENT_TEXT in await browser.opens(paths["Ознакомлен(а)"])
+    await browser.presses("Ознакомлен(а)")
+    assert await cluster.rows("SELECT COUNT(*) FROM responses WHERE answered_at > 0") == [(1,)]
+
+    await cluster.presses(ORGANISER, "Отменить")
+    await cluster.says(ORGANISER, "Ошибка")
+    await cluster.presses(ORGANISER, "Отменить")
+    await browser.opens(paths["Устав.pdf"], status=404)
+
+
+async def test_materials_are_linked(cluster: EmailWorld, browser: WebClient) -> None:
+    await meetings.fill_meeting_form(cluster)
+    await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
+    await cluster.presses(ORGANISER, "Ко всему собранию", "Созвать собрание")
+    await browser.opens(links(cluster)["Материалы"])
+    assert (await browser.client.get(browser.button("Устав.pdf").action)).content == PDF
+
+
+async def test_link_of_a_file_opens_no_file_of_another_message(
+    cluster: EmailWorld, browser: WebClient
+) -> None:
+    for title in ("Устав", "Положение"):
+        content = documents.strategy_file() + title.encode()
+        await documents.add_document(cluster, content, name=f"{title}.docx")
+        await documents.open_review(cluster, title=title)
+    first, second = map(email_links, cluster.mail.emails_to(ANNA_EMAIL))
+    own, other = first["Устав.docx"], second["Положение.docx"]
+    assert (await browser.client.get(own)).content.endswith("Устав".encode())
+    await browser.opens(own.partition("?")[0] + "?" + other.partition("?")[2], status=404)
+    await browser.opens(own.partition("&")[0] + "&" + other.partition("&")[2], status=404)
+
+
+async def test_link_shows_no_other_subject(cluster: EmailWorld, browser: WebClient) -> None:
+    await send_announcement(cluster, "Тайное слово")
+    await meetings.schedule_meeting(cluster)
+    prefix = re.match(r"/e/[^/]+", links(cluster)["Буду очно"])[0]
+    for path in ("/announcements/1", "/participants", "/", "/c/mydata", "/forms/inquiry"):
+        page = await browser.opens(prefix + path)
+        assert "Тайное слово" not in page
+        assert users.participant(meetings.CERAMICS).short_name not in page
+    await browser.opens(prefix.replace(".meeting.", ".announcement.") + "/announcements/1")
+    assert browser.url.startswith("/login")
+
+
+@pytest.mark.parametrize("end", ["time", "listing", "address", "erasure"])
+async def test_link_that_has_ended_leads_to_signing_in(
+    cluster: EmailWorld, browser: WebClient, end: str
+) -> None:
+    await meetings.schedule_meeting(cluster, starts="16.06.2026 10:00", reply_by="")
+    await browser.opens(links(cluster)["Буду очно"])
+    [(person_id,)] = await cluster.rows("SELECT person_id FROM identities WHERE channel = 'email'")
+    if end == "time":
+        cluster.clock.tick(days=61)
+    elif end == "listing":
+        await cluster.execute(f"UPDATE listings SET ended_at = 1 WHERE person_id = {person_id}")
+        await list_by_email(cluster, "Луч", ANNA_EMAIL)
+    elif end == "address":
+        await cluster.execute("UPDATE identities SET address = 'a@b.org' WHERE channel = 'email'")
+    else:
+        now = cluster.clock.now()
+        await cluster.app.database.transaction(lambda store: store.people.erase(person_id, now))
+    assert meetings.TITLE not in await browser.presses("Буду очно")
+    assert browser.url.startswith("/login")
+    assert await list_rsvps(cluster) == []
+
+
+async def test_only_the_recipients_own_session_gets_the_ordinary_page(cluster: EmailWorld) -> None:
+    member = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
+    await link_email(cluster, member, "own@example.org")
+    await meetings.schedule_meeting(cluster)
+    browser = await telegram_user_browser(cluster, member)
+    await browser.opens(email_links(cluster.mail.emails_to("own@example.org")[-1])["Буду очно"])
+    assert "<nav" in browser.html
+    await browser.opens(links(cluster)["Буду очно"])
+    assert "<nav" not in browser.html
+
+
+async def test_token_is_sent_to_no_other_site(cluster: EmailWorld, browser: WebClient) -> None:
+    await meetings.schedule_meeting(cluster)
+    response = await browser.client.get(links(cluster)["Буду очно"])
+    assert response.headers["referrer-policy"] == "same-origin"
+    assert response.headers["cache-control"] == "no-store"
+    assert PUBLIC_URL + "/e/" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])

@@ -1,0 +1,241 @@
+"""Addresses that somebody else listed: the footer, stops, bounces and replies."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from email.message import EmailMessage
+from pathlib import Path
+from textwrap import wrap
+from urllib.parse import quote
+
+import httpx
+import pytest
+from pydantic import SecretStr
+
+from bot.address import email_address
+from storage.store import Store
+from tests.scenarios.channels.test_email_inquiries import (
+    PDF,
+    forge,
+    make_bounce,
+    poll_inbox,
+    received_files,
+    with_file,
+)
+from tests.support import users
+from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.steps.announcements import send_announcement
+from tests.support.steps.ballots import add_voters, open_ballot
+from tests.support.steps.emails import (
+    ANNA_EMAIL,
+    EmailWorld,
+    email_links,
+    email_text,
+    link_email,
+    make_email,
+    make_reply,
+    open_email_world,
+)
+from tests.support.steps.meetings import schedule_meeting
+from tests.support.steps.people import list_by_email, register_organisers
+from tests.support.steps.secret_ballots import TRACKING_CODE, cast_secret_vote
+from tests.support.users import ORGANISER
+from tests.support.web_client import PUBLIC_URL, WebSite
+
+NOT_ME = "Это не я / не писать мне"
+
+
+@pytest.fixture
+async def inbox() -> AsyncIterator[ImapInbox]:
+    async with serve_imap() as opened:
+        yield opened
+
+
+@pytest.fixture
+async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]:
+    """A meeting has been called for an organisation whose director never signed in."""
+    async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
+        await register_organisers(world)
+        await list_by_email(world, "Лад", ANNA_EMAIL)
+        await schedule_meeting(world)
+        yield world
+
+
+def last_email(world: EmailWorld) -> EmailMessage:
+    return world.mail.emails_to(ANNA_EMAIL)[-1]
+
+
+async def stop_mail(world: EmailWorld) -> None:
+    browser = WebSite(world).new_client()
+    await browser.opens(email_links(last_email(world))[NOT_ME])
+    assert "Писем больше не будет" in await browser.presses("Не писать мне")
+
+
+async def is_written_to(world: EmailWorld) -> bool:
+    count = len(world.mail.emails_to(ANNA_EMAIL))
+    await send_announcement(world)
+    return len(world.mail.emails_to(ANNA_EMAIL)) > count
+
+
+async def erase_owner(world: EmailWorld) -> None:
+    def erase(store: Store) -> None:
+        person = store.people.find_by_address(email_address(ANNA_EMAIL))
+        store.people.erase(person.id, world.clock.now())
+
+    await world.app.database.transaction(erase)
+
+
+async def test_footer_names_who_listed_the_address_until_consent(cluster: EmailWorld) -> None:
+    text = email_text(last_email(cluster))
+    assert f"Ваш адрес указал(а) {users.NAMES[ORGANISER][0]}" in text
+    assert "для организации Лад" in text
+    browser = await WebSite(cluster).new_client().logs_in(ANNA_EMAIL)
+    await browser.presses("Согласен(на)")
+    await send_announcement(cluster)
+    assert "Ваш адрес указал" not in email_text(last_email(cluster))
+    assert "Не писать мне" in email_links(last_email(cluster))
+
+
+async def test_opening_the_stop_link_stops_nothing(cluster: EmailWorld) -> None:
+    await WebSite(cluster).new_client().opens(email_links(last_email(cluster))[NOT_ME])
+    assert await is_written_to(cluster)
+
+
+async def test_mail_provider_stops_the_mail_with_one_post_even_much_later(
+    cluster: EmailWorld,
+) -> None:
+    notice = last_email(cluster)
+    assert notice["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
+    cluster.clock.tick(days=100)
+    client = WebSite(cluster).new_client(origin="https://provider.example").client
+    url = notice["List-Unsubscribe"].strip("<>")
+    response = await client.post(url, data={"List-Unsubscribe": "One-Click"})
+    assert response.status_code == httpx.codes.OK
+    assert not await is_written_to(cluster)
+
+
+async def test_stop_survives_erasure_and_a_new_listing(cluster: EmailWorld) -> None:
+    await stop_mail(cluster)
+    await erase_owner(cluster)
+    assert "example" not in str(await cluster.rows("SELECT * FROM email_stops"))
+    await list_by_email(cluster, "Луч", ANNA_EMAIL)
+    assert not await is_written_to(cluster)
+    assert await cluster.rows("SELECT 1 FROM reachable_identities WHERE channel = 'email'") == []
+    assert "отказался от писем" in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_only_a_code_lifts_a_stop(cluster: EmailWorld, inbox: ImapInbox) -> None:
+    site = WebSite(cluster)
+    browser = await site.new_client().logs_in(ANNA_EMAIL)
+    await browser.presses("Согласен(на)")
+    await send_announcement(cluster)
+    await browser.opens(email_links(last_email(cluster))["Не писать мне"])
+    await browser.presses("Не писать мне")
+    await inbox.deliver(make_email("Вопрос"))
+    await poll_inbox(cluster)
+    assert not await is_written_to(cluster)
+    cluster.clock.tick(minutes=5)
+    await site.new_client().logs_in(ANNA_EMAIL)
+    assert await is_written_to(cluster)
+    assert "отказался от писем" not in await cluster.says(ORGANISER, "/desk")
+
+
+@pytest.mark.parametrize("way", ["stop", "bounce", "refusal"])
+async def test_closed_address_is_not_written_to_and_is_a_task_until_its_listing_ends(
+    cluster: EmailWorld, inbox: ImapInbox, way: str
+) -> None:
+    if way == "stop":
+        await stop_mail(cluster)
+    elif way == "bounce":
+        await inbox.deliver(make_bounce(last_email(cluster), status="5.1.2"))
+        await poll_inbox(cluster)
+    else:
+        cluster.mail.rejected_recipients[ANNA_EMAIL] = "550 Unrouteable address"
+        await send_announcement(cluster)
+        cluster.mail.rejected_recipients.clear()
+    assert not await is_written_to(cluster)
+    tasks = await cluster.says(ORGANISER, "/desk")
+    assert ("отказался от писем" if way == "stop" else "не существует") in tasks
+    assert ANNA_EMAIL in tasks
+    await cluster.execute("UPDATE listings SET ended_at = 1")
+    assert ANNA_EMAIL not in await cluster.says(ORGANISER, "/desk")
+
+
+async def test_reply_reaches_the_organisers_and_is_answered_by_email(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    reply = with_file(make_reply(last_email(cluster), "Смету утверждать нельзя."), PDF)
+    for _ in range(2):
+        await inbox.deliver(reply)
+    await poll_inbox(cluster)
+    card = cluster.screen(ORGANISER)
+    assert "Сообщение № 1" in card
+    assert "Лад" in card
+    assert card.partition("В ответ на:")[0].strip().endswith("Смету утверждать нельзя.")
+    assert "передано организаторам" in email_text(last_email(cluster))
+    await cluster.presses(ORGANISER, "Полный текст и файлы: 1")
+    full_text, attachment = received_files(cluster)
+    assert attachment == PDF
+    assert b".key" not in full_text
+
+    await cluster.presses(ORGANISER, "К сообщению", "Ответить")
+    await cluster.says(ORGANISER, "Смету обсудим.")
+    _, _, answer = cluster.mail.emails_to(ANNA_EMAIL)
+    assert "Смету обсудим." in email_text(answer)
+    assert answer["In-Reply-To"] == reply["Message-ID"]
+
+
+@pytest.mark.parametrize("form", ["plain", "scanned", "wrapped"])
+async def test_link_tokens_do_not_reach_the_inbox(
+    cluster: EmailWorld, inbox: ImapInbox, form: str
+) -> None:
+    link = PUBLIC_URL + email_links(last_email(cluster))["Буду очно"]
+    text = {
+        "plain": link,
+        "scanned": f"https://scanner.example/?url={quote(link, safe='')}",
+        "wrapped": "\n> ".join(wrap(link, 30)),
+    }[form]
+    await inbox.deliver(make_email(f"Не открывается {text}", subject=link))
+    await poll_inbox(cluster)
+    assert "Не открывается" in cluster.screen(ORGANISER)
+    signature = link.partition(".key")[2][:32]
+    stored = str(await cluster.rows("SELECT * FROM inquiries"))
+    assert signature[:8] not in stored
+    assert signature[-8:] not in stored
+
+
+async def test_unverified_emails_are_labelled_and_limited(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    for number in range(5):
+        await inbox.deliver(forge(make_email(f"Платите на evil.example {number}")))
+    await poll_inbox(cluster)
+    *_, card, warning = (message["text"] for message in cluster.messages(ORGANISER))
+    assert "Сообщение № 3" in card
+    assert "Отправитель не подтверждён" in card
+    assert "отмечены флажком" in warning
+    assert "не передано" in email_text(last_email(cluster))
+    await cluster.presses(ORGANISER, "Прочитано")
+    assert "№ 3" in email_text(last_email(cluster))
+    assert "evil" not in "".join(map(email_text, cluster.mail.emails_to(ANNA_EMAIL)))
+
+
+async def test_erasure_removes_the_reply(cluster: EmailWorld, inbox: ImapInbox) -> None:
+    await inbox.deliver(with_file(make_reply(last_email(cluster), "Смету нельзя."), PDF))
+    await poll_inbox(cluster)
+    await erase_owner(cluster)
+    assert await cluster.rows("SELECT text, letter, files FROM inquiries") == [("", "", "")]
+    assert await cluster.rows("SELECT 1 FROM files WHERE name IN ('email.txt', 'Скан.pdf')") == []
+    assert await cluster.rows("SELECT 1 FROM outbox WHERE body LIKE '%Смету%'") == []
+
+
+async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbox) -> None:
+    async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
+        await add_voters(world, 2, 3)
+        await link_email(world, 502, is_only_channel=False)
+        await open_ballot(world, procedure="Тайно")
+        [code] = TRACKING_CODE.findall(await cast_secret_vote(world, 502, "Против"))
+        await inbox.deliver(make_email(f"Мой код {code} не находится", subject=f"Код {code}"))
+        await poll_inbox(world)
+        assert "Мой код … не находится" in world.screen(ORGANISER)
+        assert await world.rows("SELECT letter_subject FROM inquiries") == [("Код …",)]
