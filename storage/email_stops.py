@@ -19,12 +19,12 @@ class EmailStopRepository(Repository):
     def add(self, address: str, now: datetime) -> None:
         """Stop the mail to an address, also whenever it is listed again."""
         self._sql.change("insert_email_stop_key", key=secrets.token_hex())
-        self._sql.change("insert_email_stop", hash=self._hash(address))
-        self.apply(address, now)
+        self._sql.change("insert_email_stop", hash=self._hash(address), at=now)
+        self.apply(address)
 
-    def apply(self, address: str, now: datetime) -> None:
+    def apply(self, address: str) -> None:
         """Close the identity with this address if it was stopped. Call it for every new one."""
-        self._sql.change("close_stopped_address", address=address, hash=self._hash(address), at=now)
+        self._sql.change("close_stopped_address", address=address, hash=self._hash(address))
 
     def lift(self, address: str) -> None:
         """Open an address that was stopped or has bounced: its owner has proved it."""

@@ -52,6 +52,17 @@ class EmailRecipient:
     ended_listing_count: int
 
 
+@dataclass(frozen=True)
+class ClosedAddress:
+    """A listed email address to which nothing is sent any more."""
+
+    listing_id: int
+    organisation: str
+    address: str
+    is_stopped: bool
+    """Whether its owner stopped the mail; otherwise it has bounced."""
+
+
 class EmailRepository(Repository):
     """Email-specific operations on the outbox."""
 
@@ -62,6 +73,10 @@ class EmailRepository(Repository):
     def find_recipient(self, person_id: int) -> EmailRecipient | None:
         """Return None if the person is unknown or erased, or has no email address."""
         return self._sql.find("find_email_recipient", EmailRecipient, person_id=person_id)
+
+    def list_closed_addresses(self) -> list[ClosedAddress]:
+        """Return one for each current listing of a participant, oldest listing first."""
+        return self._sql.list_of("list_closed_addresses", ClosedAddress)
 
     def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""

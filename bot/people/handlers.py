@@ -6,7 +6,7 @@ from bot.people import activity
 from bot.people.accounts import handlers as accounts
 from bot.people.applications import handlers as applications
 from bot.people.listings import handlers as listings
-from bot.people.listings import invitations, welcome
+from bot.people.listings import closed_addresses, invitations, welcome
 from bot.people.non_responders import handlers as non_responders
 from bot.people.organisations import directory
 from bot.people.organisations import handlers as organisations
@@ -23,6 +23,7 @@ FEATURE = merge_features(
         invitations.FEATURE,
         welcome.FEATURE,
         applications.FEATURE,
+        closed_addresses.FEATURE,
         activity.FEATURE,
         non_responders.FEATURE,
     )

@@ -11,7 +11,7 @@ from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile, RecordCall
 from bot.ui.records.models import Subject
 
 if TYPE_CHECKING:
-    from bot.people.accounts.rules import Person
+    from bot.people.models import Person
     from bot.ui.app_context import AppContext
     from storage.store import Store
 
@@ -58,7 +58,7 @@ def load_link_actor(
         return Actor(address, link_subject=subject)
     roles = {Role.PERSON}
     for organisation in store.organisations.list_for_person(person.id):
-        if organisation.is_confirmed:
+        if organisation.is_participant:
             roles.add(Role.REPRESENTATIVE if organisation.votes else Role.OBSERVER)
     meeting_ids = store.meeting_roles.list_for_person(person.id)
     return Actor(

@@ -51,6 +51,7 @@ CREATE TABLE identities (
     UNIQUE (channel, address),
     UNIQUE (person_id, channel)
 );
+CREATE INDEX identities_closed ON identities (channel) WHERE unreachable_since IS NOT NULL;
 
 -- Identities that can receive messages now.
 CREATE VIEW reachable_identities AS
@@ -72,7 +73,8 @@ CREATE UNIQUE INDEX consents_one_in_force ON consents (person_id) WHERE withdraw
 
 -- Addresses whose owners have stopped our mail, as HMAC-SHA256 under the one key below.
 CREATE TABLE email_stops (
-    address_hash TEXT NOT NULL PRIMARY KEY
+    address_hash TEXT NOT NULL PRIMARY KEY,
+    stopped_at BIGINT NOT NULL
 );
 
 CREATE TABLE email_stop_key (
@@ -255,6 +257,7 @@ CREATE TABLE outbox (
     held_priority BIGINT,
     channel TEXT NOT NULL DEFAULT '',
     preferred_channel TEXT NOT NULL DEFAULT '',
+    is_chat_only BIGINT NOT NULL DEFAULT 0 CHECK (is_chat_only IN (0, 1)),
     min_level BIGINT NOT NULL DEFAULT 0,
     UNIQUE (kind, key, person_id)
 );

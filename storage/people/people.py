@@ -12,6 +12,7 @@ from typing import Any
 from bot.address import TELEGRAM, Address
 from bot.people.accounts.rules import Consent, Identity, RoleFacts
 from bot.people.models import Person
+from storage.email_stops import EmailStopRepository
 from storage.sql import Repository, from_row
 
 
@@ -83,11 +84,15 @@ class PersonRepository(Repository):
         return from_row(Person, row)
 
     def add_address(self, person_id: int, address: Address) -> None:
-        """Give a person an address that others have listed, taking it from any earlier holder."""
+        """Give a person an address that others have listed, taking it from any earlier holder.
+
+        It is unreachable from the start if its owner has ever stopped the mail.
+        """
         self._sql.change("release_address", **address._asdict())
         self._sql.change(
             "insert_identity", person_id=person_id, verified_at=None, **address._asdict()
         )
+        EmailStopRepository(self._sql).apply(address.value)
 
     def add_verified_identity(self, person_id: int, address: Address, now: datetime) -> bool:
         """Add a sign-in method; False if it is taken or the person has one on that channel."""

@@ -8,7 +8,7 @@ SELECT key FROM email_stop_key WHERE id = 1;
 
 -- name: insert_email_stop!
 -- A repeated stop changes nothing.
-INSERT INTO email_stops (address_hash) VALUES (:hash) ON CONFLICT DO NOTHING;
+INSERT INTO email_stops (address_hash, stopped_at) VALUES (:hash, :at) ON CONFLICT DO NOTHING;
 
 -- name: delete_email_stop!
 -- The owner has proved the address.
@@ -16,7 +16,7 @@ DELETE FROM email_stops WHERE address_hash = :hash;
 
 -- name: close_stopped_address!
 -- Affects no row unless the address was stopped.
-UPDATE identities SET is_stopped = 1, unreachable_since = COALESCE(unreachable_since, :at)
+UPDATE identities SET is_stopped = 1, unreachable_since = (SELECT stopped_at FROM email_stops WHERE address_hash = :hash)
 WHERE channel = 'email' AND address = :address AND EXISTS (SELECT 1 FROM email_stops WHERE address_hash = :hash);
 
 -- name: reopen_address!

@@ -10,6 +10,17 @@ SELECT p.id AS person_id, p.ref, p.language, i.address, i.is_stopped, p.signed_i
 FROM people p JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
 WHERE p.id = :person_id;
 
+-- name: list_closed_addresses
+-- The participants' listings whose email address was stopped or has bounced.
+-- Full scan: partial index of closed addresses.
+SELECT l.id AS listing_id, o.short_name AS organisation, i.address, i.is_stopped
+FROM identities i
+CROSS JOIN listings l
+CROSS JOIN organisations o
+WHERE i.channel = 'email' AND i.unreachable_since IS NOT NULL
+    AND l.person_id = i.person_id AND l.ended_at IS NULL AND o.id = l.organisation_id AND o.status <> 'former'
+ORDER BY l.id;
+
 -- name: find_first_email_in_thread^
 -- The first earlier email to the person whose kind starts with :kind_prefix and whose key starts with :subject.
 SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
