@@ -94,6 +94,8 @@ class Delivery:
     """Sending it crashed more than once, so it is sent alone to protect other messages."""
     is_deletion: bool = False
     """Delete the message `replaces_message_id`, if Telegram allows that."""
+    is_chat_only: bool = False
+    """It is an edit or a secret vote's receipt, which is never emailed."""
     has_moved: bool = False
     """It has already followed a migrated group to a new chat id."""
     merged_ids: tuple[int, ...] = ()
@@ -190,12 +192,14 @@ class OutboxRepository(Repository):
         expires_at: datetime | None = None,
         mentions_id: int | None = None,
         priority: Priority = Priority.DIRECT,
+        is_chat_only: bool = False,
     ) -> int | None:
         """Queue a message and return its id, or None if it is a duplicate.
 
         A person gets one message per `kind` and `key`. `body` is a rendered screen as JSON. The
         message is due now or at `not_before`, and is dropped if still unsent at `expires_at`. It is
-        erased together with the person `mentions_id`, whom it names.
+        erased together with the person `mentions_id`, whom it names. With `is_chat_only` it is
+        never emailed.
         """
         return self._sql.insert(
             "insert_delivery",
@@ -208,6 +212,7 @@ class OutboxRepository(Repository):
             due_at=not_before or now,
             expires_at=expires_at,
             priority=priority,
+            is_chat_only=int(is_chat_only),
             skips_access_check=kind in _KINDS_WITHOUT_ACCESS_CHECK,
         )
 
@@ -310,7 +315,7 @@ class OutboxRepository(Repository):
         self, row: Row, prepare: MessagePreparer, now: datetime
     ) -> PreparedMessage | None:
         if row["address"] is None or row["unreachable_since"] is not None:
-            self.fail_queued(row["person_id"], now, delivery_id=row["id"])
+            self.fail_queued(row["person_id"], now, only_chat=bool(row["is_chat_only"]))
             return None
         prepared = prepare(from_row(QueuedMessage, row)) if row["has_access"] else None
         if prepared is None:
@@ -338,13 +343,13 @@ class OutboxRepository(Repository):
             is_reworded=prepared.body != row["body"],
         )
 
-    def fail_queued(self, person_id: int, now: datetime, *, delivery_id: int = 0) -> int:
+    def fail_queued(self, person_id: int, now: datetime, *, only_chat: bool = False) -> int:
         """Mark the queued messages to an unreachable person as failed; return how many.
 
-        Emails to a contact's listed address need no account, so they stay, except `delivery_id`.
+        With `only_chat`, those that can be emailed stay.
         """
         return self._sql.change(
-            "fail_queued_deliveries", person_id=person_id, now=now, id=delivery_id
+            "fail_queued_deliveries", person_id=person_id, now=now, only_chat=int(only_chat)
         )
 
     def cancel(self, delivery_ids: Collection[int], now: datetime) -> int:
@@ -421,7 +426,7 @@ class AttemptRepository(Repository):
             return False
         if delivery.is_reworded:
             self._finish_reworded(delivery, result, now)
-        if result.not_before:
+        if result.not_before and not delivery.is_chat_only:
             params = {"person_id": delivery.person_id, "not_before": result.not_before}
             self._sql.change("postpone_later_deliveries", id=delivery.id, **params)
         if result.new_chat_id:

@@ -361,11 +361,19 @@ class Request(Context):
 
         return self.app.renderer.render(screen, language, viewport, is_available)
 
-    def queue_receipt(self, screen: Screen, *, key: str, mentions_id: int | None = None) -> Screen:
+    def queue_receipt(
+        self,
+        screen: Screen,
+        *,
+        key: str,
+        mentions_id: int | None = None,
+        is_chat_only: bool = False,
+    ) -> Screen:
         """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
 
         The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
         delivered. Only one copy is queued per user and `key`. For `mentions_id`, see `notify`.
+        With `is_chat_only` the copy is never emailed.
         """
         if self.actor.link_subject is not None:  # the page is the receipt
             return screen
@@ -379,6 +387,7 @@ class Request(Context):
             now=self.now,
             not_before=self.now + RECEIPT_FALLBACK_DELAY,
             mentions_id=mentions_id,
+            is_chat_only=is_chat_only,
         )
         if delivery_id is not None:
             self.receipt_ids.append(delivery_id)

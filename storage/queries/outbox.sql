@@ -1,7 +1,7 @@
 -- name: insert_delivery$
 -- Queue a message; returns no row if the person already has one with this kind and key.
-INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, min_level)
-VALUES (:person_id, :mentions_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, CASE
+INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, is_chat_only, min_level)
+VALUES (:person_id, :mentions_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, :is_chat_only, CASE
     WHEN :skips_access_check = 1 THEN 0
     ELSE (SELECT level FROM access_levels WHERE person_id = :person_id)
 END)
@@ -13,13 +13,13 @@ RETURNING id;
 -- :messages is {start of the body: [message]}, so that the text shared by thousands of them is passed once.
 -- Full scan: reads its JSON parameter.
 INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at,
-    subject_type, subject_id, replaces_message_id, is_deletion, priority, min_level)
+    subject_type, subject_id, replaces_message_id, is_deletion, is_chat_only, priority, min_level)
 SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
     shared.key || (m.value ->> 'body'), 'ready', :now,
     COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now), COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now),
     CAST(m.value ->> 'expires_at' AS BIGINT), m.value ->> 'subject_type', CAST(m.value ->> 'subject_id' AS BIGINT),
     CAST(m.value ->> 'replaces_message_id' AS BIGINT), CAST(m.value ->> 'is_deletion' AS BIGINT),
-    CAST(m.value ->> 'priority' AS BIGINT), CASE
+    CASE WHEN m.value ->> 'replaces_message_id' IS NULL THEN 0 ELSE 1 END, CAST(m.value ->> 'priority' AS BIGINT), CASE
         WHEN CAST(m.value ->> 'skips_access_check' AS BIGINT) = 1 THEN 0
         ELSE (SELECT level FROM access_levels WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
     END
@@ -37,8 +37,9 @@ UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHE
 
 -- name: list_next_deliveries
 -- The messages of one priority that a channel may send now: each person's earliest, skipping the chats in :skip_chats.
--- The channel is the message's own or the person's preferred one, or another if that is unreachable or
--- down. Edits need Telegram. Messages to people without an address go to the first channel, which fails them.
+-- The channel is the message's own or else Telegram, or the other if that is unreachable or down.
+-- A message that only a chat can take, such as an edit, holds up no email.
+-- Messages to people without an address go to the first channel, which fails them.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        d.min_level <= (SELECT level FROM access_levels WHERE person_id = d.person_id) AS has_access,
        CASE WHEN d.uncertain_attempts < :min_crashes THEN 0
@@ -54,7 +55,7 @@ LEFT JOIN identities AS i ON i.id = COALESCE((
 ), (
     SELECT a.id FROM identities AS a
     WHERE a.person_id = d.person_id
-      AND a.channel IN (SELECT value FROM json_each(:channels)) AND (d.replaces_message_id IS NULL OR a.channel = 'telegram')
+      AND a.channel IN (SELECT value FROM json_each(:channels)) AND (d.is_chat_only = 0 OR a.channel = 'telegram')
     ORDER BY a.unreachable_since IS NOT NULL, a.channel IN (SELECT value FROM json_each(:down)), a.channel <> 'telegram', a.id LIMIT 1
 ))
 WHERE d.state = 'ready'
@@ -73,6 +74,7 @@ WHERE d.state = 'ready'
         AND earlier.state IN ('ready', 'sending')
         AND earlier.priority = d.priority
         AND earlier.due_at <= :now
+        AND (earlier.is_chat_only = 0 OR :channel = 'telegram')
   )
 ORDER BY d.not_before, d.id
 LIMIT :limit;
@@ -152,7 +154,7 @@ SET state = 'failed', finished_at = :now, reason = CASE
     WHEN EXISTS (SELECT 1 FROM identities i WHERE i.person_id = :person_id) THEN 'unreachable' ELSE 'never started'
 END
 WHERE person_id = :person_id AND state IN ('ready', 'sending') AND state = 'ready'
-    AND (kind NOT IN ('contact email', 'inquiry contact email') OR id = :id);
+    AND (is_chat_only = 1 OR :only_chat = 0);
 
 -- name: cancel_deliveries!
 -- Cancel the given messages if they are still queued.

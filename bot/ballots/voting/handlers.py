@@ -158,7 +158,7 @@ def cast_vote(request: Request, callback: callbacks.CastVote) -> Screen:
     )
     unvoted_seats = [other for other in other_seats if not (other.vote or other.refusal)]
     receipt = voting_views.vote_receipt(ballot, seat, vote, unvoted_seats=unvoted_seats)
-    request.queue_receipt(receipt, key=entry_hash)
+    request.queue_receipt(receipt, key=entry_hash, is_chat_only=ballot.is_secret)
     return secrecy.with_tracking_code(receipt, vote) if ballot.is_secret else receipt
 
 

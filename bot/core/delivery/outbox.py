@@ -17,6 +17,7 @@ from bot.core.delivery.channel import Channel, DeliveryError, SendFailure, SendO
 from bot.core.delivery.rate_limit import RateLimiter, SendSlot
 from bot.core.delivery.retry import (
     BAD_TOKEN_RETRY_SECONDS,
+    OUTAGE_THRESHOLD,
     OutageTracker,
     decide_after_crash,
     decide_retry,
@@ -216,12 +217,28 @@ class OutboxWorker(SleepingWorker):
             and store.emails.route_by_telegram(delivery.id)
         ):
             result = replace(result, state=DeliveryState.READY, not_before=now)
+        elif result.state is DeliveryState.READY and result.not_before:
+            result = replace(
+                result, not_before=self._retry_time(store, delivery, result.not_before, now)
+            )
         if not _finish(store, delivery, result, now):
             return
         if result.message_id is not None and (live := RenderedScreen.from_json(delivery.body).live):
             store.live_cards.add_dormant(delivery.person_id, result.message_id, live, now)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
             store.outbox.fail_queued(delivery.person_id, now)
+
+    def _retry_time(
+        self, store: Store, delivery: Delivery, planned: datetime, now: datetime
+    ) -> datetime:
+        """Shorten a back-off so that another channel takes over as soon as this one is down."""
+        failing_since, down = self.failing_since, self._outages.list_down(now)
+        others = set(self._app.channels) - {self._channel.name, *down}
+        if failing_since is None or delivery.is_chat_only or not others:
+            return planned
+        if not store.people.is_reachable(delivery.person_id, others):
+            return planned
+        return min(planned, max(now, failing_since + OUTAGE_THRESHOLD))
 
     def _recover_interrupted(self, store: Store, now: datetime) -> None:
         """Retry or quarantine crashed sends: all on startup, later as their leases expire."""

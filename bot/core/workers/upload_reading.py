@@ -18,7 +18,6 @@ from bot.documents.library.rules import DocumentUpload, Reading, version_to_comp
 from bot.documents.library.services import save_version
 from bot.documents.review.services import save_returned_file
 from bot.documents.word.rules import Readability, WordContent
-from bot.reports.spreadsheet_reader import UnreadableReason
 from bot.threads import run_in_thread, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.request import Context

@@ -149,7 +149,7 @@ async def test_reply_becomes_an_inquiry_and_is_answered_in_the_same_thread(
 
 async def test_email_read_twice_creates_one_inquiry(cluster: EmailWorld, inbox: ImapInbox) -> None:
     await set_up_audience(cluster)
-    await link_email(cluster, ANNA, is_preferred=False)
+    await link_email(cluster, ANNA, is_only_channel=False)
     await inbox.deliver(make_email("Когда следующее собрание?"))
     await poll_inbox(cluster)
     await inbox.mark_all_unread()
@@ -370,7 +370,7 @@ async def test_bounce_about_another_address_leaves_this_one_reachable(
 ) -> None:
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
-    await link_email(cluster, ORGANISER, ORGANISER_EMAIL, is_preferred=False)
+    await link_email(cluster, ORGANISER, ORGANISER_EMAIL, is_only_channel=False)
     bounce = make_bounce(await announce_by_email(cluster)).as_string()
     await inbox.deliver(bounce.replace(ANNA_EMAIL, ORGANISER_EMAIL).encode())
     await poll_inbox(cluster)

@@ -36,7 +36,7 @@ PDF = b"%PDF-1.7 charter"
 async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
     async with open_email_world(tmp_path) as world:
         await meetings.set_up_members(world)
-        await list_by_email(world, "Лад", ANNA_EMAIL)
+        await list_by_email(world, "Орлова Вера", ANNA_EMAIL, organisation="Лад")
         yield world
 
 
@@ -114,19 +114,19 @@ async def test_announcement_is_acknowledged_and_its_file_closes_with_it(
 ) -> None:
     await compose_announcement(cluster)
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
-    await cluster.presses(ORGANISER, "Просить подтвердить")
+    await cluster.presses(ORGANISER, "С отметкой")
     await cluster.presses(ORGANISER, "Отправить")
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
     paths = email_links(email)
     assert not email_attachments(email)
     assert (await browser.client.get(paths["Устав.pdf"])).content == PDF
-    assert ANNOUNCEMENT_TEXT in await browser.opens(paths["Ознакомлен(а)"])
-    await browser.presses("Ознакомлен(а)")
+    assert ANNOUNCEMENT_TEXT in await browser.opens(paths["Прочитано"])
+    await browser.presses("Прочитано")
     assert await cluster.rows("SELECT COUNT(*) FROM responses WHERE answered_at > 0") == [(1,)]
 
-    await cluster.presses(ORGANISER, "Отменить")
+    await cluster.presses(ORGANISER, "Отозвать")
     await cluster.says(ORGANISER, "Ошибка")
-    await cluster.presses(ORGANISER, "Отменить")
+    await cluster.presses(ORGANISER, "Да, отозвать")
     await browser.opens(paths["Устав.pdf"], status=404)
 
 
@@ -175,12 +175,12 @@ async def test_link_that_has_ended_leads_to_signing_in(
         cluster.clock.tick(days=61)
     elif end == "listing":
         await cluster.execute(f"UPDATE listings SET ended_at = 1 WHERE person_id = {person_id}")
-        await list_by_email(cluster, "Луч", ANNA_EMAIL)
+        await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, organisation="Луч")
     elif end == "address":
         await cluster.execute("UPDATE identities SET address = 'a@b.org' WHERE channel = 'email'")
     else:
         now = cluster.clock.now()
-        await cluster.app.database.transaction(lambda store: store.people.erase(person_id, now))
+        await cluster.app.database.transaction(lambda store: store.privacy.erase(person_id, now))
     assert meetings.TITLE not in await browser.presses("Буду очно")
     assert browser.url.startswith("/login")
     assert await list_rsvps(cluster) == []

@@ -20,13 +20,10 @@ from tests.support.steps.emails import (
     EmailWorld,
     email_attachments,
     email_links,
-    email_text,
     link_email,
     open_email_world,
 )
-from tests.support.steps.meeting_ballots import open_check_in
 from tests.support.steps.people import list_by_email
-from tests.support.steps.secret_ballots import cast_secret_vote
 from tests.support.web_client import WebSite
 
 MEMBER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
@@ -45,8 +42,8 @@ async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
 
 
 def cut_telegram(world: EmailWorld, *accounts: int) -> None:
-    """Let every call for these chats fail, or every call at all."""
-    for account in accounts or [None]:
+    """Let every call for these chats fail."""
+    for account in accounts:
         world.telegram.faults.add(Fault("unreachable", chat_id=account, times=10**6))
 
 
@@ -56,25 +53,21 @@ async def pass_time(world: EmailWorld, steps: int, **step: float) -> None:
         await world.settle()
 
 
-async def hold_messages(world: EmailWorld) -> None:
-    """Queue the members' messages from now on, without sending them before the next step."""
-    cut_telegram(world, *meetings.REPRESENTATIVES.values())
-
-
 async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_has_voted(
     cluster: EmailWorld,
 ) -> None:
-    await list_by_email(cluster, "Лад", LISTED_EMAIL)
-    cut_telegram(cluster, *meetings.REPRESENTATIVES.values())  # the organiser acts first
+    await list_by_email(cluster, "Орлова Вера", LISTED_EMAIL, organisation="Лад")
+    # Only the organiser's own chat works, to stand for her browser.
+    cut_telegram(cluster, *meetings.REPRESENTATIVES.values(), users.SECOND_ORGANISER)
     await meetings.schedule_meeting(cluster, starts="02.03.2026 11:00", reply_by="")
     await ballots.open_ballot(cluster)
     await send_announcement(cluster)
-    cut_telegram(cluster)
-    await pass_time(cluster, 10, minutes=1)
-
-    organiser = await telegram_user_browser(cluster, users.ORGANISER)
-    await organiser.opens("/meetings/1")
-    await hold_and_minute_meeting(cluster, organiser)
+    await pass_time(cluster, 6, minutes=10)
+    await meetings.open_meeting_controls(cluster)
+    await cluster.presses(users.ORGANISER, "Открыть регистрацию")
+    await meetings.close_meeting(cluster)
+    await meetings.approve_minutes(cluster)
+    cut_telegram(cluster, users.ORGANISER)
     await pass_time(cluster, 24, hours=1)
 
     for address in (ANNA_EMAIL, LISTED_EMAIL):

@@ -56,7 +56,7 @@ async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]
     """A meeting has been called for an organisation whose director never signed in."""
     async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
         await register_organisers(world)
-        await list_by_email(world, "Лад", ANNA_EMAIL)
+        await list_by_email(world, "Орлова Вера", ANNA_EMAIL, organisation="Лад")
         await schedule_meeting(world)
         yield world
 
@@ -80,7 +80,7 @@ async def is_written_to(world: EmailWorld) -> bool:
 async def erase_owner(world: EmailWorld) -> None:
     def erase(store: Store) -> None:
         person = store.people.find_by_address(email_address(ANNA_EMAIL))
-        store.people.erase(person.id, world.clock.now())
+        store.privacy.erase(person.id, world.clock.now())
 
     await world.app.database.transaction(erase)
 
@@ -118,7 +118,7 @@ async def test_stop_survives_erasure_and_a_new_listing(cluster: EmailWorld) -> N
     await stop_mail(cluster)
     await erase_owner(cluster)
     assert "example" not in str(await cluster.rows("SELECT * FROM email_stops"))
-    await list_by_email(cluster, "Луч", ANNA_EMAIL)
+    await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, organisation="Луч")
     assert not await is_written_to(cluster)
     assert await cluster.rows("SELECT 1 FROM reachable_identities WHERE channel = 'email'") == []
     assert "отказался от писем" in await cluster.says(ORGANISER, "/desk")

@@ -278,7 +278,7 @@ async def _assign_roles(cluster: Cluster) -> None:
 
     await cluster.app.database.transaction(insert)
     await _give_consent(cluster, Role.CONTACT)
-    await link_email(cluster, Role.OBSERVER.value, Role.OBSERVER.email, is_preferred=False)
+    await link_email(cluster, Role.OBSERVER.value, Role.OBSERVER.email, is_only_channel=False)
     act = partial(cluster.act, Role.ORGANISER)
     for role in (Role.SECRETARY, Role.GUEST):
         await act(

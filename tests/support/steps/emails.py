@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from email.message import EmailMessage
@@ -48,12 +49,12 @@ async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[Em
 
 
 async def link_email(
-    world: World, account: int, email: str = ANNA_EMAIL, *, is_preferred: bool = True
+    world: World, account: int, email: str = ANNA_EMAIL, *, is_only_channel: bool = True
 ) -> None:
     """Give a registered Telegram user a proven email address, in the database.
 
-    With `is_preferred`, their Telegram counts as unreachable, so that notices go by email until
-    they next write to the bot.
+    With `is_only_channel`, Telegram cannot reach them until they write to the bot again, so their
+    notices go by email.
     """
     now = world.clock.now()
 
@@ -61,7 +62,7 @@ async def link_email(
         person = store.people.find_by_address(telegram_address(account))
         assert person
         assert store.people.add_verified_identity(person.id, Address(EMAIL, email), now)
-        if is_preferred:
+        if is_only_channel:
             store.people.mark_unreachable(person.id, now)
 
     await world.app.database.transaction(work)
@@ -71,6 +72,12 @@ def email_text(message: EmailMessage) -> str:
     body = message.get_body(("plain",))
     assert body
     return str(body.get_content())
+
+
+def email_links(message: EmailMessage) -> dict[str, str]:
+    """Return {label: path} for the links to the website that end a line of an email."""
+    pattern = rf"^(?:• )?(.+?)(?:: | \(){PUBLIC_URL}(/[^\s)]*)"
+    return dict(re.findall(pattern, email_text(message), re.MULTILINE))
 
 
 def email_attachments(message: EmailMessage) -> dict[str, bytes]:
