@@ -26,6 +26,8 @@ ADOPTION_FAILED_MESSAGE = "document not adopted"
 
 def can_edit(request: Request, owner_id: int | None) -> bool:
     """Staff and those who act for the owner change a document and see its drafts."""
+    if request.actor.link_subject:  # the email may have been forwarded
+        return False
     return request.actor.is_organiser or request.may_act_for(owner_id)
 
 
