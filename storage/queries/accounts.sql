@@ -2,7 +2,7 @@
 -- Keeps the time of the first proof, and never takes an address from somebody else.
 INSERT INTO identities (person_id, channel, address, verified_at) VALUES (:person_id, :channel, :value, :now)
 ON CONFLICT (channel, address) DO UPDATE
-SET verified_at = COALESCE(identities.verified_at, excluded.verified_at), unreachable_since = NULL
+SET verified_at = COALESCE(identities.verified_at, excluded.verified_at), unreachable_since = NULL, is_stopped = 0
 WHERE identities.person_id = excluded.person_id;
 
 -- name: find_verified_identity^

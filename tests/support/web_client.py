@@ -78,6 +78,7 @@ class WebSite:
         """Without `limit_rate`, requests count as seconds apart, as a person's would be."""
         clock, mail = world.clock, world.app.mailer
         self.mail, self.address = mail if isinstance(mail, FakeMailer) else FakeMailer(), address
+        self._smtp_server = getattr(world, "mail", None)
         options = {
             "secret": SECRET,
             "request_clock": clock.timestamp if limit_rate else itertools.count().__next__,
@@ -88,6 +89,12 @@ class WebSite:
             routes=build_web_routes(world.app, **options, now=clock.now, clock=clock.timestamp)
         )
         self.transport: httpx.AsyncBaseTransport = httpx.ASGITransport(self.asgi_app)
+
+    def latest_text(self, email: str) -> str:
+        """Return the text of the latest email to an address, whichever mailer the world has."""
+        if self._smtp_server:
+            return self._smtp_server.emails_to(email)[-1].get_body(("plain",)).get_content()
+        return self.mail.emails[email][-1].text
 
     def new_client(self, **headers: str) -> WebClient:
         """Return a client without cookies that sends these extra headers."""
@@ -163,7 +170,7 @@ class WebClient:
 
     async def enters_code(self, email: str) -> str:
         """Type the code of the latest email to an address into the page that asks for it."""
-        return await self.types_code(find_emailed_code(self.site.mail.emails[email][-1].text))
+        return await self.types_code(find_emailed_code(self.site.latest_text(email)))
 
     async def types_code(self, text: str) -> str:
         [form] = [form for form in self.forms if "code" in form.inputs]

@@ -162,9 +162,8 @@ class EmailLinkPages:
 
     async def _ask_to_sign_in(self, request: HttpRequest, link: EmailLink, data: str) -> Response:
         """After the code, a pressed button takes effect; otherwise the link's page is opened."""
-        is_action = self._codec.find(data) and not self.actions.dispatcher.is_read_only_callback(
-            data
-        )
+        callback = self._codec.find(data)
+        is_action = callback is not None and not self._app.routes[type(callback)].is_read_only
         return await self.login.ask_for_code(
             request,
             link.recipient.address,

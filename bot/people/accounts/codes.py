@@ -26,6 +26,7 @@ def issue_code(context: Context, requester: str, email: str) -> str:
 def redeem_code(context: Context, requester: str, text: str) -> str | Refusal:
     """Use up the code in a typed text, and return the email address that it proves.
 
+    The proof opens an address that was stopped or has bounced.
     The refusal of a wrong code is returned, because raising it would roll the attempt back.
     """
     accounts, code = context.store.accounts, rules.find_code(text)
@@ -37,6 +38,7 @@ def redeem_code(context: Context, requester: str, text: str) -> str | Refusal:
     for each in pending:
         if hmac.compare_digest(each.code_hash, _hash_code(context, code)):
             accounts.delete_codes_of(requester)
+            context.store.email_stops.lift(each.email)
             return each.email
     accounts.spend_attempt(requester)
     attempts_left = max(each.attempts_left for each in pending) - 1

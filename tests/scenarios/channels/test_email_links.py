@@ -50,7 +50,7 @@ def links(world: EmailWorld) -> dict[str, str]:
 
 
 async def list_rsvps(world: EmailWorld) -> list[tuple[object, ...]]:
-    return await world.rows("SELECT answer FROM rsvps")
+    return await world.rows("SELECT answer FROM meeting_replies")
 
 
 async def test_meeting_notice_is_answered_in_two_actions_with_no_second_email(
@@ -103,7 +103,7 @@ async def test_another_site_cannot_press_a_button(cluster: EmailWorld, browser: 
 
 
 async def test_poll_is_answered_from_the_email(cluster: EmailWorld, browser: WebClient) -> None:
-    await cluster.says(ORGANISER, "/poll Где встретимся?\nВ зале\nВ парке")
+    await cluster.says(ORGANISER, "/poll", "Где встретимся?\nВ зале\nВ парке")
     await cluster.presses(ORGANISER, "Отправить опрос")
     await browser.opens(links(cluster)["В парке"])
     assert "В парке — 1" in await browser.presses("В парке")

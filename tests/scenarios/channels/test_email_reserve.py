@@ -76,7 +76,7 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
         [notice] = [email for email in emails if email["Subject"].startswith("Собрание 2 марта")]
         assert list(email_attachments(notice)) == ["meeting.ics"]
         assert subjects.count(ANNOUNCEMENT_TEXT) == 1
-        assert sum("Протокол № 1" in subject for subject in subjects) == 1
+        assert sum("протокол № 1" in subject for subject in subjects) == 1
         [ballot] = [email for email in emails if "За" in email_links(email)]
         browser = WebSite(cluster).new_client()
         await browser.opens(email_links(ballot)["За"])
@@ -124,6 +124,8 @@ async def test_receipt_of_a_secret_vote_is_never_emailed(
     cluster: EmailWorld, procedure: str, email_count: int
 ) -> None:
     await ballots.open_ballot(cluster, procedure=procedure)
+    if procedure == "Тайно":
+        await cluster.presses(MEMBER, "Проголосовать")
     await cluster.presses(MEMBER, "Против")
     cut_telegram(cluster, MEMBER)
     await cluster.presses(MEMBER, "Подтвердить голос")

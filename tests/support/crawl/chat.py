@@ -260,7 +260,9 @@ class ChatCrawler:
                 (forms.KeepAnswer, forms.PickOption) if is_picked else (forms.PickOption,)
             )
         elif form.is_edit and not draft.has_changes:
-            typed = (q for q in applicable_questions(form, draft.answers) if q.widget in _TEXT_WIDGETS)
+            typed = (
+                q for q in applicable_questions(form, draft.answers) if q.widget in _TEXT_WIDGETS
+            )
             if question is None and (edited := next(typed, None)):
                 return forms.EditAnswer(draft.version, edited.key)
             button_types = ()
