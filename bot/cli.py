@@ -20,6 +20,7 @@ from bot.admin import checks, exports
 from bot.admin.backups import create_backup
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
 from bot.admin.erasure_log import read_erased_refs
+from bot.admin.organiser_link import make_organiser_link
 from bot.admin.progress_bar import show_progress_bar
 from bot.admin.restore import restore_backup
 from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
@@ -205,6 +206,21 @@ def restore(*, file: Path, as_json: bool) -> int:
     previous = "\nThe previous data are saved as {kept}" if result.kept else advice
     _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE + previous)
     _warn_of_missing_files(result.missing_files)
+    return 0
+
+
+@veche.command()
+@json_option
+def organiser(*, as_json: bool) -> int:
+    """Print a single-use link that makes whoever opens it an organiser.
+
+    Use it to appoint the first organiser, or when no organiser can sign in. It is valid for three
+    days. Safe while the bot is running.
+    """
+    template = (
+        "To become an organiser, {instructions}\nValid once, until {valid_until:%d.%m.%Y %H:%M}."
+    )
+    _print_rows([make_organiser_link(_cluster_settings())], as_json=as_json, template=template)
     return 0
 
 

@@ -23,6 +23,7 @@ from bot.ballots.results.handlers import FEATURE as RESULTS
 from bot.ballots.staff_entries.handlers import FEATURE as STAFF_ENTRIES
 from bot.ballots.verification.handlers import FEATURE as VERIFICATION
 from bot.ballots.voting.handlers import FEATURE as VOTING
+from bot.config.keys import web_signing_key
 from bot.config.settings import Settings
 from bot.cooperation.connectedness.handlers import FEATURE as CONNECTEDNESS
 from bot.cooperation.introductions.handlers import FEATURE as INTRODUCTIONS
@@ -184,6 +185,7 @@ def build_app_context(settings: Settings) -> AppContext:
         new_ref=lambda: secrets.token_hex(8),
         hash_address=partial(_hmac_sha256, _address_hash_key(settings)),
         read_file_content=open_file_contents(settings).read,
+        signing_key=partial(web_signing_key, settings),
         identity=BotIdentity(),
         channels=settings.channels,
         public_url=settings.public_url,

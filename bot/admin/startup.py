@@ -12,10 +12,13 @@ from bot.admin.database_errors import describe_database_error, unwritable_databa
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.home.weekly_digest.services import WEEKLY_DIGEST_JOB
+from bot.people.staff import links
+from bot.people.staff.services import apply_setting
+from bot.ui.app_context import AppContext
+from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError
 from storage.migrate import SchemaError
 from storage.sqlite import open_database
-from storage.store import Store
 
 
 async def open_configured_database(settings: Settings, *, worker_url: str = "") -> Database:
@@ -48,16 +51,22 @@ async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> 
     return await database.read(lambda store: store.journal.find_last_restore_hash()) is None
 
 
-def ensure_organisers_and_digest(store: Store, addresses: Sequence[Address], now: datetime) -> None:
-    """Appoint `addresses` if there is no organiser yet; always ensure the weekly job exists."""
-    store.jobs.ensure_recurring(WEEKLY_DIGEST_JOB, now)
-    if not store.organisers.has_any():
-        for address in addresses:
-            store.organisers.appoint(address, now)
+def ensure_organisers_and_digest(context: Context, addresses: Sequence[Address]) -> str:
+    """Apply the ORGANISERS setting, and ensure that the weekly job exists.
+
+    Returns the code of a link for the first organiser if there is no organiser, otherwise "".
+    """
+    context.store.jobs.ensure_recurring(WEEKLY_DIGEST_JOB, context.now)
+    apply_setting(context, addresses)
+    # Made in any case, so that the key's file belongs to the bot and not to a console command.
+    code = links.make_code(context, links.FIRST_START)
+    return "" if context.store.organisers.list_all() else code
 
 
-async def bootstrap_cluster(database: Database, settings: Settings, now: datetime) -> None:
-    """Ensure the weekly digest is scheduled; appoint the configured organisers if there are none.
+async def bootstrap_cluster(
+    database: Database, app: AppContext, settings: Settings, now: datetime
+) -> str:
+    """Run `ensure_organisers_and_digest` in a transaction, and return its result.
 
     Addresses in a disabled channel are ignored, since their owners could never sign in.
 
@@ -66,8 +75,8 @@ async def bootstrap_cluster(database: Database, settings: Settings, now: datetim
     """
     addresses = [address for address in settings.organisers if address.channel in settings.channels]
     try:
-        await database.transaction(
-            lambda store: ensure_organisers_and_digest(store, addresses, now)
+        return await database.transaction(
+            lambda store: ensure_organisers_and_digest(Context(now, store, app), addresses)
         )
     except DatabaseUnavailableError as error:
         if settings.uses_postgres:  # the worker competes for the cluster again

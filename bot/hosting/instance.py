@@ -18,6 +18,7 @@ from bot.admin.backups import BackupWorker
 from bot.admin.checks import find_settings_problems
 from bot.admin.engine import select_engine
 from bot.admin.integrity import IntegrityWorker
+from bot.admin.organiser_link import describe_use
 from bot.app import App, build_app, build_mailbox_poller, build_web_routes
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
@@ -37,8 +38,10 @@ NO_BOT_PLACEHOLDER = "0:none"
 class Instance:
     """An App with its HTTP routes. It is served once; see `open_instance`."""
 
-    def __init__(self, app: App, routes: Sequence[BaseRoute]) -> None:
+    def __init__(self, app: App, routes: Sequence[BaseRoute], first_code: str = "") -> None:
+        """`first_code` is that of the first organiser's link, if one is needed."""
         self.app = app
+        self._first_code = first_code
         self.stop = asyncio.Event()
         """Ends `serve`, which also sets it if Telegram refuses the token."""
         self.is_online = TELEGRAM not in app.context.channels
@@ -102,6 +105,8 @@ class Instance:
                 self.is_online = True
                 link = self.app.context.identity.link
                 _print_line(self.app.settings, f"The bot is online: {link}")
+                if self._first_code:  # only now is the bot's name known
+                    _print_first_link(self.app, self._first_code)
                 await asyncio.gather(
                     self.app.telegram_startup.publish_profile_with_retries(self.stop),
                     self.app.telegram_startup.watch_token(self.stop),
@@ -132,8 +137,7 @@ async def open_instance(
     app = await _open_app(settings, now, metrics)
     resources.push_async_callback(app.close)
     routes = await _web_routes(app) if settings.public_url else ()
-    await _bootstrap_and_print_status(app)
-    return Instance(app, routes)
+    return Instance(app, routes, await _bootstrap_and_print_status(app))
 
 
 async def _open_app(settings: Settings, now: Callable[[], datetime], metrics: Metrics) -> App:
@@ -161,8 +165,8 @@ async def _web_routes(app: App) -> Sequence[BaseRoute]:
     )
 
 
-async def _bootstrap_and_print_status(app: App) -> None:
-    """Print URLs, warnings and, if there is no organiser yet, a sign-up code."""
+async def _bootstrap_and_print_status(app: App) -> str:
+    """Print URLs, warnings and, if there is no organiser, a link; return its code or ""."""
     settings = app.settings
 
     def show(line: str) -> None:
@@ -180,10 +184,14 @@ async def _bootstrap_and_print_status(app: App) -> None:
         show(problem.describe())
     if app.context.public_url:
         show(f"The members' pages: {app.context.public_url}")
-    await startup.bootstrap_cluster(app.database, settings, app.now())
-    if pending := await app.database.read(lambda store: store.organisers.list_appointments()):
-        addresses = ", ".join(address.value for address in pending)
-        show(f"Organisers who have not signed in yet: {addresses}")
+    code = await startup.bootstrap_cluster(app.database, app.context, settings, app.now())
+    if code:
+        _print_first_link(app, code)
+    return code
+
+
+def _print_first_link(app: App, code: str) -> None:
+    _print_line(app.settings, f"No organiser yet. To become one, {describe_use(app.context, code)}")
 
 
 def _print_line(settings: Settings, line: str) -> None:

@@ -187,6 +187,26 @@ class ShowOrganisers(Callback, tag="staff"):
     pass
 
 
+class AddOrganiser(Callback, tag="staffadd"):
+    pass
+
+
+class ChooseOrganiser(Callback, tag="staffpick"):
+    pass
+
+
+class InviteOrganiser(Callback, tag="stafflink"):
+    pass
+
+
+class RemoveOrganiser(Callback, tag="staffend"):
+    person_id: int
+
+
+class ReturnAsOrganiser(Callback, tag="staffback"):
+    pass
+
+
 # Spreadsheets
 
 

@@ -11,6 +11,7 @@ from bot.people.non_responders import handlers as non_responders
 from bot.people.organisations import directory
 from bot.people.organisations import handlers as organisations
 from bot.people.policies import POLICIES
+from bot.people.staff import handlers as staff
 from bot.ui.feature import Feature, merge_features
 
 FEATURE = merge_features(
@@ -25,6 +26,7 @@ FEATURE = merge_features(
         applications.FEATURE,
         closed_addresses.FEATURE,
         activity.FEATURE,
+        staff.FEATURE,
         non_responders.FEATURE,
     )
 )

@@ -28,6 +28,20 @@ class Person:
         return self.id
 
 
+@dataclass(frozen=True)
+class Organiser:
+    """A person's term as one of the staff."""
+
+    id: int
+    person_id: int
+    ref: str
+    name: str | None
+    language: str
+    since: datetime
+    email: str | None
+    has_signed_in: bool
+
+
 class OrganisationStatus(StrEnum):
     VOTES = "votes"
     OBSERVES = "observes"

@@ -45,6 +45,7 @@ from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
 from bot.ui.i18n import Language
 from bot.ui.problems import Problem
+from bot.ui.request import Context
 from storage.readonly import has_unsupported_schema
 from storage.store import Store
 
@@ -249,7 +250,7 @@ class Sandbox:
         now = self._clock.now()
         await database.transaction(
             lambda store: startup.ensure_organisers_and_digest(
-                store, self._settings.organisers, now
+                Context(now, store, app.context), self._settings.organisers
             )
         )
         return app

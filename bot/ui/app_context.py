@@ -45,6 +45,8 @@ class AppContext:
     """Hashes an address with a secret of this installation."""
     read_file_content: Callable[[str], bytes | None]
     """Returns a stored file by its SHA-256, or None if it is lost. Blocks: for a `LazyFile`."""
+    signing_key: Callable[[str], str]
+    """Returns the installation's secret key, given the hash of the last restore's journal entry."""
     identity: BotIdentity
     channels: tuple[str, ...] = (TELEGRAM,)
     """The configured channels through which people can be notified."""

@@ -503,31 +503,16 @@ CREATE TABLE cluster_settings (
 INSERT INTO cluster_settings (id) VALUES (1);
 
 -- Current and former organisers.
+--   used_code: that of the link by which the term began; it is of no further use.
 CREATE TABLE organisers (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
     since BIGINT NOT NULL,
-    ended_at BIGINT
+    ended_at BIGINT,
+    used_code TEXT UNIQUE
 );
 CREATE UNIQUE INDEX organisers_once ON organisers (person_id) WHERE ended_at IS NULL;
 CREATE INDEX organisers_ever_held ON organisers (person_id);
-
--- Addresses whose owners become organisers when they first sign in.
-CREATE TABLE appointments (
-    channel TEXT NOT NULL,
-    address TEXT NOT NULL,
-    at BIGINT NOT NULL,
-    PRIMARY KEY (channel, address)
-);
-
--- One-time codes, printed on the console, that make someone an organiser.
-CREATE TABLE organiser_codes (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    sha256 TEXT NOT NULL UNIQUE,
-    made_at BIGINT NOT NULL,
-    expires_at BIGINT NOT NULL,
-    used_at BIGINT
-);
 
 -- =============================================================================
 -- Organisations and their people

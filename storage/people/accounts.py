@@ -94,5 +94,4 @@ class AccountRepository(Repository):
         self._sql.change("delete_all_sessions")
         self._sql.change("delete_all_sign_in_codes")
         self._sql.change("delete_all_account_messages")
-        self._sql.change("void_setup_codes", at=now)
         self._sql.change("delete_open_invitations")

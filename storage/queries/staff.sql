@@ -1,47 +1,63 @@
 -- name: list_organisers
 -- Current organisers, longest-serving first.
-SELECT p.id AS person_id, p.ref, p.name, p.language, o.since
+SELECT o.id, p.id AS person_id, p.ref, p.name, p.language, o.since, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM organisers o JOIN people p ON p.id = o.person_id
+LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
 WHERE o.ended_at IS NULL
 ORDER BY o.id LIMIT 100;
 
+-- name: list_former_organisers
+-- The last term of each former organiser who is neither erased nor listed, latest first.
+-- Full scan: a cluster has had few organisers.
+SELECT o.id, p.id AS person_id, p.ref, p.name, p.language, o.since, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
+FROM organisers o JOIN people p ON p.id = o.person_id
+LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
+WHERE o.ended_at IS NOT NULL AND p.erased_at IS NULL AND p.merged_into_id IS NULL
+    AND NOT EXISTS (SELECT 1 FROM organisers other WHERE other.person_id = p.id AND (other.id > o.id OR other.ended_at IS NULL))
+    AND NOT EXISTS (SELECT 1 FROM listings r WHERE r.person_id = p.id AND r.ended_at IS NULL)
+ORDER BY o.id DESC LIMIT 100;
+
+-- name: list_organiser_candidates
+-- Listed people and former organisers, except current organisers and shared mailboxes.
+-- Full scan: a picker of everybody.
+SELECT p.id AS person_id, p.name, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in, (
+        SELECT MAX(g.short_name) FROM listings r JOIN organisations g ON g.id = r.organisation_id
+        WHERE r.person_id = p.id AND r.ended_at IS NULL
+    ) AS organisation
+FROM people p LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
+WHERE p.erased_at IS NULL AND p.merged_into_id IS NULL AND p.is_shared_mailbox = 0
+    AND NOT EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id AND o.ended_at IS NULL)
+    AND (
+        EXISTS (SELECT 1 FROM listings r WHERE r.person_id = p.id AND r.ended_at IS NULL)
+        OR (p.signed_in_at IS NOT NULL AND EXISTS (SELECT 1 FROM organisers o WHERE o.person_id = p.id))
+    )
+ORDER BY p.id LIMIT 10000;
+
+-- name: has_any_organiser_signed_in$
+-- Former and erased organisers count too.
+-- Full scan: a cluster has had few organisers.
+SELECT EXISTS (
+    SELECT 1 FROM organisers o JOIN people p ON p.id = o.person_id
+    WHERE p.signed_in_at IS NOT NULL OR p.erased_at IS NOT NULL OR p.merged_into_id IS NOT NULL
+);
+
+-- name: may_organiser_return$
+-- Whether a person's term has ended, and nobody who has signed in has been an organiser since.
+-- Full scan: a cluster has had few organisers.
+SELECT EXISTS (
+    SELECT 1 FROM organisers own
+    WHERE own.person_id = :person_id AND own.ended_at IS NOT NULL AND NOT EXISTS (
+        SELECT 1 FROM organisers o JOIN people p ON p.id = o.person_id
+        WHERE o.person_id <> own.person_id AND (p.signed_in_at IS NOT NULL OR p.erased_at IS NOT NULL)
+            AND (o.ended_at IS NULL OR o.ended_at >= own.ended_at)
+    )
+);
+
+-- name: is_organiser_code_used$
+-- Whether somebody became an organiser by the link with this code.
+SELECT EXISTS (SELECT 1 FROM organisers WHERE used_code = :code);
+
 -- name: insert_organiser!
 -- Changes no row if the person is already an organiser.
-INSERT INTO organisers (person_id, since) VALUES (:person_id, :since)
+INSERT INTO organisers (person_id, since, used_code) VALUES (:person_id, :since, :code)
 ON CONFLICT DO NOTHING;
-
--- name: has_organiser$
--- Whether there is at least one current organiser.
-SELECT EXISTS (SELECT 1 FROM organisers WHERE ended_at IS NULL LIMIT 1);
-
--- name: insert_appointment!
--- Appoint the owner of an address as a future organiser. Changes no row if already appointed.
-INSERT INTO appointments (channel, address, at) VALUES (:channel, :value, :at)
-ON CONFLICT DO NOTHING;
-
--- name: delete_appointment!
--- Run when an appointment is withdrawn or used.
-DELETE FROM appointments WHERE channel = :channel AND address = :value;
-
--- name: is_appointed$
--- Whether an address has an unused appointment.
-SELECT EXISTS (SELECT 1 FROM appointments WHERE channel = :channel AND address = :value);
-
--- name: list_appointments
--- Appointed addresses whose owners have not signed in yet.
-SELECT channel, address FROM appointments ORDER BY channel, address LIMIT 100;
-
--- name: insert_setup_code!
--- Only the hash of the code is stored.
-INSERT INTO organiser_codes (sha256, made_at, expires_at) VALUES (:sha256, :made_at, :expires_at);
-
--- name: void_setup_codes!
--- Mark all unused codes as used.
--- Full scan: one row per start until there is an organiser.
-UPDATE organiser_codes SET used_at = :at WHERE used_at IS NULL;
-
--- name: redeem_setup_code!
--- Succeeds once, before expiry, and only while there is no organiser.
-UPDATE organiser_codes SET used_at = :at
-WHERE sha256 = :sha256 AND used_at IS NULL AND expires_at > :at
-    AND NOT EXISTS (SELECT 1 FROM organisers WHERE ended_at IS NULL LIMIT 1);

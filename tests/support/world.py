@@ -23,6 +23,7 @@ from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
+from bot.ui.request import Context
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 from tests.support import engines
@@ -136,7 +137,9 @@ class World(ChatDriver):
         world = cls(app, telegram)
         world.clock, world.settings = clock, settings
         await database.transaction(
-            lambda store: ensure_organisers_and_digest(store, settings.organisers, clock.now())
+            lambda store: ensure_organisers_and_digest(
+                Context(clock.now(), store, app.context), settings.organisers
+            )
         )
         await app.telegram_startup.run_once()
         return world

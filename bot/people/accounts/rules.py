@@ -27,8 +27,6 @@ SESSION_TTL_BEFORE_CONSENT = timedelta(days=1)
 CONSENT_VERSION = "2027-01"
 """Any change to the consent text in `locales/` needs a new version (152-FZ, art. 9)."""
 
-SETUP_CODE_TTL = timedelta(minutes=30)
-"""How long the code that creates the first organiser is valid."""
 CODE_BYTES = 16
 _CODE_PATTERN = re.compile("[A-Za-z0-9_-]{22}")
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
@@ -99,15 +97,6 @@ class RemovedAddress:
 
     identity_id: int
     verified_at: datetime
-
-
-@dataclass(frozen=True)
-class Organiser:
-    person_id: int
-    ref: str
-    name: str | None
-    language: str
-    since: datetime
 
 
 def generate_link_code() -> str:

@@ -67,6 +67,8 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     person = store.people.find_by_address(address) or store.people.add(
         ref=app.new_ref(), name=request.sender.name or None, language=language, now=request.now
     )
+    if person.name is None and request.sender.name:  # named in ORGANISERS by account alone
+        store.people.rename(person.id, request.sender.name)
     store.people.set_language(person.id, language)
     store.accounts.verify_address(person.id, address, request.now)
     text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
@@ -78,13 +80,6 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
 
 def _follow_start_code(request: Request, code: str) -> Screen:
     """Show where a link leads, or else the menu. A refused link does not undo the consent."""
-    organisers = request.store.organisers
-    by_settings = organisers.delete_appointment(request.actor.address)
-    by_code = bool(code) and organisers.redeem_setup_code(code, request.now)
-    if (by_settings or by_code) and organisers.add(request.actor.id, request.now):
-        origin = "settings" if by_settings else "code"
-        request.audit("organiser added", organiser=request.actor.ref, by=origin)
-        request, code = services.as_current_actor(request), ""
     target, problem = None, Text("start-code-refused")
     try:
         with request.savepoint():

@@ -36,7 +36,7 @@ def _parse_address(text: str) -> str:
     return parse_email(text).lower()
 
 
-def _parse_person(text: str, _context: ParseContext) -> dict[str, str]:
+def parse_person(text: str, _context: ParseContext) -> dict[str, str]:
     """Take a name, and any position, address and telephone written beside it."""
     answers = {}
     for key, pattern, parse in ((EMAIL, _EMAIL, _parse_address), (PHONE, _PHONE, parse_phone)):
@@ -74,9 +74,7 @@ def _power_date(key: str) -> Question:
 LISTING_FORM = Form(
     "listing",
     (
-        replace(
-            questions.text_question(NAME, _parse_name, optional=True), parse_many=_parse_person
-        ),
+        replace(questions.text_question(NAME, _parse_name, optional=True), parse_many=parse_person),
         questions.text_question(EMAIL, _parse_address, Widget.EMAIL, optional=True),
         questions.choice_question(
             HOLDER,

@@ -9,7 +9,6 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.address import EMAIL, Address
 from bot.ballots.callbacks import ShowDecisions
 from bot.people.callbacks import ShowInactiveOrganisations
 from bot.reports import render_process
@@ -23,6 +22,7 @@ from tests.support.steps.people import (
     register_organisers,
     submit_application,
 )
+from tests.support.steps.staff import appoint_by_email
 from tests.support.web_client import (
     PUBLIC_URL,
     FakeMailer,
@@ -55,11 +55,8 @@ async def sign_in_and_consent(world: World, email: str = VERA) -> WebClient:
 
 async def organiser_browser(world: World) -> WebClient:
     """Return the browser of an organiser who has no Telegram account."""
-    now, address = world.clock.now(), Address(EMAIL, VERA)
-    await world.app.database.transaction(lambda store: store.organisers.appoint(address, now))
-    browser = await sign_in_and_consent(world)
-    await browser.writes("Вера Полевая")
-    return browser
+    await appoint_by_email(world, VERA, "Вера Полевая")
+    return await sign_in_and_consent(world)
 
 
 async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
@@ -196,8 +193,7 @@ async def test_personal_data_file_is_generated_on_download(world: World) -> None
 
 async def test_home_page_opens_with_a_draft_about_a_withdrawn_application(world: World) -> None:
     await register_organisers(world)
-    now, address = world.clock.now(), Address(EMAIL, VERA)
-    await world.app.database.transaction(lambda store: store.organisers.appoint(address, now))
+    await appoint_by_email(world, VERA, "Вера Полевая")
     vera = await sign_in_and_consent(world)
     await submit_application(world, users.participant(2))
     await vera.opens("/applications/1")

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from bot.address import telegram_address
+from bot.people.listings.services import find_or_add_person
+from bot.ui.request import Context
 from storage.store import Store
 from tests.support.world import World
 
@@ -18,6 +20,16 @@ async def add_organiser(world: World, account: int) -> None:
     await world.app.database.transaction(
         lambda store: store.organisers.add(_person_id(store, account), world.clock.now())
     )
+
+
+async def appoint_by_email(world: World, email: str, name: str | None = None) -> None:
+    """Make the holder of an address an organiser before they sign in, without telling them."""
+
+    def appoint(store: Store) -> None:
+        context = Context(world.clock.now(), store, world.app.context)
+        store.organisers.add(find_or_add_person(context, name, email).id, context.now)
+
+    await world.app.database.transaction(appoint)
 
 
 async def remove_organiser(world: World, account: int) -> None:

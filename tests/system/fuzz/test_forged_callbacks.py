@@ -9,8 +9,8 @@ from tests.support import users
 from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
 from tests.support.steps.people import (
-    admit_organisation,
     add_colleague,
+    admit_organisation,
     register_organisers,
     submit_application,
 )
@@ -25,7 +25,6 @@ CHECKED_TABLES = (
     "representatives",
     "applications",
     "organisers",
-    "appointments",
     "proposals",
     "outbox",
     "journal",

@@ -51,7 +51,7 @@ async def test_locked_database_is_reported_as_not_writable(
 
     monkeypatch.setattr(database, "transaction", raise_locked)
     with pytest.raises(FatalError, match="cannot be written"):
-        await startup.bootstrap_cluster(database, settings, None)
+        await startup.bootstrap_cluster(database, None, settings, None)
     await database.close()
 
 

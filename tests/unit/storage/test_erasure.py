@@ -195,7 +195,7 @@ async def test_erasure_ends_all_roles_and_does_not_affect_others(db: DatabaseHar
     await erase(db, 1)
 
     assert await find_roles(db) is None
-    assert not await db.run(lambda s: s.organisers.has_any())
+    assert not await db.run(lambda s: s.organisers.list_all())
     assert await db.run(lambda s: s.organisations.list_for_person(1)) == []
     remaining = await db.run(lambda s: s.listings.list_for(organisation))
     assert [(r.person_id, r.phone) for r in remaining] == [(2, "+73830000001")]

@@ -9,8 +9,9 @@ import sqlite3
 from contextlib import closing
 from pathlib import Path
 
-from bot.registry import ALL_FEATURES
 from storage.people.privacy import PROSE_COLUMNS
+
+from bot.registry import ALL_FEATURES
 from storage.sqlite import open_database
 
 # Formal records and official names, which erasure keeps.
@@ -34,8 +35,8 @@ review_comments.file review_comments.conclusion
 """
 # Rows whose personal data is erased by a query of their own.
 OWN_ROW = """
-applications.kind applications.inn applications.answers applications.status appointments.channel
-appointments.address attendance.mode attendance.authority attendance.proxy_number
+applications.kind applications.inn applications.answers applications.status
+attendance.mode attendance.authority attendance.proxy_number
 attendance.proxy_date attendance.proxy_until attendance.name attendance.position
 former_details.value identities.channel identities.address inquiries.organisation inquiries.kind
 inquiries.letter inquiries.files inquiries.full_text_file people.ref people.name people.language
@@ -65,7 +66,7 @@ milestone_reports.new_due milestones.code milestones.phase milestones.due milest
 milestones.status milestones.done_on minutes.body minutes_files.kind
 minutes_files.reference minutes_texts.part changes.subject_type changes.action changes.field
 responses.subject_type outbox.subject_type organisation_history.status organisation_history.by_ref
-organiser_codes.sha256 pending_replies.language announced_needs.announced_on project_roles.state
+organisers.used_code pending_replies.language announced_needs.announced_on project_roles.state
 projects.stage projects.starts_on projects.ends_on proposals.act roles.role form_messages.form
 sessions.token_sha256 slips.slip ballots.subject_kind staff_entries.kind staff_entries.state
 result_reviews.state result_reviews.authors result_reviews.not_notified slips.stem

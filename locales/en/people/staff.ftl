@@ -1,0 +1,52 @@
+# Organisers.
+
+staff-person = { $name }{ $email ->
+        [none] {""}
+       *[other] , { $email }
+    }
+staff-person-not-signed-in = { staff-person } — has not signed in yet
+staff-former = Former organisers
+staff-erase = Erase data: { $name }
+
+staff-add-by-email = Add by email
+staff-add-known = Choose a member
+staff-add-by-link = Invite by link
+form-name-new_organiser = new organiser
+form-send-new_organiser = Appoint
+question-staff_newcomer = <b>The new organiser’s name and email</b>, on one line. For example: Anna Orlova, orlova@example.org
+label-staff_newcomer = Name and email
+form-name-known_organiser = choosing an organiser
+form-send-known_organiser = Appoint
+question-staff_known = <b>Who is to be an organiser?</b>
+label-staff_known = New organiser
+staff-needs-name-and-email = Give both a name and an email, on one line. For example: Anna Orlova, orlova@example.org
+staff-shared-mailbox = { $email } is a shared mailbox. An organiser needs their own email; if they have none, invite them by link.
+staff-address-known = { $email } is already recorded under another name: { $name }. If that is the same person, write the name the same way. If not, give their own email.
+staff-added = { $name } is now an organiser
+staff-you-are = You are now an organiser
+staff-appointed-by = Appointed by { $name }. Participants, meetings and ballots are in the menu.
+
+staff-link-title = Invitation to be an organiser
+staff-link-text =
+    To become an organiser of “{ $cluster }”, open the link:
+    { $links }
+    It works once, until { $until }.
+staff-link-not-needed = You are already an organiser. The link still works: pass it on to the person it is for.
+
+staff-remove = Remove: { $name }
+staff-remove-sure = Remove { $name } from the organisers?
+staff-remove-yes = Yes, remove
+staff-removed = { $name } is no longer an organiser
+staff-removed-by = Removed by { $name }.
+staff-removed-before = This person is no longer an organiser.
+staff-last = The only organiser cannot step down. Add another one first.
+staff-step-down = Step down
+staff-step-down-sure = Step down as an organiser?
+staff-remaining =
+    Remaining:
+    { $names }
+staff-step-down-yes = Yes, step down
+staff-you-are-not = You are no longer an organiser
+staff-may-return = Until the new organiser signs in, you can return, for example if their email was mistyped.
+staff-return = Return as an organiser
+staff-cannot-return = Only a current organiser can appoint you again.

@@ -1,0 +1,52 @@
+# Organisers.
+
+staff-person = { $name }{ $email ->
+        [none] {""}
+       *[other] , { $email }
+    }
+staff-person-not-signed-in = { staff-person } — входа ещё не было
+staff-former = Бывшие организаторы
+staff-erase = Стереть данные: { $name }
+
+staff-add-by-email = Добавить по почте
+staff-add-known = Выбрать из участников
+staff-add-by-link = Пригласить по ссылке
+form-name-new_organiser = новый организатор
+form-send-new_organiser = Назначить
+question-staff_newcomer = <b>Имя и почта нового организатора</b> — одной строкой. Например: Анна Орлова, orlova@example.ru
+label-staff_newcomer = Имя и почта
+form-name-known_organiser = выбор организатора
+form-send-known_organiser = Назначить
+question-staff_known = <b>Кого назначить организатором?</b>
+label-staff_known = Новый организатор
+staff-needs-name-and-email = Нужны и имя, и почта, одной строкой. Например: Анна Орлова, orlova@example.ru
+staff-shared-mailbox = { $email } — общий ящик. Организатору нужна своя почта; если её нет, пригласите его по ссылке.
+staff-address-known = Почта { $email } уже записана за другим именем: { $name }. Если это тот же человек, напишите имя так же. Если нет — укажите его собственную почту.
+staff-added = { $name } теперь организатор
+staff-you-are = Теперь вы организатор
+staff-appointed-by = Кто назначил: { $name }. Участники, собрания и голосования — в меню.
+
+staff-link-title = Приглашение в организаторы
+staff-link-text =
+    Чтобы стать организатором («{ $cluster }»), откройте ссылку:
+    { $links }
+    Она действует один раз, до { $until }.
+staff-link-not-needed = Вы уже организатор. Ссылка по-прежнему действует: перешлите её тому, для кого она.
+
+staff-remove = Снять: { $name }
+staff-remove-sure = Снять с роли организатора: { $name }?
+staff-remove-yes = Да, снять
+staff-removed = { $name } больше не организатор
+staff-removed-by = Кто снял с этой роли: { $name }.
+staff-removed-before = Этот человек уже не организатор.
+staff-last = Единственный организатор уйти не может. Сначала добавьте ещё одного.
+staff-step-down = Уйти из организаторов
+staff-step-down-sure = Уйти из организаторов?
+staff-remaining =
+    Остаются:
+    { $names }
+staff-step-down-yes = Да, уйти
+staff-you-are-not = Вы больше не организатор
+staff-may-return = Пока новый организатор не вошёл, вы можете вернуться — например, если в его почте опечатка.
+staff-return = Вернуться в организаторы
+staff-cannot-return = Назначить вас снова может только действующий организатор.
