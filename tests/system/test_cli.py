@@ -25,8 +25,9 @@ from bot.version import VERSION
 from storage.migrate import migrate
 from tests.support import fork_server
 from tests.support.bot_process import free_port
+from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
-from tests.support.world import START_TIME
+from tests.support.world import START_TIME, make_settings
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
 
@@ -134,8 +135,7 @@ def demo_console(tmp_path_factory):
         "check",
         "backup",
         "restore",
-        "organisers",
-        "organisers code",
+        "organiser",
         "journal",
         "journal verify",
     ],
@@ -154,7 +154,7 @@ def test_version_is_printed_even_with_wrong_settings(console):
 
 @pytest.mark.parametrize(
     "args",
-    ["frobnicate", "sandbox --port 0", "sandbox --fresh --keep", "organisers add -- -5", "run 7"],
+    ["frobnicate", "sandbox --port 0", "sandbox --fresh --keep", "organiser 7", "run 7"],
 )
 def test_usage_error_exits_with_2(console, args):
     result = console.run(*args.split())
@@ -252,38 +252,20 @@ def test_check_reports_a_missing_operator_name(console):
     assert TOKEN not in result.stdout + result.stderr
 
 
-def test_organiser_codes_are_unique_and_organisers_are_listed(console):
-    console.start_sandbox("--empty").terminate()
-    first, second = (json.loads(console.run("organisers", "code", "--json").stdout) for _ in "12")
-    assert first[0]["code"] != second[0]["code"]
-    listed = json.loads(console.run("organisers", "list", "--json").stdout)
-    assert {row["name"] for row in listed} == {"(has not logged in yet)"}
-
-
-def test_unregistered_account_can_be_appointed_once_and_removed(console):
-    console.start_sandbox("--empty").terminate()
-    assert "once they sign in" in console.run("organisers", "add", "999999").stdout
-    console.run("organisers", "add", "Olga@cluster.example")
-    listed = json.loads(console.run("organisers", "list", "--json").stdout)
-    assert {"999999", "olga@cluster.example"} <= {row["who"] for row in listed}
-    result = console.run("organisers", "add", "olga@cluster.example")
-    assert result.returncode == 1
-    assert len(result.stderr.splitlines()) == 1
-    assert console.run("organisers", "remove", "olga@cluster.example").returncode == 0
-
-
 def test_backup_can_be_restored_only_while_the_bot_is_stopped(console):
-    console.run("organisers", "add", "7", BOT_TOKEN=TOKEN)
+    settings = make_settings(console.folder / "data")
+    settings.data_dir.mkdir(mode=0o700)
+    appoint(settings, 7)
+    settings.database_path.chmod(0o600)
     [backup] = json.loads(console.run("backup", "--json", BOT_TOKEN=TOKEN).stdout)
     assert len(backup["sha256"]) == 64
-    console.run("organisers", "add", "8", BOT_TOKEN=TOKEN)
+    appoint(settings, 8)
     with data_dir.exclusive_lock(console.folder / "data"):
         refused = console.run("restore", backup["path"], BOT_TOKEN=TOKEN)
     assert refused.returncode == 1
     assert "then restore again" in refused.stderr
     assert console.run("restore", backup["path"], BOT_TOKEN=TOKEN).returncode == 0
-    listed = json.loads(console.run("organisers", "list", "--json", BOT_TOKEN=TOKEN).stdout)
-    assert [row["telegram_id"] for row in listed] == [7]
+    assert list_organisers(settings) == [7]
     files = [path for path in (console.folder / "data").rglob("*") if path.is_file()]
     assert {path.name for path in files if path.stat().st_mode & 0o077} == set()
 
@@ -354,7 +336,6 @@ def test_a_database_of_a_development_version_is_refused_unchanged(console, comma
     assert database.read_bytes() == before
 
 
-@pytest.mark.parametrize("command", ["organisers add 7", "export participants list.csv"])
-def test_changing_and_exporting_commands_print_json(demo_console, command: str):
-    [row] = json.loads(demo_console.run(*command.split(), "--json").stdout)
-    assert command.rsplit(maxsplit=1)[-1] in row.values()
+def test_export_prints_json(demo_console):
+    [row] = json.loads(demo_console.run("export", "participants", "list.csv", "--json").stdout)
+    assert row["path"] == "list.csv"

@@ -36,6 +36,7 @@ from storage.readonly import list_tables
 from tests.scenarios.test_demo import open_demo
 from tests.support import fork_server
 from tests.support.postgres_server import PostgresServer, run_postgres
+from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, make_settings
 
@@ -218,11 +219,9 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
     with select_engine(demo.settings).lock():
         for command in (
             "journal verify",
-            "organisers list",
             f"ballot export {number} ballot.json",
             "export participants list.csv",
             "export dossier dossier.zip",
-            "import participants list.csv --dry-run",
         ):
             assert demo.run(*command.split()) == reference.run(*command.split())
         [problem] = json.loads(demo.run("check", "--json", exit_code=1))
@@ -232,18 +231,13 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
     assert (demo.folder / "list.csv").read_text() == (reference.folder / "list.csv").read_text()
 
 
-def test_writing_commands_work_before_the_first_start(cluster: Cluster):
+def test_commands_explain_themselves_before_the_first_start(cluster: Cluster):
     assert "No problems found" in cluster.run("check")
     assert "SECRET_KEY: it is required" in replace(cluster, secret_key="").run("check", exit_code=1)
     assert "nothing to back up" in cluster.run("backup", exit_code=1)
-    assert cluster.json("organisers", "code")["code"]
-    cluster.run("organisers", "add", 7)
-    cluster.run("organisers", "add", 8)
-    cluster.run("organisers", "remove", 7)
-    assert cluster.json("organisers", "list")["telegram_id"] == 8
-    (cluster.folder / "list.csv").write_text("Название;ИНН\nООО «Ромашка»;7707083893\n")
-    assert "New: 1" in cluster.run("import", "participants", "list.csv")
-    assert "1 rows" in cluster.run("export", "participants", "out.xlsx")
+    assert "first start" in cluster.run("organiser", exit_code=1)
+    appoint(cluster.settings, 7)
+    assert cluster.json("organiser")["code"]
 
 
 def erase_somebody(cluster: Cluster) -> str:
@@ -295,7 +289,7 @@ def test_a_lost_schema_is_not_replaced_with_an_empty_one(
     for _ in range(2):  # the first attempt leaves a schema without tables
         with pytest.raises(FatalError, match=r"veche_default is missing.*restore FILE"):
             asyncio.run(start())
-    for command in ("check", "backup", "organisers list", "organisers add 7"):
+    for command in ("check", "backup", "organiser"):
         assert "has backups or files" in demo.run(*command.split(), exit_code=1)
     demo.run("restore", demo_backup)
     asyncio.run(start())
@@ -319,11 +313,11 @@ async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster,
 def test_restore_keeps_the_replaced_data_and_the_schemas_lock_key(demo: Cluster, demo_backup: Path):
     find_oid = "SELECT oid FROM pg_namespace WHERE nspname = 'veche_default'"
     oid = demo.sql(find_oid)
-    demo.run("organisers", "add", 777)
+    appoint(demo.settings, 777)
     kept = demo.json("restore", demo_backup)["kept"]
-    assert "777" not in demo.run("organisers", "list")
+    assert 777 not in list_organisers(demo.settings)
     demo.run("restore", kept)
-    assert "777" in demo.run("organisers", "list")
+    assert 777 in list_organisers(demo.settings)
     assert demo.sql(find_oid) == oid
     with pytest.raises(psycopg.IntegrityError, match="append-only"):
         demo.sql("DELETE FROM journal")
@@ -381,9 +375,7 @@ def test_a_wrong_url_gets_one_line_without_the_password(
             "backup",
             f"restore {demo_backup}",
             "journal verify",
-            "organisers list",
-            "organisers add 7",
-            "erase somebody --yes",
+            "organiser",
             "export votes votes.csv",
             "ballot export 1 ballot.json",
         ):

@@ -1,9 +1,8 @@
-"""Workers on PostgreSQL: start-up errors, forwarded requests and console commands."""
+"""Workers on PostgreSQL: start-up errors and forwarded requests."""
 
 from __future__ import annotations
 
 import asyncio
-import json
 import os
 import signal
 import threading
@@ -11,26 +10,24 @@ import time
 from collections.abc import AsyncIterator, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from hashlib import sha256
 from pathlib import Path
 
 import httpx
 import psycopg
 import pytest
+from bot.sandbox.telegram.mini_app import sign_init_data
 from pydantic import SecretStr
 
-from bot.admin.console_http import CLUSTER_HEADER, CONSOLE_PATH, SIGNATURE_HEADER
 from bot.channels.web.limits import RateLimit
 from bot.config.keys import sign_request
 from bot.config.settings import Settings
 from bot.core.inbound.router import Router
 from bot.hosting.forwarding import FORWARDED_HEADER
-from bot.sandbox.telegram.mini_app import sign_init_data
 from storage.postgresql.adapter import Location, connect
 from storage.postgresql.database import open_postgres
 from storage.postgresql.ownership import ensure_schema, list_owners
 from tests.support import fork_server
-from tests.support.bot_process import free_port, process_harness, wait_for_exit, wait_until
+from tests.support.bot_process import free_port, process_harness, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.workers import SCHEMA, SECRET_KEY, Workers, run_workers
@@ -38,7 +35,6 @@ from tests.support.world import TOKEN, World, make_settings
 
 PUBLIC_HOST = "cluster.example"
 REQUEST_ALLOWANCE = 30
-APPOINTMENTS = "SELECT address FROM appointments"
 
 
 @pytest.fixture(scope="module")
@@ -259,46 +255,8 @@ async def test_stuck_owner_is_replaced_and_says_so(
     assert (await client.get(f"{stuck}/login")).status_code == 200
 
 
-async def test_commands_write_with_and_without_an_owner(
-    workers: Workers, client: httpx.AsyncClient
-) -> None:
-    await add_ready_worker(workers, client)
-    assert await workers.run("organisers", "add", "7001") == 0
-    assert await workers.run("organisers", "add", "7002", SECRET_KEY="x" * 32) == 1
-    assert "its SECRET_KEY or clock differs" in workers.harness.read_output()
-    [process] = workers.processes.values()
-    process.terminate()
-    assert await wait_for_exit(process) == 0
-    assert await workers.run("organisers", "add", "7003") == 0
-    assert list_appointed(workers) == {"7001", "7003"}
-
-
-async def test_console_request_cannot_be_replayed_or_altered(
-    workers: Workers, client: httpx.AsyncClient
-) -> None:
-    url = await add_ready_worker(workers, client) + CONSOLE_PATH
-
-    def sign(challenge: str, body: bytes) -> dict[str, str]:
-        signature = sign_request(with_key(), CONSOLE_PATH, [challenge, sha256(body).hexdigest()])
-        return {CLUSTER_HEADER: "default", SIGNATURE_HEADER: signature}
-
-    async def sign_with_new_challenge(body: bytes) -> dict[str, str]:
-        return sign((await client.post(url, headers=sign("", b""))).json()["challenge"], body)
-
-    body = json.dumps({"act": "organisers add", "who": ["telegram", "7001"]}).encode()
-    headers = await sign_with_new_challenge(body)
-    assert (await client.post(url, content=body, headers=headers)).status_code == 200
-    for refused in (headers, await sign_with_new_challenge(b"{}"), {CLUSTER_HEADER: "default"}):
-        assert (await client.post(url, content=body, headers=refused)).status_code == 403
-    assert list_appointed(workers) == {"7001"}
-
-
 def with_key(key: str = SECRET_KEY) -> Settings:
     return make_settings(Path(), secret_key=SecretStr(key))
-
-
-def list_appointed(workers: Workers) -> set[object]:
-    return {address for (address,) in workers.rows(APPOINTMENTS)} - {"101", "102"}
 
 
 async def test_closed_cluster_can_be_opened_again_at_once(server: PostgresServer) -> None:

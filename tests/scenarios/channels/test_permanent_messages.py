@@ -35,14 +35,10 @@ async def test_vote_receipt_remains_after_opening_the_menu(world: World, vote_re
         await restarted.app.close()
 
 
-async def test_receipt_number_appears_in_the_ballot_card_and_history(
-    world: World, vote_receipt: str
-) -> None:
+async def test_receipt_number_appears_in_the_ballot_card(world: World, vote_receipt: str) -> None:
     assert "Код проверки: " in vote_receipt
     card = await world.presses(MAKER, "Меню", "Голосования", "Соглашение")
     assert "«За». Код проверки: " in card
-    history = await world.presses(MAKER, "Все голосования", "Меню", "Моя организация", "История")
-    assert "голос «За» в голосовании № 1 «Соглашение об участии». Код проверки: " in history
 
 
 async def test_double_tap_on_confirm_leaves_one_receipt(world: World) -> None:

@@ -9,15 +9,15 @@ from pathlib import Path
 import pytest
 
 from bot.address import telegram_address
+from bot.config.settings import Settings
 from bot.people import callbacks
 from bot.people.staff import links
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.request import Context
 from tests.support import users
-from tests.support.steps.emails import EmailWorld, email_text, open_email_world
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
 from tests.support.steps.staff import add_organiser, remove_organiser
-from tests.support.web_client import WebSite, telegram_user_browser
+from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite, telegram_user_browser
 from tests.support.world import World, make_settings
 
 OLGA, PETR, ANNA, NEWCOMER = (
@@ -30,11 +30,21 @@ VERA = "vera@ministry.example"
 
 
 @pytest.fixture
-async def lone(tmp_path: Path) -> AsyncIterator[EmailWorld]:
+async def lone(tmp_path: Path) -> AsyncIterator[World]:
     """A cluster with email, in which Olga is the only organiser."""
-    async with open_email_world(tmp_path, organisers=(telegram_address(OLGA),)) as world:
-        await start_and_consent(world, OLGA)
-        yield world
+    settings = make_settings(tmp_path, organisers=(telegram_address(OLGA),), public_url=PUBLIC_URL)
+    world = await open_world(settings, FakeMailer())
+    await start_and_consent(world, OLGA)
+    yield world
+    await world.close()
+
+
+async def open_world(settings: Settings, mail: FakeMailer | None = None) -> World:
+    world = await World.open(settings, mail=mail)
+    for account, (first_name, last_name, language) in users.NAMES.items():
+        profile = {"last_name": last_name, "language_code": language, "person_id": account}
+        world.telegram.add_person(first_name, **profile)
+    return world
 
 
 async def list_organisers(world: World) -> set[object]:
@@ -65,7 +75,7 @@ async def take_link(world: World, person: int, code: str) -> str:
     return await world.presses(person, "Согласен(на)") if is_new else reply
 
 
-async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: EmailWorld) -> None:
+async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, "Добавить по почте")
     await lone.says(OLGA, "Вера Полевая Vera@Ministry.example")
@@ -74,8 +84,8 @@ async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: Em
     assert "Вы больше не организатор" in await lone.presses(OLGA, "Да, уйти")
 
     assert await list_organisers(lone) == {VERA}
-    [email] = lone.mail.emails_to(VERA)
-    assert "Теперь вы организатор" in email_text(email)
+    [email] = lone.app.mailer.emails[VERA]
+    assert "Теперь вы организатор" in email.text
     vera = await WebSite(lone).new_client().logs_in(VERA)
     await vera.presses("Согласен(на)")
     assert "Пригласить по ссылке" in await vera.opens("/organisers")
@@ -86,7 +96,7 @@ async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: Em
     assert await list_organisers(lone) == {VERA}
 
 
-async def test_handing_over_on_the_site_takes_five_actions(lone: EmailWorld) -> None:
+async def test_handing_over_on_the_site_takes_five_actions(lone: World) -> None:
     page = await telegram_user_browser(lone, OLGA)
     await page.opens("/organisers")
     await page.presses("Добавить по почте")
@@ -108,7 +118,7 @@ async def test_handing_over_by_link_needs_no_email(world: World) -> None:
     assert "Вернуться в организаторы" not in world.labels(OLGA)
 
 
-async def test_a_mistyped_successor_does_not_lock_the_cluster(lone: EmailWorld) -> None:
+async def test_a_mistyped_successor_does_not_lock_the_cluster(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, "Добавить по почте")
     await lone.says(OLGA, "Вера Полевая, vrea@ministry.example")
@@ -117,14 +127,14 @@ async def test_a_mistyped_successor_does_not_lock_the_cluster(lone: EmailWorld) 
     await lone.says(OLGA, "/menu")
     await lone.presses(OLGA, "Вернуться в организаторы")
     await lone.says(OLGA, "/organisers")
-    sent = len(lone.mail.emails_to("vrea@ministry.example"))
+    sent = len(lone.app.mailer.emails["vrea@ministry.example"])
     await lone.presses(OLGA, "Снять: Вера", "Да, снять")
     assert await list_organisers(lone) == {OLGA}
-    assert len(lone.mail.emails_to("vrea@ministry.example")) == sent
+    assert len(lone.app.mailer.emails["vrea@ministry.example"]) == sent
     assert "Стереть данные: Вера Полевая" in lone.labels(OLGA)
 
 
-async def test_a_removed_organiser_cannot_return_when_the_remover_leaves(lone: EmailWorld) -> None:
+async def test_a_removed_organiser_cannot_return_when_the_remover_leaves(lone: World) -> None:
     await start_and_consent(lone, PETR)
     await add_organiser(lone, PETR)
     await lone.says(OLGA, "/organisers")
@@ -164,7 +174,7 @@ async def test_a_member_is_picked_and_told_once(world: World) -> None:
     assert str(world.messages(ANNA)).count("Теперь вы организатор") == 1
 
 
-async def test_members_see_only_the_names(lone: EmailWorld) -> None:
+async def test_members_see_only_the_names(lone: World) -> None:
     await admit_organisation(lone, users.participant(2), person=ANNA)
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, "Добавить по почте")
@@ -185,7 +195,7 @@ async def test_members_see_only_the_names(lone: EmailWorld) -> None:
         ("Вера Полевая, lad@lad.example", "уже записана за другим именем"),
     ],
 )
-async def test_an_unusable_entry_is_asked_again(lone: EmailWorld, typed: str, advice: str) -> None:
+async def test_an_unusable_entry_is_asked_again(lone: World, typed: str, advice: str) -> None:
     await list_by_email(lone, "Лад", "lad@lad.example")
     await lone.says(OLGA, "/organisers")
     await lone.presses(OLGA, "Добавить по почте")
@@ -232,7 +242,7 @@ async def test_no_altered_code_is_valid(world: World) -> None:
     assert valid == {code}
 
 
-async def test_the_consoles_link_restores_an_organiser_on_the_site(lone: EmailWorld) -> None:
+async def test_the_consoles_link_restores_an_organiser_on_the_site(lone: World) -> None:
     path = f"/c/start/{await make_code(lone, links.CONSOLE)}"
     vera = await WebSite(lone).new_client().logs_in(VERA, path)
     assert "Теперь вы организатор" in await vera.presses("Согласен(на)")
@@ -240,7 +250,7 @@ async def test_the_consoles_link_restores_an_organiser_on_the_site(lone: EmailWo
 
 
 async def test_links_printed_at_start_end_with_the_first_organiser(tmp_path: Path) -> None:
-    world = await World.open(make_settings(tmp_path, organisers=()))
+    world = await open_world(make_settings(tmp_path, organisers=()))
     try:
         first, second = [await make_code(world, links.FIRST_START) for _ in range(2)]
         await take_link(world, OLGA, second)

@@ -13,13 +13,10 @@ import pytest
 from click.testing import CliRunner
 
 from bot import cli
-from bot.address import telegram_address
 from bot.admin.archives import write_archive
 from bot.admin.backups import create_backup
 from bot.admin.checks import check_cluster, verify_journal
-from bot.admin.command_runner import run_organiser_command
 from bot.admin.engine import select_engine
-from bot.admin.organisers import list_organisers
 from bot.admin.restore import restore_backup
 from bot.config import data_dir
 from bot.config.errors import FatalError
@@ -31,6 +28,7 @@ from storage.migrate import migrate
 from storage.readonly import read_database
 from storage.sqlite import open_database
 from tests.support.problems import by_code
+from tests.support.stopped_cluster import add_numbered_organiser, appoint, list_organisers
 from tests.support.world import START_TIME, make_settings
 
 
@@ -40,14 +38,6 @@ def settings(tmp_path: Path) -> Settings:
     folder = tmp_path / "data"
     folder.mkdir(mode=0o700)
     return make_settings(folder)
-
-
-def appoint(settings: Settings, account: int) -> None:
-    run_organiser_command(settings, "organisers add", telegram_address(account))
-
-
-def organiser_telegram_ids(settings: Settings) -> list[object]:
-    return [row["telegram_id"] for row in list_organisers(settings)]
 
 
 async def store_file(settings: Settings, content: bytes) -> str:
@@ -62,13 +52,9 @@ async def test_online_backup_has_a_manifest_and_is_never_overwritten(
     settings: Settings, tmp_path: Path
 ) -> None:
     database = await open_database(settings.database_path)
-    await database.transaction(
-        lambda store: store.organisers.appoint(telegram_address(7), START_TIME)
-    )
+    await database.transaction(lambda store: add_numbered_organiser(store, 7))
     archive = create_backup(settings, tmp_path)
-    await database.transaction(
-        lambda store: store.organisers.appoint(telegram_address(8), START_TIME)
-    )
+    await database.transaction(lambda store: add_numbered_organiser(store, 8))
     await database.close()
 
     assert archive.path.parent == tmp_path
@@ -78,9 +64,8 @@ async def test_online_backup_has_a_manifest_and_is_never_overwritten(
         assert set(zip_file.namelist()) == {"veche.db", "manifest.json"}
         assert len(json.loads(zip_file.read("manifest.json"))["sha256"]["veche.db"]) == 64
         snapshot = Path(zip_file.extract("veche.db", tmp_path / "unpacked"))
-    appointments = read_database(snapshot, lambda store: store.organisers.list_appointments())
-    assert telegram_address(7) in appointments
-    assert telegram_address(8) not in appointments
+    [organiser] = read_database(snapshot, lambda store: store.organisers.list_all())
+    assert organiser.name == "7"
 
 
 def test_backup_fails_before_the_first_start(settings: Settings) -> None:
@@ -93,10 +78,10 @@ def test_restore_saves_the_database_that_it_replaces(settings: Settings) -> None
     backup = create_backup(settings, None)
     appoint(settings, 8)
     result = restore_backup(settings, backup.path)
-    assert organiser_telegram_ids(settings) == [7]
+    assert list_organisers(settings) == [7]
     assert verify_journal(settings) == []
     restore_backup(settings, result.kept)
-    assert organiser_telegram_ids(settings) == [7, 8]
+    assert list_organisers(settings) == [7, 8]
 
 
 def test_the_backup_of_another_cluster_is_refused(settings: Settings) -> None:
@@ -105,7 +90,7 @@ def test_the_backup_of_another_cluster_is_refused(settings: Settings) -> None:
     appoint(settings, 8)
     with pytest.raises(FatalError, match=r'nothing was restored.*"Север".*CLUSTER_NAME'):
         restore_backup(settings, backup.path)
-    assert organiser_telegram_ids(settings) == [7, 8]
+    assert list_organisers(settings) == [7, 8]
 
 
 async def test_undoing_a_restore_brings_back_later_files(settings: Settings) -> None:
@@ -142,7 +127,7 @@ def test_nothing_is_restored_if_sound_data_cannot_be_archived(
     monkeypatch.setattr("os.fsync", fail)
     with pytest.raises(FatalError, match=r"nothing was restored.*No space"):
         restore_backup(settings, backup)
-    assert organiser_telegram_ids(settings) == [7, 8]
+    assert list_organisers(settings) == [7, 8]
 
 
 @pytest.mark.parametrize("remaining", ["backups", "files"])
@@ -165,7 +150,7 @@ def test_lost_database_is_not_replaced_with_an_empty_one(
     assert "is missing" in by_code(check_cluster(settings))["database-unusable"]
     assert not settings.database_path.exists()
     restore_backup(settings, archive)
-    assert len(organiser_telegram_ids(settings)) == 1
+    assert len(list_organisers(settings)) == 1
 
 
 def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_path: Path) -> None:
@@ -177,7 +162,7 @@ def test_restore_replaces_a_missing_or_corrupt_database(settings: Settings, tmp_
     ):
         destroy_database()
         result = restore_backup(settings, backup)
-        assert organiser_telegram_ids(settings) == [7]
+        assert list_organisers(settings) == [7]
     assert result.kept.read_bytes() == b"?"
 
 
@@ -263,7 +248,7 @@ def test_corrupt_backup_is_refused_and_changes_nothing(
     corrupt(backup)
     with pytest.raises(FatalError, match="use another backup"):
         restore_backup(settings, backup)
-    assert organiser_telegram_ids(settings) == [7, 8]
+    assert list_organisers(settings) == [7, 8]
     assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}
 
 

@@ -9,15 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import telegram_address
 from bot.admin.checks import check_cluster, verify_journal
-from bot.admin.organisers import list_organisers
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.migrate import list_migrations, migrate
 from storage.sqlite import open_database
 from tests.support.problems import by_code
-from tests.support.world import START_TIME, make_settings
+from tests.support.stopped_cluster import add_numbered_organiser, list_organisers
+from tests.support.world import make_settings
 
 
 @pytest.fixture
@@ -96,7 +95,7 @@ def test_checking_a_healthy_database_changes_no_files(settings: Settings) -> Non
     before = file_contents(settings.data_dir)
     problems = by_code(check_cluster(settings))
     assert problems.keys() == {"no-organiser"}
-    assert problems["no-organiser"].endswith("consent, or run “veche organisers code”.")
+    assert problems["no-organiser"].endswith("consent, or run “veche organiser”.")
     assert list_organisers(settings) == []
     assert file_contents(settings.data_dir) == before
 
@@ -111,8 +110,6 @@ def test_check_before_the_first_start_creates_nothing(tmp_path: Path) -> None:
 
 async def test_check_sees_the_latest_writes_of_a_running_bot(settings: Settings) -> None:
     database = await open_database(settings.database_path)
-    await database.transaction(
-        lambda store: store.organisers.appoint(telegram_address(42), START_TIME)
-    )
-    assert [row["telegram_id"] for row in list_organisers(settings)] == [42]
+    await database.transaction(lambda store: add_numbered_organiser(store, 42))
+    assert list_organisers(settings) == [42]
     await database.close()

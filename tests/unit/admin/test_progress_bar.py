@@ -9,11 +9,10 @@ from pathlib import Path
 
 import pytest
 
-from bot.address import telegram_address
 from bot.admin.backups import create_backup
-from bot.admin.command_runner import run_organiser_command
 from bot.admin.restore import restore_backup
 from bot.config.settings import Settings
+from tests.support.stopped_cluster import appoint
 from tests.support.world import make_settings
 
 
@@ -23,7 +22,7 @@ def settings(tmp_path: Path) -> Settings:
     folder = tmp_path / "data"
     folder.mkdir(mode=0o700)
     settings = make_settings(folder)
-    run_organiser_command(settings, "organisers add", telegram_address(7))
+    appoint(settings, 7)
     return settings
 
 
