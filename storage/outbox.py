@@ -13,7 +13,7 @@ from typing import TypedDict
 
 from bot.address import TELEGRAM, Address
 from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
-from storage.sql import Repository, from_micros, from_optional_micros, from_row, to_micros
+from storage.sql import Repository, from_optional_micros, from_row, to_micros
 
 CRASHES_BEFORE_SUSPECT = 2
 _KINDS_WITHOUT_ACCESS_CHECK = {
@@ -360,14 +360,6 @@ class OutboxRepository(Repository):
         """Return the ids of those who got this message in a form that cannot be edited."""
         rows = self._sql.all("list_uneditable_recipients", kind=kind, key=key)
         return {row["person_id"] for row in rows}
-
-    def list_sent_texts(self, person_id: int) -> list[tuple[datetime, str]]:
-        """Return (time sent, HTML) for the messages that a person received, oldest first.
-
-        A message that was later corrected has its current text.
-        """
-        rows = self._sql.all("list_sent_deliveries_for_person", person_id=person_id)
-        return [(from_micros(row["finished_at"]), json.loads(row["body"])["html"]) for row in rows]
 
     def is_any_due(self, now: datetime) -> bool:
         """Return whether any message that is not held is due, ignoring rate limits."""

@@ -99,18 +99,12 @@ class Sql:
         return self._execute(name, params).rowcount
 
     def change_unnamed(self, statement: str, /, **params: object) -> None:
-        """Run a statement that is not in `queries/`, because only one engine has its table."""
+        """Run a statement that is not in `queries/`, being generated or for one engine only."""
         self._connection.execute(statement, params)
 
-    def rewrite_column(
-        self, table: str, column: str, where: str, rewrite: Callable[[str], str]
-    ) -> None:
-        """Apply a function to a column's non-empty texts. The SQL fragments must be constants."""
-        select = f"SELECT DISTINCT {column} FROM {table} WHERE {column} <> '' AND {where}"  # noqa: S608 - constants
-        update = f"UPDATE {table} SET {column} = :new WHERE {column} = :old AND {where}"  # noqa: S608 - constants
-        for (old,) in self._connection.execute(select).fetchall():
-            if (new := rewrite(old)) != old:
-                self._connection.execute(update, {"old": old, "new": new})
+    def all_unnamed(self, query: str, /, **params: object) -> list[Any]:
+        """Run a query that was generated from the schema, and return all its rows."""
+        return self._connection.execute(query, params).fetchall()
 
     def search_column(self, table: str, column: str, part: str) -> Iterator[str]:
         """Yield a column's values that contain `part`. The names must come from the schema."""

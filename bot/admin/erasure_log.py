@@ -11,8 +11,6 @@ from contextlib import suppress
 from pathlib import Path
 
 LOG_NAME = "erased"
-REVIEWED_SUFFIX = "-reviewed"
-"""A second line, the ref with this suffix, says that the operator saw the erased details."""
 
 
 def read_erased_refs(folder: Path) -> frozenset[str]:

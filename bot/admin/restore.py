@@ -20,7 +20,7 @@ from bot.admin.archives import (
 from bot.admin.checks import count_missing_files
 from bot.admin.database_errors import unsupported_schema_message
 from bot.admin.engine import Engine, select_unchecked_engine
-from bot.admin.erasure_log import REVIEWED_SUFFIX, read_erased_refs
+from bot.admin.erasure_log import read_erased_refs
 from bot.admin.progress_bar import show_progress_bar
 from bot.ballots.closing_and_run_offs.services import void_ballots_ended_since_backup
 from bot.config import data_dir
@@ -29,6 +29,7 @@ from bot.config.settings import Settings
 from bot.core.clock import make_clock
 from bot.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
 from bot.people.accounts.rules import RemovedAddress
+from bot.people.privacy.services import erase_person
 from bot.registry import build_app_context
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError
@@ -160,9 +161,8 @@ async def _prepare_database(
         context = Context(now, store, app_context)
         store.ids.reserve(last_ids)
         for ref in sorted(erased_refs):
-            erase_person(
-                context, ref, actor_ref=ref, is_reviewed=ref + REVIEWED_SUFFIX in erased_refs
-            )
+            if person := store.people.find_by_ref(ref):
+                erase_person(context, person)
         store.accounts.repeat_removals(removed)
         store.accounts.revoke_all_credentials(now)
         store.held_messages.start_hold(backup.made_at, now)

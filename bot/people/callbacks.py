@@ -277,6 +277,18 @@ class RefuseApplication(Callback, tag="apr"):
 # Personal data
 
 
+class AskToEraseMyData(Callback, tag="pf"):
+    pass
+
+
+class EraseMyData(Callback, tag="pe"):
+    pass
+
+
+class ShowEverybody(Callback, tag="everybody"):
+    """List all whose data is stored."""
+
+
 class ErasePerson(Callback, tag="erase"):
     person_id: int
 

@@ -5,12 +5,13 @@ from __future__ import annotations
 from bot.people import activity
 from bot.people.accounts import handlers as accounts
 from bot.people.applications import handlers as applications
-from bot.people.listings import handlers as listings
 from bot.people.listings import closed_addresses, invitations, welcome
+from bot.people.listings import handlers as listings
 from bot.people.non_responders import handlers as non_responders
 from bot.people.organisations import directory
 from bot.people.organisations import handlers as organisations
 from bot.people.policies import POLICIES
+from bot.people.privacy import handlers as privacy
 from bot.people.staff import handlers as staff
 from bot.ui.feature import Feature, merge_features
 
@@ -27,6 +28,7 @@ FEATURE = merge_features(
         closed_addresses.FEATURE,
         activity.FEATURE,
         staff.FEATURE,
+        privacy.FEATURE,
         non_responders.FEATURE,
     )
 )

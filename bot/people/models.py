@@ -224,6 +224,19 @@ class Invitation:
     """What the taker's account was called at that time."""
 
 
+@dataclass(frozen=True)
+class KnownPerson:
+    """Anybody whose data is stored, with enough to tell them from a namesake."""
+
+    id: int
+    name: str | None
+    email: str | None
+    organisation: str | None
+    """The name of one for which they are listed, or else were listed last."""
+    is_listed: bool
+    created_at: datetime
+
+
 class Act(StrEnum):
     """A kind of entry in the activity log, worded by the message `activity-<value>`."""
 

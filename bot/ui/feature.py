@@ -336,21 +336,6 @@ class WeeklyNews:
     """Given {person id: their organisations' ids}, returns {person id: today's news}. Read-only."""
 
 
-@dataclass(frozen=True)
-class PersonalData:
-    """One section of `/mydata`: what a feature stores about the current user."""
-
-    heading_key: str
-    """The locale key of the section's heading."""
-    blocks: Sequence[Block]
-    """The stored records."""
-
-
-PersonalDataProvider = Callable[[Request], PersonalData]
-HistoryProvider = Callable[[Request, int], list[tuple[datetime, Text]]]
-"""Lists (time, description) events of the organisation with the given id."""
-
-
 ProblemFinder = Callable[[Context], list[Problem]]
 """Returns current problems for `check`, `/readyz` and the metrics. Must not write."""
 
@@ -434,12 +419,6 @@ class Feature:
 
     participant_card: tuple[SubjectHandler, ...] = ()
     """Give blocks and buttons for another participant's public card, given its id."""
-
-    personal_data: tuple[PersonalDataProvider, ...] = ()
-    """Describe what is stored about the current user: one section of `/mydata` each."""
-
-    history: tuple[HistoryProvider, ...] = ()
-    """List dated events for the history of an organisation, given its id."""
 
     pending_responses: Mapping[ResponseKind, PendingResponseHooks] = field(default_factory=dict)
     """How to list and remind those who have not responded, by the kind of request."""

@@ -238,13 +238,6 @@ def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
     return bundle
 
 
-@cache
-def read_interface_text() -> str:
-    """Return the source of all messages in all languages, case-folded."""
-    paths = _default_locales_dir().rglob("*.ftl")
-    return "".join(path.read_text(encoding="utf-8") for path in paths).casefold()
-
-
 def language_from_code(language_code: str | None, default: Language) -> Language:
     """Return the language for a code such as "ru-RU"; `default` if missing or unsupported."""
     code = (language_code or "")[:2].lower()

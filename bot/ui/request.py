@@ -167,8 +167,8 @@ class Context:
             kind: A constant, or the name of a kind in `Feature.before_send`.
             key: Tells apart messages of one kind about one record.
             about: The record. Recall, replies and the call list find the message by it.
-            mentions_id: The person whose request or words the message conveys. Erasing them
-                cancels and erases all of it. Names and contacts are redacted without this.
+            mentions_id: The person whom the message names or quotes. Erasing them cancels and
+                erases all of it.
             not_before: The earliest time to send; None means at once.
             expires_at: The message is dropped if it is still queued at this time.
         """

@@ -90,10 +90,6 @@ WHERE person_id = :person_id AND form = :form AND subject = :subject AND submitt
 -- Delete the records of messages that can no longer be edited in Telegram.
 DELETE FROM form_messages WHERE submitted_at <= :before;
 
--- name: delete_form_messages_for_person!
--- Part of erasing a person's data.
-DELETE FROM form_messages WHERE person_id = :person_id;
-
 -- name: find_text_target$
 -- The encoded callback that receives the person's next chat text.
 SELECT COALESCE((SELECT callback_data FROM text_targets WHERE person_id = :person_id), '');

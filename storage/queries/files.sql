@@ -70,14 +70,10 @@ WHERE t.type = 'table' AND t.name NOT IN ('files', 'file_contents') AND c.type N
 DELETE FROM files WHERE reference = :reference;
 
 -- name: keep_outsider_file_sizes_for_person!
--- Run before delete_files_for_person: the sizes alone count against the shared limit until the purge.
+-- Run before an erasure deletes the files: the sizes alone count against the shared limit until the purge.
 INSERT INTO files (reference, state, name, size, at, not_before, is_from_outsider)
 SELECT 'erased:' || owner_id || ':' || id, 'lost', '', size, at, at, 1 FROM files
 WHERE owner_id = :person_id AND is_from_outsider = 1;
-
--- name: delete_files_for_person!
--- Delete the records of a person's own files; a worker removes the contents later.
-DELETE FROM files WHERE owner_id = :person_id;
 
 -- name: is_file_content_referenced$
 -- Whether any file has the content with this hash.

@@ -65,10 +65,6 @@ INSERT INTO inquiry_answers (inquiry_id, answered_by, text, answered_at)
 VALUES (:inquiry_id, :answered_by, :text, :at)
 RETURNING id;
 
--- name: erase_person_inquiries!
--- Clear and close a person's inquiries; the rows remain.
-UPDATE inquiries SET text = '', quoted = '', letter = '', letter_subject = '', files = '', full_text_file = NULL, answered_at = COALESCE(answered_at, :at) WHERE person_id = :person_id;
-
 -- name: erase_answers_to_person!
 -- Clear the answers to a person's inquiries.
 UPDATE inquiry_answers SET text = ''
@@ -108,10 +104,6 @@ WHERE person_id = :person_id AND inquiry_id IS NULL ORDER BY id;
 -- Clears the text, which is now stored in the inquiry.
 UPDATE unaddressed SET text = '', messages = '{}', speakers = '{}', inquiry_id = :inquiry_id
 WHERE id = :id;
-
--- name: erase_person_free_messages!
--- Part of erasing a person's data.
-DELETE FROM unaddressed WHERE person_id = :person_id;
 
 -- name: delete_free_message!
 -- Run after its text has been saved elsewhere.

@@ -44,7 +44,3 @@ SELECT COUNT(*) FROM (
         CASE WHEN organisation_id < from_organisation_id THEN from_organisation_id ELSE organisation_id END
     FROM acquaintances WHERE is_made = 1
 ) AS pairs;
-
--- name: erase_person_contact_requests!
--- Clear the messages of a person's requests; the requests remain.
-UPDATE acquaintances SET words = '' WHERE asker_id = :person_id;

@@ -138,7 +138,3 @@ SELECT * FROM document_uploads WHERE sent_by = :person_id AND state = 'read' ORD
 -- name: update_document_upload!
 -- Updates no row unless the state is still :was.
 UPDATE document_uploads SET state = :state, content = :content WHERE id = :id AND state = :was;
-
--- name: delete_document_uploads_for_person!
--- Versions and confirmed comments stay.
-DELETE FROM document_uploads WHERE sent_by = :person_id;

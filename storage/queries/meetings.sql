@@ -121,10 +121,6 @@ DO UPDATE SET min_level = excluded.min_level WHERE meeting_roles.min_level > exc
 UPDATE meeting_roles SET ended_at = :at
 WHERE meeting_id = :meeting_id AND person_id = :person_id AND role = :role AND ended_at IS NULL;
 
--- name: end_meeting_roles_for_person!
--- Used when a person's data is erased.
-UPDATE meeting_roles SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
-
 -- name: list_meeting_role_candidates
 -- People by name or else email, except rows that stand for group chats, with one organisation each.
 SELECT p.id AS person_id, COALESCE(p.name, e.address) AS name, p.language, COALESCE((

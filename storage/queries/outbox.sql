@@ -199,12 +199,6 @@ UPDATE outbox SET body = '' WHERE finished_at <= :before AND body <> '';
 -- Delete attempts that are past their retention period.
 DELETE FROM outbox_attempts WHERE ended_at <= :before;
 
--- name: list_sent_deliveries_for_person
--- Messages sent to a person; a cancelled receipt counts, since it arrived as a direct reply.
-SELECT body, finished_at FROM outbox
-WHERE person_id = :person_id AND replaces_message_id IS NULL AND body <> '' AND (state = 'sent' OR (state = 'cancelled' AND kind = 'receipt'))
-ORDER BY id;
-
 -- name: list_uneditable_recipients
 -- Only a chat message has an id by which to edit it.
 SELECT person_id FROM outbox

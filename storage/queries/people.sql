@@ -72,18 +72,10 @@ SELECT EXISTS (
 SELECT channel, address, verified_at, unreachable_since
 FROM identities WHERE person_id = :person_id ORDER BY id;
 
--- name: delete_identities_for_person!
--- Part of erasing a person.
-DELETE FROM identities WHERE person_id = :person_id;
-
 -- name: insert_consent!
 -- Record which text a person accepted, and when.
 INSERT INTO consents (person_id, version, language, sha256, agreed_at)
 VALUES (:person_id, :version, :language, :sha256, :agreed_at);
-
--- name: withdraw_all_consents!
--- The rows remain as evidence that consent was given.
-UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND withdrawn_at IS NULL;
 
 -- name: update_person_name!
 -- Set the display name.
@@ -102,21 +94,6 @@ WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NUL
 -- Changes nothing if the identity was already reachable, or its owner has stopped the mail.
 UPDATE identities SET unreachable_since = NULL
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL AND is_stopped = 0;
-
--- name: delete_drafts_for_person!
--- Part of erasing a person.
-DELETE FROM drafts WHERE person_id = :person_id;
-
--- name: delete_deliveries_for_person!
--- Delete all messages to a person, with their delivery attempts.
-DELETE FROM outbox WHERE person_id = :person_id;
-
--- name: erase_deliveries_mentioning_person!
--- Blank the messages to others that mention the person, and cancel the unsent ones.
-UPDATE outbox
-SET body = '', state = CASE WHEN state IN ('ready', 'sending') THEN 'cancelled' ELSE state END,
-    finished_at = COALESCE(finished_at, :at)
-WHERE mentions_id = :person_id;
 
 -- name: end_organiser!
 -- Changes nothing if the person is not an organiser.

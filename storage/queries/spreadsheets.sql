@@ -46,8 +46,3 @@ UPDATE uploads SET awaits_votes = 0 WHERE id = :id AND awaits_votes = 1;
 -- Undecided uploads contain personal data and must not be stored indefinitely.
 UPDATE uploads SET state = 'dropped', content = '', file = ''
 WHERE state IN ('sent', 'read') AND sent_at < :before;
-
--- name: discard_person_uploads!
--- Discard the undecided uploads of a person whose data is erased.
-UPDATE uploads SET state = 'dropped', content = '', file = ''
-WHERE sent_by = :person_id AND state IN ('sent', 'read');

@@ -206,7 +206,7 @@ def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
         name=listing.name or listing.email,
         role=str(role),
     )
-    tell_organisation(request, listing.organisation_id, screen(text))
+    tell_organisation(request, listing.organisation_id, screen(text), mentions_id=listing.person_id)
 
 
 def end_listing(context: Context, listing: Listing) -> None:
@@ -262,6 +262,8 @@ def replace_person(
     is_same_name = rules.is_same_name(listing.name or "", details.name or "")
     if is_same_name and request.actor.is_organiser and not listing.has_signed_in:
         repository.move_tasks(listing.person_id, repository.get(listing_id).person_id)
+    if listing.power and listing.power.scan:
+        request.store.files.delete_unused([listing.power.scan])
     return listing_id
 
 
@@ -287,7 +289,9 @@ def move_listings_and_tasks(context: Context, source_id: int, target_id: int) ->
     context.store.listings.move_tasks(source_id, target_id)
 
 
-def tell_organisation(context: Context, organisation_id: int, notice: Screen) -> None:
+def tell_organisation(
+    context: Context, organisation_id: int, notice: Screen, *, mentions_id: int | None = None
+) -> None:
     """Tell its people of a change. Those who have had no message yet wait for their welcome."""
     store = context.store
     contacted_ids = store.listings.list_contacted_ids(organisation_id)
@@ -301,6 +305,7 @@ def tell_organisation(context: Context, organisation_id: int, notice: Screen) ->
         kind=ORGANISATION_CHANGED,
         key=context.app.new_ref(),
         about=Subject("organisation", organisation_id),
+        mentions_id=mentions_id,
         exclude_id=context.actor_id,
         not_before=context.app.calendar.next_sending_time(context.now),
     )

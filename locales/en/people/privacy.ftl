@@ -1,43 +1,120 @@
 # Exporting and erasing personal data.
 
-mydata = This file contains all the data we store about you
-mydata-note = { $consents }
-
-    To withdraw your consent and erase your data, press the button below.
-mydata-erase = Withdraw consent
+mydata = This file contains the data we store about you
+mydata-erase = Erase my data
 erase-sure = Withdraw your consent and erase your data? This cannot be undone
-erase-sure-note = Your name, contact details, answers, drafts and the messages sent to you will be erased immediately. Any application under review will be withdrawn and your roles will end; if you hold an organisation’s vote, it will pass to its longest-serving representative.
-    The number of your applications and unanswered messages will be kept for a day, without your name.
+erase-person-sure = Erase the data of { $name }? This cannot be undone
+erase-what-goes = The name, addresses, telephone, position, power of attorney, applications, drafts and correspondence with the organisers are erased at once. Listings and roles end, and colleagues in the organisation are told.
 data-what-remains = <b>What remains after erasure.</b>
     • Approved minutes and the results of ballots keep the name.
     • Votes, answers, comments and documents given for an organisation or the cluster stay with it, without the author’s name.
-    • What other people wrote does not change; the organisers edit it on request. Delivered messages stay with their recipients.
+    • What other people wrote does not change, nor does an earlier or duplicate record of the same person: the organisers edit or erase these on request. Messages delivered to others stay with them, and copies are kept for up to 180 days.
     • The dates of consent stay, without a name. If mail to an address was stopped, a fingerprint (hash) of the address stays, so that we do not write to it again. For a day, the same kind of fingerprint counts recent messages against the daily limit.
     • Backups keep everything until they are deleted after 30 days. If one is restored, the erasure is repeated.
-erase-by-operator = You have never been a representative or had a role, so the button does not change other people’s texts and lists. To be erased there too, ask the data operator instead of pressing it.
 erase-yes = Yes, erase
 erase-done = Your consent has been withdrawn and your data has been erased
 erase-done-note = If you no longer need the messages you have received, delete them yourself. You can come back at any time: /start.
+erase-last-organiser = The only organiser cannot leave. Appoint another one first.
+erase-appoint = Organisers
+erase-notice = { $organisation }: { $role ->
+        [main] the main representative’s data has been erased and their listing has ended. The organisers will name a new one
+        [contact] a contact’s data has been erased and their listing has ended
+       *[representative] a representative’s data has been erased and their listing has ended
+    }.
 
-# Contents of the /mydata file.
+# Erasure by staff.
+
+erase-everybody = Personal data
+erase-everybody-note = Everybody about whom anything is stored, including applicants and former representatives. If somebody asks to be erased, check whether they have a second record.
+erase-everybody-none = Nobody’s data is stored but yours.
+erase-person-listed = { $organisation }, { $email }
+erase-person-former = Formerly: { $organisation }, { $email }
+erase-person-unlisted = No organisation, added on { $at }, { $email }
+erase-button = Erase
+erase-person-done = The data has been erased.
+erase-nothing-left = This data has already been erased or joined to another record.
+
+# The /mydata file. A column is printed only if it has a label here: never give one to a secret.
 
 data-title = Your personal data
+data-line = { $label }: { $value }
 
-data-former = Former and edited names and contact details
-data-person = You
-data-name = Name: { $name }
-data-telegram = Telegram ID: { $address }
-data-email = Email address: { $address }
-data-language = Language: { $language }
-data-role = Your role: { $role }
-data-consent = Consent to the processing of personal data, version { $version }, given on { $at }: { $by }.
-data-by-telegram = Telegram sign-in
-data-by-email = email sign-in
+data-table-people = You
+data-table-identities = Your addresses
+data-table-consents = Consent to data processing
+data-table-organisers = Organiser’s rights
+data-table-listings = Listings for organisations
+data-table-invitations = Invitations
+data-table-activity = Activity log
+data-table-uploads = Uploaded lists of participants
+data-table-drafts = Unfinished forms
+data-table-form_messages = Numbers of messages in forms
+data-table-text_targets = Screen awaiting your answer
+data-table-live_cards = Messages kept up to date
+data-table-outbox = Messages to and about you
+data-table-files = Files you sent
+data-table-changes = Creating and editing records
+data-table-responses = Answers to requests
+data-table-meetings = Meetings
+data-table-meeting_changes = Changes to meetings
+data-table-meeting_roles = Roles at meetings
+data-table-agenda_changes = Changes to agendas
+data-table-material_editions = Versions of materials and documents
+data-table-meeting_replies = RSVPs
+data-table-attendance = Check-ins
+data-table-wrong_codes = Wrong check-in codes
+data-table-votes = Votes and answers to polls
+data-table-paper_counts = Counts of paper ballots
+data-table-staff_entries = Entries for organisations
+data-table-result_reviews = Checks of results
+data-table-dissents = Dissents
+data-table-ballots_taken_back = Withdrawn ballots
+data-table-minutes = Approvals of minutes
+data-table-minutes_texts = Texts of minutes
+data-table-minutes_files = Files of minutes
+data-table-minutes_corrections = Corrections to minutes
+data-table-action_items = Action items
+data-table-milestone_reports = Milestone reports
+data-table-links = Cooperation links
+data-table-acquaintances = Contact requests
+data-table-documents = Documents
+data-table-review_comments = Comments on documents
+data-table-document_uploads = Uploads of documents
+data-table-inquiries = Messages to the organisers
+data-table-inquiry_answers = Answers to messages
+data-table-unaddressed = Messages not passed on to anyone
+data-table-journal = Technical journal
+data-table-others = How many other records refer to you
 
-data-messages = Messages sent to you
-data-message = <b>{ $at }</b>
-    { $text }
-
-data-check = Verification
-data-checksum = Checksum of the text you agreed to (SHA-256). It shows whether the text of the consent has been changed since.
-    { $sha256 }
+data-column-name = Name
+data-column-language = Language
+data-column-address = Email or Telegram ID
+data-column-version = Version
+data-column-organisation = Organisation
+data-column-meeting = Meeting
+data-column-ballot = Ballot or poll
+data-column-role = Role
+data-column-position = Position
+data-column-phone = Telephone
+data-column-power_number = Power of attorney
+data-column-power_date = Issued on
+data-column-power_until = Valid until
+data-column-proxy_number = Power of attorney
+data-column-answer = Answer
+data-column-mode = Attendance
+data-column-choice = Choice
+data-column-text = Text
+data-column-words = Text
+data-column-note = Note
+data-column-at = When
+data-column-asked_at = When
+data-column-written_at = When
+data-column-created_at = Record created
+data-column-signed_in_at = First sign-in
+data-column-verified_at = Confirmed
+data-column-agreed_at = Given
+data-column-withdrawn_at = Withdrawn
+data-column-superseded_at = Replaced
+data-column-listed_at = From
+data-column-since = From
+data-column-ended_at = Until

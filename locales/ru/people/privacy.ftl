@@ -1,43 +1,120 @@
 # Exporting and erasing personal data.
 
-mydata = В файле всё, что о вас хранится
-mydata-note = { $consents }
-
-    Отозвать согласие и стереть данные можно кнопкой ниже.
-mydata-erase = Отозвать согласие
+mydata = В файле ваши данные, которые мы храним
+mydata-erase = Стереть мои данные
 erase-sure = Отозвать согласие и стереть ваши данные? Вернуть их будет нельзя
-erase-sure-note = Сразу сотрутся имя, контакты, ответы, черновики и сообщения к вам. Заявка, которая на проверке, будет отозвана, ваши роли закончатся; голос организации перейдёт тому, кто представляет её дольше всех.
-    На сутки сохранится число ваших заявок и сообщений без ответа, без имени.
+erase-person-sure = { $name }: стереть данные? Вернуть их будет нельзя
+erase-what-goes = Сразу сотрутся имя, адреса, телефон, должность, доверенность, заявки, черновики и переписка с организаторами. Полномочия и роли закончатся, коллеги по организации получат уведомление.
 data-what-remains = <b>Что остаётся после удаления данных.</b>
     • В утверждённых протоколах и итогах голосований имя сохраняется.
     • Голоса, ответы, замечания и документы, поданные от организации или кластера, остаются за ними, без имени автора.
-    • Написанное другими людьми не меняется; по просьбе это исправят организаторы. Доставленные сообщения остаются у получателей.
+    • Написанное другими людьми не меняется, как и прежняя или повторная запись о том же человеке: по просьбе их исправят или сотрут организаторы. Доставленные другим сообщения остаются у них, а копии хранятся до 180 дней.
     • Остаются даты согласия, без имени. Если письма на адрес были остановлены, остаётся его отпечаток (хеш), чтобы мы не написали туда снова. По такому же отпечатку ещё сутки действует дневной предел сообщений.
     • В резервных копиях всё хранится, пока они не будут удалены через 30 дней. После восстановления из копии данные стираются снова.
-erase-by-operator = У вас не было полномочий или роли, поэтому чужие тексты и списки кнопка не изменит. Чтобы стереть данные и там, вместо кнопки попросите об этом оператора данных.
 erase-yes = Да, стереть
 erase-done = Согласие отозвано, ваши данные стёрты
 erase-done-note = Полученные сообщения удалите сами, если они вам не нужны. Вернуться можно в любое время: /start.
+erase-last-organiser = Единственный организатор уйти не может. Сначала назначьте другого.
+erase-appoint = Организаторы
+erase-notice = { $organisation }: { $role ->
+        [main] данные основного представителя стёрты, его полномочия закончились. Нового назначат организаторы
+        [contact] данные одного из контактных лиц стёрты, в списке его больше нет
+       *[representative] данные одного из представителей стёрты, его полномочия закончились
+    }.
 
-# Contents of the /mydata file.
+# Erasure by staff.
+
+erase-everybody = Персональные данные
+erase-everybody-note = Все, о ком что-то хранится, включая заявителей и бывших представителей. Если человек просит стереть его данные, проверьте, нет ли у него второй записи.
+erase-everybody-none = Кроме ваших, ничьи данные не хранятся.
+erase-person-listed = { $organisation }, { $email }
+erase-person-former = Раньше: { $organisation }, { $email }
+erase-person-unlisted = Без организации, запись от { $at }, { $email }
+erase-button = Стереть
+erase-person-done = Данные стёрты.
+erase-nothing-left = Эти данные уже стёрты или объединены с другой записью.
+
+# The /mydata file. A column is printed only if it has a label here: never give one to a secret.
 
 data-title = Что о вас хранится
+data-line = { $label }: { $value }
 
-data-former = Прежние и исправленные имена и контакты
-data-person = Вы
-data-name = Имя: { $name }
-data-telegram = Номер учётной записи Telegram: { $address }
-data-email = Адрес электронной почты: { $address }
-data-language = Язык: { $language }
-data-role = Ваша роль: { $role }
-data-consent = Согласие на обработку персональных данных, версия { $version }, дано { $at }: { $by }.
-data-by-telegram = вход через Telegram
-data-by-email = вход по электронной почте
+data-table-people = Вы
+data-table-identities = Ваши адреса
+data-table-consents = Согласие на обработку данных
+data-table-organisers = Права организатора
+data-table-listings = Представители организаций
+data-table-invitations = Приглашения
+data-table-activity = Журнал действий
+data-table-uploads = Загруженные списки участников
+data-table-drafts = Незаконченные формы
+data-table-form_messages = Номера сообщений в формах
+data-table-text_targets = Экран, который ждёт вашего ответа
+data-table-live_cards = Обновляемые сообщения
+data-table-outbox = Сообщения вам и о вас
+data-table-files = Присланные файлы
+data-table-changes = Создание и правка записей
+data-table-responses = Ответы на запросы
+data-table-meetings = Собрания
+data-table-meeting_changes = Переносы собраний
+data-table-meeting_roles = Роли на собраниях
+data-table-agenda_changes = Изменения повестки
+data-table-material_editions = Версии материалов и документов
+data-table-meeting_replies = Ответы на приглашения
+data-table-attendance = Регистрация на собраниях
+data-table-wrong_codes = Неверные коды регистрации
+data-table-votes = Голоса и ответы в опросах
+data-table-paper_counts = Подсчёт бумажных бюллетеней
+data-table-staff_entries = Записи за организации
+data-table-result_reviews = Проверка итогов
+data-table-dissents = Особые мнения
+data-table-ballots_taken_back = Отозванные голосования
+data-table-minutes = Утверждение протоколов
+data-table-minutes_texts = Тексты протоколов
+data-table-minutes_files = Файлы протоколов
+data-table-minutes_corrections = Исправления протоколов
+data-table-action_items = Поручения
+data-table-milestone_reports = Отчёты о вехах
+data-table-links = Кооперационные связи
+data-table-acquaintances = Запросы контактов
+data-table-documents = Документы
+data-table-review_comments = Замечания к документам
+data-table-document_uploads = Загрузки документов
+data-table-inquiries = Сообщения организаторам
+data-table-inquiry_answers = Ответы на сообщения
+data-table-unaddressed = Сообщения, никому не переданные
+data-table-journal = Технический журнал
+data-table-others = Сколько ещё записей связано с вами
 
-data-messages = Что вам присылали
-data-message = <b>{ $at }</b>
-    { $text }
-
-data-check = Для проверки
-data-checksum = Контрольная сумма текста, с которым вы согласились (SHA-256). По ней можно убедиться, что текст согласия с тех пор не меняли.
-    { $sha256 }
+data-column-name = Имя или название
+data-column-language = Язык
+data-column-address = Почта или номер в Telegram
+data-column-version = Версия
+data-column-organisation = Организация
+data-column-meeting = Собрание
+data-column-ballot = Голосование или опрос
+data-column-role = Роль
+data-column-position = Должность
+data-column-phone = Телефон
+data-column-power_number = Номер доверенности
+data-column-power_date = Дата доверенности
+data-column-power_until = Срок доверенности
+data-column-proxy_number = Номер доверенности
+data-column-answer = Ответ
+data-column-mode = Участие
+data-column-choice = Выбор
+data-column-text = Текст
+data-column-words = Текст
+data-column-note = Комментарий
+data-column-at = Когда
+data-column-asked_at = Когда
+data-column-written_at = Когда
+data-column-created_at = Запись создана
+data-column-signed_in_at = Первый вход
+data-column-verified_at = Подтверждено
+data-column-agreed_at = Дано
+data-column-withdrawn_at = Отозвано
+data-column-superseded_at = Заменено
+data-column-listed_at = Начало
+data-column-since = Начало
+data-column-ended_at = Окончание

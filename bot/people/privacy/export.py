@@ -1,0 +1,90 @@
+"""The file of `/mydata`, made from whatever tables of the schema name the person.
+
+A row that is about the person, or holds their own words, is printed. One in which they only acted
+on something or somebody else is counted. A column is printed only if the message
+`data-column-<name>` gives it a label, so a new secret cannot appear by default.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+from typing import Any
+
+from bot.reports.html_page import PageSection, render_html_page
+from bot.ui.i18n import Translator, restore_links
+from bot.ui.request import Request
+from bot.ui.screen import Text, TextFile, Value
+from storage.people.privacy import PrivacyRepository, list_references
+from storage.sql import from_micros
+
+_OWN_ROW_COLUMNS = {"id", "person_id", "ref", "asker_id", "author_id", "by_person_id", "owner_id"}
+_COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
+"""Their rows mean nothing in print, or may hold other people's data."""
+_HIDDEN = {
+    ("listings", "name"),  # typed by a member, who may have meant somebody else
+    ("milestone_reports", "answer"),
+}
+_VALUE_MESSAGES = {
+    "answer": ["meeting-answer-"],
+    "choice": ["ballot-choice-"],
+    "language": ["language-"],
+    "mode": ["meeting-answer-"],
+    "role": ["listing-role-", "role-"],
+}
+"""Column -> the prefixes of the messages that put its stored values into words."""
+
+
+def build_export(request: Request) -> TextFile:
+    """Return an HTML page with the data of the user and of the accounts joined to theirs."""
+    privacy, texts = request.store.use(PrivacyRepository), request.app.renderer.translator
+    accounts = privacy.list_accounts(request.actor.id)
+    ids = [account.id for account in accounts]
+    paragraphs: dict[str, list[Text]] = {}
+    counts: Counter[str] = Counter()
+    for table, column in list_references():
+        if column not in _OWN_ROW_COLUMNS or table in _COUNTED_TABLES:
+            counts[table] += privacy.count_rows(table, column, ids)
+            continue
+        for row in privacy.list_rows(table, column, ids):
+            if lines := _describe(texts, table, row):
+                paragraphs.setdefault(table, []).append(Text.of("lines", lines=lines))
+            else:
+                counts[table] += 1
+    counts["journal"] = sum(privacy.count_journal_entries(account.ref) for account in accounts)
+    paragraphs["others"] = [
+        Text.of("data-line", label=_table_title(texts, table), value=count)
+        for table, count in counts.items()
+        if count
+    ]
+
+    language = request.language
+    sections = [
+        PageSection(
+            texts.to_plain_text(_table_title(texts, table), language),
+            tuple(restore_links(texts.to_html(each, language)) for each in section),
+        )
+        for table, section in paragraphs.items()
+    ]
+    title = texts.to_plain_text(Text("data-title"), language)
+    return TextFile("my-data.html", render_html_page(title, sections, language=language))
+
+
+def _table_title(texts: Translator, table: str) -> Text:
+    return Text.of(texts.choose_key(f"data-table-{table}", "as-is"), text=table)
+
+
+def _describe(texts: Translator, table: str, row: Mapping[str, Any]) -> tuple[Text, ...]:
+    return tuple(
+        Text.of("data-line", label=Text(label), value=_in_words(texts, column, value))
+        for column, value in row.items()
+        if value not in {None, ""} and (table, column) not in _HIDDEN
+        if (label := texts.choose_key(f"data-column-{column}", ""))
+    )
+
+
+def _in_words(texts: Translator, column: str, value: str | int) -> Value:
+    if column in {"at", "since"} or column.endswith("_at"):
+        return from_micros(int(value))
+    keys = (texts.choose_key(f"{prefix}{value}", "") for prefix in _VALUE_MESSAGES.get(column, ()))
+    return next((Text(key) for key in keys if key), str(value))

@@ -1,0 +1,131 @@
+"""/mydata, /forget, and erasure by staff."""
+
+from __future__ import annotations
+
+from bot.home.menu.views import menu_button
+from bot.people import callbacks
+from bot.people.models import KnownPerson, Person
+from bot.people.privacy.export import build_export
+from bot.people.privacy.services import erase_person
+from bot.refusal import Refusal
+from bot.ui.confirmation import Confirmation
+from bot.ui.feature import Feature, MenuEntry, Route
+from bot.ui.permissions import Permission
+from bot.ui.request import Request
+from bot.ui.routing import Routes
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
+from storage.people.privacy import PrivacyRepository
+
+routes = Routes(Permission.USE_OWN_DATA)
+
+
+def _is_last_organiser(request: Request) -> bool:
+    return request.store.organisers.list_ids() == [request.actor.id]
+
+
+def export_my_data(request: Request) -> Screen:
+    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive()
+    return screen(
+        Heading(Text("mydata")),
+        build_export(request),
+        buttons=[None if _is_last_organiser(request) else erase, menu_button()],
+    )
+
+
+@routes.page(callbacks.AskToEraseMyData)
+def ask_to_erase_my_data(request: Request) -> Screen:
+    if _is_last_organiser(request):
+        organisers = Button(Text("erase-appoint"), callbacks.ShowOrganisers())
+        return screen(Text("erase-last-organiser"), buttons=[organisers, menu_button()])
+    return screen(
+        Heading(Text("erase-sure")),
+        Text("erase-what-goes"),
+        Text("data-what-remains"),
+        buttons=[
+            Button(Text("erase-yes"), callbacks.EraseMyData()).as_destructive(),
+            menu_button(),
+        ],
+    )
+
+
+@routes.button(callbacks.EraseMyData, refresh=ask_to_erase_my_data)
+def erase_my_data(request: Request) -> Screen:
+    if _is_last_organiser(request):
+        raise Refusal("erase-last-organiser")
+    store, actor = request.store, request.actor
+    address_hash = request.app.hash_address(actor.address.value)
+    store.inquiries.save_erased_counts(actor.id, address_hash, request.now)
+    erase_person(request, store.people.get(actor.id))
+    return screen(Heading(Text("erase-done")), Text("erase-done-note"))
+
+
+def _list_others(request: Request) -> list[KnownPerson]:
+    """Staff erase themselves with /forget, so an organiser always remains."""
+    known = request.store.use(PrivacyRepository).list_known()
+    return [person for person in known if person.id != request.actor.id]
+
+
+def _title(person: KnownPerson) -> str | Text:
+    return person.name or person.email or Text("person-nameless")
+
+
+def _describe(person: KnownPerson) -> Text:
+    if person.organisation is None:
+        return Text.of("erase-person-unlisted", at=person.created_at, email=person.email)
+    key = "erase-person-listed" if person.is_listed else "erase-person-former"
+    return Text.of(key, organisation=person.organisation, email=person.email)
+
+
+@routes.page(callbacks.ShowEverybody, permission=Permission.MANAGE, path="/personal-data")
+def show_everybody(request: Request) -> Screen:
+    """List all whose data is stored, also those who have no card, such as applicants."""
+
+    def to_row(person: KnownPerson) -> Row:
+        erase = Button(Text("erase-button"), callbacks.ErasePerson(person.id)).as_destructive()
+        return Row(_title(person), [_describe(person)], buttons=[erase])
+
+    people = _list_others(request)
+    return screen(
+        Heading(Text("erase-everybody")),
+        Text("erase-everybody-note" if people else "erase-everybody-none"),
+        Table(people, to_row) if people else None,
+        buttons=[menu_button()],
+        source=callbacks.ShowEverybody(),
+    )
+
+
+def warn_of_erasure(request: Request, person: Person) -> Confirmation:
+    known = next((each for each in _list_others(request) if each.id == person.id), None)
+    if known is None:
+        raise Refusal("erase-nothing-left")
+    question = Heading(Text.of("erase-person-sure", name=_title(known)))
+    blocks = [question, _describe(known), Text("erase-what-goes"), Text("data-what-remains")]
+    return Confirmation(blocks, Text("erase-yes"))
+
+
+@routes.button(
+    callbacks.ErasePerson,
+    permission=Permission.MANAGE,
+    refresh=show_everybody,
+    confirm=warn_of_erasure,
+)
+def erase_other_person(request: Request, person: Person) -> Screen:
+    erase_person(request, person)
+    return show_everybody(request).prepend(Text("erase-person-done"))
+
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        routes=(
+            Route("mydata", lambda request, _: export_my_data(request), Permission.USE_OWN_DATA),
+            Route(
+                "forget", lambda request, _: ask_to_erase_my_data(request), Permission.USE_OWN_DATA
+            ),
+        ),
+        menu=(
+            MenuEntry(
+                "erase-everybody", callbacks.ShowEverybody(), Permission.MANAGE, 95, is_setting=True
+            ),
+        ),
+    )
+)

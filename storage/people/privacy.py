@@ -1,0 +1,141 @@
+"""Finds a person's rows by the schema, and erases them."""
+
+from __future__ import annotations
+
+import json
+import sqlite3
+from collections.abc import Collection
+from contextlib import closing
+from datetime import datetime
+from functools import cache
+from typing import Any
+
+from bot.people.models import KnownPerson, Person
+from storage.files import FileRepository
+from storage.migrate import create_schema, list_migrations
+from storage.sql import Repository
+
+DELETE = None
+_END = "ended_at = COALESCE(ended_at, :now)"
+_BLANK_MESSAGE = """body = '', finished_at = COALESCE(finished_at, :now),
+    state = CASE WHEN state IN ('ready', 'sending') THEN 'cancelled' ELSE state END"""
+
+ERASURE: dict[tuple[str, str], str | None] = {
+    ("acquaintances", "asker_id"): "words = ''",
+    ("attendance", "person_id"): "proxy_number = NULL",
+    ("consents", "person_id"): "withdrawn_at = COALESCE(withdrawn_at, :now)",
+    ("document_uploads", "sent_by"): DELETE,
+    ("drafts", "person_id"): DELETE,
+    ("files", "owner_id"): "owner_id = NULL, is_from_outsider = 0",
+    ("form_messages", "person_id"): DELETE,
+    ("identities", "person_id"): DELETE,
+    ("inquiries", "person_id"): """text = '', quoted = '', letter = '', letter_subject = '',
+        files = '', full_text_file = NULL, answered_at = COALESCE(answered_at, :now)""",
+    ("listings", "person_id"): f"""name = NULL, position = NULL, phone = NULL, power_number = NULL,
+        power_date = NULL, power_until = NULL, power_scan = NULL, {_END}""",
+    ("live_cards", "person_id"): DELETE,
+    ("meeting_roles", "person_id"): _END,
+    ("organisers", "person_id"): _END,
+    ("outbox", "mentions_id"): _BLANK_MESSAGE,
+    ("outbox", "person_id"): DELETE,
+    ("people", "id"): "name = NULL, erased_at = COALESCE(erased_at, :now)",
+    ("text_targets", "person_id"): DELETE,
+    ("unaddressed", "person_id"): DELETE,
+    ("uploads", "sent_by"): "state = 'dropped', content = '', file = ''",
+    ("wrong_codes", "person_id"): DELETE,
+}
+"""(table, column that names the person) -> DELETE, or the assignments that clear such a row.
+
+All other rows stay, and name a person who no longer has a name or an address.
+"""
+
+_TITLES = {
+    "organisation": "SELECT short_name FROM organisations WHERE id = t.organisation_id",
+    "meeting": "SELECT title FROM meetings WHERE id = t.meeting_id",
+    "ballot": "SELECT title FROM ballots WHERE id = t.ballot_id",
+}
+
+
+@cache
+def list_references() -> dict[tuple[str, str], list[str]]:
+    """Map each (table, column) that names a person to all the columns of its table.
+
+    These are the foreign keys to `people`, and the columns `ref` and `*_ref`, which hold the
+    person's pseudonym in the journal. The schema is the same in both engines.
+    """
+    references = {}
+    with closing(sqlite3.connect(":memory:", isolation_level=None)) as schema:
+        create_schema(schema, list_migrations()[-1][0])
+        tables = schema.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
+        for (table,) in tables:
+            columns = [row[1] for row in schema.execute(f"PRAGMA table_info({table})")]
+            keys = schema.execute(f"PRAGMA foreign_key_list({table})")
+            naming = [key[3] for key in keys if key[2] == "people"]
+            if table == "people":
+                naming = ["id", *naming]
+            elif table != "meetings":  # its `ref` is the meeting's own
+                naming += filter(_is_pseudonym, columns)
+            references |= {(table, column): columns for column in naming}
+    return references
+
+
+def _is_pseudonym(column: str) -> bool:
+    return column == "ref" or column.endswith("_ref")
+
+
+def _from_where(table: str, column: str) -> str:
+    """Return the SQL that selects the rows of the people in the JSON array `:ids`."""
+    people = "SELECT CAST(value AS BIGINT) FROM json_each(:ids)"
+    if _is_pseudonym(column):
+        people = f"SELECT p.ref FROM people p WHERE p.id IN ({people})"  # noqa: S608 - a constant
+    return f"FROM {table} t WHERE t.{column} IN ({people})"
+
+
+class PrivacyRepository(Repository):
+    def list_known(self) -> list[KnownPerson]:
+        """Return everybody whose data can be erased, by name."""
+        return self._sql.list_of("list_known_people", KnownPerson)
+
+    def list_accounts(self, person_id: int) -> list[Person]:
+        """Return a person and all the records that an emailed code proved to be theirs."""
+        return self._sql.list_of("list_joined_people", Person, id=person_id)
+
+    def list_rows(self, table: str, column: str, ids: Collection[int]) -> list[dict[str, Any]]:
+        """Return the whole rows in which a column of `list_references` names one of these people.
+
+        For `organisation_id`, `meeting_id` and `ballot_id`, a row also has `organisation`,
+        `meeting` and `ballot` with the title.
+        """
+        columns = list_references()[table, column]
+        titles = [f"({sql}) AS {name}" for name, sql in _TITLES.items() if f"{name}_id" in columns]
+        order = f"t.{columns[0]}, t.{columns[1]}"
+        select = (
+            f"SELECT {', '.join([*titles, 't.*'])} {_from_where(table, column)} ORDER BY {order}"
+        )
+        return [dict(row) for row in self._sql.all_unnamed(select, ids=json.dumps(list(ids)))]
+
+    def count_rows(self, table: str, column: str, ids: Collection[int]) -> int:
+        """Return how many rows `list_rows` would give."""
+        select = f"SELECT COUNT(*) {_from_where(table, column)}"
+        return int(self._sql.all_unnamed(select, ids=json.dumps(list(ids)))[0][0])
+
+    def count_journal_entries(self, ref: str) -> int:
+        return int(self._sql.value("count_journal_entries_with_ref", pattern=f'%"{ref}"%'))
+
+    def erase(self, person_id: int, now: datetime, *, scans: Collection[str] = ()) -> None:
+        """Apply ERASURE, and clear what hangs on those rows. Repeating it changes nothing.
+
+        The files that the person sent, and `scans`, are deleted unless another record has them.
+
+        Source: 152-FZ, art. 21.
+        """
+        owned = [row["reference"] for row in self.list_rows("files", "owner_id", [person_id])]
+        self._sql.change("keep_outsider_file_sizes_for_person", person_id=person_id)
+        self._sql.change("erase_answers_to_person", person_id=person_id)
+        self._sql.change("erase_history_of_person", id=person_id)
+        self._sql.change("erase_invitation_takers", id=person_id)
+        self._sql.change("delete_messages_about_person", id=person_id)
+        for (table, column), assignments in ERASURE.items():
+            action = f"UPDATE {table} SET {assignments}" if assignments else f"DELETE FROM {table}"  # noqa: S608 - constants
+            self._sql.change_unnamed(f"{action} WHERE {column} = :id", id=person_id, now=now)
+        FileRepository(self._sql).delete_unused([*owned, *scans])
