@@ -22,7 +22,10 @@ _BLANK_MESSAGE = """body = '', finished_at = COALESCE(finished_at, :now),
 
 ERASURE: dict[tuple[str, str], str | None] = {
     ("acquaintances", "asker_id"): "words = ''",
-    ("attendance", "person_id"): "proxy_number = NULL",
+    ("applications", "person_id"): """answers = '{}', reason = NULL,
+        status = CASE status WHEN 'pending' THEN 'withdrawn' ELSE status END,
+        closed_at = COALESCE(closed_at, :now)""",
+    ("attendance", "person_id"): "proxy_number = CASE WHEN proxy_number <> '' THEN '[…]' END",
     ("consents", "person_id"): "withdrawn_at = COALESCE(withdrawn_at, :now)",
     ("document_uploads", "sent_by"): DELETE,
     ("drafts", "person_id"): DELETE,

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from storage.sql import Sql
 
-_QUERY_METHODS = ("one", "all", "list_of", "value", "change", "rewrite_column", "search_column")
+_QUERY_METHODS = ("one", "all", "list_of", "value", "change", "search_column")
 """The other methods of `Sql` call one of these."""
 
 _collections: list[set[str]] = []

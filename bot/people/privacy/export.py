@@ -7,6 +7,7 @@ on something or somebody else is counted. A column is printed only if the messag
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Mapping
 from typing import Any
@@ -86,5 +87,7 @@ def _describe(texts: Translator, table: str, row: Mapping[str, Any]) -> tuple[Te
 def _in_words(texts: Translator, column: str, value: str | int) -> Value:
     if column in {"at", "since"} or column.endswith("_at"):
         return from_micros(int(value))
+    if column == "answers":
+        return "; ".join(filter(None, json.loads(str(value)).values()))
     keys = (texts.choose_key(f"{prefix}{value}", "") for prefix in _VALUE_MESSAGES.get(column, ()))
     return next((Text(key) for key in keys if key), str(value))

@@ -35,8 +35,7 @@ def export_my_data(request: Request) -> Screen:
 @routes.page(callbacks.AskToEraseMyData)
 def ask_to_erase_my_data(request: Request) -> Screen:
     if _is_last_organiser(request):
-        organisers = Button(Text("erase-appoint"), callbacks.ShowOrganisers())
-        return screen(Text("erase-last-organiser"), buttons=[organisers, menu_button()])
+        return screen(Text("erase-last-organiser"), buttons=[menu_button()])
     return screen(
         Heading(Text("erase-sure")),
         Text("erase-what-goes"),

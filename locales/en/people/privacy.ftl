@@ -15,7 +15,6 @@ erase-yes = Yes, erase
 erase-done = Your consent has been withdrawn and your data has been erased
 erase-done-note = If you no longer need the messages you have received, delete them yourself. You can come back at any time: /start.
 erase-last-organiser = The only organiser cannot leave. Appoint another one first.
-erase-appoint = Organisers
 erase-notice = { $organisation }: { $role ->
         [main] the main representative’s data has been erased and their listing has ended. The organisers will name a new one
         [contact] a contact’s data has been erased and their listing has ended
@@ -44,6 +43,7 @@ data-table-identities = Your addresses
 data-table-consents = Consent to data processing
 data-table-organisers = Organiser’s rights
 data-table-listings = Listings for organisations
+data-table-applications = Applications
 data-table-invitations = Invitations
 data-table-activity = Activity log
 data-table-uploads = Uploaded lists of participants
@@ -101,6 +101,8 @@ data-column-power_date = Issued on
 data-column-power_until = Valid until
 data-column-proxy_number = Power of attorney
 data-column-answer = Answer
+data-column-answers = Answers
+data-column-sent_at = Sent
 data-column-mode = Attendance
 data-column-choice = Choice
 data-column-text = Text

@@ -15,7 +15,6 @@ erase-yes = Да, стереть
 erase-done = Согласие отозвано, ваши данные стёрты
 erase-done-note = Полученные сообщения удалите сами, если они вам не нужны. Вернуться можно в любое время: /start.
 erase-last-organiser = Единственный организатор уйти не может. Сначала назначьте другого.
-erase-appoint = Организаторы
 erase-notice = { $organisation }: { $role ->
         [main] данные основного представителя стёрты, его полномочия закончились. Нового назначат организаторы
         [contact] данные одного из контактных лиц стёрты, в списке его больше нет
@@ -44,6 +43,7 @@ data-table-identities = Ваши адреса
 data-table-consents = Согласие на обработку данных
 data-table-organisers = Права организатора
 data-table-listings = Представители организаций
+data-table-applications = Заявки
 data-table-invitations = Приглашения
 data-table-activity = Журнал действий
 data-table-uploads = Загруженные списки участников
@@ -101,6 +101,8 @@ data-column-power_date = Дата доверенности
 data-column-power_until = Срок доверенности
 data-column-proxy_number = Номер доверенности
 data-column-answer = Ответ
+data-column-answers = Ответы
+data-column-sent_at = Отправлено
 data-column-mode = Участие
 data-column-choice = Выбор
 data-column-text = Текст

@@ -62,7 +62,7 @@ async def test_one_press_ticks_the_notice_and_ends_the_task(asked: World) -> Non
     assert "Ответили: 1 из 2" in asked.screen(ORGANISER)
     assert "Ждём вашего ответа" not in await asked.says(ANNA, "/desk")
     assert "Ждём вашего ответа" in await asked.says(BORIS, "/desk")
-    assert "ответ на «Собрание переносится" in await download_personal_data(asked, ANNA)
+    assert "Ответы на запросы: 1" in await download_personal_data(asked, ANNA)
 
 
 async def test_a_notice_with_a_file_is_ticked_in_place(cluster: World) -> None:

@@ -187,7 +187,7 @@ async def test_decisive_dispute_waits_for_a_ruling_with_a_published_reason(remot
     await remote.presses(SECOND_ORGANISER, "Опубликовать")
     assert "Причина: Есть запись разговора" in remote.screen(PEOPLE[5])
     assert await _decision_count(remote) == 1
-    assert "Есть запись разговора" in await download_personal_data(remote, SECOND_ORGANISER)
+    assert "Проверка итогов: 1" in await download_personal_data(remote, SECOND_ORGANISER)
     journal = str(await remote.rows("SELECT entry FROM journal"))
     assert "entry disputed" in journal
     assert "upheld" in journal

@@ -14,6 +14,7 @@ from bot.channels.telegram.client import create_client
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Upload
 from bot.ui.rendered import RenderedScreen
+from storage.people.privacy import PrivacyRepository
 from tests.support.http_server import serve_asgi
 from tests.support.steps.announcements import ORGANISER, set_up_audience
 from tests.support.world import World
@@ -63,7 +64,7 @@ async def test_personal_files_are_deleted_when_their_owner_is_erased(cluster: Wo
     now = cluster.clock.now()
     await cluster.app.file_store.add("Скан.pdf", b"scan", owner_id=1)
     assert len(cluster.app.file_store.contents.list_digests()) == 1
-    await cluster.app.database.transaction(lambda store: store.people.erase(1, now))
+    await cluster.app.database.transaction(lambda store: store.use(PrivacyRepository).erase(1, now))
     await cluster.app.file_store.delete_unreferenced()
     assert cluster.app.file_store.contents.list_digests() == []
 

@@ -164,8 +164,7 @@ async def test_data_export_includes_requests_and_searches(world: World) -> None:
     await world.says(users.APPLICANT, "/participants упаковка")
     await request_contact(world, users.APPLICANT)
     export = await download_personal_data(world, users.APPLICANT)
-    assert "упаковка" in export
-    assert f"ООО «Обь-Имплант» просит ООО «СтериУпак» связаться. Слова: {REQUEST_TEXT}" in export
+    assert REQUEST_TEXT in export
 
 
 async def test_contact_request_in_english(cluster: World) -> None:

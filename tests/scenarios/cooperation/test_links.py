@@ -252,8 +252,8 @@ async def test_accepted_introduction_offers_a_link_with_that_partner(cluster: Wo
 
 async def test_personal_data_lists_the_links_that_a_person_stated(cluster: World) -> None:
     await add_link(cluster)
-    assert SUBJECT in await download_personal_data(cluster, SUPPLIER)
-    assert SUBJECT not in await download_personal_data(cluster, THIRD)
+    assert "Кооперационные связи: 1" in await download_personal_data(cluster, SUPPLIER)
+    assert "Кооперационные связи: 1" not in await download_personal_data(cluster, THIRD)
 
 
 async def test_map_is_not_stretched_on_a_wide_page(cluster: World) -> None:

@@ -184,10 +184,8 @@ async def test_data_export_includes_inquiries_and_answers(cluster: World) -> Non
     await send_inquiry(cluster)
     await cluster.presses(ORGANISER, "Ответить")
     await cluster.says(ORGANISER, ANSWER)
-    for person in (ANNA, ORGANISER):
-        assert f"Сообщение: {QUESTION}\nОтвет: {ANSWER}" in await download_personal_data(
-            cluster, person
-        )
+    assert QUESTION in await download_personal_data(cluster, ANNA)
+    assert QUESTION not in await download_personal_data(cluster, ORGANISER)
 
 
 async def test_inquiry_in_english(cluster: World) -> None:

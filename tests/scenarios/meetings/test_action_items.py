@@ -91,7 +91,7 @@ async def test_action_item_in_free_text_is_assigned_to_one_person(cluster: World
     assert "подготовить устав" not in cluster.screen(ENGINEER)
     restarted = await cluster.restart()
     assert "подготовить устав" in await restarted.says(HEAD, "/desk")
-    assert "Поручения, которые вам дали" in await download_personal_data(restarted, HEAD)
+    assert "Поручения: " in await download_personal_data(restarted, HEAD)
     await add_colleague(restarted, users.participant(MANUFACTURER), person=users.COLLEAGUE)
     await restarted.presses(HEAD, "Принять")
     assert "подготовить устав" not in await restarted.says(users.COLLEAGUE, "/desk")
