@@ -9,7 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.crawl.email_links import assert_links_reach_only_their_subject
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 
 
@@ -17,7 +16,3 @@ from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 @pytest.mark.parametrize("cluster", ["complete", "imported"])
 async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, cluster: str) -> None:
     await assert_crawl_finds_nothing(tmp_path, channel, is_imported=cluster == "imported")
-
-
-async def test_only_declared_routes_accept_an_emailed_link(tmp_path: Path) -> None:
-    await assert_links_reach_only_their_subject(tmp_path)

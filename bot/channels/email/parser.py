@@ -148,8 +148,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         is_auto_reply=is_auto_reply,
         is_from_list="List-Id" in message or "Precedence" in message,
         is_verified=bool(server and authserv_id) and f".{server}".endswith(f".{authserv_id}"),
-        # An absence notice refers to the sign-in email too, and must not lock its sender out.
-        credentials=_find_credentials(message, b"" if is_auto_reply or is_generated else content),
+        credentials=_find_credentials(message),
     )
 
 

@@ -138,15 +138,15 @@ async def test_briefing_has_the_timeline_also_as_text(world: World, draw: Mock, 
     assert "Сроки вех" in [paragraph.text for paragraph in document.paragraphs]
 
 
-async def test_result_email_has_the_chart_attached(tmp_path):
+async def test_result_email_has_no_attachment(tmp_path):
     async with open_email_world(tmp_path) as world:
         await add_voters(world, 2, 3, 4, 5)
         await open_ballot(world)
         await link_email(world, ORGANISER)
         await hold_ballot(world)
-        assert any(
-            "chart.png" in email_attachments(email) for email in world.mail.emails_to(ANNA_EMAIL)
-        )
+        emails = world.mail.emails_to(ANNA_EMAIL)
+        assert emails
+        assert not any(map(email_attachments, emails))
 
 
 async def sign_in(world: World, account: int) -> WebClient:

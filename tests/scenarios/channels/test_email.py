@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.samples.files import ZIP
 from tests.support.steps import meetings
 from tests.support.steps.announcements import (
     ANNA,
@@ -21,14 +20,15 @@ from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
     email_attachments,
+    email_links,
     email_text,
     link_email,
     open_email_world,
 )
 from tests.support.steps.live_cards import advance_time
+from tests.support.web_client import PUBLIC_URL
 
 PDF = b"%PDF-1.7 agenda"
-LARGE_FILE = b"0" * (6 * 1024 * 1024)
 
 
 @pytest.fixture
@@ -47,9 +47,9 @@ async def test_correction_and_recall_are_threaded_under_the_announcement(
     assert first["Subject"] == ANNOUNCEMENT_TEXT
     assert first["From"].addresses[0].display_name == "Кластер «Обской»"
     assert first["Auto-Submitted"] == "auto-generated"
-    assert first["List-Unsubscribe"] == "<https://cluster.example/account>"
+    assert first["List-Unsubscribe"] == f"<{PUBLIC_URL}{email_links(first)['Не писать мне']}>"
     assert ANNOUNCEMENT_TEXT in email_text(first)
-    assert "Спросить организаторов: https://cluster.example/p/" in email_text(first)
+    assert "Спросить организаторов" in email_links(first)
     await correct_announcement(cluster, "Собрание в четверг.", "Уведомить")
     await advance_time(cluster, minutes=11)
     await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
@@ -58,26 +58,7 @@ async def test_correction_and_recall_are_threaded_under_the_announcement(
     assert corrected["In-Reply-To"] == recalled["In-Reply-To"] == first["Message-ID"]
 
 
-async def test_files_are_attached_up_to_the_size_limit(cluster: EmailWorld) -> None:
-    await meetings.set_up_members(cluster)
-    await link_email(cluster, ANNA)
-    await meetings.fill_meeting_form(cluster)
-    files = {
-        "Повестка общего собрания.pdf": PDF,
-        "Устав.docx": ZIP + LARGE_FILE,
-        "Атлас.pdf": PDF + LARGE_FILE,
-    }
-    for name, content in files.items():
-        await cluster.sends_file(ORGANISER, name, content, mime="application/octet-stream")
-        await cluster.presses(ORGANISER, "Ко всему собранию")
-    await cluster.presses(ORGANISER, "Созвать собрание")
-    email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    assert email_attachments(email).keys() & files == {"Повестка общего собрания.pdf", "Устав.docx"}
-    assert email_attachments(email)["Повестка общего собрания.pdf"] == PDF
-    assert "Файл «Атлас.pdf» не поместился в письмо" in email_text(email)
-
-
-async def test_meeting_invitation_includes_materials_and_a_calendar_event(
+async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     cluster: EmailWorld,
 ) -> None:
     await meetings.set_up_members(cluster)
@@ -88,7 +69,8 @@ async def test_meeting_invitation_includes_materials_and_a_calendar_event(
     invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert invitation["Subject"].startswith("Собрание 16 марта 2026 г.: Общее собрание")
     assert "О создании кластера · ЦКР" in email_text(invitation)
-    assert email_attachments(invitation)["Устав.pdf"] == PDF
+    assert list(email_attachments(invitation)) == ["meeting.ics"]
+    assert "Материалы" in email_links(invitation)
     event = next(
         e for e in invitation.iter_attachments() if e.get_content_type() == "text/calendar"
     )
@@ -148,17 +130,16 @@ async def test_email_rejected_as_too_large_is_resent_without_attachments(
     await cluster.presses(ORGANISER, "Ко всему собранию", "Созвать собрание")
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
     assert meetings.TITLE in email_text(email)
-    assert "Файл «Устав.pdf» не поместился в письмо" in email_text(email)
-    assert "Устав.pdf" not in email_attachments(email)
+    assert not email_attachments(email)
 
 
 async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     await set_up_audience(cluster)
-    await link_email(cluster, ANNA)
     await cluster.says(ANNA, "/language")
     await cluster.presses(ANNA, "English")
+    await link_email(cluster, ANNA)
     await send_announcement(cluster)
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert email["Subject"] == ANNOUNCEMENT_TEXT
     assert "Announcement No. 1" in email_text(email)
-    assert "To respond, open a link in this email" in email_text(email)
+    assert "Stop these emails" in email_text(email)

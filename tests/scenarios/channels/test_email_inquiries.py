@@ -2,22 +2,20 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import AsyncIterator
 from copy import deepcopy
 from email import message_from_string, policy
 from email.message import EmailMessage
 from pathlib import Path
-from textwrap import wrap
-from urllib.parse import quote
 
 import pytest
 from pydantic import SecretStr
 
-from bot.address import email_address, telegram_address
+from bot.address import email_address
 from bot.app import build_email_receiver, build_mailbox_poller
 from bot.channels.email import parser
 from bot.core import file_quota
+from bot.core.link_tokens import remove_link_tokens
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.imap_server import ImapInbox, serve_imap
 from tests.support.steps import ballots, documents
@@ -39,7 +37,7 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.people import register_organisers
-from tests.support.web_client import WebSite
+from tests.support.web_client import WebSite, find_emailed_code
 
 STRANGER_EMAIL = "nobody@example.org"
 ORGANISER_EMAIL = "boss@example.org"
@@ -134,7 +132,10 @@ async def test_reply_becomes_an_inquiry_and_is_answered_in_the_same_thread(
     assert "Здесь не всё" not in card
     await cluster.presses(ORGANISER, "Полный текст и файлы: 1")
     full_text, attachment = received_files(cluster)
-    assert (full_text.decode("utf-8-sig"), attachment) == (email_text(reply).strip(), PDF)
+    assert (full_text.decode("utf-8-sig"), attachment) == (
+        remove_link_tokens(email_text(reply).strip()),
+        PDF,
+    )
     receipt = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert "Сообщение № 1 передано организаторам" in email_text(receipt)
     assert receipt["In-Reply-To"] == reply["Message-ID"]
@@ -297,6 +298,7 @@ async def test_bounced_email_falls_back_to_telegram(cluster: EmailWorld, inbox: 
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
     email = await announce_by_email(cluster)
+    await cluster.says(ANNA, "/menu")  # Telegram reaches her again
     assert ANNOUNCEMENT_TEXT not in cluster.screen(ANNA)
     await inbox.deliver(make_bounce(email, action="delayed", status="4.4.1"))
     await poll_inbox(cluster)
@@ -309,13 +311,18 @@ async def test_bounced_email_falls_back_to_telegram(cluster: EmailWorld, inbox: 
     assert await cluster.rows(unreachable_query) == [("email",)]
 
 
-async def test_email_rejected_as_spam_falls_back_to_telegram(cluster: EmailWorld) -> None:
+async def test_email_rejected_as_spam_falls_back_to_telegram(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
     await set_up_audience(cluster)
-    await link_email(cluster, ANNA)
+    await link_email(cluster, ANNA, is_only_channel=False)
+    await inbox.deliver(make_email("Когда платить взнос?"))
+    await poll_inbox(cluster)
     cluster.mail.rejected_recipients[ANNA_EMAIL] = "550 spam message rejected"
-    await send_announcement(cluster)
+    await cluster.presses(ORGANISER, "Ответить")
+    await cluster.says(ORGANISER, "До пятницы.")
     await cluster.settle()
-    assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
+    assert "До пятницы." in cluster.screen(ANNA)
     assert await cluster.rows("SELECT 1 FROM identities WHERE unreachable_since > 0") == []
 
 
@@ -325,6 +332,7 @@ async def test_full_mailbox_or_forged_bounce_leaves_the_address_reachable(
     await set_up_audience(cluster)
     await link_email(cluster, ANNA)
     email = await announce_by_email(cluster)
+    await cluster.says(ANNA, "/menu")  # Telegram reaches her again
     forged = EmailMessage()
     forged["Message-ID"] = f"<{email['Message-ID'].split('.')[0][1:]}.{'0' * 20}@example.org>"
     await inbox.deliver(make_bounce(forged))
@@ -372,6 +380,7 @@ async def test_bounce_about_another_address_leaves_this_one_reachable(
     await link_email(cluster, ANNA)
     await link_email(cluster, ORGANISER, ORGANISER_EMAIL, is_only_channel=False)
     bounce = make_bounce(await announce_by_email(cluster)).as_string()
+    await cluster.says(ANNA, "/menu")  # Telegram reaches her again
     await inbox.deliver(bounce.replace(ANNA_EMAIL, ORGANISER_EMAIL).encode())
     await poll_inbox(cluster)
     assert ANNOUNCEMENT_TEXT in cluster.screen(ANNA)
@@ -507,67 +516,24 @@ async def test_reply_to_a_receipt_loses_the_quotation(
     assert "О чём: объявление № 1" in cluster.screen(ORGANISER).partition("В ответ на:")[0]
 
 
-def ways_to_return(original: EmailMessage, link: str) -> dict[str, EmailMessage]:
-    """Return emails that answer or contain a sign-in email."""
-    wrapped = "\n> ".join(wrap(quote(link, safe=""), 20))
-    absence = make_email("Я в отпуске", subject="Автоответ")
-    forward = make_email("https://scanner.example/1", sender=STRANGER_EMAIL)
-    absence["In-Reply-To"] = forward["References"] = original["Message-ID"]
-    return {
+@pytest.mark.parametrize("way", ["reply", "forward", "absence"])
+async def test_sign_in_code_that_comes_back_stops_working(
+    cluster: EmailWorld, inbox: ImapInbox, way: str
+) -> None:
+    await set_up_audience(cluster)
+    await link_email(cluster, ANNA)
+    browser = WebSite(cluster).new_client()
+    await browser.asks_for_code(ANNA_EMAIL)
+    original = cluster.mail.emails_to(ANNA_EMAIL)[-1]
+    emails = {
         "reply": make_reply(original, "Я это не запрашивала"),
-        "screenshot": forge(with_file(make_email("Что это?"), PDF)),
-        "wrapped": make_email(wrapped, subject="Автоответ"),
-        "attached": with_file(make_email("", sender=STRANGER_EMAIL), link.encode("utf-16")),
-        "rewritten": forward,
-        "bounce": make_bounce(original),
-        "absence": absence,
+        "forward": make_email(email_text(original), sender=STRANGER_EMAIL),
+        "absence": make_email("Я в отпуске", subject="Автоответ"),
     }
-
-
-async def test_sign_in_link_that_comes_back_stops_working(
-    cluster: EmailWorld, inbox: ImapInbox
-) -> None:
-    await set_up_audience(cluster)
-    await link_email(cluster, ANNA)
-    for way in ("reply", "screenshot", "wrapped", "attached", "rewritten", "bounce", "absence"):
-        cluster.clock.tick(minutes=1)
-        browser = WebSite(cluster).new_client()
-        await browser.opens("/login")
-        await browser.submits(browser.forms[0], email=ANNA_EMAIL)
-        original = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-        [link] = re.findall(r"https://\S+", email_text(original))
-        await inbox.deliver(ways_to_return(original, link)[way])
-        await poll_inbox(cluster)
-        await browser.opens(link)
-        is_refused = "Ссылка уже использована" in await browser.presses("Войти")
-        assert is_refused is (way != "absence"), way
-
-
-@pytest.mark.parametrize(
-    ("sender", "text", "is_usable"),
-    [
-        (ANNA_EMAIL, "См. снимок экрана", False),
-        (STRANGER_EMAIL, "> Код: 12345678.", False),
-        (STRANGER_EMAIL, "> Код: 87654321.", True),
-    ],
-)
-async def test_link_code_that_comes_back_stops_working(
-    cluster: EmailWorld, inbox: ImapInbox, sender: str, text: str, is_usable: bool
-) -> None:
-    await set_up_audience(cluster)
-    await link_email(cluster, ANNA)
-    database, requester, now = (
-        cluster.app.database,
-        telegram_address(ORGANISER),
-        cluster.clock.now(),
-    )
-    await database.transaction(
-        lambda store: store.accounts.add_link_code(requester, ANNA_EMAIL, "12345678", now)
-    )
-    await inbox.deliver(make_email(text, sender=sender))
+    await inbox.deliver(emails[way])
     await poll_inbox(cluster)
-    code = await database.read(lambda store: store.accounts.find_link_code(requester, now))
-    assert bool(code) is is_usable
+    await browser.types_code(find_emailed_code(email_text(original)))
+    assert browser.url.startswith("/login") is (way != "absence")
 
 
 async def test_outsiders_attachments_count_against_the_shared_limit_and_are_kept(

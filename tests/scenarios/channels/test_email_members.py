@@ -12,6 +12,8 @@ from pydantic import SecretStr
 
 from bot.app import build_mailbox_poller
 from bot.channels.web.urls import to_callback_data
+from bot.core.link_tokens import remove_link_tokens
+from bot.people.models import ListingRole
 from tests.support.imap_server import ImapInbox, serve_imap
 from tests.support.samples.word import with_comment
 from tests.support.steps import ballots, documents, meetings
@@ -25,11 +27,11 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.links import start_link_survey
+from tests.support.steps.people import list_by_email
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
-OFFICIAL = meetings.REPRESENTATIVES[meetings.OBSERVER]
 
 
 @pytest.fixture
@@ -51,7 +53,9 @@ def latest(world: EmailWorld) -> EmailMessage:
 
 def button_paths(email: EmailMessage) -> dict[str, str]:
     """Return {label: path} for the buttons below an email's text."""
-    return dict(re.findall(rf"^(.+): {PUBLIC_URL}(/\S*)", email_text(email), re.MULTILINE))
+    paths = dict(re.findall(rf"^(.+): {PUBLIC_URL}(/\S*)", email_text(email), re.MULTILINE))
+    del paths["Не писать мне"]
+    return paths
 
 
 async def send_to_bot(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> None:
@@ -60,43 +64,11 @@ async def send_to_bot(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) 
     await world.settle()
 
 
-async def ask_contact_for_comments_and_links(world: EmailWorld, person: int) -> str:
-    """Make the person a contact, ask everybody, and return their emails up to Monday's digest."""
-    await world.execute(
-        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE person_id IN "
-        f"(SELECT person_id FROM identities WHERE address = '{person}')"
-    )
-    await link_email(world, person)
-    await meetings.schedule_meeting(world)
-    await documents.add_document(world, documents.strategy_file())
-    await documents.open_review(world)
-    await start_link_survey(world, "19.03.2026")
-    world.clock.tick(days=7)
-    await world.settle()
-    return "\n".join(map(email_text, world.mail.emails_to(ANNA_EMAIL)))
-
-
-async def test_contact_of_an_observer_is_asked_and_can_answer(cluster: EmailWorld) -> None:
-    await ask_contact_for_comments_and_links(cluster, OFFICIAL)
-    emails = cluster.mail.emails_to(ANNA_EMAIL)
-    paths = {label: path for email in emails for label, path in button_paths(email).items()}
-    assert any("связ" in label for label in paths)
-    browser = await telegram_user_browser(cluster, OFFICIAL)
-    await browser.opens(paths["Замечаний нет"])
-    await browser.presses("Замечаний нет")
-    assert await cluster.rows("SELECT COUNT(*) FROM review_responses") == [(1,)]
-
-
-async def test_contact_of_a_voting_member_gets_no_task_that_needs_authority(
-    cluster: EmailWorld,
-) -> None:
-    emails = await ask_contact_for_comments_and_links(cluster, MAKER)
-    assert documents.STRATEGY_TITLE not in emails
-    assert "связ" not in emails
-    assert "без полномочий" in await documents.open_document(cluster, MAKER)
-    await documents.show_review(cluster)
-    pending = await cluster.presses(ORGANISER, "Кто не ответил")
-    assert pending.count("запрос не отправлен") == 1
+async def test_contact_is_sent_a_document_under_review(cluster: EmailWorld) -> None:
+    await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, role=ListingRole.CONTACT)
+    await documents.add_document(cluster, documents.strategy_file())
+    await documents.open_review(cluster)
+    assert documents.STRATEGY_TITLE in email_text(latest(cluster))
 
 
 async def test_attendee_who_has_the_reminder_is_told_that_check_in_is_open(
@@ -134,7 +106,7 @@ async def check_buttons_of_latest_email(world: EmailWorld) -> None:
     assert paths
     for path in paths.values():
         await browser.opens(path)
-        callback = codec.find(to_callback_data(codec, path))
+        callback = codec.find(to_callback_data(codec, remove_link_tokens(path)))
         if not world.app.context.routes[type(callback)].is_read_only:
             offered = [codec.find(form.fields.get("data", "")) for form in browser.forms]
             assert callback in offered, browser.text

@@ -17,12 +17,13 @@ from tests.support.steps.ballots import TITLE
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
-    email_attachments,
+    email_links,
     email_text,
     link_email,
     make_reply,
     open_email_world,
 )
+from tests.support.web_client import WebSite
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
 
@@ -76,12 +77,12 @@ async def test_typed_rsvp_or_vote_is_answered_with_action_links(
     await meetings.schedule_meeting(cluster)
     response = await reply_to_latest(cluster, inbox, "Буду очно\n\nС уважением,\nАнна")
     assert f"Ответ на приглашение ещё не записан. {meetings.TITLE}" in response
-    assert "\nБуду очно: https://cluster.example/p/" in response
+    assert "\nБуду очно: https://cluster.example/e/" in response
     await ballots.open_ballot(cluster)
     response = await reply_to_latest(cluster, inbox, "За.\n\nАнна Демидова")
     assert "Голос не принят" in response
     assert ballots.TITLE in response
-    assert "\nЗа: https://cluster.example/p/" in response
+    assert "\nЗа: https://cluster.example/e/" in response
     assert "передано организаторам" in response
 
 
@@ -93,7 +94,8 @@ async def test_word_file_in_a_reply_to_a_review_notice_gets_its_preview(
     await documents.add_document(cluster, documents.strategy_file())
     await documents.open_review(cluster)
     notice = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    [sent] = email_attachments(notice).values()
+    path = email_links(notice)[f"{documents.STRATEGY_TITLE}.docx"]
+    sent = (await WebSite(cluster).new_client().client.get(path)).content
     reply = make_reply(notice, "В целом поддерживаем")
     returned = with_comment(sent, "удваивает", "Нереально")
     reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")

@@ -86,16 +86,18 @@ async def deliver(outbox: OutboxHarness, mail: StubEmailChannel, *, rounds: int 
         outbox.clock.seconds += 60 if rounds > 2 else 0
 
 
-async def link_ann_email(outbox: OutboxHarness, person: int, *, is_preferred: bool = False) -> None:
-    now = outbox.clock.now()
-    assert await outbox.database.transaction(
-        lambda s: s.people.add_verified_identity(person, ANN_EMAIL, now)
-    )
-    if is_preferred:
-        await outbox.database.transaction(lambda s: s.people.set_preferred_channel(person, EMAIL))
+async def link_ann_email(outbox: OutboxHarness, person: int) -> None:
+    await outbox.database.transaction(lambda s: s.people.add_address(person, ANN_EMAIL))
 
 
-async def test_message_is_sent_once_through_the_preferred_channel(
+async def enqueue_for_email(outbox: OutboxHarness, person: int, text: str) -> None:
+    """Queue a message that prefers email, as the answer to an emailed question does."""
+    await outbox.enqueue(person, text)
+    [(kind, key)] = await outbox.rows("SELECT kind, key FROM outbox WHERE state = 'ready'")
+    await outbox.database.transaction(lambda s: s.emails.prefer_channel(person, EMAIL, kind, key))
+
+
+async def test_message_is_sent_once_through_telegram_unless_it_prefers_email(
     outbox: OutboxHarness, mail: StubEmailChannel
 ) -> None:
     ann = await outbox.add_person(ANN)
@@ -104,8 +106,7 @@ async def test_message_is_sent_once_through_the_preferred_channel(
     await deliver(outbox, mail)
     assert (outbox.delivered_texts(ANN), mail.sent) == (["first"], [])
 
-    await outbox.database.transaction(lambda s: s.people.set_preferred_channel(ann, EMAIL))
-    await outbox.enqueue(ann, "second")
+    await enqueue_for_email(outbox, ann, "second")
     await deliver(outbox, mail)
     assert (outbox.delivered_texts(ANN), mail.sent) == (["first"], [(ANN_EMAIL.value, "second")])
 
@@ -146,9 +147,9 @@ async def test_telegram_is_used_during_a_mail_server_outage(
     outbox: OutboxHarness, mail: StubEmailChannel
 ) -> None:
     ann = await outbox.add_person(ANN)
-    await link_ann_email(outbox, ann, is_preferred=True)
+    await link_ann_email(outbox, ann)
     mail.is_down = True
-    await outbox.enqueue(ann, "news")
+    await enqueue_for_email(outbox, ann, "news")
     await deliver(outbox, mail)
     assert outbox.delivered_texts(ANN) == []
     await deliver(outbox, mail, rounds=15)
@@ -159,9 +160,9 @@ async def test_rejected_email_falls_back_to_telegram(
     outbox: OutboxHarness, mail: StubEmailChannel
 ) -> None:
     ann = await outbox.add_person(ANN)
-    await link_ann_email(outbox, ann, is_preferred=True)
+    await link_ann_email(outbox, ann)
     mail.valid_addresses.clear()
-    await outbox.enqueue(ann, "news")
+    await enqueue_for_email(outbox, ann, "news")
     await deliver(outbox, mail)
     assert (outbox.delivered_texts(ANN), mail.sent) == (["news"], [])
 
@@ -183,8 +184,8 @@ async def test_email_waits_for_its_recipients_cooldown(
     outbox: OutboxHarness, is_cooling_down: bool
 ) -> None:
     ann = await outbox.add_person(ANN)
-    await link_ann_email(outbox, ann, is_preferred=True)
-    await outbox.enqueue(ann, "first")
+    await link_ann_email(outbox, ann)
+    await enqueue_for_email(outbox, ann, "first")
     claimed = await outbox.database.transaction(
         lambda store: store.outbox.claim(
             outbox.clock.now(),
