@@ -128,7 +128,6 @@ class BallotRepository(Repository):
 
     def discard(self, ballot_id: int, now: datetime) -> bool:
         """Mark an unpublished ballot as discarded; False if published or already discarded."""
-        self._sql.change("drop_proposals_for_ballot", id=ballot_id, at=now)
         return self._sql.change("discard_ballot", id=ballot_id, at=now) > 0
 
     def publish(

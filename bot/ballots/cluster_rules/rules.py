@@ -56,7 +56,7 @@ def has_everyone_voted(
     ballot: Ballot, votes: Collection[Vote], entries: Collection[StaffEntry]
 ) -> bool:
     """Return whether every organisation on the roll has cast or confirmed its own vote."""
-    confirmed_ids = {entry.organisation_id for entry in entries if entry.is_participant}
+    confirmed_ids = {entry.organisation_id for entry in entries if entry.is_confirmed}
     own = [
         vote for vote in votes if not vote.manual_source or vote.organisation_id in confirmed_ids
     ]

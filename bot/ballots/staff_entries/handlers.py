@@ -75,7 +75,7 @@ def dispute_entry(request: Request, callback: callbacks.DisputeEntry) -> Screen:
     """Dispute an entry. Only a current participant can take back its confirmation."""
     entry = request.store.staff_entries.get(callback.staff_entry_id)
     organisation = request.store.organisations.get(entry.organisation_id)
-    if entry.is_participant and not organisation.is_participant:
+    if entry.is_confirmed and not organisation.is_participant:
         raise Refusal("entry-already-answered")
     _dispute(request, entry, request.actor.id)
     return show_entry(request, callback)

@@ -142,7 +142,7 @@ def attendance_entries_for(
         if entry.kind is EntryKind.REMOVAL:
             was_in_force = entry is last_earlier.get(id_) and id_ not in present_at_opening
             return was_in_force or not ballot.opens_at or entry.at >= ballot.opens_at
-        is_repeated = last[id_].kind is EntryKind.CHECK_IN and not last[id_].is_participant
+        is_repeated = last[id_].kind is EntryKind.CHECK_IN and not last[id_].is_confirmed
         return entry is last[id_] or (entry.is_disputed and is_repeated)
 
     return list(filter(bears, in_time))
@@ -155,7 +155,7 @@ def reopen_late_entries(entries: Iterable[StaffEntry], plan: MeetingPlan) -> lis
     """
     return [
         replace(entry, state=EntryState.OPEN)
-        if entry.is_participant and plan.is_past(entry.at)
+        if entry.is_confirmed and plan.is_past(entry.at)
         else entry
         for entry in entries
     ]
@@ -176,7 +176,7 @@ def list_doubts(
     """
     unconfirmed: dict[tuple[int, EntryKind], list[StaffEntry]] = defaultdict(list)
     for entry in entries:
-        if not entry.is_participant:
+        if not entry.is_confirmed:
             unconfirmed[entry.organisation_id, entry.kind].append(entry)
     doubts = []
     for id_ in sorted(roll):

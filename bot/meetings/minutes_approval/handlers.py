@@ -343,8 +343,8 @@ def download_sign_in_sheet(request: Request, callback: callbacks.DownloadSignInS
     rows = []
     for entry in roll or [RollEntry(seat, None) for seat in request.store.meetings.list_seats()]:
         listed = [person for person in people.get(entry.seat.organisation_id, ()) if person.name]
-        likely = filter_authorised(listed, held_on) or listed
-        expected = Attendee.from_representative(likely[0], held_on) if likely else Attendee(None)
+        likely = filter_authorised(listed) or listed
+        expected = Attendee.from_representative(likely[0]) if likely else Attendee(None)
         attendee = entry.check_in.attendee if entry.check_in else expected
         rows.append(attendee_row(entry.seat, attendee, to_text))
     guests = request.store.attendance.list_guests(meeting.id).values()
