@@ -13,7 +13,7 @@ from tests.support.steps import meetings
 from tests.support.steps.invitations import create_invitation
 from tests.support.steps.meeting_ballots import MEETING_START, open_check_in, wait_a_working_day
 from tests.support.steps.meetings import docx_text
-from tests.support.steps.people import register_organisers, skip_founding, start_and_consent
+from tests.support.steps.people import register_organisers, start_and_consent
 from tests.support.steps.spreadsheets import (
     latest_document,
     make_xlsx,
@@ -225,7 +225,6 @@ async def test_substitute_observer_and_guest_on_the_roll_and_the_sheet(world: Wo
 
 
 async def test_roll_is_not_frozen_while_all_voting_rights_await_approval(world: World) -> None:
-    await skip_founding(world)
     await register_organisers(world)
     await upload_spreadsheet(world, make_xlsx(("Название", "ИНН"), *ROWS))
     await walk_chat(world, ORGANISER, *SCHEDULING_STEPS)
@@ -282,7 +281,6 @@ async def test_votes_apply_as_previewed_while_no_contact_has_an_account(alone: W
 
 async def test_removing_everyone_else_does_not_bypass_approval(world: World) -> None:
     await meetings.set_up_members(world)
-    await skip_founding(world)
     await meetings.schedule_meeting(world)
     for statement in (
         "UPDATE organisers SET ended_at = 1 WHERE person_id > 1",

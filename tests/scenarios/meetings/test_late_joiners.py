@@ -15,7 +15,7 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import admit_organisation, skip_founding
+from tests.support.steps.people import admit_organisation
 from tests.support.world import World
 
 LATE_JOINER = 2005
@@ -24,7 +24,6 @@ MAKER_NAME, CERAMICS_NAME = "ООО «Обь-Имплант»", "ООО «При
 
 async def test_welcome_lists_already_scheduled_meetings_and_ballots(world: World) -> None:
     await set_up_members(world)
-    await skip_founding(world)
     await schedule_meeting(world)
     await ballots.draft_ballot(world, opens="4 марта 9:00")
     await world.presses(users.ORGANISER, "Назначить открытие")

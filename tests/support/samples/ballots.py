@@ -74,8 +74,7 @@ def make_organisation(id_: int = 5, **overrides: object) -> Organisation:
     defaults = {
         "id": id_,
         "details": details,
-        "votes": True,
-        "status": OrganisationStatus.CONFIRMED,
+        "status": OrganisationStatus.VOTES,
     }
     return Organisation(**(defaults | overrides))
 

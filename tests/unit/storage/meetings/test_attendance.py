@@ -44,7 +44,7 @@ async def check_in(
 ) -> None:
     def operation(store: Store) -> None:
         [representative] = store.listings.list_for(organisation)
-        attendee = Attendee.from_representative(representative, at.date())
+        attendee = Attendee.from_representative(representative)
         record = CheckInRecord(AttendanceMode.IN_PERSON, attendee, at)
         store.attendance.check_in(
             meeting_id, organisation, record, actor_id=representative.person_id
