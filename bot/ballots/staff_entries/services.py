@@ -62,7 +62,7 @@ def notify_of_entry(
 ) -> None:
     for person in people:
         notice = build_entry_notice(context, entry, person.person_id)
-        context.notify(person, notice, kind="staff entry", key=key)
+        context.notify(person, notice, kind="staff entry", key=key, mentions_id=entry.author_id)
 
 
 def build_entry_notice(context: Context, entry: StaffEntry, person_id: int) -> Screen:
