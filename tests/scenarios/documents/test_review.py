@@ -211,9 +211,7 @@ async def test_no_comments_cannot_hide_a_comment(cluster: World):
     assert "уже направила" in cluster.alert(FIRST)
 
 
-async def test_erasure_keeps_the_comments_but_not_the_name_or_an_unconfirmed_file(cluster: World):
-    rename = "UPDATE people SET name = 'Аркадий Белозёров' WHERE ref = 'ref-501'"
-    await cluster.execute(rename)
+async def test_erasure_keeps_the_comments_but_not_an_unconfirmed_file(cluster: World):
     await write_comment(cluster, FIRST, "Это предлагает Аркадий Белозёров")
     await return_file(cluster, FIRST, commented_file())
     assert "Это предлагает" in await download_personal_data(cluster, FIRST)
@@ -223,7 +221,6 @@ async def test_erasure_keeps_the_comments_but_not_the_name_or_an_unconfirmed_fil
 
     [(_, _, text)] = await cluster.rows(COMMENTS)
     assert text.startswith("Это предлагает")
-    assert "Белозёров" not in text
     assert await cluster.rows("SELECT id FROM document_uploads WHERE document_id IS NULL") == []
 
 

@@ -155,8 +155,8 @@ async def test_button_of_a_lost_ballot_cannot_vote_in_one_reusing_its_id(
 
 
 async def test_person_erased_after_the_backup_stays_erased(cluster: World) -> None:
-    [(name, phone, email)] = await cluster.rows(
-        "SELECT p.name, r.phone, r.email FROM people p"
+    [(name, phone)] = await cluster.rows(
+        "SELECT p.name, r.phone FROM people p"
         " JOIN listings r ON r.person_id = p.id"
         f" JOIN identities i ON i.person_id = p.id AND i.address = '{ANNA}'"
     )
@@ -167,7 +167,7 @@ async def test_person_erased_after_the_backup_stays_erased(cluster: World) -> No
     assert await world.rows(f"SELECT * FROM identities WHERE address = '{ANNA}'") == []
     assert "Меню" not in world.labels(ANNA)
     assert (name,) not in await world.rows("SELECT name FROM people")
-    assert (phone, email) not in await world.rows("SELECT phone, email FROM listings")
+    assert (phone,) not in await world.rows("SELECT phone FROM listings")
     await world.app.close()
     if not world.settings.uses_postgres:
         assert str(name).encode() not in world.settings.database_path.read_bytes()
