@@ -45,6 +45,7 @@ from storage.people.listings import ListingRepository
 from storage.people.non_responders import NonResponderRepository
 from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
+from storage.people.spreadsheets import ImportRepository
 from storage.people.staff import OrganiserRepository
 from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
@@ -92,6 +93,7 @@ class Store:
     handled_updates = _repository(HandledUpdateRepository)
     held_messages = _repository(HeldMessageRepository)
     ids = _repository(IdRepository)
+    imports = _repository(ImportRepository)
     inquiries = _repository(InquiryRepository)
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)

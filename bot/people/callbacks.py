@@ -209,13 +209,46 @@ class ReturnAsOrganiser(Callback, tag="staffback"):
 
 # Spreadsheets
 
+ExportName = Annotated[str, 30]
+
 
 class ImportList(Callback, tag="import"):
     pass
 
 
+class ShowImport(Callback, tag="imp"):
+    TAKES_SPLIT_TEXT = True
+
+    import_id: int
+
+
+class ChangeImportLayout(Callback, tag="implayout"):
+    import_id: int
+
+
+class AnswerAboutAddress(Callback, tag="impaddr"):
+    """Say whether an address of a list is a shared mailbox (`enabled`) or one person's."""
+
+    import_id: int
+    digest: int
+    enabled: int
+
+
+class ConfirmImport(Callback, tag="impyes"):
+    import_id: int
+    fingerprint: int
+
+
+class DiscardImport(Callback, tag="impno"):
+    import_id: int
+
+
 class ExportParticipants(Callback, tag="export"):
-    pass
+    """List the spreadsheets that can be downloaded."""
+
+
+class DownloadExport(Callback, tag="table"):
+    name: ExportName
 
 
 # Applications

@@ -12,6 +12,8 @@ from bot.people.organisations import directory
 from bot.people.organisations import handlers as organisations
 from bot.people.policies import POLICIES
 from bot.people.privacy import handlers as privacy
+from bot.people.spreadsheets import exports
+from bot.people.spreadsheets import handlers as imports
 from bot.people.staff import handlers as staff
 from bot.ui.feature import Feature, merge_features
 
@@ -26,6 +28,8 @@ FEATURE = merge_features(
         welcome.FEATURE,
         applications.FEATURE,
         closed_addresses.FEATURE,
+        imports.FEATURE,
+        exports.FEATURE,
         activity.FEATURE,
         staff.FEATURE,
         privacy.FEATURE,

@@ -64,6 +64,7 @@ form-choose-button = Choose one of the buttons under the question.
 form-contact-foreign = This is someone else’s contact. Press “Send my phone number” or type your work number.
 form-expects-text = Type your answer in one message.
 form-expects-file = Please attach a file here (up to 20 MB), or skip the question.
+form-expects-this-file = A file of up to 20 MB is needed here. Attach it to your message.
 form-expects-message = Please write a text, or send one photo or one document with a caption.
 form-expects-parts = You can send text, photos and documents here. That message could not be used: send it as text or as a file.
 form-parts = { $files ->

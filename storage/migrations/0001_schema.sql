@@ -630,33 +630,22 @@ CREATE INDEX applications_pending ON applications (id) WHERE status = 'pending';
 CREATE INDEX applications_by_person ON applications (person_id, id);
 CREATE INDEX applications_to_erase ON applications (closed_at) WHERE answers <> '{}';
 
--- Spreadsheet imports of organisations. The state 'kept' means imported.
---   content: the parsed rows as JSON, while confirmation is pending.
---   organisations: a JSON array of the ids that were created.
---   layout, revision: the sheet, header row and columns that the user chose, as JSON, and how often it was changed.
-CREATE TABLE uploads (
+-- A list of participants that awaits its sender's decision. The row is deleted once it is made.
+--   file, messages: the reference to a file, or else the parts of a pasted text as a JSON array.
+--   layout: the sheet, header row and columns that the sender chose, as JSON.
+--   parsed: what was read, as JSON; NULL while the file waits to be read.
+--   shared_mailboxes: a JSON object that says, by address, whether it is shared or one person's.
+CREATE TABLE imports (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
-    file TEXT NOT NULL DEFAULT '',
-    sent_by BIGINT REFERENCES people (id),
+    sent_by BIGINT NOT NULL UNIQUE REFERENCES people (id),
     sent_at BIGINT NOT NULL,
-    state TEXT NOT NULL,
-    content TEXT NOT NULL DEFAULT '',
-    organisations TEXT NOT NULL DEFAULT '[]',
-    awaits_votes BIGINT NOT NULL DEFAULT 0 CHECK (awaits_votes IN (0, 1)),
+    file TEXT NOT NULL,
+    messages TEXT NOT NULL,
     layout TEXT NOT NULL DEFAULT '{}',
-    revision BIGINT NOT NULL DEFAULT 0,
-    CHECK (content = '' OR state = 'read')
+    parsed TEXT,
+    shared_mailboxes TEXT NOT NULL DEFAULT '{}',
+    revision BIGINT NOT NULL DEFAULT 0
 );
-CREATE INDEX uploads_waiting ON uploads (id) WHERE state = 'sent';
-CREATE INDEX uploads_undecided ON uploads (sent_at) WHERE state IN ('sent', 'read');
-CREATE INDEX uploads_by_person ON uploads (sent_by);
-CREATE INDEX uploads_awaiting_votes ON uploads (id) WHERE awaits_votes = 1;
-
--- A spreadsheet lists many people and cannot be redacted, so it is kept only until it is imported or discarded.
-CREATE TRIGGER delete_finished_upload_file AFTER UPDATE OF file ON uploads WHEN NEW.file = ''
-BEGIN
-    DELETE FROM files WHERE reference = OLD.file AND owner_id IS NOT NULL;
-END;
 
 -- =============================================================================
 -- Access

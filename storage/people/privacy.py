@@ -13,6 +13,7 @@ from typing import Any
 from bot.people.models import KnownPerson, Person
 from storage.files import FileRepository
 from storage.migrate import create_schema, list_migrations
+from storage.people.spreadsheets import ImportRepository
 from storage.sql import Repository
 
 DELETE = None
@@ -32,6 +33,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("files", "owner_id"): "owner_id = NULL, is_from_outsider = 0",
     ("form_messages", "person_id"): DELETE,
     ("identities", "person_id"): DELETE,
+    ("imports", "sent_by"): DELETE,
     ("inquiries", "person_id"): """text = '', quoted = '', letter = '', letter_subject = '',
         files = '', full_text_file = NULL, answered_at = COALESCE(answered_at, :now)""",
     ("listings", "person_id"): f"""name = NULL, position = NULL, phone = NULL, power_number = NULL,
@@ -44,7 +46,6 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("people", "id"): "name = NULL, erased_at = COALESCE(erased_at, :now)",
     ("text_targets", "person_id"): DELETE,
     ("unaddressed", "person_id"): DELETE,
-    ("uploads", "sent_by"): "state = 'dropped', content = '', file = ''",
     ("wrong_codes", "person_id"): DELETE,
 }
 """(table, column that names the person) -> DELETE, or the assignments that clear such a row.
@@ -134,6 +135,7 @@ class PrivacyRepository(Repository):
         """
         owned = [row["reference"] for row in self.list_rows("files", "owner_id", [person_id])]
         self._sql.change("keep_outsider_file_sizes_for_person", person_id=person_id)
+        ImportRepository(self._sql).delete_of_person(person_id)
         self._sql.change("erase_answers_to_person", person_id=person_id)
         self._sql.change("erase_history_of_person", id=person_id)
         self._sql.change("erase_invitation_takers", id=person_id)

@@ -1,4 +1,4 @@
-"""Uploaded spreadsheets of participants."""
+"""Lists of participants that wait to be imported, and what an import must not bring back."""
 
 from __future__ import annotations
 
@@ -8,74 +8,76 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from bot.people.spreadsheets.rules import (
-    UNDECIDED_UPLOAD_TTL,
-    Layout,
-    ParsedSheet,
-    Upload,
-    UploadState,
-)
+from bot.people.models import Organisation
+from bot.people.spreadsheets.models import IMPORT_TTL, EndedListing, Import, Layout, ParsedList
+from storage.files import FileRepository
+from storage.people.organisations import organisation_from_row
 from storage.sql import Repository, from_row
 
 
-class UploadRepository(Repository):
-    """Uploads and their parsed content, which is erased once they are decided."""
+class ImportRepository(Repository):
+    """A list names many people, so it is deleted with its file as soon as it is decided."""
 
-    def add(self, file: str, *, sent_by: int, now: datetime) -> int:
-        """Queue a file reference for parsing and return the upload's id."""
-        return int(self._sql.value("insert_upload", file=file, sent_by=sent_by, sent_at=now))
+    def add(self, sent_by: int, now: datetime, file: str, messages: Sequence[str]) -> Import:
+        """Save a list that has not been read yet, and delete the sender's earlier one."""
+        earlier = self._sql.all("delete_import_of_person", person_id=sent_by)
+        texts = json.dumps(messages, ensure_ascii=False)
+        import_id = self._sql.value("insert_import", by=sent_by, at=now, file=file, messages=texts)
+        self._delete_copies(earlier)
+        return self.get(import_id)
 
-    def get(self, upload_id: int) -> Upload:
-        return self._sql.get("get_upload", _upload_from_row, "sheet-missing", id=upload_id)
+    def get(self, import_id: int) -> Import:
+        return self._sql.get("get_import", _import_from_row, "import-gone", id=import_id)
 
-    def list_queued(self) -> list[Upload]:
-        """Return up to 20 uploads that await parsing, oldest first."""
-        return self._sql.list_of("list_queued_uploads", _upload_from_row)
+    def find_of_person(self, person_id: int) -> Import | None:
+        return self._sql.find("find_import_of_person", _import_from_row, person_id=person_id)
 
-    def list_by_person(self, person_id: int) -> list[Upload]:
-        """Return a person's uploads in any state, oldest first."""
-        return self._sql.list_of("list_uploads_by_person", _upload_from_row, person_id=person_id)
+    def list_queued(self) -> list[Import]:
+        """Return those whose file waits to be read, oldest first."""
+        return self._sql.list_of("list_queued_imports", _import_from_row)
 
-    def mark_parsed(self, upload_id: int, sheet: ParsedSheet) -> bool:
-        """Save the parsed content; return False if the upload is no longer queued."""
-        return self._sql.change("mark_upload_parsed", id=upload_id, content=sheet.to_json()) > 0
+    def save(self, pending: Import) -> None:
+        self._sql.change(
+            "update_import",
+            id=pending.id,
+            messages=json.dumps(pending.messages, ensure_ascii=False),
+            layout=json.dumps(asdict(pending.layout)),
+            parsed=pending.parsed and pending.parsed.to_json(),
+            shared_mailboxes=json.dumps(pending.shared_mailboxes, ensure_ascii=False),
+            revision=pending.revision,
+        )
 
-    def requeue(self, upload_id: int, layout: Layout) -> None:
-        """Queue a parsed upload for parsing with another layout."""
-        self._sql.change("requeue_upload", id=upload_id, layout=json.dumps(asdict(layout)))
+    def save_parsed(self, queued: Import, parsed: ParsedList) -> bool:
+        """Return False if the import has been changed or deleted since it was queued."""
+        values = {"id": queued.id, "revision": queued.revision, "parsed": parsed.to_json()}
+        return self._sql.change("update_parsed_import", **values) > 0
 
-    def finish(
-        self, upload_id: int, state: UploadState, organisation_ids: Sequence[int] = ()
-    ) -> bool:
-        """Save the final state and added organisations, and erase the upload's content.
+    def delete_of_person(self, person_id: int) -> None:
+        self._delete_copies(self._sql.all("delete_import_of_person", person_id=person_id))
 
-        Returns False if it was already imported or discarded.
-        """
-        ids = json.dumps([*organisation_ids])
-        return self._sql.change("finish_upload", id=upload_id, state=state, organisations=ids) > 0
+    def delete_expired(self, now: datetime) -> None:
+        self._delete_copies(self._sql.all("delete_expired_imports", before=now - IMPORT_TTL))
 
-    def add_console_import(self, organisation_ids: Sequence[int], now: datetime) -> int:
-        """Record a command-line import and return the upload's id.
+    def _delete_copies(self, deleted_rows: Sequence[Any]) -> None:
+        for row in deleted_rows:
+            self._sql.change("erase_import_previews", person_id=row["sent_by"])
+        FileRepository(self._sql).delete_unused(
+            [row["file"] for row in deleted_rows if row["file"]]
+        )
 
-        Organisers still have to decide on the voting rights of `organisation_ids`.
-        """
-        ids = json.dumps([*organisation_ids])
-        return int(self._sql.value("insert_console_upload", organisations=ids, now=now))
+    def list_merged_organisations(self) -> list[Organisation]:
+        return self._sql.list_of("list_merged_organisations", organisation_from_row)
 
-    def list_awaiting_vote_decision(self) -> list[Upload]:
-        """Return command-line imports whose voting rights no organiser has decided on."""
-        return self._sql.list_of("list_uploads_awaiting_votes", _upload_from_row)
-
-    def mark_votes_decided(self, upload_id: int) -> bool:
-        """Record that voting rights were decided on; return False if they already were."""
-        return self._sql.change("mark_upload_votes_decided", id=upload_id) > 0
-
-    def discard_expired(self, now: datetime) -> None:
-        """Discard undecided uploads older than UNDECIDED_UPLOAD_TTL, erasing their content."""
-        self._sql.change("discard_expired_uploads", before=now - UNDECIDED_UPLOAD_TTL)
+    def list_ended_listings(self) -> list[EndedListing]:
+        return self._sql.list_of("list_ended_listings", EndedListing)
 
 
-def _upload_from_row(row: Any) -> Upload:  # noqa: ANN401 - untyped database row
-    ids = tuple(json.loads(row["organisations"]))
-    layout = Layout(**json.loads(row["layout"]))
-    return from_row(Upload, row, state=UploadState(row["state"]), organisations=ids, layout=layout)
+def _import_from_row(row: Any) -> Import:  # noqa: ANN401 - untyped database row
+    return from_row(
+        Import,
+        row,
+        messages=json.loads(row["messages"]),
+        layout=Layout(**json.loads(row["layout"])),
+        parsed=row["parsed"] and ParsedList.from_json(row["parsed"]),
+        shared_mailboxes=json.loads(row["shared_mailboxes"]),
+    )

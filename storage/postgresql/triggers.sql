@@ -14,12 +14,3 @@ CREATE TRIGGER journal_is_never_updated BEFORE UPDATE ON journal FOR EACH ROW
 EXECUTE FUNCTION journal_is_append_only();
 CREATE TRIGGER journal_is_never_deleted BEFORE DELETE OR TRUNCATE ON journal FOR EACH STATEMENT
 EXECUTE FUNCTION journal_is_append_only();
-
-CREATE FUNCTION delete_finished_upload_file() RETURNS trigger LANGUAGE plpgsql AS $$
-BEGIN
-    DELETE FROM files WHERE reference = OLD.file AND owner_id IS NOT NULL;
-    RETURN NULL;
-END $$;
-CREATE TRIGGER delete_finished_upload_file AFTER UPDATE OF file ON uploads FOR EACH ROW
-WHEN (NEW.file = '')
-EXECUTE FUNCTION delete_finished_upload_file();

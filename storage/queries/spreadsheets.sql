@@ -1,48 +1,53 @@
--- name: insert_upload$
--- Queue a spreadsheet for parsing.
-INSERT INTO uploads (file, sent_by, sent_at, state) VALUES (:file, :sent_by, :sent_at, 'sent') RETURNING id;
+-- name: insert_import$
+-- Returns the id.
+INSERT INTO imports (sent_by, sent_at, file, messages) VALUES (:by, :at, :file, :messages) RETURNING id;
 
--- name: get_upload^
--- An upload in any state.
-SELECT * FROM uploads WHERE id = :id;
+-- name: get_import^
+-- No row once it has been imported, discarded or replaced.
+SELECT * FROM imports WHERE id = :id;
 
--- name: list_queued_uploads
--- Uploads that await parsing, oldest first.
-SELECT * FROM uploads WHERE state = 'sent' ORDER BY id LIMIT 20;
+-- name: find_import_of_person^
+-- There is at most one.
+SELECT * FROM imports WHERE sent_by = :person_id;
 
--- name: list_uploads_by_person
--- Oldest first.
-SELECT * FROM uploads WHERE sent_by = :person_id ORDER BY id;
+-- name: list_queued_imports
+-- Files that wait to be read, oldest first.
+-- Full scan: at most one row for each organiser.
+SELECT * FROM imports WHERE parsed IS NULL ORDER BY id;
 
--- name: mark_upload_parsed!
--- Changes no row if the upload is no longer queued.
-UPDATE uploads SET state = 'read', content = :content WHERE id = :id AND state = 'sent';
+-- name: update_import!
+-- Everything that its sender can change.
+UPDATE imports
+SET messages = :messages, layout = :layout, parsed = :parsed, shared_mailboxes = :shared_mailboxes, revision = :revision
+WHERE id = :id;
 
--- name: requeue_upload!
--- Queue a parsed upload for parsing with another layout.
-UPDATE uploads SET state = 'sent', content = '', layout = :layout, revision = revision + 1
-WHERE id = :id AND state = 'read';
+-- name: update_parsed_import!
+-- Changes no row if another layout has been chosen meanwhile.
+UPDATE imports SET parsed = :parsed WHERE id = :id AND revision = :revision AND parsed IS NULL;
 
--- name: finish_upload!
--- Mark an upload as imported or discarded and erase its content. Changes no row if already finished.
-UPDATE uploads SET state = :state, content = '', file = '', organisations = :organisations
-WHERE id = :id AND state IN ('sent', 'read');
+-- name: delete_import_of_person
+-- Returns the file, which is to be deleted too.
+DELETE FROM imports WHERE sent_by = :person_id RETURNING sent_by, file;
 
--- name: insert_console_upload$
--- Record a command-line import, so that organisers can decide on voting rights.
-INSERT INTO uploads (sent_at, state, organisations, awaits_votes)
-VALUES (:now, 'kept', :organisations, CASE :organisations WHEN '[]' THEN 0 ELSE 1 END) RETURNING id;
+-- name: delete_expired_imports
+-- Returns the files, which are to be deleted too.
+-- Full scan: at most one row for each organiser.
+DELETE FROM imports WHERE sent_at < :before RETURNING sent_by, file;
 
--- name: list_uploads_awaiting_votes
--- Command-line imports whose voting rights are undecided.
--- Full scan: partial index of pending rows.
-SELECT * FROM uploads WHERE awaits_votes = 1 ORDER BY id;
+-- name: list_merged_organisations
+-- A list may still have the name of a duplicate.
+-- Full scan: an import compares its rows with every organisation.
+SELECT * FROM organisations WHERE merged_into_id IS NOT NULL ORDER BY id;
 
--- name: mark_upload_votes_decided!
--- Changes no row if another organiser has already decided.
-UPDATE uploads SET awaits_votes = 0 WHERE id = :id AND awaits_votes = 1;
+-- name: list_ended_listings
+-- With the name and address that each person has now.
+-- Full scan: an import compares its rows with everybody.
+SELECT r.organisation_id, COALESCE(r.name, p.name) AS name, i.address AS email
+FROM listings r
+JOIN people p ON p.id = r.person_id
+LEFT JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
+WHERE r.ended_at IS NOT NULL ORDER BY r.id;
 
--- name: discard_expired_uploads!
--- Undecided uploads contain personal data and must not be stored indefinitely.
-UPDATE uploads SET state = 'dropped', content = '', file = ''
-WHERE state IN ('sent', 'read') AND sent_at < :before;
+-- name: erase_import_previews!
+-- The preview that was sent to somebody has the rows of their list.
+UPDATE outbox SET body = '' WHERE person_id = :person_id AND subject_type = 'import' AND finished_at IS NOT NULL;

@@ -8,7 +8,7 @@ from typing import Any
 from xlsxwriter import Workbook
 
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
-from bot.people.spreadsheets.rules import Layout
+from bot.people.spreadsheets.models import Layout
 
 HEADER = ("Название", "ИНН")
 
@@ -27,7 +27,7 @@ def make_workbook(*rows: tuple[Any, ...], distant_cell: tuple[int, int]) -> byte
 async def test_million_empty_rows_are_skipped() -> None:
     content = make_workbook(HEADER, ("ООО «Ромашка»", 5499000018), distant_cell=(1_048_575, 3))
     listing = await parse_in_subprocess(content, Layout())
-    assert [entry.inn for entry in listing.entries] == ["5499000018"]
+    assert [entry.values["inn"] for entry in listing.entries] == ["5499000018"]
 
 
 async def test_sheet_over_the_memory_limit_is_reported_as_too_large() -> None:
@@ -35,15 +35,3 @@ async def test_sheet_over_the_memory_limit_is_reported_as_too_large() -> None:
         make_workbook(HEADER, distant_cell=(1_048_575, 1_000)), Layout()
     )
     assert listing.fault == "too_large"
-
-
-async def test_progress_is_reported_every_hundred_rows() -> None:
-    progress: list[tuple[int, int]] = []
-    rows = "".join(f"ООО «{number}»;{number}\r\n" for number in range(250))
-    listing = await parse_in_subprocess(
-        f"Название;ИНН\r\n{rows}".encode(),
-        Layout(),
-        lambda done, total: progress.append((done, total)),
-    )
-    assert progress == [(100, 250), (200, 250), (250, 250)]
-    assert len({flaw.row for flaw in listing.flaws}) == 250

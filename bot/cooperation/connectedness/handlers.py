@@ -14,6 +14,7 @@ from bot.cooperation.links.forms import parse_percent, past_date_question
 from bot.cooperation.links.rules import Link
 from bot.cooperation.links.views import summary_text
 from bot.people.non_responders.views import non_responders_button
+from bot.people.spreadsheets.exports import export_file_screen
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft, Form

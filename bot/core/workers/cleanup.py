@@ -83,6 +83,7 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     store.free_messages.delete_expired(now)
     store.drafts.delete_expired_submissions(now)
     store.drafts.delete_expired_unchanged(now)
+    store.imports.delete_expired(now)
     store.live_cards.delete_expired(now)
     store.outbox.purge(now)
     store.use(ApplicationRepository).erase_expired_answers(now)

@@ -18,6 +18,9 @@ from bot.documents.library.rules import DocumentUpload, Reading, version_to_comp
 from bot.documents.library.services import save_version
 from bot.documents.review.services import save_returned_file
 from bot.documents.word.rules import Readability, WordContent
+from bot.people.spreadsheets.models import Import, ParsedList
+from bot.people.spreadsheets.services import save_parse_result
+from bot.reports.spreadsheet_reader import UnreadableReason
 from bot.threads import run_in_thread, wait_for_event
 from bot.ui.app_context import AppContext
 from bot.ui.request import Context
@@ -49,10 +52,10 @@ class UploadKind(Generic[U, R]):
     """The result that is saved if saving the real one raises."""
 
 
-async def _read_spreadsheet(database: Database, read_file: ReadFile, upload: Upload) -> ParsedSheet:
-    content = await read_file(upload.file)
+async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Import) -> ParsedList:
+    content = await read_file(queued.file)
     settings = await database.read(lambda store: store.cluster_settings.get())
-    return await parse_in_subprocess(content, upload.layout, phone_region=settings.phone_region)
+    return await parse_in_subprocess(content, queued.layout, phone_region=settings.phone_region)
 
 
 async def _read_document(
@@ -86,6 +89,13 @@ def _save_document(context: Context, upload: DocumentUpload, reading: Reading) -
 
 
 _KINDS: tuple[UploadKind[Any, Any], ...] = (
+    UploadKind(
+        lambda store: store.imports.list_queued(),
+        _read_spreadsheet,
+        save_parse_result,
+        lost=ParsedList(fault="lost"),
+        broken=ParsedList(fault=UnreadableReason.BROKEN),
+    ),
     UploadKind(
         lambda store: store.document_uploads.list_queued(),
         _read_document,

@@ -220,7 +220,9 @@ def export_rsvps(context: Context, language: Language) -> Table:
         rsvps = store.rsvps.list_current(meeting.id, (seat.organisation_id for seat in seats))
         for seat in seats:
             rsvp = rsvps.get(seat.organisation_id)
-            status = translate(Text("sheet-is-votes" if seat.votes else "sheet-is-observes"))
+            status = translate(
+                Text("sheet-status-votes" if seat.votes else "sheet-status-observes")
+            )
             answer = Text(f"meeting-answer-{rsvp.answer}" if rsvp else "table-reply-none")
             source = translate(response_source_text(rsvp.source)) if rsvp and rsvp.source else ""
             rows.append((meeting.title, seat.name, status, translate(answer), source))

@@ -133,6 +133,12 @@ def _describe_names(short_name: str, full_name: str) -> tuple[str, frozenset[str
     return forms[0] or forms[1], frozenset(name.replace(" ", "") for name in names)
 
 
+def sameness_keys(details: OrganisationDetails) -> set[str]:
+    """Return keys for an index: `is_same` can hold only for records that share one."""
+    _form, names = _describe_names(details.short_name, details.full_name)
+    return {*names, *filter(None, (details.inn, details.ogrn))}
+
+
 def find_same(
     details: OrganisationDetails, organisations: Iterable[Organisation]
 ) -> Organisation | None:

@@ -1,92 +1,130 @@
-"""Tables of the confirmed participants, their representatives and their open tasks."""
+"""Spreadsheets to download. The table of participants is also the template of an import."""
 
 from __future__ import annotations
 
-from dataclasses import asdict
+from collections.abc import Callable, Sequence
 from functools import partial
 
+from bot.home.menu.views import menu_button
 from bot.home.my_tasks import list_organisation_tasks
-from bot.people.organisations.rules import Organisation, Representative
+from bot.people import callbacks
+from bot.people.models import Listing, Organisation
 from bot.people.spreadsheets import views
-from bot.people.spreadsheets.rules import COLUMN_CHOICES, COLUMNS, CONTACT_COLUMNS, OBSERVES, VOTES
-from bot.reports.spreadsheet_writer import Table
+from bot.people.spreadsheets.cells import CHOICES
+from bot.people.spreadsheets.models import COLUMNS
+from bot.refusal import Refusal
+from bot.reports.spreadsheet_writer import Table as Sheet
+from bot.reports.spreadsheet_writer import render_xlsx
+from bot.ui.feature import Feature
 from bot.ui.i18n import Language
-from bot.ui.parsing.phone_and_email import phone_text
-from bot.ui.request import Context
-from bot.ui.screen import Text
+from bot.ui.permissions import Permission
+from bot.ui.request import Context, Request
+from bot.ui.routing import Routes
+from bot.ui.screen import Button, Heading, LazyFile, Row, Screen, Table, Text, screen
+
+routes = Routes(Permission.MANAGE)
+
+Translate = Callable[[Text], str]
+_CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
 
-def get_translator(context: Context, language: Language) -> views.Translator:
-    return partial(context.app.renderer.translator.to_plain_text, language=language)
+@routes.page(callbacks.ExportParticipants, path="/spreadsheets", menu=("menu-tables", 11))
+def show_exports(request: Request) -> Screen:
+    names = sorted(request.app.features.exports, key=lambda name: name != "participants")
+    directory = Button(Text("menu-participants"), callbacks.ShowDirectory())
+    return screen(
+        Heading(Text("tables")),
+        Text("tables-details"),
+        Table(names, lambda name: Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name))),
+        buttons=[views.import_button(), directory.as_back()],
+        source=callbacks.ExportParticipants(),
+    )
 
 
-def participants_table(context: Context, language: Language) -> Table:
-    """Return a row per organisation with its first person. It can be imported again."""
-    translate = get_translator(context, language)
-    rows = []
+@routes.page(callbacks.DownloadExport)
+def download_export(request: Request, name: callbacks.ExportName) -> Screen:
+    build_table = request.app.features.exports.get(name)
+    if build_table is None:
+        raise Refusal("table-missing")
+    return export_file_screen(build_table(request, request.language))
+
+
+def export_file_screen(table: Sheet) -> Screen:
+    """Return a screen with the table attached as `<title> <DD.MM.YYYY>.xlsx`."""
+    file = LazyFile(f"{table.title} {table.created_at:%d.%m.%Y}.xlsx", partial(render_xlsx, table))
+    text = Text.of("table-ready", title=table.title, rows=len(table.rows))
+    return Screen((text, file), (menu_button(),))
+
+
+def participants_table(context: Context, language: Language, *, everybody: bool = False) -> Sheet:
+    """Return a row per participant with its first person. Importing it again changes nothing.
+
+    With `everybody`, each further person has a row that repeats what identifies the organisation.
+    """
+    translate, rows = _translator(context, language), []
     for organisation, people in _list_participants(context):
-        values = asdict(organisation.details)
-        values["votes"] = VOTES if organisation.votes else OBSERVES
-        values.update(zip(CONTACT_COLUMNS, _first_person_cells(people, translate), strict=True))
-        for key, choices in COLUMN_CHOICES.items():
-            if values[key] in choices:
-                values[key] = translate(views.cell_value_text(key, values[key]))
-        rows.append(tuple(values[key] for key in COLUMNS))
-    return views.importable_table(Text("table-participants"), rows, translate, context.local_now)
+        first = {**vars(organisation.details), "status": organisation.status}
+        first |= vars(people[0]) if people else {}
+        rows.append(_to_cells(COLUMNS, first, translate))
+        identity = {key: first[key] for key in ("short_name", "inn", "ogrn")}
+        if everybody:
+            rows += [_to_cells(COLUMNS, identity | vars(each), translate) for each in people[1:]]
+    choices = {
+        COLUMNS.index(column): tuple(translate(Text(label)) for label in labels.values())
+        for column, labels in CHOICES.items()
+    }
+    title, choices_title = translate(Text("table-participants")), translate(Text("sheet-values"))
+    header = _to_headings(COLUMNS, translate)
+    return Sheet(title, header, tuple(rows), context.local_now, choices, choices_title)
 
 
-def representatives_table(context: Context, language: Language) -> Table:
-    """Return a row per representative or contact. It can be imported again."""
-    translate = get_translator(context, language)
-    header = views.column_headings(("short_name", "inn", *CONTACT_COLUMNS), translate)
-    header += (translate(Text("table-standing")), translate(Text("table-valid-until")))
-    rows = []
-    for organisation, people in _list_participants(context):
-        details = organisation.details
-        for person in people:
-            is_contact = person.is_contact
-            status = "contact" if is_contact else "main" if person.is_voting else "deputy"
-            label = translate(Text(f"table-standing-{status}"))
-            cells = (details.short_name, details.inn, *_person_cells(person, translate))
-            rows.append((*cells, label, person.authority.valid_until))
-    return Table(translate(Text("table-representatives")), header, tuple(rows), context.local_now)
-
-
-def organisation_tasks_table(context: Context, language: Language) -> Table:
+def organisation_tasks_table(context: Context, language: Language) -> Sheet:
     """Return a row per open task, with its deadline and the organisation's first person."""
-    translate = get_translator(context, language)
-    header = views.column_headings(("short_name",), translate)
+    translate, participants = _translator(context, language), _list_participants(context)
+    header = _to_headings(["short_name"], translate)
     header += (translate(Text("table-task")), translate(Text("table-until")))
-    header += views.column_headings(CONTACT_COLUMNS, translate)
-    participants = _list_participants(context)
+    header += _to_headings(_CONTACT_COLUMNS, translate)
     tasks = list_organisation_tasks(context, [organisation.id for organisation, _ in participants])
     rows = []
     for organisation, people in participants:
-        contact = _first_person_cells(people, translate)
+        contact = _to_cells(_CONTACT_COLUMNS, vars(people[0]) if people else {}, translate)
         for task in tasks[organisation.id]:
             text = translate(task.text)
-            description = text[:1].upper() + text[1:]
             deadline = task.deadline and task.deadline.astimezone(context.app.zone)
-            rows.append((organisation.name, description, deadline, *contact))
-    title = translate(Text("table-tasks"))
-    return Table(title, header, tuple(rows), context.local_now)
+            rows.append((organisation.name, text[:1].upper() + text[1:], deadline, *contact))
+    return Sheet(translate(Text("table-tasks")), header, tuple(rows), context.local_now)
 
 
-def _list_participants(context: Context) -> list[tuple[Organisation, list[Representative]]]:
-    people = context.store.organisations.list_representatives_by_organisation()
-    return [
-        (organisation, people.get(organisation.id, []))
-        for organisation in context.store.organisations.list_all()
-        if organisation.is_confirmed
-    ]
+def _translator(context: Context, language: Language) -> Translate:
+    return partial(context.app.renderer.translator.to_plain_text, language=language)
 
 
-def _first_person_cells(
-    people: list[Representative], translate: views.Translator
-) -> list[str | None]:
-    return _person_cells(people[0], translate) if people else [None] * len(CONTACT_COLUMNS)
+def _list_participants(context: Context) -> list[tuple[Organisation, list[Listing]]]:
+    people = context.store.listings.list_by_organisation()
+    organisations = context.store.organisations.list_all()
+    return [(each, people.get(each.id, [])) for each in organisations if each.is_participant]
 
 
-def _person_cells(person: Representative, translate: views.Translator) -> list[str | None]:
-    phone = translate(phone_text(person.phone)) if person.phone else None
-    return [person.name, person.position, phone, person.email]
+def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...]:
+    return tuple(translate(views.heading(column)) for column in columns)
+
+
+def _to_cells(
+    columns: Sequence[str], values: dict[str, str | None], translate: Translate
+) -> tuple[str | None, ...]:
+    def to_cell(column: str) -> str | None:
+        value = values.get(column)
+        is_worded = column in CHOICES or column == "phone"
+        return translate(views.cell_text(column, value)) if value and is_worded else value
+
+    return tuple(map(to_cell, columns))
+
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        exports={
+            "participants": partial(participants_table, everybody=True),
+            "tasks": organisation_tasks_table,
+        }
+    )
+)

@@ -1,667 +1,459 @@
-"""The parsed participants spreadsheet and its comparison with existing organisations."""
+"""Compares a parsed list with the participants, and plans what importing it adds.
+
+An import only adds and completes. It never overwrites a value, and never brings back a former
+participant or somebody whose listing was ended.
+"""
 
 from __future__ import annotations
 
-import json
-import re
-from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import asdict, dataclass, field, replace
-from datetime import datetime, timedelta
-from enum import StrEnum
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from hashlib import blake2b
-from typing import Any
+from itertools import combinations
 
-from bot.legal_forms import abbreviate_legal_form, find_legal_form, is_abbreviation
-from bot.people.applications.rules import is_entrepreneur
-from bot.people.organisations.rules import (
-    CLUSTER_ROLES,
-    ENTREPRENEUR,
-    LEGAL_FORMS,
+from bot.legal_forms import find_legal_form
+from bot.people.listings import rules as listing_rules
+from bot.people.listings.rules import is_same_name
+from bot.people.models import (
+    Listing,
+    ListingDetails,
+    ListingRole,
     Organisation,
     OrganisationDetails,
-    Representative,
+    OrganisationStatus,
 )
-from bot.people.spreadsheets.names import are_compatible, are_identical, split_name
-from bot.text_folding import fold_case, fold_words
-
-NAME_COLUMNS = frozenset({"short_name", "full_name"})
-"""A sheet needs one of these."""
-
-CONTACT_COLUMNS = ("name", "position", "phone", "email")
-
-ContactFields = Mapping[str, str]
-"""A contact person's non-empty values, keyed by CONTACT_COLUMNS."""
-
-ORGANISATION_COLUMNS = tuple(OrganisationDetails.__dataclass_fields__)
-
-OBSERVES = "observes"
-VOTES = "votes"
-CHOICE_LABEL_PREFIXES = {
-    "legal_form": "legal-form",
-    "cluster_role": "cluster-role",
-    "votes": "sheet-is",
-}
-"""For each choice column, the prefix of the locale keys `<prefix>-<value>`."""
-
-EXAMPLE_INN = "0012345673"
-"""Identifies the template's example row. No real INN has the region code 00."""
-
-
-OrganisationWithPeople = tuple[Organisation, Sequence[Representative]]
-
-UNDECIDED_UPLOAD_TTL = timedelta(days=7)
-
-COLUMNS = (
-    "short_name",
-    "full_name",
-    "inn",
-    "ogrn",
-    "kpp",
-    "legal_form",
-    "cluster_role",
-    "specialisation",
-    "offers",
-    "needs",
-    "address",
-    "votes",
-    *CONTACT_COLUMNS,
+from bot.people.organisations import rules as organisation_rules
+from bot.people.organisations.rules import find_same, sameness_keys
+from bot.people.spreadsheets.models import (
+    NAME_COLUMNS,
+    ORGANISATION_COLUMNS,
+    EndedListing,
+    Entry,
+    Note,
 )
-"""Keys of all supported columns, in the order of the template and the export."""
+from bot.text_folding import fold_words
 
-COLUMN_CHOICES = {
-    "legal_form": LEGAL_FORMS,
-    "cluster_role": CLUSTER_ROLES,
-    "votes": (VOTES, OBSERVES),
-}
-
-
-def choice_labels(translate: Callable[[str], str]) -> dict[str, dict[str, str]]:
-    """Return `{column key: {stored value: label}}`, given a function that translates a key."""
-    return {
-        key: {value: translate(f"{CHOICE_LABEL_PREFIXES[key]}-{value}") for value in values}
-        for key, values in COLUMN_CHOICES.items()
-    }
+_LISTED_FIELDS = ("name", "position", "phone", "email")
+_ENTREPRENEUR_INN_DIGITS = 12
 
 
 @dataclass(frozen=True)
-class Entry:
-    """An organisation parsed from the spreadsheet.
+class Holder:
+    """Whoever already has an address of the list."""
 
-    Field names are stored as JSON, and the class name is part of `ImportPlan.fingerprint`.
-    """
-
-    row: int
-    """Number of its first row in the sheet."""
-    answers: Mapping[str, str]
-    """Parsed values by column key; empty cells are omitted."""
-    is_guessed: bool = False
-    """Whether the short name was derived from a longer name."""
-    more: tuple[ContactFields, ...] = ()
-    """Contacts from further rows of the same organisation."""
-    invalid_inn: str = ""
-    """The text of an INN cell that failed validation."""
-
-    @property
-    def inn(self) -> str | None:
-        return self.answers.get("inn")
-
-    @property
-    def name(self) -> str:
-        return self.answers["short_name"]
-
-    @property
-    def name_key(self) -> str:
-        """The name as it is compared; the full one if the short name was cut."""
-        is_cut = self.name.endswith("…")
-        return _normalise(self.answers.get("full_name", self.name) if is_cut else self.name)
-
-    @property
-    def contacts(self) -> tuple[ContactFields, ...]:
-        """The contact people from all of the organisation's rows."""
-        first = {key: self.answers[key] for key in CONTACT_COLUMNS if self.answers.get(key)}
-        return (*([first] if first else []), *self.more)
-
-    @property
-    def is_observer(self) -> bool:
-        """Whether it joins without a vote, which is the default for public authorities."""
-        participation = self.answers.get("votes", "")
-        return participation == OBSERVES or (
-            not participation and details_from_entry(self).cluster_role == "authority"
-        )
-
-
-@dataclass(frozen=True)
-class CellNote:
-    """Why a cell is invalid or was altered."""
-
-    row: int
-    name: str
-    """Name of the organisation in that row, or ""."""
-    column: str
-    typed: str
-    """The cell's text; "" if a required value is missing."""
-    why: str
-    """Locale key of the explanation."""
-    details: Mapping[str, str | int] = field(default_factory=dict)
-    """Variables of that message."""
-
-    @property
-    def rejects_row(self) -> bool:
-        """Whether this error leaves out the whole row and not just the cell."""
-        return self.column == "short_name" or self.why == "list-wrong-repeated"
-
-
-@dataclass(frozen=True)
-class RawRow:
-    """An unparsed row, returned to the user for correction."""
-
-    row: int
-    typed: Mapping[str, str]
-    """Cell texts by column key."""
-
-
-@dataclass(frozen=True)
-class Layout:
-    """How to read a file; None leaves it to the parser."""
-
-    sheet: int | None = None
-    """1-based position among the visible, non-empty sheets."""
-    header_row: int | None = None
-    """0 if the sheet has no headings."""
-    columns: Sequence[tuple[int, str | None]] = ()
-    """The user's corrections, oldest first: (column number, column key or None to leave it out)."""
-    excluded_rows: Sequence[int] = ()
-    """Numbers of the rows that the user has left out."""
-
-    def override(self, guessed: Mapping[int, str]) -> dict[int, str]:
-        """Apply the corrections to keys by column number. A key leaves its former columns."""
-        keys = dict(guessed)
-        for number, key in self.columns:
-            keys = {other: old for other, old in keys.items() if other != number and old != key}
-            if key:
-                keys[number] = key
-        return keys
-
-
-@dataclass(frozen=True)
-class Column:
-    """A column of the file as it was understood."""
-
-    number: int
-    """Counted from 1."""
-    heading: str
-    sample: str
-    """The start of its first value."""
-    key: str | None
-    """One of COLUMNS; None if the column is left out."""
-
-
-@dataclass(frozen=True)
-class ParsedSheet:
-    """The result of parsing a participants spreadsheet."""
-
-    entries: tuple[Entry, ...] = ()
-    """The organisations that can be imported, without their invalid cells."""
-    flaws: tuple[CellNote, ...] = ()
-    """The cells that failed validation."""
-    fault: str = ""
-    """Why no row was parsed, as in the locale key `sheet-unreadable-<fault>`, or ""."""
-    faulty: tuple[RawRow, ...] = ()
-    """The rows that have an invalid cell."""
-    altered: tuple[CellNote, ...] = ()
-    """The cells that are imported with another value than the file has."""
-    layout: Layout = field(default_factory=Layout)
-    """The layout that was used, including the guessed sheet and header row."""
-    sheet_names: tuple[str, ...] = ()
-    """Empty if the file could not be read, or was parsed by a version that did not keep it."""
-    columns: tuple[Column, ...] = ()
-    top_rows: tuple[tuple[int, str], ...] = ()
-    """Number and start of each of the first rows, among which the user can pick the header."""
-    skipped: tuple[tuple[int, str], ...] = ()
-    """Number and start of each row that is no organisation, such as a title or a total."""
-    has_two_header_rows: bool = False
-
-    def to_json(self) -> str:
-        return json.dumps(asdict(self), ensure_ascii=False)
-
-    @classmethod
-    def from_json(cls, text: str) -> ParsedSheet:
-        fields = json.loads(text)
-        layout = Layout(**fields["layout"])
-        corrections = tuple((number, key) for number, key in layout.columns)
-        return cls(
-            tuple(Entry(**item | {"more": tuple(item["more"])}) for item in fields["entries"]),
-            tuple(CellNote(**item) for item in fields["flaws"]),
-            fields["fault"],
-            tuple(RawRow(**item) for item in fields["faulty"]),
-            tuple(CellNote(**item) for item in fields["altered"]),
-            replace(layout, columns=corrections, excluded_rows=tuple(layout.excluded_rows)),
-            tuple(fields["sheet_names"]),
-            tuple(Column(**item) for item in fields["columns"]),
-            tuple(map(tuple, fields["top_rows"])),
-            tuple(map(tuple, fields["skipped"])),
-            fields["has_two_header_rows"],
-        )
-
-
-def merge_repeated_entries(
-    rows: Sequence[Entry],
-) -> tuple[list[Entry], list[CellNote], list[CellNote]]:
-    """Merge rows with the same INN or, where it is missing, the same name.
-
-    A later row adds contacts and missing values. Returns the merged entries, a note for each merged
-    row, and an error for each row that is left out because it contradicts an earlier one.
-    """
-    inn_by_name = {row.name_key: row.inn for row in rows if row.inn}
-    entries: dict[str, Entry] = {}
-    merges, errors = [], []
-    for row in rows:
-        identity = row.inn or inn_by_name.get(row.name_key, row.name_key)
-        if row.invalid_inn:
-            identity = f"{row.name_key} {row.invalid_inn}"
-        first = entries.setdefault(identity, row)
-        if first is row:
-            continue
-        values = {key: value for key, value in row.answers.items() if key not in CONTACT_COLUMNS}
-        answers = {**values, **first.answers}
-        key, details = "inn" if row.inn else "short_name", {"row": first.row}
-        note = CellNote(row.row, row.name, key, values[key], "list-altered-merged", details)
-        if all(_is_same_text(answers[key], value) for key, value in values.items()):
-            contacts = [contact for contact in row.contacts if contact not in first.contacts]
-            entries[identity] = replace(first, answers=answers, more=(*first.more, *contacts))
-            merges.append(note)
-        else:
-            errors.append(replace(note, why="list-wrong-repeated"))
-    return list(entries.values()), merges, errors
-
-
-def details_from_entry(entry: Entry) -> OrganisationDetails:
-    """Build a new organisation's details from an entry.
-
-    A missing full name, legal form or public authority's role is inferred; the rest stay empty.
-    """
-    values = {key: entry.answers.get(key) for key in ORGANISATION_COLUMNS}
-    values["full_name"] = values["full_name"] or values["short_name"]
-    guessed = ENTREPRENEUR if is_entrepreneur(entry.answers) else find_legal_form(entry.name)
-    values["legal_form"] = values["legal_form"] or guessed
-    if values["legal_form"] == "authority":
-        values["cluster_role"] = values["cluster_role"] or "authority"
-    return OrganisationDetails(**{key: value for key, value in values.items() if value})
-
-
-class UploadState(StrEnum):
-    """The processing stage of an uploaded spreadsheet. The values are stored."""
-
-    QUEUED = "sent"
-    PARSED = "read"
-    IMPORTED = "kept"
-    DISCARDED = "dropped"
-
-
-@dataclass(frozen=True)
-class Upload:
-    """An uploaded spreadsheet of participants."""
-
-    id: int
-    file: str
-    """The channel's reference to the file; cleared once the upload is decided."""
-    sent_by: int | None
-    """The uploader's person id; None for a command-line import."""
-    sent_at: datetime
-    state: UploadState
-    content: str
-    """The `ParsedSheet` as JSON while the state is PARSED, otherwise ""."""
-    organisations: tuple[int, ...] = ()
-    """Ids of organisations that the import added."""
-    layout: Layout = field(default_factory=Layout)
-    revision: int = 0
-    """How many times the user has changed the layout."""
-
-    @property
-    def sheet(self) -> ParsedSheet:
-        return ParsedSheet.from_json(self.content)
-
-
-@dataclass(frozen=True)
-class FieldChange:
-    """A value in the spreadsheet that differs from the stored one."""
-
-    column: str
-    before: str
-    after: str
-    representative_name: str | None = None
-    """Set if the change overwrites details that this representative entered."""
-
-
-@dataclass(frozen=True)
-class FormerPerson:
-    """Someone who was dismissed from an organisation, resigned or had their data erased."""
-
-    organisation_id: int
     name: str | None
-    email: str | None
-    is_erased: bool
-
-    def has_name_of(self, contact: ContactFields) -> bool:
-        return are_compatible(contact.get("name"), self.name)
-
-    def may_be(self, contact: ContactFields) -> bool:
-        """Compare names and emails. Nothing is known of an erased person, so anyone may be them."""
-        has_email = "email" in contact and _is_same_text(contact["email"], self.email)
-        return self.is_erased or has_email or self.has_name_of(contact)
+    is_shared_mailbox: bool = False
+    has_signed_in: bool = False
+    is_organiser: bool = False
 
 
 @dataclass(frozen=True)
-class ContactUpdate:
-    """What an import does with one of an organisation's contact rows."""
+class Register:
+    """What the cluster knows before the import."""
 
-    values: ContactFields
-    """The whole row for a new person; only what differs for a known one."""
-    person: Representative | None = None
-    """The known person whom the row updates or replaces."""
-    is_replacement: bool = False
-    """Whether the row is somebody else, who takes the place of `person`."""
+    organisations: Sequence[Organisation] = ()
+    """Present, former and merged ones."""
+    listings: Mapping[int, Sequence[Listing]] = field(default_factory=dict)
+    """By organisation id."""
+    ended: Sequence[EndedListing] = ()
+    holders: Mapping[str, Holder] = field(default_factory=dict)
+    """By lower-case address."""
+
+
+@dataclass
+class PersonPlan:
+    """One of an organisation's people, as they will be after the import."""
+
+    row: int
+    """The first row that names them; 0 if none does."""
+    details: ListingDetails
+    role: ListingRole | None
+    listing: Listing | None = None
+    """None for somebody new."""
+    is_shared_mailbox: bool = False
 
     @property
-    def changes(self) -> list[FieldChange]:
-        """The lines of the preview, in which a new person has only their name."""
-        person, values = self.person, self.values
-        if person is None:
-            shown = {"name": values["name"]} if "name" in values else values
-            return [FieldChange(key, "", value) for key, value in shown.items()]
-        owner = None if person.is_contact else person.name
-        return [
-            FieldChange(key, getattr(person, key) or "", values.get(key, ""), owner)
-            for key in (CONTACT_COLUMNS if self.is_replacement else values)
-            if not _is_same_text(getattr(person, key), values.get(key))
-        ]
+    def address(self) -> str:
+        return (self.details.email or "").lower()
+
+    @property
+    def filled(self) -> list[str]:
+        """The fields that an existing listing gains."""
+        old = self.listing.details if self.listing else self.details
+        return [key for key in _LISTED_FIELDS if getattr(old, key) != getattr(self.details, key)]
 
 
-@dataclass(frozen=True)
-class OrganisationUpdate:
-    """The changes that an import would make to an existing participant."""
+@dataclass
+class OrganisationPlan:
+    """An organisation of the list, as it will be after the import."""
 
-    entry: Entry
     organisation: Organisation
-    changes: tuple[FieldChange, ...]
-    contacts: tuple[ContactUpdate, ...] = field(default=(), repr=False)
+    """A new one has a provisional id."""
+    stored: Organisation | None
+    people: list[PersonPlan]
+    rows: list[Entry] = field(default_factory=list)
+    notes: list[tuple[int, Note]] = field(default_factory=list)
+    """Each with the number of its row."""
+
+    @property
+    def filled(self) -> list[str]:
+        """The fields that an existing organisation gains."""
+        old, new = vars((self.stored or self.organisation).details), vars(self.organisation.details)
+        return [key for key in ORGANISATION_COLUMNS if old[key] != new[key]]
+
+    @property
+    def is_completed(self) -> bool:
+        gains_people = any(person.filled or not person.listing for person in self.people)
+        return bool(self.stored and (self.filled or gains_people))
+
+    def note_kept(self, row: int, column: str, kept: str | None, cell: str | None) -> None:
+        """Note that a value stays although the row has a really different one."""
+        if kept and cell and fold_words(kept) != fold_words(cell):
+            self.notes.append((row, Note("kept", column, {"value": kept, "cell": cell})))
 
 
 @dataclass(frozen=True)
-class ImportPlan:
-    """What importing a spreadsheet would change."""
+class AddressQuestion:
+    """Whether an address is one person's or a shared mailbox, with the answer in force."""
 
-    new: tuple[Entry, ...] = ()
-    updates: tuple[OrganisationUpdate, ...] = ()
-    unchanged_count: int = 0
-    inactive_names: tuple[str, ...] = ()
-    """Names of known organisations that are skipped as no longer participating."""
-    ambiguous_names: tuple[str, ...] = ()
-    """Names of entries that are skipped because they cannot be paired with one organisation."""
-    skipped_contacts: tuple[tuple[str, ContactFields], ...] = ()
-    """Contacts that may be a `FormerPerson`, each after the name of its organisation."""
+    address: str
+    names: Sequence[str]
+    """The holder's first, who is the person if they are all one."""
+    holder: Holder
+    is_shared: bool
 
     @property
-    def fingerprint(self) -> str:
-        """A 12-character hash by which the confirm button detects an outdated preview."""
-        return blake2b(repr((self.new, self.updates)).encode(), digest_size=6).hexdigest()
+    def digest(self) -> int:
+        """Stands for the address in a button."""
+        return _digest(self.address)
 
 
-def build_import_plan(
-    entries: Sequence[Entry],
-    existing: Sequence[OrganisationWithPeople],
-    former_people: Sequence[FormerPerson] = (),
-) -> ImportPlan:
-    """Sort entries into new, changed, unchanged, inactive and ambiguous organisations.
+@dataclass(frozen=True)
+class Plan:
+    organisations: Sequence[OrganisationPlan]
+    """In the order of the list."""
+    skipped: Sequence[tuple[int, Note]]
+    """The rows that are left out, each with its number and the reason."""
+    questions: Sequence[AddressQuestion]
 
-    They are matched by INN, or by name if either side has no INN. An empty cell never clears a
-    stored value. An entry with an invalid INN is either new or ambiguous, never an update. A
-    contact that may be one of the organisation's `former_people` is not added.
-    """
-    duplicates = _find_possible_duplicates(entries, existing)
-    matches = _match_entries(entries, existing)
-    claims = Counter(organisation.id for found in matches for organisation, _ in found)
-    former = defaultdict(list)
-    for person in former_people:
-        former[person.organisation_id].append(person)
-    new, updates, inactive, ambiguous = [], [], [], []
-    skipped_contacts: list[tuple[str, ContactFields]] = []
-    for entry, found in zip(entries, matches, strict=True):
-        if entry.row in duplicates:
-            ambiguous.append(entry.name)
-            continue
-        if not found:
-            new.append(entry)
-            continue
-        organisation, people = found[0]
-        has_same_inn = entry.inn and entry.inn == organisation.details.inn
-        if not has_same_inn and (len(found) > 1 or claims[organisation.id] > 1):
-            ambiguous.append(entry.name)
-        elif not organisation.is_confirmed:
-            inactive.append(organisation.name)
-        else:
-            contacts, skipped = _plan_contacts(entry.contacts, people, former[organisation.id])
-            skipped_contacts += [(organisation.name, contact) for contact in skipped]
-            if changes := _list_changes(entry, organisation.details, contacts):
-                updates.append(OrganisationUpdate(entry, organisation, changes, tuple(contacts)))
-    unchanged = len(entries) - len(new) - len(updates) - len(inactive) - len(ambiguous)
-    return ImportPlan(
-        tuple(new),
-        tuple(updates),
-        unchanged,
-        tuple(inactive),
-        tuple(ambiguous),
-        tuple(skipped_contacts),
-    )
+    @property
+    def new(self) -> list[OrganisationPlan]:
+        return [each for each in self.organisations if not each.stored]
 
+    @property
+    def completed(self) -> list[OrganisationPlan]:
+        return [each for each in self.organisations if each.is_completed]
 
-def _find_possible_duplicates(
-    entries: Sequence[Entry], existing: Sequence[OrganisationWithPeople]
-) -> set[int]:
-    """Return the rows with an invalid INN that resemble a stored organisation or a valid row."""
-    doubtful = [entry for entry in entries if entry.invalid_inn]
-    if not doubtful:
-        return set()
-    others = [entry.answers for entry in entries if not entry.invalid_inn]
-    others += [asdict(organisation.details) for organisation, _ in existing]
-    taken = {key for values in others for key in _similarity_keys(values)}
-    return {
-        entry.row
-        for entry in doubtful
-        if taken & _similarity_keys({**entry.answers, "inn": entry.invalid_inn})
-    }
+    @property
+    def unchanged(self) -> list[OrganisationPlan]:
+        return [each for each in self.organisations if each.stored and not each.is_completed]
 
+    @property
+    def new_people_count(self) -> int:
+        return sum(not person.listing for each in self.organisations for person in each.people)
 
-def _similarity_keys(values: Mapping[str, str | None]) -> set[str]:
-    """Return the OGRN, the names without legal forms, and the INN less any one digit.
-
-    Two INNs share a key if a digit is wrong, missing, extra or swapped with the next.
-    """
-    keys = {values.get("ogrn") or ""}
-    for column in NAME_COLUMNS:
-        words = fold_words(abbreviate_legal_form(values.get(column) or ""))
-        keys.add("".join(word for word in words if not is_abbreviation(word)))
-    inn = values.get("inn") or ""
-    for digits in (re.sub(r"\D", "", inn), *re.findall(r"\d{9,}", inn)):
-        keys.update(digits[:index] + digits[index + 1 :] for index in range(len(digits) + 1))
-    return keys - {""}
-
-
-def _match_entries(
-    entries: Sequence[Entry], existing: Sequence[OrganisationWithPeople]
-) -> list[list[OrganisationWithPeople]]:
-    """Return, for each entry, the stored organisations that it may refer to."""
-    by_inn, by_name = {}, defaultdict(list)
-    for known in existing:
-        details = known[0].details
-        by_inn[details.inn] = known
-        for name in {_normalise(name) for name in (details.short_name, details.full_name) if name}:
-            by_name[name].append(known)
-    matches: list[list[OrganisationWithPeople]] = []
-    for entry in entries:
-        namesakes = by_name[entry.name_key]
-        if entry.invalid_inn:
-            matches.append([])
-        elif not entry.inn:
-            matches.append(namesakes)
-        elif entry.inn in by_inn:
-            matches.append([by_inn[entry.inn]])
-        else:
-            matches.append([known for known in namesakes if not known[0].details.inn])
-    return matches
-
-
-def _list_changes(
-    entry: Entry, current: OrganisationDetails, contacts: Sequence[ContactUpdate]
-) -> tuple[FieldChange, ...]:
-    values = {
-        key: value for key, value in entry.answers.items() if key in ORGANISATION_COLUMNS and value
-    }
-    if entry.is_guessed or _is_same_text(values["short_name"], current.full_name):
-        del values["short_name"]  # the sheet has one column for both names
-    elif _is_same_text(current.short_name, current.full_name):
-        values.setdefault("full_name", values["short_name"])  # a copy follows its original
-    changes = [
-        FieldChange(key, getattr(current, key) or "", value)
-        for key, value in values.items()
-        if not _is_same_text(value, getattr(current, key))
-    ]
-    return (*changes, *(change for contact in contacts for change in contact.changes))
-
-
-def _plan_contacts(
-    rows: Sequence[ContactFields], people: Sequence[Representative], former: Sequence[FormerPerson]
-) -> tuple[list[ContactUpdate], list[ContactFields]]:
-    """Return the updates for an organisation's contact rows, and the rows that are skipped.
-
-    A row that says nothing new about somebody changes nothing. Any other row updates a person only
-    if each is the other's single strongest match and it cannot be a `former` person, so a doubt
-    never overwrites anyone. The remaining rows are new people, unless they may be former ones.
-    """
-    matches = {
-        (index, person.id): strength
-        for index, row in enumerate(rows)
-        for person in people
-        if (strength := _match_strength(row, person))
-    }
-    updates, skipped, after = {}, [], {person.id: person for person in people}
-    for (index, person_id), strength in matches.items():
-        row, person = rows[index], after[person_id]
-        rivals = [
-            matches[pair]
-            for pair in matches
-            if pair != (index, person_id) and (pair[0] == index or pair[1] == person_id)
+    @property
+    def fingerprint(self) -> int:
+        """A number by which the button that imports the list detects an outdated preview."""
+        changes = [
+            (
+                each.stored and each.stored.id,
+                each.organisation.details,
+                each.organisation.status,
+                [(person.details, person.role, person.is_shared_mailbox) for person in each.people],
+            )
+            for each in (*self.new, *self.completed)
         ]
-        if (
-            all(rival < strength for rival in rivals)
-            and not _is_known(row, people)
-            and not _may_be_former(row, person, former)
-        ):
-            values: dict[str, Any] = _new_values(row, person)
-            updates[index] = ContactUpdate(values, person)
-            after[person_id] = replace(person, **values)
-    for index, row in enumerate(rows):
-        if index in updates or _is_known(row, after.values()):
-            continue
-        if any(other.may_be(row) for other in former):
-            skipped.append(row)
-        elif len(rows) == 1:
-            updates[index] = _plan_only_contact(row, people)
-        else:
-            updates[index] = ContactUpdate(row)
-    return [updates[index] for index in sorted(updates)], skipped
+        return _digest(repr(changes))
 
 
-def _plan_only_contact(row: ContactFields, people: Sequence[Representative]) -> ContactUpdate:
-    """Let a list's only contact complete or replace the card's only person, unless a namesake."""
-    if len(people) != 1 or not _is_listed_only(people[0]):
-        return ContactUpdate(row)
-    [person] = people
-    values = _new_values(row, person)
-    if person.name and ("name" not in row or are_compatible(row["name"], person.name)):
-        return ContactUpdate(row)
-    if "name" not in row or not (person.name or any(getattr(person, key) for key in values)):
-        return ContactUpdate(values, person)
-    return ContactUpdate(row, person, is_replacement=True)
+def _digest(text: str) -> int:
+    return int.from_bytes(blake2b(text.encode(), digest_size=5).digest())
 
 
-def _match_strength(row: ContactFields, person: Representative) -> tuple[int, int, bool] | None:
-    """Rank the evidence that a row is this person; None if it is not enough.
+def plan_import(
+    entries: Sequence[Entry], register: Register, shared_mailboxes: Mapping[str, bool]
+) -> Plan:
+    """Return what importing the entries would do.
 
-    Under an identical name, the phone or the email may differ. Under a merely compatible one, only
-    the phone may, and only if the email is the same: colleagues often share a phone. A person
-    without a name needs one of the two to be the same and neither to differ. More shared details
-    rank first, then fewer changes.
+    Args:
+        shared_mailboxes: Staff's answers by lower-case address; the others get a default.
     """
-    name = row.get("name")
-    if person.name and not are_compatible(name, person.name):
-        return None
-    compared = {key for key in ("phone", "email") if key in row and getattr(person, key)}
-    shared = {key for key in compared if _is_same_text(row[key], getattr(person, key))}
-    is_identical = are_identical(name, person.name)
-    if not person.name:
-        is_match = bool(shared) and shared == compared
-    elif is_identical:
-        is_match = len(compared - shared) <= 1
-    else:
-        is_match = "email" in shared or shared == compared
-    return (len(shared), -len(_new_values(row, person)), is_identical) if is_match else None
+    plans, skipped = _group_by_organisation(entries, register)
+    ended = defaultdict(list)
+    for each in register.ended:
+        ended[each.organisation_id].append(each)
+    for plan in plans:
+        for entry in plan.rows:
+            _plan_person(plan, entry, ended[plan.organisation.id], register.holders)
+    questions = {
+        question.address: question
+        for question in _ask_about_addresses(plans, register.holders, shared_mailboxes)
+    }
+    for plan in plans:
+        _apply_answers(plan, questions, register.holders)
+        _assign_roles(plan)
+        if not plan.stored:
+            _apply_defaults(plan)
+    return Plan(plans, skipped, list(questions.values()))
 
 
-def _may_be_former(
-    row: ContactFields, person: Representative, former: Sequence[FormerPerson]
-) -> bool:
-    """Return whether a row that matches `person` may be a former person instead."""
-    if are_identical(row.get("name"), person.name):
-        return any(other.has_name_of(row) for other in former)
-    return any(other.may_be(row) for other in former)
+class _Finder:
+    """Gives `find_same` only the organisations that can be the same, so long lists stay quick."""
+
+    def __init__(self, organisations: Sequence[Organisation]) -> None:
+        self.by_id: dict[int, Organisation] = {}
+        self._ids_by_key: dict[str, set[int]] = defaultdict(set)
+        for organisation in organisations:
+            self.put(organisation)
+
+    def put(self, organisation: Organisation) -> None:
+        self.by_id[organisation.id] = organisation
+        for key in sameness_keys(organisation.details):
+            self._ids_by_key[key].add(organisation.id)
+
+    def find(self, details: OrganisationDetails) -> Organisation | None:
+        """A merged duplicate stands for the organisation that remained."""
+        ids = set().union(*(self._ids_by_key[key] for key in sameness_keys(details)))
+        found = find_same(details, (self.by_id[id_] for id_ in ids))
+        while found and found.merged_into_id:
+            found = self.by_id.get(found.merged_into_id)
+        return found
 
 
-def _is_known(row: ContactFields, people: Iterable[Representative]) -> bool:
-    return any(
-        not _new_values(row, person)
-        for person in people
-        if "name" not in row
-        or _is_same_text(row["name"], person.name)
-        or are_compatible(row["name"], person.name)
+def _group_by_organisation(
+    entries: Sequence[Entry], register: Register
+) -> tuple[list[OrganisationPlan], list[tuple[int, Note]]]:
+    finder, plans, skipped = _Finder(register.organisations), dict[int, OrganisationPlan](), []
+    first_free_id = max(finder.by_id, default=0) + 1
+    for entry in entries:
+        if "short_name" not in entry.values:
+            skipped.append((entry.row, _explain_missing_name(entry)))
+            continue
+        details = _to_details(entry)
+        name, same = details.short_name, finder.find(details)
+        if same is None:
+            same = Organisation(first_free_id + len(plans), details, OrganisationStatus.VOTES)
+            plans[same.id] = OrganisationPlan(same, None, [])
+        elif not same.is_participant:
+            skipped.append((entry.row, Note("former", values={"cell": name})))
+            continue
+        elif same.id not in plans:
+            listings = register.listings.get(same.id, ())
+            people = [PersonPlan(0, each.details, each.role, each) for each in listings]
+            plans[same.id] = OrganisationPlan(same, same, people)
+        plan = plans[same.id]
+        if _repeats_number(entry, plan):
+            skipped.append((entry.row, Note("repeated", values={"cell": name, "name": same.name})))
+            continue
+        _add_row(plan, entry, details)
+        finder.put(plan.organisation)
+    return list(plans.values()), skipped
+
+
+def _explain_missing_name(entry: Entry) -> Note:
+    invalid_name = (note for note in entry.notes if note.column in NAME_COLUMNS)
+    cells = [*entry.values.values(), *(note.values["cell"] for note in entry.notes)]
+    return next(invalid_name, Note("no-name", values={"cell": ", ".join(cells[:2])}))
+
+
+def _to_details(entry: Entry) -> OrganisationDetails:
+    values = {key: entry.values[key] for key in ORGANISATION_COLUMNS if key in entry.values}
+    return OrganisationDetails(**{"full_name": values["short_name"], **values})
+
+
+def _has_same_name(one: OrganisationDetails, other: OrganisationDetails) -> bool:
+    return organisation_rules.is_same(replace(one, inn=None, ogrn=None), other)
+
+
+def _repeats_number(entry: Entry, plan: OrganisationPlan) -> bool:
+    """A row with an earlier row's INN or OGRN under another name was probably copied from it."""
+    details, known = _to_details(entry), plan.organisation.details
+    if not plan.rows or _has_same_name(details, known):
+        return False
+    first = _to_details(plan.rows[0])
+    return organisation_rules.is_same(details, first) and not _has_same_name(details, first)
+
+
+def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails) -> None:
+    known = plan.organisation.details
+    plan.rows.append(entry)
+    plan.notes += [(entry.row, note) for note in entry.notes]
+    if not _has_same_name(details, known):
+        plan.note_kept(entry.row, "short_name", known.short_name, details.short_name)
+        details = replace(details, full_name=details.short_name)  # it is not this one's full name
+    for column in ORGANISATION_COLUMNS:
+        if column not in NAME_COLUMNS:
+            plan.note_kept(entry.row, column, getattr(known, column), getattr(details, column))
+    if plan.stored:
+        plan.note_kept(entry.row, "status", plan.stored.status, entry.values.get("status"))
+    filled = organisation_rules.fill_missing(known, details)
+    plan.organisation = replace(plan.organisation, details=filled)
+
+
+def _apply_defaults(plan: OrganisationPlan) -> None:
+    """Infer a new organisation's legal form, and from that whether it is a public authority."""
+    details = plan.organisation.details
+    is_entrepreneur = len(details.inn or "") == _ENTREPRENEUR_INN_DIGITS
+    form = details.legal_form or (
+        organisation_rules.ENTREPRENEUR if is_entrepreneur else find_legal_form(details.short_name)
+    )
+    role = details.cluster_role or ("authority" if form == "authority" else None)
+    stated = (
+        OrganisationStatus(row.values["status"]) for row in plan.rows if "status" in row.values
+    )
+    plan.organisation = replace(
+        plan.organisation,
+        details=replace(details, legal_form=form or None, cluster_role=role),
+        status=next(stated, organisation_rules.default_status(role)),
     )
 
 
-def _new_values(row: ContactFields, person: Representative) -> dict[str, str]:
-    """Return the row's values that differ. A name is only ever completed, never shortened."""
-    values = {
-        key: value for key, value in row.items() if not _is_same_text(value, getattr(person, key))
-    }
-    if "name" in values and person.name:
-        new, old = split_name(values["name"]), split_name(person.name)
-        is_fuller = len(new) >= len(old) and len("".join(new)) > len("".join(old))
-        if not (is_fuller and _is_listed_only(person)):
-            del values["name"]
-    return values
+def _plan_person(
+    plan: OrganisationPlan,
+    entry: Entry,
+    ended: Sequence[EndedListing],
+    holders: Mapping[str, Holder],
+) -> None:
+    """Add the row's person to the plan, or complete the one with the same name or address."""
+    name, position, phone, email = map(entry.values.get, _LISTED_FIELDS)
+    if any(each.details.name == entry.typed_name for each in plan.people):
+        name = entry.typed_name
+    if not (name or email or phone):
+        return
+    role = ListingRole(entry.values["role"]) if "role" in entry.values else None
+    new = PersonPlan(entry.row, ListingDetails(name, email, position, phone), role)
+    is_mailbox = new.address in holders and holders[new.address].is_shared_mailbox
+    at_address = [each for each in plan.people if email and each.address == new.address]
+    if is_mailbox and at_address and name:
+        new.details, at_address = replace(new.details, email=None), []
+    if known := _find_person(plan.people, new, at_address):
+        _complete_person(plan, known, new)
+    elif any(
+        _is_named(each.name, name) or (email and not at_address and each.email == new.address)
+        for each in ended
+    ):
+        plan.notes.append((entry.row, Note("ended", values={"cell": name or email or ""})))
+    else:
+        plan.people.append(new)
 
 
-def _is_listed_only(person: Representative) -> bool:
-    """Return whether this is a contact whom somebody else entered and who has no account."""
-    return person.is_contact and bool(person.source) and not person.has_account
+def _is_named(one: str | None, other: str | None) -> bool:
+    return bool(one and other and is_same_name(one, other))
 
 
-def _is_same_text(first: str | None, second: str | None) -> bool:
-    return _normalise(first or "") == _normalise(second or "")
+def _find_person(
+    people: Sequence[PersonPlan], new: PersonPlan, at_address: Sequence[PersonPlan]
+) -> PersonPlan | None:
+    """Another name at the same address is nobody's match yet: staff are asked about it."""
+    name, phone = new.details.name, new.details.phone
+    if not (name or new.address):
+        return next((each for each in people if each.details.phone == phone), None)
+    namesakes = [each for each in people if _is_named(each.details.name, name)]
+    nameless = [each for each in at_address if not (name and each.details.name)]
+    return max(
+        [*namesakes, *nameless],
+        key=lambda each: (each.address == new.address, each.details.phone == phone),
+        default=None,
+    )
 
 
-def _normalise(text: str) -> str:
-    """Remove differences in case, quotes, commas, ё/е, spacing and the place of «ООО»."""
-    words = re.sub("[«»„“”\"',]", " ", fold_case(text)).split()
-    return " ".join(sorted(words, key=is_abbreviation))
+def _complete_person(plan: OrganisationPlan, known: PersonPlan, new: PersonPlan) -> None:
+    details = new.details
+    for column in _LISTED_FIELDS:
+        if column != "name" or not _is_named(known.details.name, details.name):
+            plan.note_kept(
+                new.row, column, getattr(known.details, column), getattr(details, column)
+            )
+    plan.note_kept(new.row, "role", known.role, new.role)
+    if details.email and not known.address and known.listing and known.listing.has_signed_in:
+        values = {"cell": details.email, "name": known.details.name or ""}
+        plan.notes.append((new.row, Note("address-not-added", values=values)))
+        details = replace(details, email=None)
+    known.details = listing_rules.fill_missing(known.details, details)
+    known.row, known.role = known.row or new.row, known.role or new.role
 
 
-def updated_details(update: OrganisationUpdate) -> OrganisationDetails:
-    """Return the organisation's details with the update applied, ignoring contacts."""
-    current = update.organisation.details
-    changes = {
-        change.column: change.after
-        for change in update.changes
-        if change.column in ORGANISATION_COLUMNS
-    }
-    return OrganisationDetails(**{**asdict(current), **changes})
+def _ask_about_addresses(
+    plans: Sequence[OrganisationPlan], holders: Mapping[str, Holder], answers: Mapping[str, bool]
+) -> Iterator[AddressQuestion]:
+    """Yield a question for each address that the import would give to a second name.
+
+    By default it is a shared mailbox, unless the names are plainly one person's, or a row only
+    gives another name to the holder's own listing, which then stays as it is.
+    """
+    claims = defaultdict(list)
+    for plan in plans:
+        for person in plan.people:
+            if person.address and person.details.name and person.row:
+                claims[person.address].append((plan, person))
+    for address, claimants in claims.items():
+        holder = holders.get(address, Holder(None))
+        names = [holder.name] if holder.name else []
+        for _, person in claimants:
+            name = person.details.name or ""
+            is_claim = not person.listing or person.filled
+            if is_claim and not any(is_same_name(name, other) for other in names):
+                names.append(name)
+        if len(names) > 1 and not holder.is_shared_mailbox:
+            (plan, first), *others = claimants
+            is_renaming = not others and any(
+                each.listing and each is not first and each.address == address
+                for each in plan.people
+            )
+            is_one = is_renaming or all(_agree(*pair) for pair in combinations(names, 2))
+            yield AddressQuestion(address, names, holder, answers.get(address, not is_one))
+
+
+def _agree(one: str, other: str) -> bool:
+    """Return whether one name is the other, shortened: «Орлова А.П.» and «Анна Орлова»."""
+
+    def list_readings(name: str) -> list[list[str]]:
+        """The surname, which is the first word or the last, and then the given names."""
+        words = fold_words(name)
+        return [each for each in (words, words[-1:] + words[:-1]) if each and len(each[0]) > 1]
+
+    return any(
+        surname == other_surname
+        and all(a in {b, b[0]} or a[0] == b for a, b in zip(given, other_given, strict=False))
+        for surname, *given in list_readings(one)
+        for other_surname, *other_given in list_readings(other)
+    )
+
+
+def _apply_answers(
+    plan: OrganisationPlan, questions: Mapping[str, AddressQuestion], holders: Mapping[str, Holder]
+) -> None:
+    first_at: dict[str, PersonPlan] = {}
+    for person in list(plan.people):
+        holder, question = holders.get(person.address), questions.get(person.address)
+        first = first_at.setdefault(person.address, person)
+        if person.listing and "email" not in person.filled:
+            continue
+        if question is None:
+            person.is_shared_mailbox = bool(holder and holder.is_shared_mailbox)
+        elif question.is_shared and not question.holder.is_organiser:
+            person.is_shared_mailbox = True
+        elif question.is_shared:
+            if person.details.name and not _is_named(question.holder.name, person.details.name):
+                person.details = replace(person.details, email=None)
+        elif first is not person and not person.listing:
+            plan.people.remove(person)
+            _complete_person(plan, first, person)
+        elif not person.listing:
+            person.details = replace(person.details, name=question.names[0])
+
+
+def _assign_roles(plan: OrganisationPlan) -> None:
+    """The first new person is the main representative, unless there is one or a role says so."""
+    main = next((each for each in plan.people if each.role is ListingRole.MAIN), None)
+    for person in (each for each in plan.people if not each.listing):
+        is_nobody = not person.details.name and (person.is_shared_mailbox or not person.address)
+        if is_nobody and (person.is_shared_mailbox or not person.role):
+            person.role = ListingRole.CONTACT
+        elif person.role is None and main is None:
+            main, person.role = person, ListingRole.MAIN
+        elif person.role in {None, ListingRole.MAIN} and person is not main:
+            plan.note_kept(person.row, "role", ListingRole.REPRESENTATIVE, person.role)
+            person.role = ListingRole.REPRESENTATIVE

@@ -1,4 +1,4 @@
-# Importing participants from a spreadsheet.
+# Importing a list of participants.
 
 sheet-heading-short_name = Short name
 sheet-heading-full_name = Full name
@@ -11,201 +11,135 @@ sheet-heading-specialisation = Specialisation
 sheet-heading-offers = Offers
 sheet-heading-needs = Needs
 sheet-heading-address = Address
-sheet-heading-votes = Takes part
+sheet-heading-status = Takes part
 sheet-heading-name = Contact person
 sheet-heading-position = Position
 sheet-heading-phone = Phone
 sheet-heading-email = Email
-sheet-is-votes = with a vote
-sheet-is-observes = observer
-
-sheet-example-short_name = Example LLC
-sheet-example-full_name = Example Limited Liability Company
-sheet-example-ogrn = 1165400000000
-sheet-example-kpp = 540001001
-sheet-example-specialisation = Endoprostheses of large joints
-sheet-example-offers = Serial production of implants
-sheet-example-needs = A site for clinical trials
-sheet-example-address = 1 Primernaya St, Novosibirsk 630000
-sheet-example-name = Anna Ivanova
-sheet-example-position = Chief engineer
-sheet-example-phone = +7 383 000-00-01
-sheet-example-email = name@example.org
-
-sheet-title = Participants
+sheet-heading-role = Role of the person
+sheet-status-votes = with a vote
+sheet-status-observes = observer
+sheet-role-main = main representative
+sheet-role-representative = representative
+sheet-role-contact = contact person
 sheet-values = Possible values
-sheet-send = Import from Excel
-sheet-get-template = Download template
-sheet-template = <b>Template for a participant list.</b> Only the name is required. You may leave the example row: it is not imported. Send the filled-in file here.
 
-question-sheet = <b>Send the participant list as a file: Excel (.xlsx, .xls), .ods or .csv.</b>
-    Your usual list will do if it has the names of the organisations, preferably with INNs. The order of the columns does not matter.
+import-start = Import a list
+form-name-import = participant list
+question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV) or as text.</b>
+    Paste cells from Excel or Word, or write one organisation per line:
+    Lad LLC — Anna Orlova, director@example.org
 
-    You will see a preview first. Nothing is saved until you confirm.
-form-name-participants_list = participant list
-form-expects-this-file = A file of up to 20 MB is needed here. Attach it to your message.
+    Only the name is required. You will see a preview first.
+field-import_source = <b>Paste the participant list or choose a file (Excel, ODS, CSV).</b>
+    Cells from Excel or Word will do, or one organisation per line: Lad LLC — Anna Orlova, director@example.org. Only the name is required.
+label-import_source = List
+import-source-missing = A file or the text of the list is needed.
+import-paste-too-long = <b>This part was not added: the list is too long for a text.</b> Send it as a file.
 
-sheet-reading = Checking the list
-sheet-reading-details = This usually takes a few seconds. Nothing is saved yet.
+import-reading = Reading the list
+import-reading-details = This usually takes a few seconds. Nothing is saved yet.
+import-show = Show result
+import-unreadable-broken = <b>The file cannot be read.</b> Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
+import-unreadable-protected = <b>The file is protected by a password.</b> Remove the password, save the file and send it again.
+import-unreadable-too_large = <b>The table is too large.</b> Copy the rows with the participants, 5,000 at most, into a new workbook and send that.
+import-unreadable-empty = <b>There are no organisations in the list.</b> Enter them and send the list again.
+import-unreadable-no_names = <b>No column with the names of organisations was found.</b> Point it out, or send another list.
+import-unreadable-lost = <b>The file did not arrive.</b> Please send it again.
 
-sheet-unreadable-broken = <b>The file cannot be read.</b> Open it in Excel, save it as an Excel workbook (.xlsx) and send it again.
-sheet-unreadable-protected = <b>The file is protected by a password.</b> Remove the password, save the file and send it again.
-sheet-unreadable-too_large = <b>The table is too large.</b> Copy the rows with the participants into a new workbook and send that.
-sheet-unreadable-empty = <b>There are no organisations in the file.</b> Enter them below the headings and send the file again.
-sheet-unreadable-no_columns = <b>No column with the names of organisations was found.</b>
-sheet-unreadable-no_sheet = <b>The file has no sheet with this number.</b>
-sheet-unreadable-lost = <b>The file did not arrive.</b> Please send it again.
+import-preview = Check the list
+import-counts = New organisations: { $new }, people: { $people }. Cards to complete: { $completed }. Unchanged: { $unchanged }. Rows left out: { $skipped }.
+import-what-follows = Nothing is saved yet. Importing sends nothing to anybody.
+import-nothing-new = There is nothing new to import.
+import-sheet = Sheet
+import-columns = Columns
+import-unused = Not imported
+import-column = { $title } → { $meaning }
+import-column-lines = { "\u000A" }{ $lines }
+import-shared = The same person, or a shared mailbox?
+import-shared-row = { $email }: { $names }
+import-is-shared = Now: a shared mailbox. It gets the emails, and the people join by invitation.
+import-is-taken-away = { $name } will no longer sign in with this address, and will be told so.
+import-is-somebody-else = Now: different people. The address stays with the organiser.
+import-is-one-person = Now: the same person, { $name }.
+import-make-shared = Shared mailbox
+import-make-somebody-else = Different people
+import-make-one-person = Same person
+import-new = New organisations
+import-completed = To be completed
+import-unchanged = Left as they are
+import-skipped = Left out
+import-organisation = { $name }, { $inn }, { $status }
+import-inn = INN { $inn }
+import-person = + { $details }, { $phone }, { $role }
+import-filled = + { $column }: { $value }
+import-filled-person = + { $column } ({ $name }): { $value }
+import-row = Row { NUMBER($row, useGrouping: 0) }: { $text }
 
-sheet-error = { $column } “{ $typed }”: { $why }
-sheet-error-missing = { $column }: { $why }
-sheet-nameless = no name
-sheet-errors = Rows with errors
-sheet-to-correct = What to correct
-sheet-left-out = Correct this file’s rows and resend it.
-sheet-more = … and { $count } more
-
-list-needs-inn = 10 digits are needed, 12 for an entrepreneur
-list-needs-ogrn = 13 digits are needed, 15 for an entrepreneur
-list-needs-kpp = 9 characters are needed
-list-needs-short_name = enter the name of the organisation
-list-needs-cluster_role = there is no such role. The template lists the roles; the cell may stay empty
-list-needs-votes = enter “with a vote” or “observer”, or a new participant will be an observer
-list-needs-name = the name of a person is needed
-list-needs-phone = a number with its area code is needed; outside Russia, with + and the country code
-list-needs-country-code = begin the number with + and the country code
-list-needs-email = an address like name@example.org is needed
-list-needs-text = enter some text
-list-altered-zero = a leading zero was added, { $value }
-list-altered-first = only { $value } was taken
-list-altered-name = shortened
-list-altered-merged = merged with row { NUMBER($row, useGrouping: 0) }. Different organisations need different INNs or names
-list-altered-other = recorded as another form
-list-wrong-formula = a formula error instead of a value
-list-wrong-checksum = the check digit does not match
-list-wrong-meant = possible typo. Did you mean { $meant }?
-list-wrong-long = too long, { $limit } { $limit ->
-        [one] character is allowed
-       *[other] characters are allowed
+import-note-read-as = { $column } “{ $cell }” is read as { $value }
+import-note-formula = { $column } is left out: it holds the formula error { $cell }
+import-note-rounded = { $column } “{ $cell }” is left out: Excel has rounded the number. Format the column as text and enter the number again
+import-note-typo = { $column } “{ $cell }” is left out as a typo. Did you mean { $value }?
+import-note-checksum = { $column } “{ $cell }” is left out: the check digit does not match
+import-note-too-long = { $column } “{ $cell }” is left out: it is too long
+import-note-invalid = { $column } “{ $cell }” is left out: { $expected ->
+        [inn] 10 digits are needed, 12 for an entrepreneur
+        [ogrn] 13 digits are needed, 15 for an entrepreneur
+        [kpp] 9 characters are needed
+        [cluster_role] there is no such role; choose one on the card later
+        [status] write “with a vote” or “observer”, or a new participant will be an observer
+        [role] write “main representative”, “representative” or “contact person”
+        [name] the name of a person is needed
+        [phone] a number with its area code is needed
+        [country_code] begin the number with + and the country code
+        [email] an address like name@example.org is needed
+       *[other] some words are needed
     }
-list-wrong-rounded = Excel has rounded the number. Format the column as text and enter the number again
-list-wrong-repeated = the organisation is in row { NUMBER($row, useGrouping: 0) } already
+import-note-kept = { $column } stays “{ $value }”, not “{ $cell }”
+import-note-address-not-added = { $cell } is not added: { $name } already uses the bot, and can add an email to their own account
+import-note-ended = { $cell } is not added: this person or address was removed from the organisation. You can add them again on its card
+import-note-no-name = { $cell }: the organisation has no name
+import-note-former = { $cell } is a former participant. You can bring it back on its card
+import-note-repeated = { $cell } has the same INN or OGRN as { $name }. Correct the number or the name
+import-note-as-is = { $cell }
 
-sheet-choose-columns = Which column was misread?
-sheet-choose-name_column = Which column has the names of the organisations?
-sheet-choose-header_row = Which row has the column headings?
-sheet-choose-sheet = Which sheet should be imported?
-sheet-choose-rows = Which row should be left out?
-sheet-choose-rows-details = Rows without an INN come first. Press a row marked × to bring it back.
-sheet-choose-meaning = What is in this column?
-sheet-choice = { $number }. { $title }
-sheet-change-columns = Change columns or sheet
-sheet-change-header_row = Header row
-sheet-change-sheet = Another sheet
-sheet-change-rows = Leave out a row
-sheet-no-header = No headings
-sheet-skip-column = Leave out
-sheet-show-result = Show result
-sheet-to-preview = Back to preview
+import-confirm = Import
+import-change-layout = Read differently
+import-discard = Do not import
+import-done = <b>List imported.</b> New organisations: { $new }, people: { $people }. Cards completed: { $completed }.
+import-discarded = The list was not imported.
+import-changed = The list or the participants have changed. Please check it again.
+import-gone = This list has been imported, discarded or replaced by a newer one.
 
-sheet-checked = { $rows ->
-        [0] Check that the list was read correctly
-        [one] { $rows } row has an error
-       *[other] { $rows } rows have errors
-    }
-sheet-understood = How the file was read
-sheet-name = Sheet “{ $name }”, including any hidden or filtered rows.
-sheet-header-rows = Headings are in row { $row } and the next.
-sheet-header-row = { $row ->
-        [0] There is no header row.
-       *[other] Headings are in row { $row }.
-    }
-sheet-all-by-name = There are no INNs, so organisations are matched with participants by name.
-sheet-by-name = No INN: matched with participants by name
-sheet-ignored = Left out
-sheet-ignored-sheet = sheet { $number }: { $name }
-sheet-ignored-column = column { $number }: { $title }
-sheet-ignored-row = row { NUMBER($row, useGrouping: 0) }: { $text }
-sheet-rejected = These rows are not imported until you correct them in the file
-sheet-dropped = Can be imported without these cells
-sheet-altered = Altered while reading
-sheet-out = No longer participants, and the list does not bring them back
-sheet-ambiguous = Not imported: possible duplicates, so the file and the profile need a valid INN
-sheet-former-people = Contacts not imported: they may have left or erased their data. Invite a new colleague from the profile
-sheet-new = Will become participants
-sheet-updates = Different from their profiles
-sheet-votes-kept = Voting rights in the file apply only to new organisations.
-sheet-difference = { $column }: { $before } → { $after }
-sheet-heading-of = { $column } ({ $name })
-sheet-addition = { $column }: { $after }
-sheet-what-follows = With a vote: { $voters }, { $wait ->
-        [0] effective at once
-       *[other] once a second organiser confirms it or the time for objections ends
-    }. Observers: { $observers }. Importing sends nothing to the contact persons.
-sheet-recipients = The representatives of these organisations will be notified of changes to their profiles. A replaced contact person loses their access and invitation.
-sheet-add-new = Import new ({ $count })
-sheet-add-all = Import and update ({ $count })
-sheet-update = Update profiles ({ $count })
-sheet-drop = Do not import
-sheet-get-check = Download full report
-
-sheet-check = Import preview
-sheet-check-file = <b>Import preview:</b> one row per finding.
-sheet-finding-row = Row
-sheet-finding-name = Organisation
-sheet-finding-column = Column
-sheet-finding-before = Now
-sheet-finding-after = What was found
-sheet-is-ignored = Left out
-sheet-is-new = New organisation
-
-sheet-loaded = <b>List imported.</b> New participants: { $new }, updated: { $updated }.
-sheet-votes-granted = <b>Organisations granted voting rights: { $count }.</b>
-sheet-is-kept = <b>The list has been imported.</b> New participants: { $new }.
-sheet-is-dropped = <b>The list was not imported.</b> To come back to it, send the file again.
-sheet-card-updated = An organiser has updated your organisation’s profile
-
-sheet-of-console = The bot operator has imported a participant list
-sheet-of-console-details = New: { $new }, updated profiles: { $updated }.
-sheet-of-console-votes = The new participants have no vote yet. If you propose it, a second organiser confirms; before the cluster’s first ballot, it applies at once.
-sheet-propose-votes = Propose voting rights
-sheet-leave-observers = Keep as observers
-sheet-votes-proposed = <b>Voting rights proposed: { $count }.</b>
-sheet-left-observers = <b>Organisations remaining observers: { $count }.</b> You can propose voting rights from a participant’s profile.
-
-sheet-conflict = Some profiles or the choice of columns have changed since this preview. Review the changes again.
-sheet-decided = This list has already been processed.
-sheet-missing = List not found. Please send the file again.
-
-task-sheet = decide whether to import the participant list, organisations: { $count }
-task-open-sheet = Participant list
-task-sheet-votes = decide whether the new participants vote, organisations: { $count }
-
-data-sheets = Participant lists you uploaded
-data-sheet = { $at }: { $state }
-data-sheet-sent = being checked
-data-sheet-read = checked
-data-sheet-kept = imported
-data-sheet-dropped = not imported
+form-name-import_layout = how to read the list
+form-send-import_layout = Read again
+question-import_sheet = <b>Which sheet should be imported?</b>
+label-import_sheet = Sheet
+question-import_header = <b>Which row has the column headings?</b>
+label-import_header = Headings
+import-no-header = No headings
+question-import_column = <b>Which column was misread?</b>
+label-import_column = Column
+question-import_meaning = <b>What is in this column?</b>
+label-import_meaning = What it holds
+import-leave-out = Leave it out
+question-import_excluded = <b>Which rows should be left out?</b> Their numbers, for example: 3, 7–9.
+label-import_excluded = Rows to leave out
+import-row-numbers = Row numbers separated by commas are needed, for example: 3, 7–9.
 
 # Spreadsheet exports.
 
 menu-tables = Spreadsheets
 tables = Spreadsheets
-tables-details = Choose what to download. You can correct the participant list in Excel and import it again.
-tables-get = Download to Excel
+tables-details = Choose what to download. The table of participants is also the template: you can add to it and import it again.
 table-participants = Participants
-table-representatives = Representatives
 table-tasks = Open tasks
 table-ready = <b>{ $title }.</b> Rows: { $rows }.
 table-missing = Table not found. Choose another one.
 
+sheet-more = … and { $count } more
 table-task = Task
 table-until = Due
-table-standing = Status
-table-standing-main = main representative
-table-standing-deputy = representative
-table-standing-contact = contact person
-table-valid-until = Authority until
 table-number = Number
 table-done = Done on
 table-phase = Phase
@@ -213,18 +147,3 @@ table-milestone = Milestone
 table-due = Due
 table-owner = Responsible
 table-status = Status
-participant-add = Add a participant
-form-name-participant = new participant
-form-send-participant = Add
-question-contact_name = <b>Contact person:</b> name and, after a comma, position
-question-contact_email = <b>Their email</b>, for the invitation and meeting notices
-label-contact_name = Contact person
-label-contact_email = Email
-participant-one-name = Send one name on one line. To add several organisations at once, upload the list as a file: /participants.
-participant-exists = { $name }: an organisation with this name or INN is already listed. If this is another one, change the name or the INN.
-participant-added = <b>{ $name } has been added.</b>
-sheet-counts = Nothing is saved yet. New organisations: { $new }. Different from their profiles: { $updated }. Unchanged: { $same }.
-sheet-row = row { NUMBER($number, useGrouping: 0) }, { $name }
-sheet-read-as = Read as
-sheet-sample = First value
-sheet-card-updated-details = If anything is wrong, contact the organisers.

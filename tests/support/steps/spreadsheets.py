@@ -9,6 +9,7 @@ from python_calamine import CalamineWorkbook
 from xlsxwriter import Workbook
 
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
+from bot.people.spreadsheets.models import Layout, ParsedList
 from bot.sandbox.demo.cluster import DemoParticipant
 from tests.support import users
 from tests.support.world import START_TIME, World
@@ -47,10 +48,10 @@ def participant_row(participant: DemoParticipant, **overrides: str) -> tuple[Any
     )
 
 
-_PARSED_SHEETS: dict[object, ParsedSheet] = {}
+_PARSED_SHEETS: dict[object, ParsedList] = {}
 
 
-async def parse_once(content: bytes, layout: Layout, *, phone_region: str | None) -> ParsedSheet:
+async def parse_once(content: bytes, layout: Layout, *, phone_region: str | None) -> ParsedList:
     """Run `parse_in_subprocess` once for each input, because starting its process is slow."""
     key = (content, repr(layout), phone_region)
     if key not in _PARSED_SHEETS:
@@ -80,6 +81,22 @@ async def upload_spreadsheet(
 ) -> str:
     """Send a workbook to the bot and return the reply."""
     return await world.sends_file(person, name, content, mime=XLSX_MIME)
+
+
+async def paste_list(world: World, text: str, *, person: int = users.ORGANISER) -> str:
+    """Paste a list into the import form and return the preview."""
+    await world.says(person, "/participants")
+    await world.presses(person, "Загрузить список")
+    return await world.says(person, text)
+
+
+async def import_list(world: World, content: bytes | str, *, person: int = users.ORGANISER) -> str:
+    """Import a workbook or a text with the defaults and return the result."""
+    if isinstance(content, bytes):
+        await upload_spreadsheet(world, content, person=person)
+    else:
+        await paste_list(world, content, person=person)
+    return await world.presses(person, "Загрузить")
 
 
 def latest_document(world: World, person: int = users.ORGANISER) -> bytes:

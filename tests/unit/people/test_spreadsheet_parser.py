@@ -1,33 +1,23 @@
-"""Parsing participant spreadsheets with varied headings and cell formats."""
+"""Parsing lists of participants: varied headings, cell formats and pasted text."""
 
 from __future__ import annotations
 
-from datetime import UTC, datetime
 from functools import cache
 from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.legal_forms import LEGAL_FORMS
+from bot.people.models import ListingRole, OrganisationStatus
+from bot.people.spreadsheets.cells import CHOICES, RowParser
 from bot.people.spreadsheets.headers import HEADING_SYNONYMS
-from bot.people.spreadsheets.parser import parse_participants
-from bot.people.spreadsheets.rules import (
-    CHOICE_LABEL_PREFIXES,
-    COLUMN_CHOICES,
-    COLUMNS,
-    EXAMPLE_INN,
-    Entry,
-    Layout,
-    ParsedSheet,
-    build_import_plan,
-    details_from_entry,
-)
+from bot.people.spreadsheets.models import COLUMNS, Entry, Layout, ParsedList
+from bot.people.spreadsheets.parser import MAX_ROWS, parse_pasted, parse_sheets
+from bot.people.spreadsheets.pasted import join_messages
 from bot.ui.i18n import Language, Translator
 from bot.ui.screen import Text
 
 INN = "5499000018"
 OTHER_INN = "5499000025"
-NOW = datetime(2026, 3, 2, tzinfo=UTC)
 
 
 @cache
@@ -35,91 +25,153 @@ def texts() -> Translator:
     return Translator(ZoneInfo("UTC"))
 
 
-def parse_test_rows(*rows: tuple[str, ...]) -> ParsedSheet:
+@cache
+def row_parser() -> RowParser:
+    return RowParser(texts(), "RU")
+
+
+def parse_rows(*rows: tuple[str, ...], layout: Layout | None = None) -> ParsedList:
     sheet = [(number, row) for number, row in enumerate(rows, start=1) if any(row)]
-    return parse_participants(
-        {"": sheet} if sheet else {}, Layout(), texts(), NOW, lambda _done, _total: None
-    )
+    return parse_sheets({"": sheet} if sheet else {}, layout or Layout(), row_parser())
 
 
-def assert_heading_maps_to(heading: str, key: str) -> None:
-    required = [HEADING_SYNONYMS[other][0] for other in ("short_name", "inn") if other != key]
-    sheet = parse_test_rows((heading, *required), ("marker", "x", "x"))
-    assert all(column.key for column in sheet.columns if column.heading)
-    assert sheet.faulty[0].typed[key] == "marker"
+def parse_lines(*lines: str) -> ParsedList:
+    return parse_rows(*(tuple(line.split(";")) for line in lines))
 
 
-def parse_valid_row(**cells: str) -> Entry:
+def paste(text: str) -> ParsedList:
+    return parse_pasted([text], Layout(), row_parser())
+
+
+def values(parsed: ParsedList) -> list[dict[str, str]]:
+    return [dict(entry.values) for entry in parsed.entries]
+
+
+def names(parsed: ParsedList) -> list[str]:
+    return [entry.values["short_name"] for entry in parsed.entries]
+
+
+def keys(parsed: ParsedList) -> list[str | None]:
+    return [column.key for column in parsed.columns]
+
+
+def parse_cells(**cells: str) -> Entry:
     """Parse a single row under the standard headings."""
     row = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
-    listing = parse_test_rows(tuple(HEADING_SYNONYMS[key][0] for key in row), tuple(row.values()))
-    assert listing.flaws == ()
-    return listing.entries[0]
-
-
-def parse_invalid_row(**cells: str) -> tuple[str, str, dict[str, object]]:
-    """Parse a row with exactly one error; return its (column, message key, details)."""
-    row = {"short_name": "ООО «Ромашка»", "inn": INN} | cells
-    [error] = parse_test_rows(
-        tuple(HEADING_SYNONYMS[key][0] for key in row), tuple(row.values())
-    ).flaws
-    return error.column, error.why, dict(error.details)
+    return parse_rows(tuple(HEADING_SYNONYMS[key][0] for key in row), (*row.values(),)).entries[0]
 
 
 @pytest.mark.parametrize("language", Language)
-@pytest.mark.parametrize("key", COLUMNS)
-def test_template_headings_are_recognised_in_both_languages(key: str, language: Language):
-    heading = texts().to_plain_text(Text(f"sheet-heading-{key}"), language)
-    assert_heading_maps_to(heading, key)
+def test_headings_of_the_export_are_recognised(language: Language):
+    header = [texts().to_plain_text(Text(f"sheet-heading-{key}"), language) for key in COLUMNS]
+    assert keys(parse_rows(tuple(header), ("Лад",))) == list(COLUMNS)
+
+
+@pytest.mark.parametrize("language", Language)
+def test_choices_of_the_export_are_recognised(language: Language):
+    for key, labels in CHOICES.items():
+        for value, label in labels.items():
+            cell = texts().to_plain_text(Text(label), language)
+            assert parse_cells(**{key: cell}).values[key] == value
 
 
 @pytest.mark.parametrize(
-    ("heading", "key"),
+    ("heading", "cell", "key"),
     [
-        ("Наименование организации", "short_name"),
-        ("Полное наименование\nучастника (по уставу)", "full_name"),
-        ("ИНН\xa0/ КПП", "inn"),
-        ("ОГРН(ИП)", "ogrn"),
-        ("Конт. телефон", "phone"),
-        ("Тел.", "phone"),
-        ("Телефон контактного лица", "phone"),
-        ("ФИО контактного лица", "name"),
-        ("Адрес электронной почты", "email"),
-        ("Юридический адрес", "address"),
-        ("Должность", "position"),
-        ("Роль в кластере*", "cluster_role"),
+        ("Полное наименование\nучастника (по уставу)", "Общество «Лад»", "full_name"),
+        ("ИНН\xa0/ КПП", f"{INN}/549901001", "inn"),
+        ("ИНН организации", "5499000019", "inn"),
+        ("ОГРН(ИП)", "1165499000017", "ogrn"),
+        ("Конт. телефон", "2-11-00", "phone"),
+        ("Тел.", "?!", "phone"),
+        ("Телефон контактного лица", "8 913 000-00-01", "phone"),
+        ("Контакт (телефон)", "8 913 000-00-01", "phone"),
+        ("ФИО контактного лица", "Орлова А.П.", "name"),
+        ("ФИО контактного лица", "Директор Ким Олег, 2-11-00", "name"),
+        ("Адрес электронной почты", "a@example.org", "email"),
+        ("Адрес эл. почты", "a@example.org", "email"),
+        ("Адрес", "a@example.org", "email"),
+        ("Куда писать", "a@example.org", "email"),
+        ("Адрес места нахождения", "Омск", "address"),
+        ("Роль в кластере*", "Наука", "cluster_role"),
+        ("Роль", "основной представитель", "role"),
+        ("Статус", "наблюдатель", "status"),
+        ("Право голоса (да/нет)", "нет", "status"),
+        ("Адрес сайта", "лад.рф", None),
+        ("Адрес в Telegram", "@lad_omsk", None),
+        ("Участие в выставке", "нет", None),
+        ("Роль в проекте", "соисполнитель", None),
+        ("Дата присвоения ОГРН", "12.03.2016", None),
+        ("Наличие ИНН", "да", None),
+        ("Профиль в соцсети", "https://vk.com/lad", None),
+        ("Вид деятельности (код)", "32.50", None),
+        ("Представитель с", "12.03.2016", None),
+        ("Контакт в Telegram", "@orlova", None),
+        ("Почта (индекс)", "644000", None),
+        ("Полное наименование банка", "ПАО «Сбербанк»", None),
     ],
 )
-def test_common_heading_variants_are_recognised(heading: str, key: str):
-    assert_heading_maps_to(heading, key)
+def test_cells_decide_what_a_heading_only_hints_at(heading: str, cell: str, key: str | None):
+    assert keys(parse_rows(("Название", heading), ("ООО «Лад»", cell))) == ["short_name", key]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("Полное наименование;Наименование региона", "ООО «Лад»;Омская область"),
+        ("Полное наименование;Наименование банка", "ООО «Лад»;ПАО «Сбербанк»"),
+        ("Наименование региона;Наименование юрлица", "Омская область;ООО «Лад»"),
+        ("Название проекта;Полное наименование заявителя", "Новый протез;ООО «Лад»"),
+        ("Полное наименование;Вышестоящая организация", "ООО «Лад»;АО «Холдинг»"),
+        ("Company website;Company name", "lad.example.org;ООО «Лад»"),
+        ("Участник с;Наименование юрлица", "2016;ООО «Лад»"),
+    ],
+)
+def test_organisation_is_not_named_after_another_column(lines: tuple[str, str]):
+    [entry] = parse_lines(f"{lines[0]};ИНН", f"{lines[1]};{INN}").entries
+    assert entry.values["short_name"] == entry.values.get("full_name", "ООО «Лад»") == "ООО «Лад»"
+
+
+def test_repeated_values_are_not_the_names():
+    parsed = parse_lines("Название района;Название юрлица", "Северный;Лад", "Северный;Обь")
+    assert names(parsed) == ["Лад", "Обь"]
+
+
+def test_inexact_short_name_is_kept_beside_the_full_one():
+    header = "Полное наименование;Краткое наименование юрлица"
+    parsed = parse_lines(header, "Институт химии растворов;ИХР РАН", "Завод «Лад»;Лад")
+    assert names(parsed) == ["ИХР РАН", "Лад"]
+
+
+def test_website_is_not_the_address():
+    parsed = parse_lines("Название;Адрес сайта;Адрес места нахождения", "Лад;www.lad.ru;г. Омск")
+    assert values(parsed) == [{"short_name": "Лад", "address": "г. Омск"}]
+
+
+def test_inn_of_the_head_is_not_the_organisations():
+    parsed = parse_lines("Название;ИНН руководителя;ИНН юрлица", f"Лад;500100732259;{INN}")
+    assert values(parsed) == [{"short_name": "Лад", "inn": INN}]
 
 
 def test_header_row_is_found_below_a_title():
-    listing = parse_test_rows(
+    parsed = parse_rows(
         ("Участники кластера на 17.12.2026",),
         (),
         ("№ п/п", "ИНН", "E-mail", "Организация", "Примечание"),
         ("1", INN, "a@example.org", "ООО «Ромашка»", "звонить утром"),
     )
-    [entry] = listing.entries
-    answers = {"short_name": "ООО «Ромашка»", "inn": INN, "email": "a@example.org"}
-    assert entry == Entry(4, answers)
-    assert [column.key for column in listing.columns] == [None, "inn", "email", "short_name", None]
+    assert values(parsed) == [{"short_name": "ООО «Ромашка»", "inn": INN, "email": "a@example.org"}]
+    assert (parsed.entries[0].row, keys(parsed)) == (4, [None, "inn", "email", "short_name", None])
 
 
 @pytest.mark.parametrize("rows", [[], [("Название", "ИНН")], [("Название", "ИНН"), ("", "-")]])
 def test_sheet_without_organisations_is_reported_as_empty(rows: list[tuple[str, ...]]):
-    assert parse_test_rows(*rows).fault == "empty"
+    assert parse_rows(*rows).fault == "empty"
 
 
-@pytest.mark.parametrize("header", [("ИНН", "Телефон"), ("=cmd|' /C calc'!A0",)])
-def test_sheet_without_the_required_columns_is_reported(header: tuple[str, ...]):
-    assert parse_test_rows(header, ("x", "y")).fault == "no_columns"
-
-
-def test_example_row_of_the_template_is_skipped():
-    assert parse_test_rows(("Название", "ИНН"), ("ООО «Пример»", EXAMPLE_INN)).fault == "empty"
-    assert parse_test_rows(("Название", "ИНН"), ("ООО «Пример»", EXAMPLE_INN.lstrip("0"))).flaws
+def test_sheet_without_names_or_with_too_many_rows_is_reported():
+    assert parse_rows(("ИНН", "Телефон"), ("x", "y")).fault == "no_names"
+    assert parse_rows(("Название",), *[("Лад",)] * MAX_ROWS).fault == "too_large"
 
 
 @pytest.mark.parametrize(
@@ -134,82 +186,64 @@ def test_example_row_of_the_template_is_skipped():
         ("phone", "+7 383 000-00-01, доб. 12", "+73830000001;ext=12"),
         ("phone", "нет", ""),
         ("email", "A@Example.org; b@example.org", "A@example.org"),
-        ("legal_form", "ООО", "ooo"),
         ("legal_form", "Общество с ограниченной ответственностью", "ooo"),
         ("legal_form", "ФГУП", "other"),
         ("cluster_role", "наука", "science"),
-        ("cluster_role", "Research", "science"),
         ("cluster_role", "Производитель", "core_manufacturer"),
-        ("votes", "нет", "observes"),
-        ("votes", "Да", "votes"),
-        ("votes", "наблюдатель", "observes"),
+        ("status", "нет", OrganisationStatus.OBSERVES),
+        ("status", "Да", OrganisationStatus.VOTES),
+        ("status", "приостановлено", OrganisationStatus.OBSERVES),
+        ("role", "Основной", ListingRole.MAIN),
         ("offers", "одно\nдругое", "одно\nдругое"),
         ("specialisation", "=cmd|' /C calc'!A0", "=cmd|' /C calc'!A0"),
+        *(("name", cell, "") for cell in ("вакансия", "Не указано.", "Контактное лицо")),
     ],
 )
 def test_cell_values_are_normalised(column: str, text: str, expected: str):
-    assert parse_valid_row(**{column: text}).answers.get(column, "") == expected
+    assert parse_cells(**{column: text}).values.get(column, "") == expected
 
 
 @pytest.mark.parametrize(
-    ("column", "text", "reason", "details"),
+    ("column", "text", "reason"),
     [
-        ("inn", "12", "list-needs-inn", {}),
-        ("inn", "5499000019", "list-wrong-checksum", {}),
-        ("inn", "549900001O", "list-needs-inn", {}),
-        ("inn", "54990000l8", "list-wrong-meant", {"meant": INN}),
-        ("ogrn", "1,1655E+12", "list-wrong-rounded", {}),
-        ("ogrn", "304540407000019", "list-needs-ogrn", {}),
-        ("kpp", "12", "list-needs-kpp", {}),
-        ("phone", "4-45-67\n4-45-68", "list-needs-phone", {}),
-        ("phone", "4-45-67 4-45-68", "list-needs-phone", {}),
-        ("name", "Ким a@example.org", "list-needs-name", {}),
-        ("phone", "12", "list-needs-phone", {}),
-        ("email", "почта", "list-needs-email", {}),
-        ("cluster_role", "Завод", "list-needs-cluster_role", {}),
-        ("votes", "может быть", "list-needs-votes", {}),
-        ("position", "...", "list-needs-text", {}),
-        ("specialisation", "ж" * 201, "list-wrong-long", {"limit": 200}),
+        ("inn", "12", "invalid"),
+        ("inn", "5499000019", "checksum"),
+        ("inn", "54990000l8", "typo"),
+        ("ogrn", "1,1655E+12", "rounded"),
+        ("ogrn", "304540407000019", "invalid"),
+        ("kpp", "12", "invalid"),
+        ("phone", "4-45-67\n4-45-68", "invalid"),
+        ("phone", "4-45-67 4-45-68", "invalid"),
+        ("name", "Ким a@example.org", "invalid"),
+        ("email", "почта", "invalid"),
+        ("cluster_role", "yes", "invalid"),
+        ("position", "...", "invalid"),
+        ("specialisation", "ж" * 201, "too-long"),
+        *((key, "#Н/Д", "formula") for key in COLUMNS if key not in {"short_name", "status"}),
     ],
 )
-def test_invalid_cell_is_reported_with_its_column_and_reason(
-    column: str, text: str, reason: str, details: dict[str, object]
-):
-    assert parse_invalid_row(**{column: text}) == (column, reason, details)
+def test_invalid_cell_is_left_out_with_a_reason(column: str, text: str, reason: str):
+    entry = parse_cells(**{column: text})
+    assert [(note.column, note.key) for note in entry.notes] == [(column, reason)]
+    assert column not in entry.values
+    assert entry.values["short_name"] == "ООО «Ромашка»"
+
+
+def test_altered_values_are_reported():
+    [entry] = parse_lines(
+        "Название;ИНН;Почта", "Лад;549900018;a@example.org, b@example.org"
+    ).entries
+    assert {note.column: note.values["value"] for note in entry.notes} == {
+        "inn": "0549900018",
+        "email": "a@example.org",
+    }
 
 
 def test_short_rows_are_accepted_and_total_rows_are_skipped():
-    header = ("Название", "ИНН / КПП", "Адрес", "Почта")
-    listing = parse_test_rows(
-        header, ("ООО «Ромашка»", f"{INN} / 549901001"), ("Итого: 1",), ("", "", "Всего 1")
+    parsed = parse_lines(
+        "Название;ИНН / КПП;Адрес", f"Лад;{INN} / 549901001", "Итого: 1", ";;Всего 1"
     )
-    [entry] = listing.entries
-    assert entry.answers == {"short_name": "ООО «Ромашка»", "inn": INN, "kpp": "549901001"}
-
-
-def test_all_errors_are_reported_and_only_a_bad_name_rejects_the_row():
-    listing = parse_test_rows(
-        ("Название", "ИНН", "Почта"),
-        ("ООО «Ромашка»", INN, "x"),
-        ("", "", "b@example.org"),
-        ("ООО «Василёк»", "12", "y"),
-    )
-    assert [entry.row for entry in listing.entries] == [2, 4]
-    assert [(error.row, error.column) for error in listing.flaws] == [
-        (2, "email"),
-        (3, "short_name"),
-        (4, "inn"),
-        (4, "email"),
-    ]
-
-
-def test_repeated_inn_adds_a_contact_or_is_a_conflict():
-    header = ("Название", "ИНН", "Контакт")
-    first, second = ("ООО «Ромашка»", INN, "Анна"), ("ООО «Ромашка»", INN, "Борис")
-    [entry] = parse_test_rows(header, first, second).entries
-    assert entry.contacts == ({"name": "Анна"}, {"name": "Борис"})
-    [error] = parse_test_rows(header, first, ("ООО «Василёк»", INN, "Борис")).flaws
-    assert (error.row, error.why, error.details) == (3, "list-wrong-repeated", {"row": 2})
+    assert values(parsed) == [{"short_name": "Лад", "inn": INN, "kpp": "549901001"}]
 
 
 @pytest.mark.parametrize(
@@ -221,115 +255,40 @@ def test_repeated_inn_adds_a_contact_or_is_a_conflict():
     ],
 )
 def test_single_name_column_gives_both_full_and_short_name(heading: str, text: str, short: str):
-    [entry] = parse_test_rows((heading, "ИНН"), (text, INN)).entries
-    assert (entry.name, entry.answers["full_name"]) == (short, text)
-    assert entry.is_guessed
-
-
-def test_parsed_spreadsheet_round_trips_through_json():
-    listing = parse_test_rows(
-        ("Название", "ИНН", "Контакт"), ("Р", INN, "Анна"), ("Р", INN, "Борис")
-    )
-    assert ParsedSheet.from_json(listing.to_json()) == listing
-    invalid = parse_test_rows(("Название", "ИНН"), ("Р", "12"))
-    assert ParsedSheet.from_json(invalid.to_json()) == invalid
-
-
-def test_every_template_choice_is_recognised():
-    for key, values in COLUMN_CHOICES.items():
-        for value in values:
-            for language in Language:
-                label = texts().to_plain_text(
-                    Text(f"{CHOICE_LABEL_PREFIXES[key]}-{value}"), language
-                )
-                assert parse_valid_row(**{key: label}).answers[key] == value
-
-
-def test_vote_synonym_is_not_a_cluster_role():
-    assert parse_invalid_row(cluster_role="yes")[:2] == ("cluster_role", "list-needs-cluster_role")
-
-
-@pytest.mark.parametrize(
-    "key", [key for key in COLUMNS if key not in {"short_name", "inn", "votes"}]
-)
-@pytest.mark.parametrize("cell", ["#Н/Д", "#REF!", "#ДЕЛ/0!"])
-def test_bad_optional_cell_is_dropped_and_the_row_is_kept(key: str, cell: str):
-    sheet = parse_test_rows(("Название", "ИНН", HEADING_SYNONYMS[key][0]), ("Лад", INN, cell))
-    assert sheet.entries == (Entry(2, {"short_name": "Лад", "inn": INN}),)
-    assert [(error.column, error.why) for error in sheet.flaws] == [(key, "list-wrong-formula")]
-
-
-def test_altered_values_are_reported():
-    sheet = parse_test_rows(
-        ("Название", "ИНН", "Почта", "ОПФ"),
-        ("Закрытое акционерное общество «Лад»", "549900018", "a@example.org, b@example.org", "КФХ"),
-    )
-    assert {note.column: note.details["value"] for note in sheet.altered} == {
-        "short_name": "ЗАО «Лад»",
-        "inn": "0549900018",
-        "email": "a@example.org",
-        "legal_form": "other",
-    }
-
-
-def test_legal_forms_are_those_of_the_application():
-    for form in LEGAL_FORMS:
-        for name in (f"{form.full_name} «Союз»", f"Лад ({form.abbreviation})"):
-            details = details_from_entry(parse_valid_row(short_name=name))
-            assert details.legal_form == (form.id or None), name
+    assert values(parse_rows((heading,), (text,))) == [{"short_name": short, "full_name": text}]
 
 
 def test_register_with_title_merged_header_numbering_and_total():
-    sheet = parse_test_rows(
-        ("Реестр: участники кластера", "", "", "", "", ""),
-        ("№", "Наименование", "Реквизиты", "", "Руководитель", ""),
-        ("", "", "ИНН", "КПП", "ФИО", "Телефон"),
-        ("1", "2", "3", "4", "5", "6"),
-        ("Производители", "", "", "", "", ""),
-        ("1", "Лад", INN, "", "Иванова Анна", ""),
-        ("Итого", "1", "", "", "", ""),
+    parsed = parse_lines(
+        "Реестр: участники кластера;;;;;",
+        "№;Наименование;Реквизиты;;Руководитель;",
+        ";;ИНН;КПП;ФИО;Телефон",
+        "1;2;3;4;5;6",
+        "Производители;;;;;",
+        f"1;Лад;{INN};;Иванова Анна;",
+        "Итого;1;;;;",
     )
-    assert sheet.entries == (Entry(6, {"short_name": "Лад", "inn": INN, "name": "Иванова Анна"}),)
-    assert [row for row, _ in sheet.skipped] == [1, 4, 5, 7]
-    assert (sheet.layout.header_row, sheet.flaws) == (2, ())
+    assert values(parsed) == [{"short_name": "Лад", "inn": INN, "name": "Иванова Анна"}]
+    assert ([row for row, _ in parsed.skipped], parsed.header_row) == ([1, 4, 5, 7], 2)
 
 
 def test_names_that_resemble_headings_or_totals_are_kept():
-    names = ["Компания Вектор", "Total Quality", "Итоговые решения"]
-    sheet = parse_test_rows(("Наименование юрлица",), *((name,) for name in names))
-    assert [entry.name for entry in sheet.entries] == names
-
-
-def test_long_names_that_differ_only_at_the_end_are_different_organisations():
-    rows = [(f"{'Учреждение здравоохранения ' * 5}№ {number}",) for number in (1, 2)]
-    assert len(parse_test_rows(("Название",), *rows).entries) == 2
-
-
-@pytest.mark.parametrize(
-    "cell", ["вакансия", "нет данных", "Не указано.", "отсутствует", "Контактное лицо"]
-)
-def test_placeholder_is_no_name(cell: str):
-    assert parse_valid_row(name=cell).contacts == ()
+    firms = ["Компания Вектор", "Total Quality", "Итоговые решения"]
+    assert names(parse_lines("Наименование юрлица", *firms)) == firms
 
 
 @pytest.mark.parametrize(
     ("headings", "has_position"),
     [
-        (("Руководитель", "Должность руководителя", "Контактное лицо"), False),
-        (("Руководитель", "Должность", "Контактное лицо"), False),
-        (("Руководитель", "Контактное лицо", "Должность руководителя"), False),
-        (("Руководитель", "Контактное лицо", "Должность"), True),
+        ("Руководитель;Должность руководителя;Контактное лицо", False),
+        ("Руководитель;Должность;Контактное лицо", False),
+        ("Руководитель;Контактное лицо;Должность руководителя", False),
+        ("Руководитель;Контактное лицо;Должность", True),
     ],
 )
-def test_contact_does_not_get_the_position_of_the_head(
-    headings: tuple[str, ...], has_position: bool
-):
-    [entry] = parse_test_rows(("Контрагент", *headings), ("Лад", *["Иванов Иван"] * 3)).entries
-    assert ("position" in entry.answers) == has_position
-
-
-def parse_lines(*lines: str) -> ParsedSheet:
-    return parse_test_rows(*(tuple(line.split(";")) for line in lines))
+def test_contact_does_not_get_the_position_of_the_head(headings: str, has_position: bool):
+    [entry] = parse_lines(f"Контрагент;{headings}", "Лад" + ";Иванов Иван" * 3).entries
+    assert ("position" in entry.values) == has_position
 
 
 @pytest.mark.parametrize("row", ["Компания Обь;Ким Ян;директор", "Обь;Ким Ян;руководитель"])
@@ -337,9 +296,11 @@ def test_row_with_a_job_title_is_not_a_second_header_row(row: str):
     assert len(parse_lines("Организация;ФИО;", row, "Луч;Ли Ян;инженер").entries) == 2
 
 
-def test_names_and_inns_are_found_without_a_header():
-    sheet = parse_lines(f"1;ООО Лад;{INN};юрист", f"2;АО Обь;{OTHER_INN};директор")
-    assert {row.name: row.inn for row in sheet.entries} == {"ООО Лад": INN, "АО Обь": OTHER_INN}
+def test_columns_are_found_without_a_header():
+    parsed = parse_lines(
+        f"1;Лад;{INN};Ким Ян;директор;8 913 000-00-01;a@example.org", f"2;Обь;{OTHER_INN};;;;"
+    )
+    assert keys(parsed) == [None, "short_name", "inn", "name", "position", "phone", "email"]
 
 
 @pytest.mark.parametrize(
@@ -355,8 +316,8 @@ def test_names_and_inns_are_found_without_a_header():
     ],
 )
 def test_name_cell_gives_one_person(cell: str, name: str, position: str | None):
-    answers = parse_valid_row(name=cell).answers
-    assert (answers["name"], answers.get("position")) == (name, position)
+    found = parse_cells(name=cell).values
+    assert (found["name"], found.get("position")) == (name, position)
 
 
 @pytest.mark.parametrize(
@@ -367,26 +328,17 @@ def test_name_cell_gives_one_person(cell: str, name: str, position: str | None):
     ],
 )
 def test_details_of_two_people_are_not_mixed(header: list[str]):
-    sheet = parse_lines(*header, "Лад;Орлов Иван;89130000001;Ким Анна;k@example.org")
-    assert sheet.entries[0].contacts == ({"name": "Ким Анна", "email": "k@example.org"},)
-    assert sheet.columns[3].heading.startswith("Контактное лицо")
-    assert sheet.has_two_header_rows == (len(header) == 2)
+    parsed = parse_lines(*header, "Лад;Орлов Иван;89130000001;Ким Анна;k@example.org")
+    assert values(parsed) == [{"short_name": "Лад", "name": "Ким Анна", "email": "k@example.org"}]
+    assert parsed.columns[3].title.startswith("Контактное лицо")
 
 
 def test_people_in_several_columns_and_rows_are_joined():
-    sheet = parse_lines("Название;Фамилия;Имя;Отчество", "Лад;Орлов;Иван;Ильич", ";Ли;Ян;-")
-    assert sheet.entries[0].contacts == ({"name": "Орлов Иван Ильич"}, {"name": "Ли Ян"})
-
-
-def test_row_with_an_invalid_inn_adds_nothing_to_its_namesake():
-    sheet = parse_lines("Название;ИНН;ФИО", f"Лад;{INN};", "Лад;12;Ли Ян", "Обь;12;")
-    plan = build_import_plan(sheet.entries, [])
-    assert [(entry.row, entry.contacts) for entry in plan.new] == [(2, ()), (4, ())]
-    assert plan.ambiguous_names == ("Лад",)
-
-
-def test_unreadable_voting_cell_gives_an_observer():
-    assert parse_lines("Название;Право голоса", "Лад;приостановлено").entries[0].is_observer
+    parsed = parse_lines("Название;Фамилия;Имя;Отчество", "Лад;Орлов;Иван;Ильич", ";Ли;Ян;-")
+    assert values(parsed) == [
+        {"short_name": "Лад", "name": "Орлов Иван Ильич"},
+        {"short_name": "Лад", "name": "Ли Ян"},
+    ]
 
 
 @pytest.mark.parametrize(
@@ -397,10 +349,104 @@ def test_unreadable_voting_cell_gives_an_observer():
         ("Почта", "v@lad.ru; +7 383 200-00-00", "+73832000000"),
     ],
 )
-def test_mixed_contact_cell_fills_the_empty_columns(heading: str, cell: str, phone: str) -> None:
-    sheet = parse_test_rows(("Название", heading), ("Лад", cell))
-    [entry] = sheet.entries
-    assert (entry.answers["phone"], entry.answers["email"]) == (phone, "v@lad.ru")
-    assert {"phone", "email"} <= {note.column for note in sheet.altered}
-    [entry] = parse_test_rows(("Название", "ФИО", "Почта"), ("Лад", cell, "a@lad.ru")).entries
-    assert entry.answers["email"] == "a@lad.ru"
+def test_mixed_contact_cell_fills_the_empty_columns(heading: str, cell: str, phone: str):
+    [entry] = parse_rows(("Название", heading), ("Лад", cell)).entries
+    assert (entry.values["phone"], entry.values["email"]) == (phone, "v@lad.ru")
+    [entry] = parse_rows(("Название", "ФИО", "Почта"), ("Лад", cell, "a@lad.ru")).entries
+    assert entry.values["email"] == "a@lad.ru"
+
+
+def test_a_correction_moves_a_meaning_or_leaves_a_column_out():
+    layout = Layout(columns=((2, "short_name"), (3, "")), excluded_rows=(3,))
+    rows = [("Название", "Кто это", "Адрес"), ("x", "Лад", "Омск"), ("y", "Обь", "Омск")]
+    assert values(parse_rows(*rows, layout=layout)) == [{"short_name": "Лад"}]
+
+
+ORLOVA = {"name": "Орлова Анна", "email": "director@lad.ru"}
+PHONE = {"phone": "+79130000001"}
+
+
+@pytest.mark.parametrize(
+    ("line", "firm", "details"),
+    [
+        ("ООО Лад — Орлова Анна, director@lad.ru, +7 913 000-00-01", "ООО Лад", ORLOVA | PHONE),
+        ("12. ООО Лад - Орлова Анна <director@lad.ru>;", "ООО Лад", ORLOVA),
+        ("1)\tЛад: Орлова Анна, e-mail: director@lad.ru, тел. 89130000001", "Лад", ORLOVA | PHONE),
+        ("• Лад; Орлова Анна; director@lad.ru", "Лад", ORLOVA),
+        ("Лад | Орлова Анна | director@lad.ru", "Лад", ORLOVA),
+        ("Лад   Орлова Анна   director@lad.ru", "Лад", ORLOVA),
+        ("Лад, ООО — Орлова Анна (director@lad.ru)", "Лад, ООО", ORLOVA),
+        ("ООО Лад (Орлова Анна, director@lad.ru)", "ООО Лад", ORLOVA),
+        ("Орлова Анна, ООО Лад, director@lad.ru", "ООО Лад", ORLOVA),
+        ("Сибирские Протезы, Орлова Анна, director@lad.ru", "Сибирские Протезы", ORLOVA),
+        ('ООО "Лад, Омск" Орлова Анна director@lad.ru', 'ООО "Лад, Омск"', ORLOVA),
+        (f"ООО Лад {INN} Орлова Анна director@lad.ru", "ООО Лад", ORLOVA | {"inn": INN}),
+        (f"ООО Лад (ИНН {INN}), г. Омск", "ООО Лад", {"inn": INN}),
+        ("ООО Лад Ким Олег Ильич", "ООО Лад", {"name": "Ким Олег Ильич"}),
+        ("Лад, директор Ким О.И.", "Лад", {"name": "Ким О.И.", "position": "директор"}),
+        ("Лад — Ким Олег, юрист", "Лад", {"name": "Ким Олег", "position": "юрист"}),
+        ("Лад director@lad.ru", "Лад", {"email": "director@lad.ru"}),
+        ("ИП Ким Олег Ильич, 9130000001", "ИП Ким Олег Ильич", PHONE),
+        ("Lad Ltd, Anna Orlova, CEO", "Lad Ltd", {"name": "Anna Orlova", "position": "CEO"}),
+    ],
+)
+def test_pasted_line_is_split_into_organisation_and_person(
+    line: str, firm: str, details: dict[str, str]
+):
+    assert values(paste(line)) == [{"short_name": firm, **details}]
+
+
+@pytest.mark.parametrize("title", ["", "Участники кластера\n", "Название\n", "Вот они:\n\n"])
+@pytest.mark.parametrize("marker", ["", "1. ", "- "])
+def test_one_name_per_line_is_kept_whole(title: str, marker: str):
+    firms = [
+        "Институт химии, биологии и медицины",
+        "ООО «Лад»",
+        "Сибирские Протезы",
+        "Завод — филиал № 2",
+        "ФГБУ НИИТО им. Я.Л. Цивьяна",
+        "АО «Обь» (Новый Уренгой)",
+        "Школа 1580",
+        "3Д Принт",
+    ]
+    assert names(paste(title + "\n".join(marker + firm for firm in firms))) == firms
+
+
+@pytest.mark.parametrize("separator", ["\t", ";", "; ", ", ", " | ", " — "])
+@pytest.mark.parametrize("has_header", [True, False])
+def test_pasted_cells_are_read_with_or_without_headings(separator: str, has_header: bool):
+    rows = [("Лад", INN, "Орлова Анна", "director@lad.ru"), ("АО «Обь»", "", "Ким Ян", "")]
+    header = [("Организация", "ИНН", "ФИО", "Почта")] if has_header else []
+    assert values(paste("\n".join(map(separator.join, [*header, *rows])).strip())) == [
+        {"short_name": "Лад", "inn": INN, **ORLOVA},
+        {"short_name": "АО «Обь»", "name": "Ким Ян"},
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "ООО Лад — Орлова Анна, director@lad.ru; Ким Ян, kim@lad.ru",
+        "ООО Лад\nОрлова Анна, director@lad.ru\nКим Ян, kim@lad.ru",
+        "ООО Лад\nОрлова Анна\ndirector@lad.ru\n\nКим Ян\nkim@lad.ru",
+    ],
+)
+def test_further_people_belong_to_the_organisation_before_them(text: str):
+    assert values(paste(text)) == [
+        {"short_name": "ООО Лад", **ORLOVA},
+        {"short_name": "ООО Лад", "name": "Ким Ян", "email": "kim@lad.ru"},
+    ]
+
+
+@pytest.mark.parametrize(
+    "line", ["ООО «Лад {0}» — Орлова Анна, a{0}@lad.ru", "Завод {0}\tОрлова Анна\ta{0}@lad.ru"]
+)
+def test_paste_survives_a_cut_at_any_character(line: str):
+    for padding in range(45):
+        lines = [line.format("0" * padding), *(line.format(number) for number in range(200))]
+        text = "\n".join(lines)
+        parts = [text[:4096].strip(), text[4096:].strip()]  # as Telegram delivers them
+        cut_line = text[:4096].count("\n")
+        joined = join_messages(parts).splitlines()
+        assert len(joined) == len(lines), padding
+        assert joined[cut_line].replace(" ", "") == lines[cut_line].replace(" ", "")

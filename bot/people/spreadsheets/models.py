@@ -1,0 +1,141 @@
+"""A list of participants on its way in: where it came from and what was read from it."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, field
+from datetime import datetime, timedelta
+
+NAME_COLUMNS = frozenset({"short_name", "full_name"})
+"""A list needs one of these."""
+
+ORGANISATION_COLUMNS = (
+    *("short_name", "full_name", "inn", "ogrn", "kpp", "legal_form", "cluster_role"),
+    *("specialisation", "offers", "needs", "address"),
+)
+PERSON_COLUMNS = ("name", "position", "phone", "email", "role")
+COLUMNS = (*ORGANISATION_COLUMNS, "status", *PERSON_COLUMNS)
+"""The keys of all supported columns, in the order of the export."""
+
+IMPORT_TTL = timedelta(days=7)
+
+
+@dataclass(frozen=True)
+class Note:
+    """A remark about a row, shown in the preview."""
+
+    key: str
+    """The locale key, without the prefix `import-note-`."""
+    column: str = ""
+    """The key of the column that it concerns, or ""."""
+    values: Mapping[str, str] = field(default_factory=dict)
+    """The variables of the message."""
+
+
+@dataclass(frozen=True)
+class Entry:
+    """One row of a list: an organisation and at most one person."""
+
+    row: int
+    """The number of the row in the sheet, or of the line in the text."""
+    values: Mapping[str, str]
+    """The valid cells by column key. Without "short_name" the row cannot be imported."""
+    notes: Sequence[Note] = ()
+    """One for each cell that was left out or read as something else."""
+    typed_name: str = ""
+    """The person's name as the cell has it, by which an exported person is found again."""
+
+
+@dataclass(frozen=True)
+class Layout:
+    """How to read a list; None leaves it to the parser."""
+
+    sheet: int | None = None
+    """The position among the visible, non-empty sheets, from 1."""
+    header_row: int | None = None
+    """0 if there are no headings."""
+    columns: Sequence[tuple[int, str]] = ()
+    """The user's corrections, oldest first: (column number, key or "" to leave it out)."""
+    excluded_rows: Sequence[int] = ()
+
+    def override(self, guessed: Mapping[int, str]) -> dict[int, str]:
+        """Apply the corrections to keys by column number. A key leaves its former columns."""
+        keys = dict(guessed)
+        for number, key in self.columns:
+            keys = {other: old for other, old in keys.items() if other != number and old != key}
+            if key:
+                keys[number] = key
+        return keys
+
+
+@dataclass(frozen=True)
+class Column:
+    """A column of the list as it was understood."""
+
+    number: int
+    """Counted from 1."""
+    title: str
+    """The start of its heading, or else of its first value."""
+    key: str | None
+    """One of COLUMNS; None if the column is left out."""
+
+
+@dataclass(frozen=True)
+class ParsedList:
+    """What was read from a file or a pasted text."""
+
+    entries: Sequence[Entry] = ()
+    fault: str = ""
+    """Why there are no entries, as in the locale key `import-unreadable-<fault>`, or ""."""
+    sheet: int = 0
+    """The sheet that was read, from 1; 0 if none could be."""
+    header_row: int = 0
+    sheet_names: Sequence[str] = ()
+    columns: Sequence[Column] = ()
+    top_rows: Sequence[tuple[int, str]] = ()
+    """The number and start of each of the first rows, among which the header can be picked."""
+    skipped: Sequence[tuple[int, str]] = ()
+    """The number and start of each row that is no organisation, such as a title or a total."""
+
+    def to_json(self) -> str:
+        return json.dumps(asdict(self), ensure_ascii=False)
+
+    @classmethod
+    def from_json(cls, text: str) -> ParsedList:
+        fields = json.loads(text)
+        fields["columns"] = [Column(**column) for column in fields["columns"]]
+        fields["entries"] = [
+            Entry(**entry | {"notes": [Note(**note) for note in entry["notes"]]})
+            for entry in fields["entries"]
+        ]
+        return cls(**fields)
+
+
+@dataclass(frozen=True)
+class Import:
+    """A list that awaits its sender's decision. An organiser has at most one."""
+
+    id: int
+    sent_by: int
+    sent_at: datetime
+    file: str
+    """The reference to the file; "" for a pasted list."""
+    messages: Sequence[str]
+    """A pasted list, in the parts in which it arrived."""
+    layout: Layout
+    parsed: ParsedList | None
+    """None while the file waits to be read."""
+    shared_mailboxes: Mapping[str, bool]
+    """The answers to "the same person, or a shared mailbox?", by lower-case address."""
+    revision: int
+    """Grows whenever the list has to be read again."""
+
+
+@dataclass(frozen=True)
+class EndedListing:
+    """Somebody who was listed for an organisation and no longer is."""
+
+    organisation_id: int
+    name: str | None
+    email: str | None
