@@ -31,8 +31,11 @@ SECRET = "s" * 32
 
 
 async def create_session_cookie(world: World, account: int, url: str) -> SetCookieParam:
-    """Open a session for a Telegram account; return its Playwright cookie for plain HTTP."""
-    authenticator, now = Authenticator(SECRET, is_secure=False), world.clock.now()
+    """Open a session for a Telegram account; return its cookie, as Playwright takes it."""
+    authenticator, now = (
+        Authenticator(SECRET, is_secure=url.startswith("https:")),
+        world.clock.now(),
+    )
     address = telegram_address(account)
     visitor = Visitor.new(address)
     await world.app.database.transaction(
@@ -49,7 +52,7 @@ async def telegram_user_browser(world: World, account: int) -> WebClient:
     """Return a client that is signed in as a Telegram account."""
     cookie = await create_session_cookie(world, account, PUBLIC_URL)
     browser = WebSite(world).new_client()
-    browser.client.cookies.set(f"__Host-{cookie['name']}", cookie["value"])
+    browser.client.cookies.set(cookie["name"], cookie["value"])
     return browser
 
 
