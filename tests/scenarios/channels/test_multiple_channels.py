@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -38,9 +37,7 @@ async def anna(world: World) -> WebClient:
     return await log_in_by_email(world)
 
 
-async def test_blocked_bot_falls_back_to_email_and_organisers_see_it(
-    world: World, anna: WebClient
-) -> None:
+async def test_blocked_bot_falls_back_to_email(world: World, anna: WebClient) -> None:
     emails = anna.site.mail.emails[PARTICIPANT.email]
     world.telegram.block(ANNA)
     await send_announcement(world)
@@ -48,21 +45,7 @@ async def test_blocked_bot_falls_back_to_email_and_organisers_see_it(
     world.clock.tick(seconds=10)
     await world.settle()
     assert "Доставлено: 1 из 1" in world.screen(ORGANISER)
-    assert f"(ID {ANNA}): подключено, но сообщения туда не доходят" in await anna.presses(
-        "Настройки", "Вход и сообщения"
-    )
-    await world.says(ORGANISER, "/participants")
-    assert "Сообщения: по почте" in await world.presses(
-        ORGANISER, PARTICIPANT.short_name, PARTICIPANT.name
-    )
-
-
-async def test_messages_use_the_preferred_channel(world: World, anna: WebClient) -> None:
-    emails, message_count = anna.site.mail.emails[PARTICIPANT.email], len(world.messages(ANNA))
-    await anna.presses("Настройки", "Вход и сообщения", "Сообщения — на почту")
-    await send_announcement(world)
-    assert "Собрание переносится на пятницу" in emails[-1].text
-    assert len(world.messages(ANNA)) == message_count
+    assert f"ID {ANNA} (сообщения не доходят)" in await anna.opens("/account")
 
 
 async def test_concurrent_votes_from_two_channels_leave_one_current_vote(
@@ -81,12 +64,5 @@ async def test_erasure_and_sign_out_are_confirmed_on_the_page(anna: WebClient) -
     assert "данные стёрты" in await anna.presses("Да, стереть")
     assert "Коротко о согласии" in await anna.opens("/c/start")
     await anna.presses("Согласен(на)")
-    await anna.presses("Настройки", "Вход и сообщения")
-    assert "Получить письмо" in await anna.presses("Выйти на всех устройствах")
-
-
-async def test_invitation_link_works_without_telegram(world: World, anna: WebClient) -> None:
-    await anna.presses("Меню", "Моя организация", "Пригласить", "Новая ссылка")
-    [link] = re.findall(r"https://cluster\.example/c/start/[\w-]+", anna.text)
-    vera = await anna.site.new_client().logs_in("vera@ministry.example", link)
-    assert "Анкета представителя Ваши фамилия, имя и отчество" in await vera.presses("Согласен(на)")
+    await anna.presses("Настройки", "Учётная запись")
+    assert "Получить код" in await anna.presses("Выйти на всех устройствах")

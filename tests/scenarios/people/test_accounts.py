@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from functools import partialmethod
 from pathlib import Path
 
 import pytest
 
 from bot.address import Address
 from bot.channels.email.rendering import OutgoingEmail
+from bot.channels.web.login import EmailLogin
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.home.callbacks import SwitchLanguage
 from bot.sandbox.demo.cluster import start_and_consent
+from bot.ui.i18n import Language
 from tests.support import users
 from tests.support.steps.accounts import (
     emailed_code,
@@ -235,3 +239,21 @@ async def test_cluster_without_email_or_website_offers_neither(tmp_path: Path) -
     await world.presses(VERA, "Настройки", "Учётная запись")
     assert "Добавить почту" not in await world.all_labels(VERA)
     await world.close()
+
+
+@pytest.mark.parametrize("has_consented", [False, True])
+async def test_press_that_asked_for_the_code_is_made_once_after_it(
+    world: World, monkeypatch: pytest.MonkeyPatch, *, has_consented: bool
+) -> None:
+    if has_consented:
+        await join_in_telegram(world)
+    pending = world.app.context.renderer.codec.encode(SwitchLanguage(Language.EN))
+    with monkeypatch.context() as patch:
+        ask = partialmethod(EmailLogin.ask_for_code, pending_data=pending)
+        patch.setattr(EmailLogin, "ask_for_code", ask)
+        vera = await sign_in(world)
+    if not has_consented:
+        await vera.presses("Согласен(на)")
+    assert "My tasks" in vera.text
+    await vera.opens("/language")
+    assert "Мои задачи" in await vera.presses("Русский")

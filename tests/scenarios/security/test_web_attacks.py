@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import time
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -11,6 +10,7 @@ import pytest
 
 from bot.ballots.callbacks import CastVote
 from bot.ui.callbacks import CallbackCodec
+from tests.support.steps.accounts import emailed_code
 from tests.support.steps.ballots import open_ballot
 from tests.support.steps.concurrent_votes import (
     ANNA,
@@ -41,14 +41,15 @@ async def anna(world: World) -> WebClient:
 @pytest.fixture
 async def ballot_email(world: World, anna: WebClient) -> str:
     """The text of the email that invites Anna to vote."""
-    await anna.presses("Настройки", "Вход и сообщения", "Сообщения — на почту")
+    await world.settle()
+    world.telegram.block(ANNA)
     await open_ballot(world)
     return anna.site.mail.emails[PARTICIPANT.email][-1].text
 
 
 async def snapshot(world: World) -> list[object]:
     """Return the rows of the tables that a web request could change."""
-    tables = ("votes", "journal", "sessions", "used_tokens", "identities", "consents", "drafts")
+    tables = ("votes", "journal", "sessions", "sign_in_codes", "identities", "consents", "drafts")
     return [await world.rows(f"SELECT * FROM {table}") for table in tables]
 
 
@@ -57,7 +58,8 @@ async def test_forwarded_email_does_not_allow_voting(
 ) -> None:
     stranger = anna.site.new_client()
     for link in LINK_PATTERN.findall(ballot_email):
-        assert "Получить письмо" in await stranger.opens(link)
+        await stranger.opens(link)
+        assert "Получить код" in await stranger.opens("/ballots/1")
     await stranger.client.post("/press", data={"data": VOTE_FOR_CALLBACK, "page": "1.1"})
     vera = await anna.site.new_client().logs_in(VERA_EMAIL)
     await vera.presses("Согласен(на)")
@@ -73,42 +75,13 @@ async def test_link_scanner_changes_nothing(
     site, requester = anna.site, anna.site.new_client()
     await requester.opens("/login")
     await requester.submits(requester.forms[0], email=VERA_EMAIL)
-    [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
     before = await snapshot(world)
     for visitor in (site.new_client(), anna):
-        for link in [*LINK_PATTERN.findall(ballot_email), login_link]:
+        for link in LINK_PATTERN.findall(ballot_email):
             await visitor.client.head(link)
             await visitor.opens(link)
     assert await snapshot(world) == before
-    await requester.opens(login_link)
-    assert "Согласен(на)" in await requester.presses("Войти")
-
-
-async def test_login_link_signs_in_one_browser_once(world: World) -> None:
-    site = WebSite(world)
-    requester, recipient = site.new_client(), site.new_client()
-    await requester.opens("/")
-    await requester.submits(requester.forms[0], email=VERA_EMAIL)
-    [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
-    await recipient.opens(login_link)
-    assert f"Вы входите как {VERA_EMAIL}" in recipient.text
-    await recipient.presses("Войти")
-    assert "Получить письмо" in await requester.opens("/")
-    await requester.opens(login_link)
-    assert "Ссылка уже использована" in await requester.presses("Войти")
-
-
-async def test_expired_login_link_is_rejected(
-    world: World, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    site = WebSite(world)
-    vera = site.new_client()
-    await vera.opens("/")
-    await vera.submits(vera.forms[0], email=VERA_EMAIL)
-    [login_link] = LINK_PATTERN.findall(site.mail.emails[VERA_EMAIL][-1].text)
-    now = time.time()
-    monkeypatch.setattr("itsdangerous.timed.time.time", lambda: now + 21 * 60)
-    assert "Ссылка уже использована или устарела" in await vera.opens(login_link)
+    assert "Согласен(на)" in await requester.enters_code(VERA_EMAIL)
 
 
 async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_email: str) -> None:
@@ -127,32 +100,13 @@ async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_
     assert await world.rows("SELECT * FROM votes") == []
 
 
-async def test_login_does_not_reveal_membership(
-    world: World, anna: WebClient, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """Neither reply reads the database, so timing does not reveal membership either."""
-    replies = []
-    world.clock.tick(minutes=2)
-    with monkeypatch.context() as patch:
-        for name in ("read", "transaction"):
-            patch.delattr(f"storage.database.Database.{name}")
-        for email in (PARTICIPANT.email, VERA_EMAIL):
-            requester = anna.site.new_client()
-            await requester.opens("/login")
-            reply = await requester.submits(requester.forms[0], email=email)
-            replies.append(reply.replace(email, "…"))
-    assert replies[0] == replies[1]
-    assert "Письмо отправлено" in replies[0]
-
-
 async def test_session_cookie_has_security_attributes(world: World) -> None:
     vera = WebSite(world).new_client()
     await vera.opens("/")
     await vera.submits(vera.forms[0], email=VERA_EMAIL)
-    await vera.opens(LINK_PATTERN.findall(vera.site.mail.emails[VERA_EMAIL][-1].text)[0])
-    form = vera.button("Войти")
-    response = await vera.client.post(form.action, data=form.fields, follow_redirects=False)
-    cookie = response.headers["set-cookie"]
+    code = emailed_code(world, VERA_EMAIL)
+    response = await vera.client.post("/login/code", data={"code": code}, follow_redirects=False)
+    cookie = response.headers.get_list("set-cookie")[0]
     assert cookie.startswith("__Host-")
     assert {"HttpOnly", "Secure", "SameSite=lax", "Path=/"} <= set(cookie.split("; "))
 
@@ -161,18 +115,19 @@ async def test_session_cookie_has_security_attributes(world: World) -> None:
 async def test_ended_session_invalidates_a_stolen_cookie(
     world: World, anna: WebClient, method: str
 ) -> None:
+    await world.settle()
     stolen = anna.site.new_client()
     stolen.client.cookies.update(anna.client.cookies)
-    assert PARTICIPANT.short_name in await stolen.opens("/c/organisation")
+    assert PARTICIPANT.short_name in await stolen.opens("/participants")
     if method == "everywhere":
         await world.says(ANNA, "/menu")
-        await world.presses(ANNA, "Настройки", "Вход и сообщения", "Выйти на всех устройствах")
+        await world.presses(ANNA, "Настройки", "Учётная запись", "Выйти на всех устройствах")
     elif method == "forgotten":
         await world.says(ANNA, "/forget")
         await world.presses(ANNA, "Да, стереть")
     else:
         await anna.presses("Выйти")
-    assert "Получить письмо" in await stolen.opens("/c/organisation")
+    assert "Получить код" in await stolen.opens("/participants")
 
 
 async def test_sign_out_before_consent_invalidates_the_cookie(world: World) -> None:
@@ -180,4 +135,4 @@ async def test_sign_out_before_consent_invalidates_the_cookie(world: World) -> N
     stolen = vera.site.new_client()
     stolen.client.cookies.update(vera.client.cookies)
     await vera.presses("Выйти")
-    assert "Получить письмо" in await stolen.opens("/")
+    assert "Получить код" in await stolen.opens("/")
