@@ -114,7 +114,7 @@ class Authenticator:
     def cookie_value(self, visitor: Visitor) -> str:
         """Return the signed value of the visitor's session cookie."""
         payload = [*visitor.address, visitor.session_key, visitor.next_path, visitor.pending_data]
-        return str(self._signer.dumps(payload, salt=self.cookie_name))
+        return str(self._signer.dumps(payload, salt="visitor"))
 
     def set_session_cookie(self, response: Response, visitor: Visitor) -> None:
         self._write_cookie(response, self.cookie_name, self.cookie_value(visitor), SESSION_TTL)
@@ -134,7 +134,7 @@ class Authenticator:
         return replace(visitor, accept_language=request.headers.get("accept-language", ""))
 
     def set_code_request(self, response: Response, asked: CodeRequest) -> None:
-        value = self._signer.dumps(astuple(asked), salt=self._code_cookie_name)
+        value = self._signer.dumps(astuple(asked), salt="code")
         self._write_cookie(response, self._code_cookie_name, value, CODE_REQUEST_TTL)
 
     def clear_code_request(self, response: Response) -> None:
@@ -154,8 +154,9 @@ class Authenticator:
         # `request.cookies` takes quadratic time before Python 3.11.10 (CVE-2024-7592).
         cookies = ";".join(["", *request.headers.getlist("cookie")]).replace(" ", "")
         cookie = cookies.rpartition(f";{name}=")[2].partition(";")[0]
+        salt = name.removeprefix("__Host-")
         try:
-            return list(self._signer.loads(cookie, int(ttl.total_seconds()), salt=name))
+            return list(self._signer.loads(cookie, int(ttl.total_seconds()), salt=salt))
         except (BadData, ValueError):
             return None
 

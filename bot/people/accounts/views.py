@@ -90,12 +90,14 @@ def account_screen(
             }
         ),
         Text("account-telegram-first") if len(values) > 1 else None,
+        Text("account-my-data"),
         buttons=[
             Button(Text("account-edit-name"), callbacks.EditOwnName()),
             Button(email_label, callbacks.AddEmail()) if EMAIL in channels else None,
             Button(Text("account-add-telegram"), url=bot_url) if can_add_telegram else None,
             sign_out if has_sessions else None,
             *removals,
+            Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive(),
             menu_button(),
         ],
         source=callbacks.ShowAccount(),

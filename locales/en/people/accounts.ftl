@@ -33,7 +33,7 @@ account-removed = Removed: { $address }.
 account-last-address = Your only way to sign in cannot be removed. Add another first.
 account-sign-out = Sign out everywhere
 account-signed-out = You are signed out of the website on all devices.
-account-erase = Erase my data
+account-my-data = Everything stored about you: /mydata
 address-telegram = Telegram (ID { $id })
 address-telegram-named = Telegram ({ $name }, ID { $id })
 

@@ -33,7 +33,7 @@ account-removed = Отключено: { $address }.
 account-last-address = Единственный способ входа отключить нельзя. Сначала добавьте другой.
 account-sign-out = Выйти на всех устройствах
 account-signed-out = Вы вышли с сайта на всех устройствах.
-account-erase = Удалить мои данные
+account-my-data = Всё, что о вас хранится: /mydata
 address-telegram = Telegram (ID { $id })
 address-telegram-named = Telegram ({ $name }, ID { $id })
 

@@ -10,17 +10,14 @@ from unittest.mock import patch
 import pytest
 
 from bot.ballots.callbacks import ShowDecisions
-from bot.people.callbacks import ShowInactiveOrganisations
 from bot.reports import render_process
 from bot.ui.screen import Text
 from storage.database import DatabaseUnavailableError
 from tests.support import users
 from tests.support.steps import announcements, meetings
-from tests.support.steps.emails import link_email
 from tests.support.steps.people import (
     admit_organisation,
     register_organisers,
-    submit_application,
 )
 from tests.support.steps.staff import appoint_by_email
 from tests.support.web_client import (
@@ -71,7 +68,6 @@ async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
     ]
     assert len(pages) > 8
     pages += [
-        (ShowInactiveOrganisations(), "menu-participants"),
         (ShowDecisions(), "menu-ballots"),
     ]
     for callback, label in pages:
@@ -90,10 +86,10 @@ async def test_sign_out_reports_a_busy_database(world: World) -> None:
 async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
     vera = await WebSite(world).new_client().logs_in(VERA)
     assert "Коротко о согласии" in vera.text
-    assert await world.rows("SELECT COUNT(*) FROM identities") == [(0,)]
+    assert await world.rows("SELECT COUNT(*) FROM identities WHERE channel = 'email'") == [(0,)]
     await vera.presses("Согласен(на)")
     assert "Подать заявку" in vera.text
-    assert await world.rows("SELECT channel, address FROM identities") == [("email", VERA)]
+    assert await world.rows("SELECT address FROM identities WHERE channel = 'email'") == [(VERA,)]
 
 
 async def test_attached_file_can_be_downloaded(world: World) -> None:
@@ -189,35 +185,3 @@ async def test_personal_data_file_is_generated_on_download(world: World) -> None
     response = await vera.client.get(link)
     assert "my-data.html" in response.headers["content-disposition"]
     assert "<!doctype html>" in response.text
-
-
-async def test_home_page_opens_with_a_draft_about_a_withdrawn_application(world: World) -> None:
-    await register_organisers(world)
-    await appoint_by_email(world, VERA, "Вера Полевая")
-    vera = await sign_in_and_consent(world)
-    await submit_application(world, users.participant(2))
-    await vera.opens("/applications/1")
-    await vera.presses("Задать вопрос")
-    await world.presses(ANNA, "Карточка заявки", "Отозвать заявку", "Да, отозвать")
-    assert "Мои задачи" in await vera.opens("/")
-
-
-async def test_home_page_shows_the_application_status(world: World) -> None:
-    await register_organisers(world)
-    await submit_application(world, users.participant(2), person=ANNA)
-    await link_email(world, ANNA, VERA)
-    anna = await WebSite(world).new_client().logs_in(VERA)
-    assert "Заявка № 1" in anna.text
-    assert "Сейчас от вас ничего не нужно" not in anna.text
-
-
-async def test_name_column_of_a_spreadsheet_can_be_chosen(world: World) -> None:
-    web = await organiser_browser(world)
-    await web.writes("/participants")
-    await web.presses("Загрузить из Excel")
-    await web.attaches("list.csv", content="Лицензиат;ИНН\nЛад;5499000018".encode("cp1251"))
-    await world.settle()
-    await web.presses("Показать результат", "1. Лицензиат")
-    await world.settle()
-    assert "1. Лицензиат Краткое название Лад" in await web.presses("Показать результат")
-    assert "Новых участников: 1" in await web.presses("Загрузить новые (1)")

@@ -54,7 +54,9 @@ async def sign_in(world: World, email: str = EMAIL) -> WebClient:
 
 async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(world: World) -> None:
     await world.starts(VERA, "email")
-    assert "Напишите адрес своей почты" in await world.presses(VERA, "Согласен(на)")
+    await world.says(VERA, "да")
+    await world.presses(VERA, "Согласен(на)")
+    assert "Напишите адрес своей почты" in str(world.messages(VERA))
     assert "Введите здесь код" in await world.says(VERA, " Orlova@Lad.example")
     assert f"Анна Демидова, ID {VERA}" in mailbox(world, EMAIL)[-1]
     code = emailed_code(world, EMAIL)

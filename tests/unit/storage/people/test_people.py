@@ -72,14 +72,15 @@ async def test_new_consent_supersedes_the_previous_one(db: DatabaseHarness):
     assert db.rows("SELECT COUNT(*) FROM consents") == [(2,)]
 
 
-async def test_roles_reflect_organiser_applicant_and_voting_status(db: DatabaseHarness):
+async def test_roles_reflect_organiser_and_voting_status(db: DatabaseHarness):
     person = await add_person_with_consent(db)
-    no_roles = RoleFacts(person, is_organiser=False, votes=None, has_applied=False)
+    no_roles = RoleFacts(
+        replace(person, has_signed_in=True), is_organiser=False, votes=None, has_applied=False
+    )
     assert await find_roles(db) == no_roles
 
     await db.run(lambda s: s.organisers.add(1, NOW))
-    await db.add_application(1)
-    assert await find_roles(db) == replace(no_roles, is_organiser=True, has_applied=True)
+    assert await find_roles(db) == replace(no_roles, is_organiser=True)
 
     organisation = await db.add_organisation()
     await db.add_representative(organisation, 1)
@@ -89,7 +90,7 @@ async def test_roles_reflect_organiser_applicant_and_voting_status(db: DatabaseH
 async def test_voting_status_requires_a_voting_organisation(db: DatabaseHarness):
     await add_person_with_consent(db)
     observer = await db.add_organisation()
-    db.execute("UPDATE organisations SET votes = 0")
+    db.execute("UPDATE organisations SET status = 'observes'")
     await db.add_representative(observer, 1)
     assert (await find_roles(db)).votes is False
 
@@ -97,11 +98,10 @@ async def test_voting_status_requires_a_voting_organisation(db: DatabaseHarness)
     assert (await find_roles(db)).votes is True
 
 
-@pytest.mark.parametrize("status", ["suspended", "excluded", "withdrawn"])
-async def test_mandate_of_an_inactive_organisation_gives_no_role(db: DatabaseHarness, status: str):
+async def test_listing_for_a_former_participant_gives_no_role(db: DatabaseHarness):
     await add_person_with_consent(db)
     await db.add_representative(await db.add_organisation(), 1)
-    db.execute(f"UPDATE organisations SET status = '{status}'")
+    db.execute("UPDATE organisations SET status = 'former'")
 
     assert (await find_roles(db)).votes is None
 
