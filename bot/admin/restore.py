@@ -164,7 +164,7 @@ async def _prepare_database(
             if person := store.people.find_by_ref(ref):
                 erase_person(context, person)
         store.accounts.repeat_removals(removed)
-        store.accounts.revoke_all_credentials(now)
+        store.accounts.revoke_all_credentials()
         store.held_messages.start_hold(backup.made_at, now)
         details = {"copied": backup.made_at.isoformat()}
         entry_hash = store.journal.append(

@@ -89,8 +89,8 @@ class AccountRepository(Repository):
     def delete_expired_codes(self, now: datetime) -> None:
         self._sql.change("delete_expired_sign_in_codes", now=now)
 
-    def revoke_all_credentials(self, now: datetime) -> None:
-        """End everyone's sessions, codes, organiser links and open invitations."""
+    def revoke_all_credentials(self) -> None:
+        """End everyone's sessions, codes and open invitations."""
         self._sql.change("delete_all_sessions")
         self._sql.change("delete_all_sign_in_codes")
         self._sql.change("delete_all_account_messages")

@@ -22,12 +22,12 @@ from starlette.routing import Mount
 from bot.core.inbound.router import Router
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
-from bot.sandbox.telegram.mini_app import sign_init_data
 from bot.ui.request import Request
 from tests.support import fork_server
 from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
 from tests.support.http_server import serve_asgi
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support.website_link import ask_for_website_link
 
 NAMES = ("north", "south")
 TOKENS = {name: f"420000000{number}:AA{name * 7}" for number, name in enumerate(NAMES)}
@@ -96,12 +96,9 @@ class Centre:
         url, headers = f"http://127.0.0.1:{self.port}{path}", {"Host": host, "Cookie": cookie}
         return await self.client.request("POST" if form else "GET", url, headers=headers, data=form)
 
-    def launch_data(self, name: str) -> str:
-        person = self.telegrams[name].get_person(PERSON)
-        return sign_init_data(person, token=TOKENS[name], now=datetime.now(UTC))
-
     async def sign_in(self, name: str) -> str:
-        response = await self.request(f"{name}.example", "/app/login", data=self.launch_data(name))
+        path = await ask_for_website_link(self.telegrams[name], PERSON)
+        response = await self.request(f"{name}.example", path, confirm="1")
         return response.headers["set-cookie"].partition(";")[0]
 
 
@@ -176,15 +173,13 @@ async def test_nothing_signed_for_one_cluster_works_in_another(centre: Centre, k
         centre.write(name, WEBHOOK_URL=f"http://127.0.0.1:{centre.port}/hook/{name}")
     await centre.serve(SECRET_KEY=key)
     north, south = [await centre.sign_in(name) for name in NAMES]
-    page = await centre.request("north.example", "/app/", north)
+    page = await centre.request("north.example", "/", north)
     assert "Cluster north" in page.text
-    assert "/login" in (await centre.request("south.example", "/app/", north)).headers["location"]
-    foreign = await centre.request("south.example", "/app/login", data=centre.launch_data("north"))
-    assert "set-cookie" not in foreign.headers
+    assert "/login" in (await centre.request("south.example", "/", north)).headers["location"]
 
     button = dict(re.findall(r'name="(\w+)" value="([^"]*)"', page.text))
     for name, cookie in (("south", south), ("north", north)):
-        pressed = await centre.request(f"{name}.example", "/app/press", cookie, **button)
+        pressed = await centre.request(f"{name}.example", "/press", cookie, **button)
         reply = await centre.request(f"{name}.example", pressed.headers["location"], cookie)
         assert ("Страница устарела" in reply.text) is (name == "south")
 
@@ -196,13 +191,17 @@ async def test_nothing_signed_for_one_cluster_works_in_another(centre: Centre, k
 
 
 async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
-    await centre.serve(ORGANISERS="7000")
-    assert await wait_for_exit(centre.start("--cluster", "north", "organisers", "add", "7001")) == 0
-    assert await wait_for_exit(centre.start("organisers", "add", "7002", "--cluster=south")) == 0
-    for name, expected in zip(NAMES, ("7001", "7002"), strict=True):
-        centre.output.write_text("")
-        assert await wait_for_exit(centre.start("organisers", "--cluster", name, "list")) == 0
-        assert re.findall(r"\b700\d\b", centre.output.read_text()) == [expected]
+    await centre.serve()
+    for arguments, name in (
+        (["--cluster", "north", "organiser"], "north"),
+        (["organiser", "--cluster=south"], "south"),
+    ):
+        assert await wait_for_exit(centre.start(*arguments)) == 0
+        code = re.findall(r"become an organiser, open \S+start=([\w-]+)", centre.output.read_text())
+        telegram = centre.telegrams[name]
+        await ask_for_website_link(telegram, PERSON)
+        telegram.start(PERSON, code[-1])
+        await wait_until(lambda messages=telegram.data.messages: "вы организатор" in repr(messages))
     for arguments in (["backup"], ["backup", "--cluster", "../north"]):
         centre.output.write_text("")
         assert await wait_for_exit(centre.start(*arguments)) == 2

@@ -15,7 +15,6 @@ from pathlib import Path
 import httpx
 import psycopg
 import pytest
-from bot.sandbox.telegram.mini_app import sign_init_data
 from pydantic import SecretStr
 
 from bot.channels.web.limits import RateLimit
@@ -30,8 +29,9 @@ from tests.support import fork_server
 from tests.support.bot_process import free_port, process_harness, wait_until
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
+from tests.support.website_link import ask_for_website_link
 from tests.support.workers import SCHEMA, SECRET_KEY, Workers, run_workers
-from tests.support.world import TOKEN, World, make_settings
+from tests.support.world import World, make_settings
 
 PUBLIC_HOST = "cluster.example"
 REQUEST_ALLOWANCE = 30
@@ -76,11 +76,11 @@ async def wait_until_ready(client: httpx.AsyncClient, url: str) -> None:
 
 
 async def sign_in(workers: Workers, client: httpx.AsyncClient, url: str) -> dict[str, str]:
-    """Sign a guest in to the Mini App, and return the header with the session's cookie."""
-    person, now = workers.harness.telegram.add_person("Гость"), workers.harness.world.clock.now()
-    form = {"data": sign_init_data(person, token=TOKEN, now=now)}
+    """Sign a guest in by the chat's link, and return the header with the session's cookie."""
+    telegram = workers.harness.telegram
+    path = await ask_for_website_link(telegram, telegram.add_person("Гость").id)
     headers = {"Host": PUBLIC_HOST, "Origin": f"https://{PUBLIC_HOST}"}
-    response = await client.post(f"{url}/app/login", data=form, headers=headers)
+    response = await client.post(url + path, headers=headers)
     return {"Cookie": response.headers["set-cookie"].partition(";")[0]}
 
 
@@ -113,13 +113,13 @@ async def test_session_works_through_any_worker_and_outlives_the_owner(
     assert "veche_cluster_ready{" not in (await client.get(f"{other}/metrics")).text
     cookie = await sign_in(workers, client, other)
     for url in (owner, other):
-        assert (await client.get(f"{url}/app/?a=%D1%8F+b", headers=cookie)).status_code == 200
-    too_large = await client.post(f"{other}/app/login", data={"data": "x" * 5_000_000})
+        assert (await client.get(f"{url}/?a=%D1%8F+b", headers=cookie)).status_code == 200
+    too_large = await client.post(f"{other}/press", data={"data": "x" * 5_000_000})
     assert too_large.status_code == 413
 
     workers.processes[await workers.wait_for_owner()].terminate()
     await wait_until(lambda: workers.harness.read_output().count("The bot is online") == 2)
-    assert (await client.get(f"{other}/app/", headers=cookie)).status_code == 200
+    assert (await client.get(f"{other}/", headers=cookie)).status_code == 200
 
 
 async def test_restore_ends_sessions_although_the_key_is_a_setting(
@@ -131,7 +131,7 @@ async def test_restore_ends_sessions_although_the_key_is_a_setting(
     assert await workers.run("backup", "copy.zip") == 0
     assert await workers.run("restore", "copy.zip") == 0
     url = await add_ready_worker(workers, client)
-    assert "/login" in (await client.get(f"{url}/app/", headers=cookie)).headers["location"]
+    assert "/login" in (await client.get(f"{url}/", headers=cookie)).headers["location"]
 
 
 def run_with_request_allowances_that_never_refill(*arguments: str) -> int:

@@ -13,7 +13,7 @@ import pytest
 
 from bot.channels.web import urls
 from bot.meetings.callbacks import RemoveAgendaItem, ShowAgenda
-from bot.people.callbacks import AskToEraseMyData, ReviewApplication, ShowDirectory
+from bot.people.callbacks import AskToEraseMyData, ShowDirectory
 from bot.ui.callbacks import Callback, CallbackCodec
 from bot.ui.request import Request
 from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
@@ -146,7 +146,7 @@ async def test_long_table_is_paged_and_searched(world: World) -> None:
 
 
 async def test_each_section_is_authorised_separately(world: World) -> None:
-    sections = [ShowAgenda(1), ReviewApplication(2)]
+    sections = [ShowAgenda(1)]
     buttons = [Button(Text("page-next"), callback).as_section() for callback in sections]
     with replace_directory(world, screen(Heading("Список"), buttons=buttons)):
         for account, count in ((users.ORGANISER, 2), (users.APPLICANT, 1)):
