@@ -57,7 +57,7 @@ async def test_language_defaults_to_telegrams_and_can_be_switched(
     assert "Consent to" in await world.presses(users.FOREIGNER, "English")
     menu = await world.presses(users.FOREIGNER, "I agree")
     assert "no organisation yet" in menu
-    assert "Apply" in world.labels(users.FOREIGNER)
+    assert "Apply to join" in world.labels(users.FOREIGNER)
 
 
 async def test_declining_consent_saves_nothing(world: World) -> None:

@@ -203,7 +203,7 @@ async def test_restore_ends_sessions_links_codes_and_invitations(tmp_path: Path)
     client.cookies = cookies
     assert (await client.get("/c/organisation")).url.path == "/login"
     assert "подтверждена" not in await world.says(ORGANISER, code)
-    assert "ссылка больше не действует" in await world.starts(ANNA, invitation)
+    assert "Ссылка не подошла" in await world.starts(ANNA, invitation)
     assert not signing_key.exists()
     await world.app.close()
 
