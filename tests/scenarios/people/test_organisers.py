@@ -143,10 +143,12 @@ async def test_a_removed_organiser_cannot_return_when_the_remover_leaves(lone: W
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
     lone.clock.tick(minutes=1)
     await lone.presses(OLGA, "Уйти из организаторов", "Да, уйти")
-    page = await telegram_user_browser(lone, PETR)
-    await page.opens("/")
+    await lone.says(PETR, "/menu")
+    assert "Вернуться в организаторы" not in await lone.all_labels(PETR)
     data = lone.app.context.renderer.codec.encode(callbacks.ReturnAsOrganiser())
-    assert "только действующий организатор" in await page.submits(page.button("Выйти"), data=data)
+    lone.telegram.press(PETR, lone.find_message_with_button(PETR, lone.labels(PETR)[0]), data)
+    await lone.settle()
+    assert "только действующий организатор" in lone.alert(PETR)
     assert await list_organisers(lone) == {VERA}
 
 
