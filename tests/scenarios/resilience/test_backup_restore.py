@@ -204,7 +204,7 @@ async def test_restore_ends_sessions_links_codes_and_invitations(tmp_path: Path)
     assert (await client.get("/c/organisation")).url.path == "/login"
     assert "подтверждена" not in await world.says(ORGANISER, code)
     assert "Ссылка не подошла" in await world.starts(ANNA, invitation)
-    assert not signing_key.exists()
+    assert signing_key.read_text().strip() != "old"
     await world.app.close()
 
 
