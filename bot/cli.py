@@ -58,7 +58,6 @@ NEW_SERVER_ADVICE = (
 RESPONSE_TABLES = ("replies", "votes", "decisions")
 EXPORT_TABLES = (
     "participants",
-    "representatives",
     "tasks",
     "roadmap",
     "links",
