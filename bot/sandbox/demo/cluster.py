@@ -134,6 +134,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     for user_id in (*ORGANISERS, *(p.person for p in confirmed), CONTACT):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
+    await driver.all_say(dict.fromkeys((*(p.person for p in confirmed), CONTACT), "/menu"))
     clock.advance(SINCE_LISTING)
     await seed_links(driver, {p.id: (p.person, p.short_name) for p in confirmed})
     await _seed_activities(driver, confirmed, clock, dates)
