@@ -23,7 +23,7 @@ def notify_organisations(
 ) -> None:
     """Queue a notice for everybody listed for those that are participants, except the user."""
     for organisation_id in organisation_ids:
-        if request.store.organisations.get(organisation_id).is_confirmed:
+        if request.store.organisations.get(organisation_id).is_participant:
             request.notify_representatives(
                 organisation_id, notice, kind=kind, key=key, exclude_id=request.actor.id
             )
