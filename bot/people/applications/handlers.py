@@ -78,7 +78,7 @@ def submit_application(request: Request, answers: Answers) -> Screen:
     application = services.send(request, {key: text for key, text in answers.items() if text})
     identities = request.store.people.list_identities(request.actor.id)
     can_add_email = EMAIL in request.app.channels and all(
-        identity.address.channel != EMAIL for identity in identities
+        identity.channel != EMAIL for identity in identities
     )
     receipt = screen(
         Text.of("application-sent", title=views.title(application)),
