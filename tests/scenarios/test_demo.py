@@ -59,10 +59,17 @@ async def open_demo(
 async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: Path):
     async with open_demo(tmp_path) as world:
         members = await world.rows("SELECT inn FROM organisations")
-        pending = await world.rows("SELECT inn FROM applications WHERE status = 'sent'")
+        pending = await world.rows(
+            "SELECT answers ->> 'applicant_inn' FROM applications WHERE status = 'pending'"
+        )
+        roles = await world.rows(
+            """SELECT DISTINCT o.status, l.role, p.signed_in_at IS NULL FROM listings l
+            JOIN organisations o ON o.id = l.organisation_id JOIN people p ON p.id = l.person_id"""
+        )
         prepared_ballot_items = await world.rows(
             "SELECT agenda_item FROM ballots WHERE called_at IS NULL"
         )
+        verdicts = await world.rows("SELECT verdict FROM ballots")
         drafts = await world.rows("SELECT COUNT(*) FROM drafts")
         project_roles = await world.rows("SELECT state, COUNT(*) FROM project_roles GROUP BY state")
         assert dict(project_roles) == {"confirmed": 37, "invited": 1}
@@ -80,9 +87,14 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     status_by_inn = {p.inn: p.status for p in demo.load_participants()}
     assert {inn for (inn,) in members} == {i for i, s in status_by_inn.items() if s == "confirmed"}
     assert {inn for (inn,) in pending} == {i for i, s in status_by_inn.items() if s == "pending"}
+    never_signed_in = ("votes", "main", True)
+    assert {never_signed_in, ("votes", "contact", False), ("observes", "main", False)} < {*roles}
+    assert "Заявка у организаторов" in world.screen(2011)
+    assert "Добавить почту" in world.labels(2011)
     assert prepared_ballot_items == [(3,)]
     assert from_micros(poll_ends).date().isoformat() == poll_due, "the milestone matches the poll"
     assert poll_ends < assembly, "the poll closes before the assembly"
+    assert ("no_quorum",) not in verdicts
     assert drafts == [(1,)]
     assert (links, shares) == ([(24, 22)], [(12,)])
     unread = {

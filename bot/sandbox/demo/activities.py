@@ -22,7 +22,7 @@ MOTION_VOTES = ("for",) * 12 + ("abstain",)
 LEGAL_FORM_VOTES = ("association",) * 5 + ("ano",) * 3 + ("ooo", "existing_org")
 POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,),) * 6
 """For each user, the positions of the dates that suit them."""
-PREFERENCES = ((0, 1, 2),) * 4 + ((1, 2, 0),) * 2 + ((2, 0, 1),) * 2 + ((3, 0, 1), (1, 3, 0))
+PREFERENCES = ((0, 1, 2),) * 5 + ((1, 2, 0),) * 2 + ((2, 0, 1),) * 2 + ((3, 0, 1), (1, 3, 0))
 """Each voter's favourite options by position, in the ballots with marks or rankings."""
 SINCE_FIRST_ASSEMBLY = timedelta(days=18)
 SINCE_PREPARATION = timedelta(days=4)
@@ -152,7 +152,7 @@ async def seed_date_poll(
 async def seed_selection_ballots(
     driver: ChatDriver, organiser_id: int, user_ids: Sequence[int], *, today: datetime
 ) -> None:
-    """Open a multiple choice, a ranking and a secret election for an hour; ten users vote."""
+    """Open a multiple choice, a ranking and a secret election for an hour; a quorum votes."""
     ballots = load_content(driver.language).selection_ballots
     closes = f"{today + timedelta(hours=1):%d.%m.%Y %H:%M}"
     voters = dict(zip(user_ids, PREFERENCES, strict=False))

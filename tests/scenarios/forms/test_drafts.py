@@ -28,7 +28,7 @@ async def start_meeting_form(world: World) -> str:
 async def test_draft_can_be_resumed_after_any_command(world: World, command: str) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, command)
-    assert "ничего не изменило" in await world.says(APPLICANT, "630000")
+    assert "Передать организаторам?" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
     assert "Черновик ждёт: заявка организации" in menu
     assert await world.presses(APPLICANT, "Продолжить") == prompt
@@ -72,7 +72,7 @@ async def test_form_survives_a_restart(world: World) -> None:
     try:
         assert "Шаг 5" in await restarted.says(APPLICANT, "Анна Демидова")
         await restarted.says(APPLICANT, "Назад")
-        assert "Шаг 4" in restarted.screen(APPLICANT)
+        assert "Ваши ФИО" in restarted.screen(APPLICANT)
     finally:
         await restarted.app.close()
 
@@ -228,7 +228,8 @@ async def test_old_submit_button_shows_the_application(
     world.telegram.press(APPLICANT, review["message_id"], submit_data)
     await world.settle()
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
-    assert "Состояние: ждёт решения" in world.screen(APPLICANT)
+    [shown] = [m for m in world.messages(APPLICANT) if m["message_id"] == review["message_id"]]
+    assert "Состояние: ждёт решения" in shown["text"]
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
 
 

@@ -39,7 +39,7 @@ async def test_editing_an_earlier_answer_updates_the_draft(world: World) -> None
     await start_and_consent(world, ANNA)
     await world.presses(ANNA, "Подать заявку")
     first_inn, second_inn = users.participant(2).inn, users.participant(3).inn
-    prompt = await world.says(ANNA, first_inn)
+    prompt = await world.says(ANNA, "ООО «Лад»", first_inn)
     corrected = await edit_own_message(world, first_inn, second_inn, person=ANNA)
     assert corrected == f"Исправленный ответ принят.\n\n{prompt}"
     [(answers,)] = await world.rows("SELECT answers FROM drafts")
