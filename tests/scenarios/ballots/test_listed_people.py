@@ -90,7 +90,7 @@ async def test_a_guest_is_invited_by_name_and_email(world):
     await meetings.set_up_members(world)
     await meetings.schedule_meeting(world)
     await meetings.open_meeting_controls(world)
-    await world.presses(ORGANISER, "Роли", "Пригласить гостя")
+    await world.presses(ORGANISER, "Кто ведёт собрание", "Пригласить гостя")
     assert "Анна Орлова" in await world.says(ORGANISER, "Анна Орлова, orlova@example.org")
     assert await world.rows(
         "SELECT i.address FROM meeting_roles m JOIN identities i ON i.person_id = m.person_id"

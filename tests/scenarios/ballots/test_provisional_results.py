@@ -16,7 +16,6 @@ from bot.ballots.voting.rules import VoteSource, choice_from_keys
 from bot.meetings import callbacks as meeting_callbacks
 from bot.meetings.scheduling_and_roles.rules import MeetingRole
 from bot.people import callbacks as people_callbacks
-from bot.people.callbacks import RestoreMandate
 from bot.roadmap.callbacks import DownloadBriefing
 from bot.ui.request import Context
 from storage.store import Store
@@ -32,7 +31,6 @@ from tests.support.steps.ballots import (
     cast_votes,
     open_ballot,
 )
-from tests.support.steps.callbacks import dispatch_callbacks, forge_callback
 from tests.support.steps.documents import last_file
 from tests.support.steps.formalisation_of_2016 import show_dossier
 from tests.support.steps.meeting_ballots import (
@@ -303,16 +301,6 @@ async def test_organisation_that_made_the_entry_is_not_listed_as_uninformed(remo
     await wait_a_working_day(remote)
     assert ALONE in remote.screen(PEOPLE[5])
     assert "Не удалось" not in remote.screen(PEOPLE[5])
-
-
-async def test_returning_representative_is_told_of_entries_made_meanwhile(remote: World) -> None:
-    await _dismiss(remote, 2)
-    await remote.execute("DELETE FROM proposals")  # as if dismissed before the first ballot
-    await _enter_by_phone(remote, 2)
-    assert not any("Голос «За»" in text for text in message_texts(remote, PEOPLE[2]))
-    await dispatch_callbacks(remote, SECOND_ORGANISER, [forge_callback(RestoreMandate, 1)])
-    await remote.settle()
-    assert sum("Голос «За»" in text for text in message_texts(remote, PEOPLE[2])) == 1
 
 
 async def test_author_cannot_confirm_as_the_organisations_representative(remote: World) -> None:

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from datetime import date
-
 import pytest
 
+from bot.people.models import OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
@@ -18,6 +17,7 @@ from tests.support.steps.ballots import (
     cast_vote,
     open_ballot,
 )
+from tests.support.steps.people import change_status
 from tests.support.world import World
 
 VOTER_2, VOTER_3, VOTER_4 = VOTER_BASE + 2, VOTER_BASE + 3, VOTER_BASE + 4
@@ -32,13 +32,6 @@ async def cluster(world: World) -> World:
     await add_voters(world, 2, 3, 24)
     await add_representative(world, 2, COLLEAGUE)
     return world
-
-
-async def _exclude(world: World, name: str, inn: str) -> None:
-    await world.says(users.ORGANISER, f"/participants {name}")
-    await world.presses(users.ORGANISER, "Предложить исключить")
-    await world.says(users.ORGANISER, "Прекратила деятельность", inn)
-    await world.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
 
 
 async def test_colleague_changes_the_vote_and_both_are_notified(cluster: World) -> None:
@@ -139,32 +132,18 @@ async def test_unauthorised_and_invalid_vote_callbacks_are_refused(
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
 
 
-async def test_excluded_organisation_cannot_vote_but_stays_on_the_roll(cluster: World) -> None:
+async def test_former_organisation_cannot_vote_but_stays_on_the_roll(cluster: World) -> None:
     await open_ballot(cluster)
     await cast_vote(cluster, VOTER_2, "За")
     participant = users.participant(3)
-    await _exclude(cluster, participant.short_name, participant.inn)
+    await change_status(cluster, participant.short_name, OrganisationStatus.FORMER)
     _send_callback(cluster, VOTER_3, "bq:1:2:for")
     await cluster.settle()
-    assert "исключена из кластера, поэтому голос не учтён" in cluster.alert(VOTER_3)
+    assert "больше не участвует в кластере" in cluster.alert(VOTER_3)
     _send_callback(cluster, VOTER_3, "bo:1")
     await cluster.settle()
-    assert "исключена из кластера" in cluster.alert(VOTER_3)
+    assert "больше не участвует в кластере" in cluster.alert(VOTER_3)
     assert await cluster.rows("SELECT eligible, took_part FROM ballots") == [(2, 1)]
-
-
-async def test_expired_power_of_attorney_blocks_its_holder_but_not_the_head(
-    world: World,
-) -> None:
-    await add_voters(world, 2, 3, until=date(2026, 3, 3))
-    await add_representative(world, 2, COLLEAGUE)
-    await open_ballot(world)
-    await world.presses(VOTER_2, "За")
-    world.clock.tick(days=2)
-    await world.presses(VOTER_2, "Подтвердить голос")
-    assert "ваша доверенность действовала по 3 марта 2026 г. включительно" in world.alert(VOTER_2)
-    assert "За" not in world.labels(VOTER_2)
-    assert "принят" in await cast_vote(world, COLLEAGUE, "За")
 
 
 async def test_organisation_admitted_after_opening_cannot_vote(

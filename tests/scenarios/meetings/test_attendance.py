@@ -73,7 +73,7 @@ async def test_check_ins_count_towards_quorum_and_appear_in_minutes(
     assert minutes.startswith(f"ПРОЕКТ ПРОТОКОЛА № 1 от 16 марта 2026 г.\n\n{TITLE}")
     assert PLACE in minutes
     assert "Присутствовали участники с правом голоса: 2 (очно — 1, дистанционно — 1)" in minutes
-    assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно; устав" in minutes
+    assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно" in minutes
     assert "Вера Полевая, Главный инженер; дистанционно; доверенность №" in minutes
     assert "Приглашённые без права голоса\nМинпромторг НСО (демо) — " in minutes
     assert "Зарегистрировано 2 из 2" in minutes
@@ -228,19 +228,6 @@ async def test_organisation_admitted_after_opening_does_not_affect_quorum(
     assert "из 2 участников" in screen_text
     await cluster.presses(777, "Я на месте")
     assert "Список участников собрания составлен" in cluster.alert(777)
-
-
-async def test_expired_power_of_attorney_prevents_check_in(cluster: World) -> None:
-    await cluster.execute(
-        "UPDATE listings SET proxy_until = '2026-03-15' WHERE authority = 'proxy'"
-    )
-    await _open_checkin(cluster)
-    await cluster.presses(REPRESENTATIVES[CERAMICS], "Я на связи")
-    assert "действовала по 15 марта 2026 г. включительно" in cluster.alert(
-        REPRESENTATIVES[CERAMICS]
-    )
-    await cluster.presses(users.ORGANISER, "Отметить: ООО «Приобская биокерамика»")
-    assert "Кто пришёл от этой организации?" in cluster.screen(users.ORGANISER)
 
 
 async def test_check_ins_survive_restart(cluster: World) -> None:

@@ -84,7 +84,7 @@ async def test_correction_that_loses_quorum_needs_confirmation(cluster: World) -
     await restarted.presses(ORGANISER, "Кто был на собрании")
     assert "Кворум есть" in await restarted.presses(ORGANISER, "Отметить: ООО «Обь-Имплант»")
     restored = await open_minutes(restarted)
-    assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно; устав" in restored
+    assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно" in restored
     assert "внесено после собрания" not in restored, "an undone correction is not in the minutes"
     assert "не значатся" not in restored
     await restarted.app.close()

@@ -91,7 +91,7 @@ async def test_attendance_entered_later_is_marked_in_the_minutes(cluster: World)
     await restarted.presses(users.ORGANISER, "Отметить: ООО «Обь-Имплант»", "Закрыть собрание")
     minutes = await restarted.presses(users.ORGANISER, "Да, закрыть собрание")
     assert minutes.startswith(f"ПРОЕКТ ПРОТОКОЛА № 1 от 16 марта 2026 г.\n\n{TITLE}")
-    assert "Генеральный директор; очно; устав; внесено после собрания" in minutes
+    assert "Генеральный директор; очно; внесено после собрания" in minutes
     assert "внесли организаторы после собрания: 19 марта 2026 г." in minutes
     query = "SELECT COUNT(*) FROM journal WHERE entry LIKE '%afterwards%'"
     assert await restarted.rows(query) == [(2,)]

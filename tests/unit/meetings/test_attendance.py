@@ -18,13 +18,11 @@ from bot.meetings.attendance.rules import (
     Quorum,
     RollEntry,
     check_attendance_mode,
-    check_authority,
     check_can_open_check_in,
     check_can_self_check_in,
     check_can_try_code,
     check_meeting_in_progress,
     default_attendance_mode,
-    filter_authorised,
     generate_check_in_code,
     is_check_in_link,
     next_code_attempt_time,
@@ -33,14 +31,12 @@ from bot.meetings.attendance.rules import (
 )
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.people.models import Authority, Basis, Listing
 from bot.people.accounts.rules import looks_like_link_code
+from bot.people.models import Authority, Basis, Listing
 from bot.refusal import Refusal
 
 STARTS = datetime(2016, 7, 5, 4, tzinfo=UTC)
 DAY = date(2016, 7, 5)
-HEAD = Authority(Basis.HEAD)
-EXPIRED = Authority(Basis.POWER_OF_ATTORNEY, "7", date(2016, 1, 1), date(2016, 7, 4))
 
 NOW = datetime(2026, 3, 16, 3, 0, tzinfo=UTC)
 PLAN = MeetingPlan(
@@ -56,8 +52,9 @@ MEETING = Meeting(
     called_at=datetime(2016, 6, 21, tzinfo=UTC),
     reason="Зал занят",
 )
-EXPIRES_TODAY = replace(EXPIRED, valid_until=DAY)
-PRESENCE = CheckInRecord(AttendanceMode.IN_PERSON, Attendee("Анна", None, HEAD), STARTS)
+PRESENCE = CheckInRecord(
+    AttendanceMode.IN_PERSON, Attendee("Анна", None, Authority(Basis.HEAD)), STARTS
+)
 
 
 @pytest.mark.parametrize(
@@ -149,35 +146,6 @@ def test_attendance_mode_must_be_offered_by_the_meeting():
         check_attendance_mode(replace(PLAN, place=None), AttendanceMode.IN_PERSON)
 
 
-def test_power_of_attorney_is_valid_through_its_last_day():
-    check_authority(HEAD, DAY)
-    check_authority(EXPIRES_TODAY, DAY)
-    with pytest.raises(Refusal, match="attendance-authority-expired"):
-        check_authority(EXPIRED, DAY)
-
-
-def _representative(number: int, authority: Authority) -> Listing:
-    return Listing(
-        id=number,
-        organisation_id=1,
-        person_id=number,
-        ref="",
-        name="",
-        language="ru",
-        position="",
-        phone="",
-        email="",
-        authority=authority,
-        is_voting=number == 1,
-    )
-
-
-def test_representatives_with_expired_authority_are_filtered_out():
-    first, second = _representative(1, EXPIRED), _representative(2, HEAD)
-    assert filter_authorised([first, second], DAY) == [second]
-    assert not filter_authorised([first], DAY)
-
-
 @pytest.mark.parametrize(
     ("plan", "answer", "mode"),
     [
@@ -195,7 +163,9 @@ def test_default_attendance_mode_follows_the_rsvp(
 
 
 PRESENCE_IN_2026 = CheckInRecord(
-    AttendanceMode.IN_PERSON, Attendee("Анна", None, HEAD), datetime(2026, 3, 16, 10, tzinfo=UTC)
+    AttendanceMode.IN_PERSON,
+    Attendee("Анна", None, Authority(Basis.HEAD)),
+    datetime(2026, 3, 16, 10, tzinfo=UTC),
 )
 
 
@@ -208,7 +178,7 @@ def test_those_who_accepted_are_expected_until_check_in():
 
 
 def test_attendee_is_the_rsvp_author_or_else_the_voting_representative():
-    main = Listing(1, 1, 1, "", "", "ru", "", "", "", HEAD, is_voting=True)
+    main = Listing(1, 1, 1, "", "", "ru", "", "", "", Authority(Basis.HEAD), is_voting=True)
     other = replace(main, id=2, person_id=2, is_voting=False)
     assert pick_representative([main, other], 2) == other
     assert pick_representative([main, other], 7) == main
