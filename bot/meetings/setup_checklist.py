@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.home.menu.views import menu_button
 from bot.meetings.callbacks import ShowChecklist, StartScheduleMeeting
 from bot.meetings.overview.rules import MeetingStatus
-from bot.people.callbacks import NewOrganisation, ShowNotJoined
+from bot.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
 from bot.refusal import Refusal
 from bot.ui.feature import DashboardSection, Feature, Route
 from bot.ui.permissions import Permission
@@ -39,6 +39,7 @@ def show_checklist(request: Request, callback: ShowChecklist) -> Screen:
     ]
     actions = []
     if not total:
+        actions.append(Button(Text("directory-import"), ImportList()))
         actions.append(Button(Text("organisation-new"), NewOrganisation()))
     if joined < total:
         actions.append(Button(Text("checklist-invite"), ShowNotJoined()))
