@@ -161,7 +161,7 @@ WHERE s.subject_type = :type AND s.subject_id = :id ORDER BY s.organisation_id;
 SELECT s.* FROM listings r
 JOIN responses s ON s.organisation_id = r.organisation_id AND s.answered_at IS NULL
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
-    AND (SELECT o.status FROM organisations o WHERE o.id = r.organisation_id) = 'confirmed'
+    AND (SELECT o.status FROM organisations o WHERE o.id = r.organisation_id) <> 'former'
 ORDER BY s.due_at, s.subject_type, s.subject_id;
 
 -- name: is_response_entered$

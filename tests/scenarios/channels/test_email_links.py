@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 
 from bot.ballots.callbacks import CastVote
+from bot.people.privacy.services import erase_person
 from tests.support import users
 from tests.support.steps import ballots, documents, meetings
 from tests.support.steps.announcements import (
@@ -25,7 +26,7 @@ from tests.support.steps.emails import (
     link_email,
     open_email_world,
 )
-from tests.support.steps.people import list_by_email
+from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, telegram_user_browser
 
@@ -103,7 +104,8 @@ async def test_another_site_cannot_press_a_button(cluster: EmailWorld, browser: 
 
 
 async def test_poll_is_answered_from_the_email(cluster: EmailWorld, browser: WebClient) -> None:
-    await cluster.says(ORGANISER, "/poll", "Где встретимся?\nВ зале\nВ парке")
+    preview = await cluster.says(ORGANISER, "/poll", "Где встретимся?\nВ зале\nВ парке")
+    assert "• В парке" in preview
     await cluster.presses(ORGANISER, "Отправить опрос")
     await browser.opens(links(cluster)["В парке"])
     assert "В парке — 1" in await browser.presses("В парке")
@@ -179,8 +181,7 @@ async def test_link_that_has_ended_leads_to_signing_in(
     elif end == "address":
         await cluster.execute("UPDATE identities SET address = 'a@b.org' WHERE channel = 'email'")
     else:
-        now = cluster.clock.now()
-        await cluster.app.database.transaction(lambda store: store.privacy.erase(person_id, now))
+        await as_organiser(cluster, lambda r: erase_person(r, r.store.people.get(person_id)))
     assert meetings.TITLE not in await browser.presses("Буду очно")
     assert browser.url.startswith("/login")
     assert await list_rsvps(cluster) == []

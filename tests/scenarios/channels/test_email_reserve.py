@@ -82,7 +82,7 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
         await browser.opens(email_links(ballot)["За"])
         await browser.presses("За")
         await browser.enters_code(address)
-        if address == LISTED_EMAIL:
+        if "Согласен(на)" in browser.text:
             await browser.presses("Согласен(на)")
         await browser.presses("Подтвердить голос")
     assert await cluster.rows("SELECT choice FROM votes") == [("for",), ("for",)]

@@ -13,7 +13,8 @@ import pytest
 from pydantic import SecretStr
 
 from bot.address import email_address
-from storage.store import Store
+from bot.people.privacy.services import erase_person
+from bot.ui.request import Request
 from tests.scenarios.channels.test_email_inquiries import (
     PDF,
     forge,
@@ -37,7 +38,7 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.meetings import schedule_meeting
-from tests.support.steps.people import list_by_email, register_organisers
+from tests.support.steps.people import as_organiser, list_by_email, register_organisers
 from tests.support.steps.secret_ballots import TRACKING_CODE, cast_secret_vote
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebSite
@@ -78,11 +79,10 @@ async def is_written_to(world: EmailWorld) -> bool:
 
 
 async def erase_owner(world: EmailWorld) -> None:
-    def erase(store: Store) -> None:
-        person = store.people.find_by_address(email_address(ANNA_EMAIL))
-        store.privacy.erase(person.id, world.clock.now())
+    def erase(request: Request) -> None:
+        erase_person(request, request.store.people.find_by_address(email_address(ANNA_EMAIL)))
 
-    await world.app.database.transaction(erase)
+    await as_organiser(world, erase)
 
 
 async def test_footer_names_who_listed_the_address_until_consent(cluster: EmailWorld) -> None:
