@@ -19,7 +19,7 @@ from bot.ui.parsing.text import normalise_text
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.routing import Routes
-from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, Value, screen
 
 MAX_RESULTS = 8
 _COLUMNS = (
@@ -156,7 +156,8 @@ def show_matches(request: Request, text: str) -> Screen:
     def to_row(match: Match) -> Row:
         organisation = match.organisation
         excerpt = search.best_matching_excerpt(match.text, query)
-        detail = views.role_text(organisation) if match.is_name else excerpt
+        detail: Value = Text.of("directory-needs", text=excerpt) if match.is_need else excerpt
+        detail = views.role_text(organisation) if match.is_name else detail
         return Row(organisation.name, [detail], callbacks.ShowOrganisation(organisation.id))
 
     title_key = "directory-found" if is_complete else "directory-near"

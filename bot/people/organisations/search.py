@@ -132,6 +132,7 @@ class Match:
     """The text of its card that fits best."""
     is_name: bool
     """Whether that is its name, one of its numbers or the name of one of its people."""
+    is_need: bool = False
 
 
 @lru_cache(maxsize=20_000)
@@ -169,18 +170,30 @@ def search(
         texts = names + rest
         if count := _count_terms(terms, [stem for text in texts for stem in _stems(text)]):
             best = max(texts, key=lambda text: _count_terms(terms, _stems(text)))
-            ranked.append((count, Match(organisation, best, is_name=best in names)))
-    ranked.sort(key=lambda each: (-each[0], not each[1].is_name))
-    complete = [match for count, match in ranked if count == len(terms)]
-    return complete or [match for _count, match in ranked], bool(complete)
+            field = 0 if best in names else rest.index(best) + 1
+            ranked.append(
+                (
+                    count,
+                    field,
+                    Match(
+                        organisation,
+                        best,
+                        is_name=not field,
+                        is_need=best == organisation.details.needs,
+                    ),
+                )
+            )
+    ranked.sort(key=lambda each: (-each[0], each[1]))
+    complete = [match for count, _field, match in ranked if count == len(terms)]
+    return complete or [match for _count, _field, match in ranked], bool(complete)
 
 
 def _list_texts(organisation: Organisation, people: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return the names and numbers of a card, and the rest of it."""
+    """Return the names and numbers of a card, and the rest of it by falling importance."""
     details = organisation.details
     names = (details.short_name, details.full_name, details.inn, details.ogrn, *people)
     rest = (details.specialisation, details.offers, details.address, details.needs)
-    return list(filter(None, names)), list(filter(None, rest))
+    return list(filter(None, names)), [text or "" for text in rest]
 
 
 def describe_offers(organisation: Organisation) -> str:

@@ -169,3 +169,4 @@ basis-plain-head = No, I act directly
 basis-plain-proxy = Yes
 basis-plain-contact = I am only a contact
 link-code-format = The code has { $digits } digits. Copy it from the email.
+directory-needs = Needs: { $text }

@@ -169,3 +169,4 @@ basis-plain-head = Нет, как глава или лично
 basis-plain-proxy = Да
 basis-plain-contact = Я только контактное лицо
 link-code-format = В коде { $digits } цифр. Скопируйте его из письма.
+directory-needs = Ищет: { $text }

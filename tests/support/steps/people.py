@@ -179,3 +179,20 @@ async def change_status(
 
     await as_organiser(world, work)
     await world.settle()
+
+
+async def open_organisation(
+    world: World, name: str, *labels: str, person: int = users.ORGANISER
+) -> str:
+    """Open a participant's card from the list, then press these buttons."""
+    await world.says(person, "/participants")
+    return await world.presses(person, name, *labels)
+
+
+async def list_people(world: World, organisation: str) -> list[tuple[object, ...]]:
+    """Return (name, role, email) of those listed for the organisations whose names contain this."""
+    return await world.rows(
+        "SELECT r.name, r.role, r.email FROM current_listings r"
+        " JOIN organisations o ON o.id = r.organisation_id"
+        f" WHERE o.short_name LIKE '%{organisation}%' ORDER BY r.id"
+    )
