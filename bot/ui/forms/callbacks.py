@@ -56,7 +56,7 @@ class LeaveForm(StepCallback, tag="fl"):
 
 
 class EditAnswer(StepCallback, tag="fc"):
-    question_key: Annotated[str, 24]
+    question_key: Annotated[str, 40]
 
 
 class ShowEditMenu(StepCallback, tag="fi"):

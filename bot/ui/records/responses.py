@@ -255,7 +255,7 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     if not request.actor.is_organiser or access.is_cancelled(request, record):
         return card
     delivered, responses = _list_delivered(request, record), list_for(request, record)
-    if not delivered:
+    if not (delivered and (responses or type_of(request, record).notice)):
         return card
     audience_ids = {each.organisation_id for each in delivered}
     responses = [each for each in responses if each.organisation_id in audience_ids]

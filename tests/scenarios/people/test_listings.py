@@ -51,7 +51,7 @@ async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
 
 
 def emails_to(world: EmailWorld, address: str) -> list[str]:
-    return [email_text(each) for each in world.mail.messages if address in each["To"]]
+    return [email_text(each) for each in world.mail.emails_to(address)]
 
 
 async def add_person(world: World, organisation: str, text: str, *, person: int = ORGANISER) -> str:
@@ -104,7 +104,7 @@ async def test_one_message_lists_a_person_who_then_gets_the_next_notice(
         "representative",
         "kim@example.org",
     )
-    assert cluster.mail.messages == []
+    assert cluster.mail.received == []
     await announce(cluster)
     assert len(emails_to(cluster, "kim@example.org")) == 1
 
@@ -162,7 +162,7 @@ async def test_another_address_opens_another_listing_and_changes_nobodys_address
     assert "vera@example.org" in card
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", "vera@example.org")]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
-    assert cluster.mail.messages == [], "She never signed in, so she is not told."
+    assert cluster.mail.received == [], "She never signed in, so she is not told."
 
 
 async def test_a_mistyped_address_gets_nothing_after_it_is_mended(cluster: EmailWorld) -> None:
@@ -335,7 +335,7 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", None)]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
     assert "Аккаунт: Степан Прохожий" in await open_organisation(cluster, LAD, ORLOVA)
-    assert cluster.mail.messages == []
+    assert cluster.mail.received == []
 
     await start_and_consent(cluster, COLLEAGUE)
     assert "уже использовано" in await cluster.starts(COLLEAGUE, code)
@@ -412,7 +412,7 @@ async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld)
 
 async def test_corrections_before_the_welcome_send_nothing(cluster: EmailWorld) -> None:
     await open_organisation(cluster, LAD, "Статус", "Наблюдатель", "Сохранить")
-    assert cluster.mail.messages == []
+    assert cluster.mail.received == []
     await open_organisation(cluster, "Ещё не подключились", "Поприветствовать всех")
     await open_organisation(cluster, LAD, "Статус", "Голосует", "Сохранить")
     assert "право голоса" in emails_to(cluster, ORLOVAS_EMAIL)[1]

@@ -265,8 +265,8 @@ async def test_a_duplicate_is_merged_in_four_actions(cluster: World) -> None:
 
 async def test_a_merge_moves_details_links_and_projects(cluster: World) -> None:
     await add_duplicate(cluster)
-    await state_link(cluster, ANNA, OTHER.short_name)
-    await state_link(cluster, ANNA, DUPLICATE)
+    await state_link(cluster, ANNA, OTHER.short_name, "Винты")
+    await state_link(cluster, ANNA, DUPLICATE, "Винты")
     await create_project(cluster, ANNA, "Новый эндопротез")
     await open_organisation(cluster, IMPLANT.short_name, "Это дубль", DUPLICATE)
     card = await cluster.presses(ORGANISER, "Да, объединить")
