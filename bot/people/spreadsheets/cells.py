@@ -81,7 +81,8 @@ class RowParser:
     """Parses rows whose choices, such as the status, are written in any supported language."""
 
     def __init__(self, texts: Translator, phone_region: str | None) -> None:
-        self._parsers = {**_PARSERS, "phone": partial(parse_phone, region=phone_region)}
+        self._parsers = dict(_PARSERS)
+        self._parsers["phone"] = partial(parse_phone, region=phone_region)
         self._choices = {
             column: {
                 fold_case(texts.for_language(language)(label)): value

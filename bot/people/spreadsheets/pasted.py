@@ -186,7 +186,7 @@ def _add_parts(
         if not rows or (key == "short_name" and index == 0):
             rows.append((number, {key: text}))
         elif key in {"name", "email"} and key in row:
-            firm = {key: row[key] for key in ("short_name", "inn", "ogrn") if key in row}
+            firm = {each: row[each] for each in row if each in {"short_name", "inn", "ogrn"}}
             rows.append((number, {**firm, key: text}))
         elif key in row:
             row["rest"] = f"{row.get('rest', '')}, {text}".removeprefix(", ")

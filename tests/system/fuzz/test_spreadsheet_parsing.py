@@ -78,7 +78,7 @@ def test_any_pasted_text_can_be_stored_and_described(table: list[list[str]], sep
 
 
 def check_preview(parsed: ParsedList) -> None:
-    assert ParsedList.from_json(parsed.to_json()).entries == parsed.entries
+    assert ParsedList.from_json(parsed.to_json()).entries == list(parsed.entries)
     plan = plan_import(parsed.entries, Register(), {})
     assert all(each.organisation.name for each in plan.new)
     preview = preview_screen(
