@@ -20,11 +20,9 @@ from tests.support.samples.ballots import (
     NOON,
     OPENS_AT,
     SINGLE_CHOICE_BALLOT,
-    TODAY,
     VOTER,
     ZONE,
     make_organisation,
-    make_power_of_attorney,
     make_vote,
 )
 
@@ -32,9 +30,9 @@ ONE_SECOND = timedelta(seconds=1)
 TEXTS = Translator(ZONE)
 
 
-def catch_vote_refusal(ballot, voter, now=NOON, today=TODAY) -> Refusal:
+def catch_vote_refusal(ballot, voter, now=NOON) -> Refusal:
     with pytest.raises(Refusal) as refusal:
-        check_may_vote(ballot, voter, now=now, today=today)
+        check_may_vote(ballot, voter, now=now)
     return refusal.value
 
 
@@ -73,15 +71,15 @@ def test_late_closing_job_does_not_move_the_closing_time():
 
 
 def test_a_confirmed_organisation_on_the_roll_votes():
-    check_may_vote(FOR_AGAINST_BALLOT, VOTER, now=NOON, today=TODAY)
+    check_may_vote(FOR_AGAINST_BALLOT, VOTER, now=NOON)
 
 
 def test_person_without_an_organisation_cannot_vote():
     assert catch_vote_refusal(FOR_AGAINST_BALLOT, None).key == "ballot-for-participants"
 
 
-@pytest.mark.parametrize("status", sorted(set(OrganisationStatus) - {OrganisationStatus.CONFIRMED}))
-def test_organisation_on_the_roll_cannot_vote_unless_still_confirmed(
+@pytest.mark.parametrize("status", [OrganisationStatus.FORMER])
+def test_organisation_on_the_roll_cannot_vote_once_it_has_left(
     status: OrganisationStatus,
 ):
     former_member = replace(VOTER, organisation=make_organisation(status=status))
@@ -92,15 +90,17 @@ def test_organisation_on_the_roll_cannot_vote_unless_still_confirmed(
 
 
 def test_an_observer_does_not_vote():
-    observer = replace(VOTER, organisation=make_organisation(votes=False), on_roll=False)
+    observer = replace(
+        VOTER, organisation=make_organisation(status=OrganisationStatus.OBSERVES), on_roll=False
+    )
 
     assert catch_vote_refusal(FOR_AGAINST_BALLOT, observer).key == "ballot-observer"
 
 
 def test_becoming_an_observer_after_the_opening_keeps_the_vote():
-    observer = replace(VOTER, organisation=make_organisation(votes=False))
+    observer = replace(VOTER, organisation=make_organisation(status=OrganisationStatus.OBSERVES))
 
-    check_may_vote(FOR_AGAINST_BALLOT, observer, now=NOON, today=TODAY)
+    check_may_vote(FOR_AGAINST_BALLOT, observer, now=NOON)
 
 
 def test_organisation_confirmed_after_the_opening_cannot_vote():
@@ -112,7 +112,7 @@ def test_organisation_confirmed_after_the_opening_cannot_vote():
 
 def test_voting_at_a_meeting_requires_check_in():
     opened = replace(MEETING_BALLOT, opens_at=NOON)
-    check_may_vote(opened, replace(VOTER, checked_in=True), now=NOON, today=TODAY)
+    check_may_vote(opened, replace(VOTER, checked_in=True), now=NOON)
 
     assert catch_vote_refusal(opened, VOTER).key == "ballot-not-checked-in"
     late = replace(VOTER, checked_in=True, is_meeting_past=True)
@@ -121,31 +121,23 @@ def test_voting_at_a_meeting_requires_check_in():
     assert catch_vote_refusal(opened, replace(late, authority=expired)).key == "ballot-meeting-past"
 
 
-def test_power_of_attorney_is_valid_through_its_last_day():
-    voter = replace(VOTER, authority=make_power_of_attorney(date(2016, 10, 11)))
-    check_may_vote(FOR_AGAINST_BALLOT, voter, now=NOON, today=date(2016, 10, 11))
-    refusal = catch_vote_refusal(FOR_AGAINST_BALLOT, voter, today=date(2016, 10, 12))
-
-    assert refusal.key == "ballot-authority-expired"
-    assert refusal.details == {"name": "ООО «Ромашка»", "until": date(2016, 10, 11)}
-
-
 @pytest.mark.parametrize("language", Language)
 def test_every_vote_refusal_fits_a_telegram_alert(language: Language):
-    expired = replace(VOTER, authority=make_power_of_attorney(date(2016, 10, 1)))
-    observer = replace(VOTER, organisation=make_organisation(votes=False), on_roll=False)
+    observer = replace(
+        VOTER, organisation=make_organisation(status=OrganisationStatus.OBSERVES), on_roll=False
+    )
     refusals = [
         catch_vote_refusal(FOR_AGAINST_BALLOT, VOTER, now=OPENS_AT - MICROSECOND),
         catch_vote_refusal(FOR_AGAINST_BALLOT, VOTER, now=CLOSES_AT + ONE_SECOND),
         catch_vote_refusal(MEETING_BALLOT, VOTER),
         catch_vote_refusal(replace(MEETING_BALLOT, opens_at=NOON), VOTER),
-        *(catch_vote_refusal(FOR_AGAINST_BALLOT, voter) for voter in (None, expired, observer)),
+        *(catch_vote_refusal(FOR_AGAINST_BALLOT, voter) for voter in (None, observer)),
         catch_vote_refusal(FOR_AGAINST_BALLOT, replace(VOTER, on_roll=False)),
         *(
             catch_vote_refusal(
                 FOR_AGAINST_BALLOT, replace(VOTER, organisation=make_organisation(status=status))
             )
-            for status in set(OrganisationStatus) - {OrganisationStatus.CONFIRMED}
+            for status in [OrganisationStatus.FORMER]
         ),
     ]
     messages = {
