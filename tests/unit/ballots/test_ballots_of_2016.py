@@ -26,7 +26,7 @@ from bot.ballots.quorum_and_counting.rules import (
     outcome_from_votes,
 )
 from bot.ballots.voting.rules import Vote, VoteChange, Voter, check_choice, check_may_vote
-from bot.people.models import Authority, Basis
+from bot.people.models import Authority, Basis, OrganisationStatus
 from bot.refusal import Refusal
 from tests.support.paths import FIXTURES
 from tests.support.samples.ballots import ZONE, make_organisation, make_power_of_attorney
@@ -174,7 +174,10 @@ def make_voter(org: str) -> Voter | None:
     expired = {entry["org"]: entry["override"] for entry in LOG["setup"] if "override" in entry}
     until = expired.get(org, {}).get("representative.proxy_valid_until")
     return Voter(
-        make_organisation(parse_org_id(org), votes=org != OBSERVER),
+        make_organisation(
+            parse_org_id(org),
+            status=OrganisationStatus.OBSERVES if org == OBSERVER else OrganisationStatus.VOTES,
+        ),
         make_power_of_attorney(date.fromisoformat(until)) if until else Authority(Basis.HEAD),
         on_roll=org in LOG["eligible"],
     )

@@ -144,7 +144,7 @@ def test_every_vote_refusal_fits_a_telegram_alert(language: Language):
         refusal.key: TEXTS.to_plain_text(refusal_text(refusal), language) for refusal in refusals
     }
 
-    assert len(messages) == 11
+    assert len(messages) == 8
     assert max(len(message) for message in messages.values()) <= 200
 
 

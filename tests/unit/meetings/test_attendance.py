@@ -32,7 +32,7 @@ from bot.meetings.attendance.rules import (
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.meetings.rsvp.rules import RsvpAnswer
 from bot.people.accounts.rules import looks_like_link_code
-from bot.people.models import Authority, Basis, Listing
+from bot.people.models import Authority, Basis, Listing, ListingRole
 from bot.refusal import Refusal
 
 STARTS = datetime(2016, 7, 5, 4, tzinfo=UTC)
@@ -178,8 +178,10 @@ def test_those_who_accepted_are_expected_until_check_in():
 
 
 def test_attendee_is_the_rsvp_author_or_else_the_voting_representative():
-    main = Listing(1, 1, 1, "", "", "ru", "", "", "", Authority(Basis.HEAD), is_voting=True)
-    other = replace(main, id=2, person_id=2, is_voting=False)
+    main = Listing(
+        1, 1, 1, "", "", "ru", ListingRole.MAIN, *[None] * 5, PRESENCE_IN_2026.at, True, "none"
+    )
+    other = replace(main, id=2, person_id=2, role=ListingRole.REPRESENTATIVE)
     assert pick_representative([main, other], 2) == other
     assert pick_representative([main, other], 7) == main
     assert pick_representative([], 2) is None

@@ -71,8 +71,8 @@ async def test_presence_at_a_time_excludes_late_arrivals_and_leavers(db: Databas
 
 async def test_forecast_and_quorum_count_deputies_but_not_observers(db: DatabaseHarness):
     meeting_id = await open_meeting(db, organisations=3)
-    for table, column in (("organisations", "id"), ("meeting_roll", "organisation_id")):
-        db.execute(f"UPDATE {table} SET votes = 0 WHERE {column} = 3")
+    db.execute("UPDATE organisations SET status = 'observes' WHERE id = 3")
+    db.execute("UPDATE meeting_roll SET votes = 0 WHERE organisation_id = 3")
     await check_in(db, meeting_id, 1)
     await check_in(db, meeting_id, 3)
 
