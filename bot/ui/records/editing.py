@@ -159,8 +159,8 @@ def _save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> 
     editable = record_type.list_editable(request, record)
     changed = {
         key: value
-        for key, value in _changed_answers(record_type.form, draft).items()
-        if key in editable and value != current[key]
+        for key, value in draft.answers.items()
+        if key in editable and value not in {current[key], draft.initial_answers.get(key, "")}
     }
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))

@@ -1,6 +1,5 @@
 # The list of participants, their cards and the activity log.
 
-menu-organisation = My organisation
 record-name-organisation = Organisation
 form-name-organisation = new organisation
 form-send-organisation = Add

@@ -1,6 +1,5 @@
 # The list of participants, their cards and the activity log.
 
-menu-organisation = Моя организация
 record-name-organisation = Организация
 form-name-organisation = новая организация
 form-send-organisation = Добавить
