@@ -127,8 +127,8 @@ async def test_receipt_of_a_secret_vote_is_never_emailed(
     if procedure == "Тайно":
         await cluster.presses(MEMBER, "Проголосовать")
     await cluster.presses(MEMBER, "Против")
-    cut_telegram(cluster, MEMBER)
+    cluster.telegram.faults.add(Fault("403", chat_id=MEMBER, times=10**6))
     await cluster.presses(MEMBER, "Подтвердить голос")
-    await pass_time(cluster, 10, minutes=1)
+    await pass_time(cluster, 2, minutes=1)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(1,)]
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == email_count

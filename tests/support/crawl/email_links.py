@@ -115,8 +115,10 @@ async def _check_refusals(world: World, samples: list[Callback]) -> None:
         sender = Sender(email_address(ANNA_EMAIL), "", link_subject=subject)
         update = IncomingUpdate(next(_update_ids), 1, sender, event, is_from_web=True)
         reply = await world.app.update_receiver._dispatcher.handle(update)
-        assert reply and reply.refused, (subject, event)
-        assert not (reply.rendered.blocks or reply.rendered.actions), (subject, event)
+        assert reply, (subject, event)
+        assert reply.refused, (subject, event)
+        assert not reply.rendered.blocks, (subject, event)
+        assert not reply.rendered.actions, (subject, event)
         replies.add(reply.rendered.alert)
     assert len(replies) == 1, "the refusal says nothing about the object"
     assert await _list_effects(world) == before
@@ -140,8 +142,10 @@ async def _check_pages(world: World, samples: list[Callback]) -> None:
         path = LINK_PATH + token + urls.to_path(codec, codec.encode(callback))
         response = await browser.client.get(path)
         assert response.status_code in {200, 404}, callback
-        assert PHONE not in response.text and DRAFT_NOTE not in response.text, callback
-        assert "<nav" not in response.text and not browser.client.cookies, callback
+        assert PHONE not in response.text, callback
+        assert DRAFT_NOTE not in response.text, callback
+        assert "<nav" not in response.text, callback
+        assert not browser.client.cookies, callback
         pages.append(response.text)
     for title in (meetings.TITLE, ballots.TITLE, documents.STRATEGY_TITLE):
         assert any(title in page for page in pages)
