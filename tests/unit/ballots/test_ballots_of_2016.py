@@ -193,7 +193,7 @@ def replay_vote_log() -> tuple[list[Vote], list[tuple[bool, VoteChange | str]]]:
         )
         try:
             today = at.astimezone(ZONE).date()
-            check_may_vote(ballot, make_voter(event["org"]), now=at, today=today)
+            check_may_vote(ballot, make_voter(event["org"]), now=at)
             earlier = effective_votes(ballot, votes).get(organisation_id)
             change = check_choice(ballot, event["option"], previous=earlier, ref=ref)
         except Refusal as refusal:
