@@ -6,7 +6,7 @@ import html
 import re
 from collections.abc import Callable
 from dataclasses import fields
-from datetime import date
+from datetime import date, timedelta
 from typing import TypeVar
 
 from bot.address import telegram_address
@@ -125,7 +125,8 @@ async def admit_organisation(
     power = None
     if participant.authority != "head":
         issued, until = map(date.fromisoformat, (participant.proxy_date, participant.proxy_until))
-        power = PowerOfAttorney(participant.proxy_number, issued, until)
+        year_ahead = world.clock.now().date() + timedelta(days=365)  # the demo data is of 2016
+        power = PowerOfAttorney(participant.proxy_number, issued, max(until, year_ahead))
     phone = parse_phone(participant.phone)
     details = ListingDetails(participant.name, None, participant.position, phone, power)
     await _list_account(world, participant, person, details, None)

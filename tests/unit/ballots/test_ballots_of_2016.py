@@ -29,7 +29,7 @@ from bot.ballots.voting.rules import Vote, VoteChange, Voter, check_choice, chec
 from bot.people.models import Authority, Basis, OrganisationStatus
 from bot.refusal import Refusal
 from tests.support.paths import FIXTURES
-from tests.support.samples.ballots import ZONE, make_organisation, make_power_of_attorney
+from tests.support.samples.ballots import make_organisation, make_power_of_attorney
 
 VERDICTS = {
     "adopted": Verdict.ADOPTED,
@@ -192,7 +192,6 @@ def replay_vote_log() -> tuple[list[Vote], list[tuple[bool, VoteChange | str]]]:
             f"{event['org']}-{event['representative']}",
         )
         try:
-            today = at.astimezone(ZONE).date()
             check_may_vote(ballot, make_voter(event["org"]), now=at)
             earlier = effective_votes(ballot, votes).get(organisation_id)
             change = check_choice(ballot, event["option"], previous=earlier, ref=ref)
