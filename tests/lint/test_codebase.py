@@ -16,6 +16,7 @@ import pytest
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
+from bot.registry import ALL_FEATURES
 from bot.version import VERSION
 from tests.support.paths import ROOT
 
@@ -128,6 +129,8 @@ def test_every_message_is_used():
     used = {
         key for key in locale_messages("ru") if key in literals or key.startswith(tuple(prefixes))
     }
+    questions = (question for route in ALL_FEATURES.forms for question in route.form.questions)
+    used |= {f"{each.label_prefix}-{choice}" for each in questions for choice in each.choices}
     used |= {f"{key}-body" for key in used}  # the text under a heading
     assert locale_messages("ru").keys() - used == set()
 
@@ -192,7 +195,7 @@ def test_init_files_are_empty():
 def test_rules_import_only_pure_modules_and_the_standard_library():
     pure = re.compile(
         r"bot\.(address|legal_forms|refusal|text_folding|work_calendar"
-        r"|\w+\.\w+\.(rules|majorities|schulze|quorum|cluster_roles|names))"
+        r"|\w+\.models|\w+\.\w+\.(models|rules|majorities|schulze|quorum|cluster_roles|names))"
     )
     paths = [
         path

@@ -12,21 +12,14 @@ from tests.lint.test_codebase import DOMAINS, parse_module, python_files, relati
 from tests.support.paths import ROOT
 
 IRREVERSIBLE_CALLBACKS = {
-    "aw": "withdraw an application",
     "clx": "end a link",
     "fx": "discard a draft",
     "fz": "delete a draft",
-    "gv": "hand the vote over",
-    "je": "erase a contact",
     "kd": "discard a draft ballot",
     "kt": "extend a ballot, which is possible once",
     "kx": "close a ballot",
     "mj": "approve minutes",
-    "od": "step down as organiser",
-    "pe": "erase one's data",
     "uc": "close a meeting",
-    "wdx": "remove a sign-in method",
-    "xl": "take one's organisation out of the cluster",
 }
 """Callback tag -> action. Only confirmation screens may show these buttons.
 
@@ -36,20 +29,19 @@ A route declared with `confirm=` needs no line: the platform asks before it acts
 
 IRREVERSIBLE_FORMS = {
     "agenda_add": "an item added during the meeting cannot be removed",
+    "application_participant": "list an applicant for an existing organisation",
+    "application_refusal": "refuse an application",
     "entries_upheld": "make a disputed result final",
     "repeat_ordered": "void a provisional result",
     "inquiry_by_letter": "send an organiser's reply that came by email and could be forged",
     "item_unanimous": "enter a vote in favour for everyone present",
-    "link_email": "let a mailbox sign in to the account",
+    "known_organiser": "give somebody the rights of an organiser",
     "link_survey": "write to every participant",
-    "mandate_end": "end somebody's mandate",
     "meeting_cancel": "cancel a meeting",
     "milestone_cancel": "cancel a milestone",
     "minutes_correction": "publish a correction to approved minutes",
     "round": "send a document to all participants",
-    "refusal_reason": "refuse an application",
     "told_resolution": "reword a published resolution",
-    "suspension": "suspend an organisation",
 }
 """Form name -> action. These one-question forms must confirm before they submit.
 

@@ -13,6 +13,7 @@ from bot.refusal import Refusal
 from bot.ui.forms.callbacks import ChooseAnswer
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import open_form, show_step
+from bot.ui.parsing.phone_and_email import parse_email
 from bot.ui.request import Request
 from bot.ui.screen import Button, Row, Screen, Table, Text
 
@@ -50,7 +51,7 @@ def search_person_picker(request: Request, draft: Draft, answer: str) -> Screen 
         draft.initial_answers[DRAFT_ROLE_KEY],
         request.store.meeting_roles.list_candidates(),
     )
-    if role == MeetingRole.INVITED and (guest := rules.split_name_and_email(answer)):
+    if role == MeetingRole.INVITED and (guest := _split_name_and_email(answer)):
         holder = find_other_holder(request, *guest)
         if holder is None:
             return None
@@ -79,7 +80,7 @@ def _show_candidates(
 def get_picked_person(request: Request, draft: Draft) -> RoleCandidate:
     """Return the person chosen in a submitted picker, adding a new guest; refuse if erased."""
     answer = draft.answers["text"]
-    if guest := rules.split_name_and_email(answer):
+    if guest := _split_name_and_email(answer):
         person_id = find_or_add_person(request, *guest).id
     else:
         person_id = int(answer.removeprefix(PERSON_ID_PREFIX))
@@ -120,3 +121,20 @@ def confirm_candidate_screen(
 
 def _pick_callback(draft: Draft, person: RoleCandidate) -> ChooseAnswer:
     return ChooseAnswer(draft.version, f"{PERSON_ID_PREFIX}{person.person_id}")
+
+
+def _split_name_and_email(text: str) -> tuple[str, str] | None:
+    """Split a line such as «Анна Орлова <a@example.org>»; None if it has no "@".
+
+    Raises:
+        Refusal: If the address is not valid, or there is no name.
+    """
+    words = re.split(r"[\s,;<>()]+", text)
+    addresses = [word for word in words if "@" in word]
+    if not addresses:
+        return None
+    email = parse_email(" ".join(addresses))
+    name = " ".join(word for word in words if "@" not in word).strip(" -–—:")
+    if not name:
+        raise Refusal("guest-needs-name", email=email)
+    return name, email

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
@@ -13,7 +12,6 @@ from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, che
 from bot.meetings.rsvp.rules import check_rsvp_deadline
 from bot.refusal import Refusal
 from bot.text_folding import fold_case
-from bot.ui.parsing.phone_and_email import parse_email
 
 MIN_RESCHEDULING_NOTICE = timedelta(days=1)
 _SELF_REFERENCES = (["я"], ["меня"], ["себя"], ["i"], ["me"], ["myself"])
@@ -122,20 +120,3 @@ def get_candidate(people: Sequence[RoleCandidate], person_id: int) -> RoleCandid
     if candidate is None:
         raise Refusal("roles-nobody")
     return candidate
-
-
-def split_name_and_email(text: str) -> tuple[str, str] | None:
-    """Split a line such as «Анна Орлова <a@example.org>»; None if it has no "@".
-
-    Raises:
-        Refusal: If the address is not valid, or there is no name.
-    """
-    words = re.split(r"[\s,;<>()]+", text)
-    addresses = [word for word in words if "@" in word]
-    if not addresses:
-        return None
-    email = parse_email(" ".join(addresses))
-    name = " ".join(word for word in words if "@" not in word).strip(" -–—:")
-    if not name:
-        raise Refusal("guest-needs-name", email=email)
-    return name, email

@@ -22,7 +22,7 @@ POSITION, PHONE = "listing_position", "listing_phone"
 HAS_POWER, POWER_NUMBER, POWER_SCAN = "listing_power", "listing_power_number", "listing_power_scan"
 POWER_DATE, POWER_UNTIL = "listing_power_date", "listing_power_until"
 HOLDER = "listing_holder"
-SAME_PERSON, SHARED_MAILBOX = "same", "shared"
+SAME_PERSON, SHARED_MAILBOX = "same_person", "shared_mailbox"
 KNOWN_EMAIL = "known_email"
 """Not a question: the address for which HOLDER is asked."""
 
@@ -67,7 +67,12 @@ def _power_date(key: str) -> Question:
         return day
 
     return Question(
-        key, parse, widget=Widget.DATE, when=_has_power, optional=True, display=date.fromisoformat
+        key,
+        parse,
+        widget=Widget.DATE,
+        when=_has_power,
+        optional=key == POWER_UNTIL,  # one without a date of issue is void (Civil Code, art. 186)
+        display=date.fromisoformat,
     )
 
 
@@ -124,5 +129,5 @@ def from_answers(answers: Answers) -> ListingDetails:
         email=values.get(EMAIL),
         position=values.get(POSITION),
         phone=values.get(PHONE),
-        power=power if _has_power(answers) and power != PowerOfAttorney() else None,
+        power=power if _has_power(answers) else None,
     )

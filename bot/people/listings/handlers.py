@@ -111,8 +111,10 @@ def show_listing(request: Request, listing: Listing) -> Screen:
     is_staff, is_own = request.actor.is_organiser, listing.person_id == request.actor.id
     organisation = request.store.organisations.get(listing.organisation_id)
     invitation = request.store.use(InvitationRepository).find_taken(listing.id)
-    taken = invitation and Text.of(
-        "invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name
+    taken = (
+        Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
+        if invitation
+        else None
     )
     make_main = Button(Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD))
     invite = Button(Text("invitation-button"), callbacks.Invite(listing.id))

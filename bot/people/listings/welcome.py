@@ -28,6 +28,7 @@ from bot.ui.screen import (
     Table,
     Text,
     TextFile,
+    Value,
     screen,
 )
 
@@ -78,9 +79,9 @@ def show_not_joined(request: Request) -> Screen:
 
     def to_row(listing: Listing) -> Row:
         sent_at = welcomed.get(listing.person_id)
-        sent = sent_at and Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now))
+        sent = Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now)) if sent_at else None
         is_reachable = listing.channel in request.app.channels
-        details = [
+        details: list[Value] = [
             names[listing.organisation_id],
             (sent or Text("welcome-not-sent")) if is_reachable else Text("welcome-impossible"),
             listing.email,

@@ -70,8 +70,11 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     facts = views.card_facts(organisation, with_reason=is_staff or own is not None)
     if not (is_staff or own):
         main = find_main(people)
-        speaker = main and Text.of("directory-speaker", name=main.name, position=main.position)
-        speaker = speaker if main and main.name else None
+        speaker = (
+            Text.of("directory-speaker", name=main.name, position=main.position)
+            if main and main.name
+            else None
+        )
         return card(request, organisation, facts, speaker, *extra_blocks, buttons=extra_buttons)
     add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
     staff_buttons = [

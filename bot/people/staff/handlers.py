@@ -126,7 +126,13 @@ def _find_objection(request: Request, name: str, email: str) -> Refusal | None:
     return None
 
 
-@routes.form(callbacks.ChooseOrganiser, KNOWN_FORM, refresh=show_organisers)
+def describe_rights(_request: Request) -> Text:
+    return Text("staff-rights")
+
+
+@routes.form(
+    callbacks.ChooseOrganiser, KNOWN_FORM, refresh=show_organisers, preview=describe_rights
+)
 def add_known(request: Request, answers: Answers) -> Screen:
     [person_id] = questions.picked_ids(answers[KNOWN])
     return _add(request, request.store.people.get(person_id))

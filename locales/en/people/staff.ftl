@@ -50,3 +50,4 @@ staff-you-are-not = You are no longer an organiser
 staff-may-return = Until the new organiser signs in, you can return, for example if their email was mistyped.
 staff-return = Return as an organiser
 staff-cannot-return = Only a current organiser can appoint you again.
+staff-rights = All organisers have the same rights.

@@ -291,7 +291,7 @@ async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: Email
     await page.presses("Изменить")
     assert "listing_holder" not in page.input_form.inputs
     assert f"у другого имени: {ORLOVA}" in await page.fills(listing_email=ORLOVAS_EMAIL)
-    await page.fills(listing_holder="same")
+    await page.fills(listing_holder="same_person")
     assert await list_people(cluster, "Имплант") == [(ORLOVA, "main", ORLOVAS_EMAIL)]
 
 

@@ -1,6 +1,6 @@
 """What Edit, Delete and History promise, for every declared record type and in both channels.
 
-Nothing here names a type, apart from `FIXED_FIELDS`: the answers come from the form's questions.
+Nothing here names a type, apart from two lists: the answers come from the form's questions.
 """
 
 from __future__ import annotations
@@ -41,6 +41,8 @@ from tests.support.world import World
 
 FIXED_FIELDS: dict[str, str] = {}
 """Question key -> the product's rule by which no state of the record lets it be edited."""
+REPLACING_FIELDS = {"listing_email", "listing_holder"}
+"""Another address ends a listing and opens a new one: see tests/scenarios/people/test_listings.py."""
 
 MEMBER, OTHER_MEMBER, *_ = MEMBERS
 IS_DELETED = "Эта запись удалена"
@@ -56,6 +58,7 @@ every_field = pytest.mark.parametrize(
         pytest.param(record_type, question, id=f"{name}-{question.key}")
         for name, record_type in ALL_FEATURES.record_types.items()
         for question in record_type.form.questions
+        if question.key not in REPLACING_FIELDS
     ],
 )
 
@@ -144,6 +147,7 @@ async def test_field_of_the_create_form_can_be_edited(
         was, now = [await in_words(author, question, each[key]) for each in (before, after)]
         assert f"Было: {was} Стало: {now}" in shown
         was_edited = True
+        await author.delete(record_type, record_id)  # or the next one would be its duplicate
     assert was_edited != (key in FIXED_FIELDS), "Only a rule in FIXED_FIELDS may fix a field."
 
 
@@ -157,7 +161,7 @@ async def test_edits_of_different_fields_both_survive(
     others = [
         q
         for q in record_type.form.questions
-        if q.key in before and q is not question and q.when({})
+        if q.key in before and q is not question and q.when({}) and q.key not in REPLACING_FIELDS
     ]
     if question.key not in before or not others:
         pytest.skip("There are no two fields to edit.")

@@ -14,6 +14,7 @@ from bot.ui.forms.fields import as_typed, find_condition
 from bot.ui.forms.questions import to_picked
 from bot.ui.records.declaration import RecordType
 from bot.ui.request import Request
+from tests.support.users import participant
 
 SAMPLE_WORD = "SampleWording"
 """Every sample of free text begins with it."""
@@ -29,6 +30,10 @@ _FORMATS = (
     "Иван Петров{}",
 )
 """Typed answers for parsers that take neither free text nor a date. "{}" is 1, 2 or 3."""
+_NUMBERS = [
+    getattr(participant(number), field) for field in ("inn", "ogrn") for number in (18, 19, 20)
+] + ["540101001", "540201001", "540301001"]
+"""Registration numbers that nobody in the cluster under test has."""
 _FILE_HEADERS = {".pdf": b"%PDF-1.7 ", ".png": b"\x89PNG\r\n\x1a\n", ".docx": b"PK\x03\x04"}
 
 
@@ -115,9 +120,12 @@ def _list_texts(request: Request, question: Question) -> list[str]:
     if question.widget in {Widget.DATE, Widget.DATETIME}:
         time = "T12:00" if question.widget is Widget.DATETIME else ""
         offsets = (2, 3, 4, -2, -3, -4)  # some questions ask for the past
+        if question.key.endswith("_until"):  # after any sample of the date that it follows
+            offsets = (20, 21, 22)
         return [f"{request.today + timedelta(days=days)}{time}" for days in offsets]
     texts = [f"{SAMPLE_WORD} {word}" for word in _list_words(question)]
-    return texts + [format_.format(number) for format_ in _FORMATS for number in (1, 2, 3)]
+    formatted = [format_.format(number) for format_ in _FORMATS for number in (1, 2, 3)]
+    return texts + formatted + _NUMBERS
 
 
 def plan_answers(
@@ -125,7 +133,8 @@ def plan_answers(
 ) -> dict[str, Sample]:
     """Return what to enter in a new form: `given`, and the first sample of other questions.
 
-    Unless `is_full`, only what the form insists on is entered, and defaults are accepted.
+    Unless `is_full`, only the first answer and what the form insists on are entered,
+    and defaults are accepted.
     """
     planned, answers = {}, {}
     for question in form.questions:
@@ -133,7 +142,7 @@ def plan_answers(
             continue
         if question.key in given:
             planned[question.key] = given[question.key]
-        elif is_full or not (question.optional or question.is_review_only):
+        elif is_full or not planned or not (question.optional or question.is_review_only):
             planned[question.key] = list_samples(request, question, answers)[0]
         sample = planned.get(question.key)
         answers[question.key] = sample.value if sample else question.default or ""
