@@ -64,7 +64,7 @@ async def test_a_person_of_two_organisations_gets_one_copy(cluster: World) -> No
     assert texts(cluster, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
 
 
-async def test_a_suspended_organisation_gets_nothing(cluster: World) -> None:
+async def test_a_former_organisation_gets_nothing(cluster: World) -> None:
     await suspend(cluster, BORISS_ORGANISATION)
     await announce(cluster)
     assert "Доставлено: 1 из 1" in cluster.screen(ORGANISER)

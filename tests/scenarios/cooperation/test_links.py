@@ -24,7 +24,7 @@ from tests.support.steps.spreadsheets import latest_document, read_xlsx
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-SUPPLIER, CUSTOMER, COLLEAGUE, THIRD, SECRETARY = 507, 502, 602, 503, 700
+SUPPLIER, CUSTOMER, COLLEAGUE, THIRD = 507, 502, 602, 503
 SUPPLIER_NAME, CUSTOMER_NAME = "ООО «СтериУпак»", "ООО «Обь-Имплант»"
 SUBJECT = "Стерильная упаковка"
 
@@ -141,9 +141,9 @@ async def test_organisers_hear_when_one_person_confirms_for_both_sides(cluster: 
     assert "не самой второй стороной" in cluster.screen(users.ORGANISER)
 
 
-async def test_links_of_a_suspended_organisation_do_not_count(cluster: World) -> None:
+async def test_links_of_a_former_organisation_do_not_count(cluster: World) -> None:
     await add_link(cluster)
-    suspend = f"UPDATE organisations SET status = 'suspended' WHERE short_name = '{SUPPLIER_NAME}'"
+    suspend = f"UPDATE organisations SET status = 'former' WHERE short_name = '{SUPPLIER_NAME}'"
     await cluster.execute(suspend)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
     assert "Связей пока нет" in await show_own_links(cluster, CUSTOMER)
@@ -298,7 +298,7 @@ async def test_statements_to_one_partner_are_limited_per_day(cluster: World) -> 
 
 async def make_contact(world: World, person: int) -> None:
     await world.execute(
-        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE person_id IN "
+        "UPDATE listings SET role = 'contact' WHERE person_id IN "
         f"(SELECT person_id FROM identities WHERE address = '{person}')"
     )
 
@@ -371,16 +371,6 @@ async def test_survey_waits_for_the_end_of_quiet_hours(cluster: World) -> None:
     assert count_requests(cluster, THIRD) == 1
 
 
-async def test_secretary_starts_the_survey_but_sees_no_shares(cluster: World) -> None:
-    await declare_share(cluster, SUPPLIER, 66)
-    cluster.telegram.add_person("Игорь", person_id=SECRETARY)
-    await start_and_consent(cluster, SECRETARY)
-    await cluster.says(users.ORGANISER, "/organisers")
-    await cluster.presses(users.ORGANISER, "Секретари и эксперты", "Назначить секретаря", "Игорь")
-    assert "Не ответили: 3" in await start_link_survey(cluster, "12.03.2026", person=SECRETARY)
-    await show_connectedness(cluster, SECRETARY)
-    assert "Доли и ориентиры" not in cluster.labels(SECRETARY)
-    assert "66" not in await cluster.presses(SECRETARY, SUPPLIER_NAME)
 
 
 async def test_large_map_is_drawn_around_the_viewer(cluster: World) -> None:

@@ -7,9 +7,10 @@ from collections import Counter
 import pytest
 
 from bot.cooperation.needs import handlers
-from bot.people.directory.rules import Search, SearchField
+from bot.people.organisations.search import Search, SearchField
 from tests.support.steps.ballots import add_representative, add_voters
-from tests.support.steps.people import propose_suspension
+from bot.people.models import OrganisationStatus
+from tests.support.steps.people import change_status
 from tests.support.steps.projects import add_need, create_project, open_needs
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.world import World
@@ -149,10 +150,9 @@ async def test_a_person_with_two_organisations_chooses_whose_need_it_is(cluster:
     assert await cluster.rows(f"SELECT id FROM organisations WHERE needs LIKE '%{NEED}'") == [(2,)]
 
 
-async def test_needs_of_a_suspended_organisation_are_hidden(cluster: World):
+async def test_needs_of_a_former_organisation_are_hidden(cluster: World):
     assert "Двойная" in await open_needs(cluster, PACKAGING)
-    await propose_suspension(cluster, participant(2).short_name)
-    await cluster.presses(SECOND_ORGANISER, "Подтвердить приостановку")
+    await change_status(cluster, participant(2).short_name, OrganisationStatus.FORMER)
 
     assert "Двойная" not in await open_needs(cluster, ORGANISER)
 

@@ -13,7 +13,8 @@ from bot.ui.request import Context
 from tests.support.snapshots import cached_step
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.ballots import add_representative, add_voters, cast_marks
-from tests.support.steps.people import propose_suspension
+from bot.people.models import OrganisationStatus
+from tests.support.steps.people import change_status
 from tests.support.steps.projects import (
     add_project_milestone,
     create_project,
@@ -99,10 +100,9 @@ async def test_a_removed_participant_is_told_by_whom(cluster: World, person, who
     assert who in cluster.screen(CERAMICS)
 
 
-async def test_an_organiser_replaces_a_suspended_lead(cluster: World):
+async def test_an_organiser_replaces_a_former_lead(cluster: World):
     await add_ceramics(cluster)
-    await propose_suspension(cluster, participant(2).short_name)
-    await cluster.presses(SECOND_ORGANISER, "Подтвердить приостановку")
+    await change_status(cluster, participant(2).short_name, OrganisationStatus.FORMER)
 
     assert "не участвует в кластере" in await open_project(cluster, PACKAGING, TITLE)
     assert "Хотим участвовать" not in cluster.labels(PACKAGING)
@@ -281,7 +281,7 @@ async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachabl
     await add_representative(cluster, 3, COLLEAGUE)
     await run_sql(
         cluster,
-        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2",
+        "UPDATE listings SET role = 'contact' WHERE organisation_id = 2",
     )
     await open_project(cluster, ORGANISER, TITLE)
 

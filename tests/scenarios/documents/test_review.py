@@ -366,7 +366,7 @@ async def test_a_member_sends_requests_twice_a_day_and_not_at_night(world: World
 
 async def test_a_mere_contact_cannot_answer_and_is_not_asked(cluster: World):
     await cluster.execute(
-        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE organisation_id = 1"
+        "UPDATE listings SET role = 'contact' WHERE organisation_id = 1"
     )
     await cluster.presses(FIRST, "Замечаний нет")
     assert await cluster.rows("SELECT * FROM review_responses") == []

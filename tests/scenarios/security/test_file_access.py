@@ -48,7 +48,7 @@ async def run_command(browser: WebClient, command: str) -> str:
 
 @pytest.mark.parametrize(
     "loss",
-    ["UPDATE listings SET ended_at = :now", "UPDATE organisations SET status = 'excluded'"],
+    ["UPDATE listings SET ended_at = :now", "UPDATE organisations SET status = 'former'"],
 )
 @pytest.mark.parametrize("send_file", [announce_with_file, send_file_for_review])
 async def test_downloads_end_with_the_access(

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 
 import pytest
 
+from bot.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.steps import ballots, meetings
 from tests.support.steps.announcements import (
@@ -15,7 +16,7 @@ from tests.support.steps.announcements import (
     send_announcement,
 )
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
-from tests.support.steps.people import submit_application
+from tests.support.steps.people import change_status, submit_application
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.world import World
 
@@ -88,10 +89,11 @@ async def _start_announcement_edit(world: World) -> None:
     await world.presses(ORGANISER, "Изменить", "С отметкой")
 
 
-async def _start_exclusion(world: World) -> None:
-    participant = users.participant(CERAMICS)
-    await world.says(ORGANISER, f"/participants {participant.short_name}")
-    await world.presses(ORGANISER, "Предложить исключить")
+
+
+async def _fill_status(world: World) -> None:
+    await world.says(ORGANISER, "/participants")
+    await world.presses(ORGANISER, users.participant(CERAMICS).short_name, "Статус", "Выбыла")
     await world.says(ORGANISER, "Нет денег")
 
 
@@ -112,7 +114,7 @@ ORGANISER_FORMS = {
     "writing an announcement": FormCase(_start_announcement, text=ANNOUNCEMENT_TEXT),
     "sending an announcement": FormCase(compose_announcement, button="Отправить"),
     "editing an announcement": FormCase(_start_announcement_edit, button="Сохранить"),
-    "proposing to exclude": FormCase(_start_exclusion, text=users.participant(CERAMICS).inn),
+    "changing a status": FormCase(_fill_status, button="Сохранить"),
     "refusing an application": FormCase(_fill_rejection, button="Отклонить заявку"),
 }
 
@@ -124,7 +126,7 @@ async def _continue_form(world: World, person: int, form: FormCase) -> str:
 
 
 async def _snapshot(world: World) -> list[object]:
-    tables = ("meetings", "ballots", "milestones", "announcements", "proposals", "applications")
+    tables = ("meetings", "ballots", "milestones", "announcements", "organisations", "applications")
     entries = await world.rows("SELECT entry FROM journal")
     deliveries = await world.rows("SELECT person_id, kind, key FROM outbox")
     return [entries, deliveries, *[await world.rows(f"SELECT * FROM {table}") for table in tables]]
@@ -171,12 +173,11 @@ async def _fill_postponement(world: World) -> None:
     await world.says(ANNA, "Нет бумаги")
 
 
+
+
 async def _exclude(world: World) -> None:
-    participant = users.participant(MANUFACTURER)
-    await world.says(ORGANISER, f"/participants {participant.short_name}")
-    await world.presses(ORGANISER, "Предложить исключить")
-    await world.says(ORGANISER, "Прекратила деятельность", participant.inn)
-    await world.presses(SECOND_ORGANISER, "Подтвердить исключение")
+    name = users.participant(MANUFACTURER).short_name
+    await change_status(world, name, OrganisationStatus.FORMER)
 
 
 MEMBER_FORMS = {
@@ -195,7 +196,7 @@ async def test_excluded_member_cannot_continue_a_form(world: World, form: FormCa
     before = await _snapshot(world)
     await _continue_form(world, ANNA, form)
     assert await _snapshot(world) == before
-    assert "заявитель" in "\n".join(meetings.message_texts(world, ANNA)), (
+    assert "Выбыла" in "\n".join(meetings.message_texts(world, ANNA)), (
         "the menu replaces the form"
     )
     assert "устарел" in world.alert(ANNA) or form.text

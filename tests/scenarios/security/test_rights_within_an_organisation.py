@@ -6,7 +6,9 @@ from contextlib import suppress
 from functools import partial
 
 from bot.address import telegram_address
+from bot.cooperation import callbacks as cooperation
 from bot.people import callbacks
+from bot.people.models import ListingRole
 from bot.refusal import Refusal
 from bot.ui.callbacks import Callback
 from bot.ui.policies import authorise_callback
@@ -18,13 +20,13 @@ from tests.support.world import World
 
 HEAD, DEPUTY, OTHER_MEMBER = VOTER_BASE + 2, 777, VOTER_BASE + 3
 ORGANISER, ORGANISER_AND_DEPUTY = users.ORGANISER, users.SECOND_ORGANISER
-APPLICANT = users.COLLEAGUE
+CONTACT = users.COLLEAGUE
 ORGANISERS = {ORGANISER, ORGANISER_AND_DEPUTY}
 
 
 async def who_may_press(world: World, callback: Callback) -> set[int]:
     allowed = set()
-    for person in (HEAD, DEPUTY, OTHER_MEMBER, APPLICANT, *ORGANISERS):
+    for person in (HEAD, DEPUTY, OTHER_MEMBER, CONTACT, *ORGANISERS):
         with suppress(Refusal):
             await world.app.update_receiver._dispatcher.read_as(
                 Sender(telegram_address(person), ""), partial(authorise_callback, callback=callback)
@@ -37,19 +39,15 @@ async def test_rights_depend_on_the_position_in_the_organisation(world: World) -
     await add_voters(world, 2, 3)
     await add_representative(world, 2, DEPUTY)
     await add_representative(world, 2, ORGANISER_AND_DEPUTY)
-    await add_colleague(world, users.participant(2))
-    organisation_id, application_id, deputy_id = 1, 1, 3
+    await add_colleague(world, users.participant(2), role=ListingRole.CONTACT)
+    organisation_id, deputy_id = 1, 3
+    representatives = {HEAD, DEPUTY, ORGANISER_AND_DEPUTY}
     expected = {
-        callbacks.ChooseOrganisationField(organisation_id): {HEAD, DEPUTY, *ORGANISERS},
-        callbacks.InviteRepresentative(organisation_id, 0): {HEAD, *ORGANISERS},
-        callbacks.ChoosePersonalDetail(deputy_id): {DEPUTY, ORGANISER},
-        callbacks.StartEndingMandate(organisation_id, deputy_id): {HEAD, ORGANISER},
-        callbacks.ReviewApplication(application_id): {HEAD, *ORGANISERS},
-        callbacks.ShowOwnApplication(application_id): {APPLICANT},
-        callbacks.CorrectApplication(application_id): {APPLICANT},
+        callbacks.ShowListing(deputy_id): {HEAD, DEPUTY, CONTACT, *ORGANISERS},
+        callbacks.NewListing(organisation_id): {HEAD, *ORGANISERS},
+        callbacks.ReplaceListing(deputy_id): {HEAD, *ORGANISERS},
+        callbacks.ChangeStatus(organisation_id): ORGANISERS,
+        cooperation.AddNeed(organisation_id): representatives | ORGANISERS,
+        cooperation.DeclareShare(organisation_id): representatives,
     }
     assert {callback: await who_may_press(world, callback) for callback in expected} == expected
-
-    make_it_a_claim = "UPDATE applications SET kind = 'organisation'"
-    await world.execute(make_it_a_claim)
-    assert await who_may_press(world, callbacks.ReviewApplication(application_id)) == ORGANISERS

@@ -126,7 +126,7 @@ async def list_person(
 async def suspend(world: World, organisation: str) -> None:
     """End an organisation's part in the cluster, in the database."""
     await world.execute(
-        "UPDATE organisations SET status = 'suspended' WHERE short_name = :name", name=organisation
+        "UPDATE organisations SET status = 'former' WHERE short_name = :name", name=organisation
     )
 
 

@@ -66,7 +66,7 @@ def test_planned_link_becomes_active_only_if_the_other_side_agrees(*, agrees: bo
     asked = activate(answer(PROPOSED))
     assert (asked.is_active, asked.awaited_id) == (False, CUSTOMER)
     answered = answer(asked, agrees=agrees)
-    assert (answered.is_participant, answered.is_active) == (True, agrees)
+    assert (answered.is_confirmed, answered.is_active) == (True, agrees)
 
 
 @pytest.mark.parametrize(("version", "own_id"), [(PROPOSED.version, CUSTOMER), (3, SUPPLIER)])
