@@ -96,8 +96,8 @@ class ListingRepository(Repository):
 
     def move_tasks(self, source_id: int, target_id: int) -> None:
         """Give a person's open action items and roles at coming meetings to another."""
-        for query in ("move_person_action_items", "move_person_meeting_roles"):
-            self._sql.change(query, source_id=source_id, target_id=target_id)
+        self._sql.change("move_person_action_items", source_id=source_id, target_id=target_id)
+        self._sql.change("move_person_meeting_roles", source_id=source_id, target_id=target_id)
 
 
 def _columns(details: ListingDetails) -> dict[str, object]:

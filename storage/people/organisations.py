@@ -35,6 +35,7 @@ _MERGE_QUERIES = (
     "delete_responses_answered_by_duplicate",
     "move_responses",
     "move_upcoming_rsvps",
+    "mark_organisation_merged",
 )
 """Everything but listings that follows an organisation into another. Closed records stay."""
 
@@ -60,7 +61,7 @@ class OrganisationRepository(Repository):
 
     def merge(self, duplicate_id: int, survivor_id: int) -> None:
         """Move links, projects and open tasks, and keep the duplicate only for closed records."""
-        for query in (*_MERGE_QUERIES, "mark_organisation_merged"):
+        for query in _MERGE_QUERIES:
             self._sql.change(query, duplicate_id=duplicate_id, survivor_id=survivor_id)
 
     def is_relied_on(self, organisation_id: int) -> bool:

@@ -111,7 +111,7 @@ DELETE FROM sign_in_codes WHERE code_hash = :code_hash;
 DELETE FROM sign_in_codes WHERE expires_at <= :now;
 
 -- name: delete_all_sign_in_codes!
--- Full scan: once after a restore.
+-- After a restore.
 DELETE FROM sign_in_codes;
 
 -- name: insert_account_message!
@@ -133,5 +133,5 @@ UPDATE account_messages SET not_before = :until WHERE id = :id;
 DELETE FROM account_messages WHERE id = :id;
 
 -- name: delete_all_account_messages!
--- Full scan: once after a restore.
+-- After a restore.
 DELETE FROM account_messages;

@@ -1,5 +1,6 @@
 -- name: insert_meeting_roll!
 -- Snapshot the participants; later membership changes do not affect the roll.
+-- Full scan: it reads every participant.
 INSERT INTO meeting_roll (meeting_id, organisation_id, votes)
 SELECT :meeting_id, id, CASE status WHEN 'votes' THEN 1 ELSE 0 END FROM organisations WHERE status <> 'former';
 

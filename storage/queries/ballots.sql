@@ -379,6 +379,7 @@ ORDER BY r.id;
 
 -- name: list_ballot_result_recipients
 -- Representatives of all participants, including observers.
+-- Full scan: it reads every present listing.
 SELECT DISTINCT p.id AS person_id, p.language
 FROM organisations o
 JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL

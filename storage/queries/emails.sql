@@ -12,7 +12,6 @@ WHERE p.id = :person_id;
 
 -- name: list_closed_addresses
 -- The participants' listings whose email address was stopped or has bounced.
--- Full scan: partial index of closed addresses.
 SELECT l.id AS listing_id, o.short_name AS organisation, i.address, i.is_stopped
 FROM identities i
 CROSS JOIN listings l

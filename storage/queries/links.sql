@@ -17,10 +17,12 @@ SELECT * FROM participant_links WHERE id = :id;
 
 -- name: count_confirmed_links$
 -- Active and planned.
+-- Full scan: a report on all the links of the cluster.
 SELECT COUNT(*) FROM participant_links WHERE state = 'confirmed';
 
 -- name: list_open_links
 -- Proposed and confirmed links, oldest first.
+-- Full scan: a report on all the links of the cluster.
 SELECT * FROM participant_links WHERE state IN ('proposed', 'confirmed') ORDER BY id;
 
 -- name: list_open_links_for_organisation
@@ -36,6 +38,7 @@ SELECT * FROM participant_links WHERE awaited_id IN (SELECT CAST(value AS BIGINT
 
 -- name: list_links_awaiting_unreachable
 -- Links whose awaited side has nobody who may act for it and has a working channel, oldest first.
+-- Full scan: a report on all the links of the cluster.
 SELECT * FROM participant_links l
 WHERE l.awaited_id IS NOT NULL AND NOT EXISTS (
     SELECT 1 FROM listings r JOIN reachable_identities d ON d.person_id = r.person_id
@@ -45,6 +48,7 @@ ORDER BY l.id;
 
 -- name: list_link_parties
 -- Active organisations by name, each with its declared share or NULL.
+-- Full scan: it reads every participant.
 SELECT o.id, o.short_name AS name, o.cluster_role, o.status = 'votes' AS votes, d.percent AS share_percent
 FROM organisations o LEFT JOIN declared_shares d ON d.organisation_id = o.id
 WHERE o.status <> 'former' ORDER BY o.folded_name, o.id;
@@ -88,6 +92,7 @@ WHERE survey_id = :survey_id AND organisation_id IN (SELECT CAST(value AS BIGINT
 
 -- name: list_link_survey_non_responders
 -- Active organisations without an answer, including those admitted after the start.
+-- Full scan: it reads every participant.
 SELECT o.id FROM organisations o
 WHERE o.status <> 'former'
     AND NOT EXISTS (SELECT 1 FROM link_survey_answers a WHERE a.survey_id = :survey_id AND a.organisation_id = o.id);

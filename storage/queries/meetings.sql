@@ -44,10 +44,12 @@ FROM agenda_items WHERE meeting_id = :meeting_id AND number IS NOT NULL ORDER BY
 
 -- name: list_seats
 -- Confirmed organisations, by name.
+-- Full scan: it reads every participant.
 SELECT id AS organisation_id, short_name, status = 'votes' AS votes FROM organisations WHERE status <> 'former' ORDER BY folded_name, id;
 
 -- name: list_meeting_invitees
 -- One row per current representative and participant.
+-- Full scan: it reads every present listing.
 SELECT p.id AS person_id, p.language, o.id AS organisation_id, o.short_name, o.status = 'votes' AS votes,
     r.role = 'contact' AS is_contact
 FROM organisations o
@@ -133,6 +135,7 @@ ORDER BY p.id LIMIT 10000;
 
 -- name: count_joined_organisations$
 -- The participants for which somebody has signed in.
+-- Full scan: it reads every participant.
 SELECT COUNT(*) FROM organisations o WHERE o.status <> 'former' AND EXISTS (
     SELECT 1 FROM listings r JOIN people p ON p.id = r.person_id
     WHERE r.organisation_id = o.id AND r.ended_at IS NULL AND p.signed_in_at IS NOT NULL

@@ -1,5 +1,6 @@
 -- name: list_need_texts
 -- The needs of active organisations and of the open projects that they lead, by the organisation's name.
+-- Full scan: it reads every participant.
 SELECT o.id AS owner_id, o.short_name AS owner_name, 0 AS project_id, '' AS project_title, o.needs, o.folded_name
 FROM organisations o WHERE o.status <> 'former' AND o.needs <> ''
 UNION ALL

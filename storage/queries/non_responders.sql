@@ -1,5 +1,6 @@
 -- name: list_phone_contacts
 -- One contact per participant: the voting representative, else another one, else a contact person.
+-- Full scan: it reads every participant.
 SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone,
     NOT EXISTS (
         SELECT 1 FROM listings q
@@ -22,10 +23,10 @@ ORDER BY o.folded_name, o.id;
 SELECT o.id AS organisation_id, o.short_name AS name, p.name AS person, r.phone, 0 AS is_unreachable,
     NULL AS email
 FROM organisers g
-JOIN people p ON p.id = g.person_id
-JOIN listings r ON r.person_id = p.id AND r.ended_at IS NULL AND r.phone IS NOT NULL
+CROSS JOIN listings r
+JOIN people p ON p.id = r.person_id
 JOIN organisations o ON o.id = r.organisation_id AND o.status <> 'former'
-WHERE g.ended_at IS NULL
+WHERE g.ended_at IS NULL AND r.person_id = g.person_id AND r.ended_at IS NULL AND r.phone IS NOT NULL
 ORDER BY g.id, r.id LIMIT 3;
 -- name: find_manual_reminder_time$
 -- When staff last sent a reminder about a subject.

@@ -174,7 +174,7 @@ SELECT EXISTS (
 -- name: count_overdue_responses
 -- For each record, the longest overdue first.
 SELECT s.subject_type, s.subject_id, count(*) AS missing
-FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
+FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status IN ('votes', 'observes')
 WHERE s.answered_at IS NULL AND s.due_at <= :now
 GROUP BY s.subject_type, s.subject_id ORDER BY min(s.due_at), s.subject_type, s.subject_id;
 

@@ -14,6 +14,7 @@ SELECT choices FROM secret_votes;
 
 -- name: list_unable_to_vote
 -- Organisations without a representative who has a working channel among :channels.
+-- Full scan: it reads every participant.
 SELECT o.id, o.short_name FROM organisations o
 WHERE o.status <> 'former' AND NOT EXISTS (
     SELECT 1 FROM listings r

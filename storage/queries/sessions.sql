@@ -28,7 +28,6 @@ DELETE FROM sessions WHERE identity_id IN (SELECT id FROM identities WHERE perso
 
 -- name: delete_all_sessions!
 -- Sign everyone out.
--- Full scan: once after a restore.
 DELETE FROM sessions;
 
 -- name: is_person_signed_in$

@@ -8,7 +8,6 @@ ORDER BY o.id LIMIT 100;
 
 -- name: list_former_organisers
 -- The last term of each former organiser who is neither erased nor listed, latest first.
--- Full scan: a cluster has had few organisers.
 SELECT o.id, p.id AS person_id, p.ref, p.name, p.language, o.since, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM organisers o JOIN people p ON p.id = o.person_id
 LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
@@ -19,7 +18,6 @@ ORDER BY o.id DESC LIMIT 100;
 
 -- name: list_organiser_candidates
 -- Listed people and former organisers, except current organisers and shared mailboxes.
--- Full scan: a picker of everybody.
 SELECT p.id AS person_id, p.name, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in, (
         SELECT MAX(g.short_name) FROM listings r JOIN organisations g ON g.id = r.organisation_id
         WHERE r.person_id = p.id AND r.ended_at IS NULL

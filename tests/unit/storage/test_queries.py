@@ -61,6 +61,8 @@ def used_query_names() -> Iterator[str]:
                     yield name
                 case ast.Call(func=ast.Attribute(attr="_list"), args=[ast.Constant(str(name)), *_]):
                     yield name
+                case ast.Assign(targets=[ast.Name(id="_MERGE_QUERIES")], value=names):
+                    yield from ast.literal_eval(names)
 
 
 @pytest.fixture(scope="module")
