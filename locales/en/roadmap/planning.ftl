@@ -1,7 +1,7 @@
 # Adding milestones and applying the template.
 
 roadmap-choose-owner = Who is responsible for the new milestone?
-roadmap-no-owner = There are no participants yet, so no one can be responsible for a milestone. Accept some applications first: /applications.
+roadmap-no-owner = There are no participants yet, so no one can be responsible for a milestone. Add them first: /participants.
 roadmap-pick = Roadmap from the template
 roadmap-anchor = Day of the assembly
 roadmap-pick-host = Who is responsible for the assembly, the rationale, the selection of projects and the founding? Usually the anchor organisation.

@@ -1,7 +1,7 @@
 # Adding milestones and applying the template.
 
 roadmap-choose-owner = Кто отвечает за новую веху?
-roadmap-no-owner = Участников пока нет: отвечать за вехи некому. Сначала примите заявки: /applications.
+roadmap-no-owner = Участников пока нет: отвечать за вехи некому. Сначала добавьте их: /participants.
 roadmap-pick = Дорожная карта по образцу
 roadmap-anchor = День собрания
 roadmap-pick-host = Кто отвечает за собрание, обоснование, отбор проектов и учреждение? Обычно это якорная организация.
