@@ -29,7 +29,7 @@ _OPEN_MEETING = (
     """INSERT INTO meetings (id, ref, title, starts_at, place, reply_by, status, called_by,
         called_at, opened_at)
     VALUES (:id, 'hall', 'Общее собрание', :starts, 'Зал', 0, 'registration', 2, 0, 1)""",
-    "INSERT INTO meeting_roll SELECT :id, id, votes FROM organisations",
+    "INSERT INTO meeting_roll SELECT :id, id, 1 FROM organisations",
     """INSERT INTO meeting_replies (meeting_id, organisation_id, person_id, answer, at)
     SELECT :id, id, id, 'in_person', 0 FROM organisations WHERE id % 5 <> 0""",
     """INSERT INTO attendance

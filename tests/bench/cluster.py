@@ -47,24 +47,22 @@ SEQUENCE_SQL = (
     "WITH RECURSIVE n (id) AS (SELECT 1 UNION ALL SELECT id + 1 FROM n WHERE id < :count)"
 )
 INSERT_STATEMENTS = (
-    """INSERT INTO people (id, ref, name, language, created_at)
-    SELECT id, printf('%016x', id), 'Анна Демидова', 'ru', 0 FROM n""",
+    """INSERT INTO people (id, ref, name, language, created_at, signed_in_at)
+    SELECT id, printf('%016x', id), 'Анна Демидова', 'ru', 0, 0 FROM n""",
     """INSERT INTO identities (person_id, channel, address, verified_at)
     SELECT id, 'telegram', CAST(:first + id AS TEXT), 0 FROM n""",
     """INSERT INTO consents (person_id, version, language, sha256, agreed_at)
     SELECT id, '1', 'ru', '', 0 FROM n""",
     """INSERT INTO organisations (
         id, inn, ogrn, full_name, short_name, folded_name, legal_form, cluster_role,
-        specialisation, address, votes, status
+        specialisation, address, status
     )
     SELECT
         id, printf('%010d', id), printf('%013d', id), 'Общество № ' || id, 'ООО «' || id || '»',
-        'ооо ' || id, 'ooo', 'manufacturer', 'приборы', 'Новосибирск', 1, 'confirmed'
+        'ооо ' || id, 'ooo', 'manufacturer', 'приборы', 'Новосибирск', 'votes'
     FROM n""",
-    """INSERT INTO listings (
-        id, organisation_id, person_id, position, phone, email, authority, is_voting, since
-    )
-    SELECT id, id, id, 'директор', '+73830000000', 'a@example.org', 'head', 1, 0 FROM n""",
+    """INSERT INTO listings (id, organisation_id, person_id, role, position, phone, listed_at)
+    SELECT id, id, id, 'main', 'директор', '+73830000000', 0 FROM n""",
 )
 
 

@@ -71,7 +71,7 @@ def press_submit(deployment: ProcessHarness) -> None:
 
 
 def submission_receipts(deployment: ProcessHarness) -> list[str]:
-    return [text for text in deployment.texts(APPLICANT) if "отправлена на проверку" in text]
+    return [text for text in deployment.texts(APPLICANT) if "Заявка у организаторов" in text]
 
 
 def application_cards(deployment: ProcessHarness, organiser: int) -> list[str]:
@@ -89,21 +89,21 @@ async def test_kill_before_commit_saves_nothing_and_the_update_is_redelivered(
     await wait_until(
         lambda: submission_receipts(deployment) and application_cards(deployment, users.ORGANISER)
     )
-    assert deployment.rows("SELECT id, status FROM applications") == [(1, "sent")]
+    assert deployment.rows("SELECT id, status FROM applications") == [(1, "pending")]
     assert len(submission_receipts(deployment)) == 1
 
 
-async def test_kill_between_commit_and_reply_delivers_the_receipt_once(
+async def test_kill_between_commit_and_reply_shows_the_application_that_was_saved_once(
     deployment: ProcessHarness,
 ) -> None:
     process = deployment.start(FAIL_POINT="committed-not-answered")
     press_submit(deployment)
     assert await wait_for_exit(process) == KILLED_EXIT_CODE
-    assert deployment.rows("SELECT id, status FROM applications") == [(1, "sent")]
+    assert deployment.rows("SELECT id, status FROM applications") == [(1, "pending")]
     assert submission_receipts(deployment) == []
     deployment.start()
     await wait_until(
-        lambda: any("Заявка № 1: на проверке" in text for text in deployment.texts(APPLICANT))
+        lambda: any("ждёт решения" in text for text in deployment.texts(APPLICANT))
     )
     organisers = (
         users.ORGANISER,
@@ -114,9 +114,6 @@ async def test_kill_between_commit_and_reply_delivers_the_receipt_once(
             deployment.tick(seconds=1) or all(application_cards(deployment, o) for o in organisers)
         )
     )
-    deployment.tick(seconds=30)
-    await wait_until(lambda: submission_receipts(deployment))
-    assert len(submission_receipts(deployment)) == 1
     assert [
         len(application_cards(deployment, o)) for o in (users.ORGANISER, users.SECOND_ORGANISER)
     ] == [1, 1]
@@ -147,7 +144,7 @@ async def test_kill_during_a_send_delivers_the_card_and_marks_the_repeat(
 
 
 def _card_delivery_states(deployment: ProcessHarness) -> set[object]:
-    rows = deployment.rows("SELECT state FROM outbox WHERE kind = 'application'")
+    rows = deployment.rows("SELECT state FROM outbox WHERE kind = 'application sent'")
     return {state for (state,) in rows}
 
 

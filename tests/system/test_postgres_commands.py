@@ -32,7 +32,9 @@ from bot.config.settings import Settings, allowed_env_names
 from bot.core.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
 from storage.database import DatabaseUnavailableError
 from storage.files import NewFile
+from storage.people.privacy import PrivacyRepository
 from storage.readonly import list_tables
+from storage.store import Store
 from tests.scenarios.test_demo import open_demo
 from tests.support import fork_server
 from tests.support.postgres_server import PostgresServer, run_postgres
@@ -241,11 +243,23 @@ def test_commands_explain_themselves_before_the_first_start(cluster: Cluster):
 
 
 def erase_somebody(cluster: Cluster) -> str:
-    """Erase the person who registered last, and return their ref."""
-    engine = select_engine(cluster.settings)
-    ref = engine.read(lambda store: store.people.get(max(store.privacy.list_details())).ref)
-    assert not is_erased(cluster, ref)
-    cluster.run("erase", ref, "--yes")
+    """Erase a listed person, log the erasure as a running bot does, and return their ref."""
+
+    def erase(store: Store) -> str:
+        person = store.people.get(store.listings.get(1).person_id)
+        assert person.name
+        store.use(PrivacyRepository).erase(person.id, NOW, scans=[])
+        return person.ref
+
+    async def write() -> str:
+        database = await open_configured_database(cluster.settings)
+        try:
+            return await database.transaction(erase)
+        finally:
+            await database.close()
+
+    ref = asyncio.run(write())
+    select_engine(cluster.settings).log_erasures([ref])
     return ref
 
 

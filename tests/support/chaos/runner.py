@@ -17,7 +17,7 @@ import httpx
 
 from bot.address import Address, telegram_address
 from bot.announcements import forms
-from bot.people.models import Authority, Basis, OrganisationDetails
+from bot.people.models import ListingDetails, ListingRole, OrganisationDetails, OrganisationStatus
 from bot.ui.forms.questions import NO
 from bot.ui.records.copies import NOTICE
 from bot.ui.rendered import RenderedBlock, RenderedScreen
@@ -167,15 +167,10 @@ def _add_person(store: Store, address: Address, now: datetime) -> int:
     if person is None:
         raise LookupError(address)
     name = f"Организация {person.id}"
-    store.organisations.add_representative(
-        store.organisations.add(OrganisationDetails(full_name=name, short_name=name), votes=True),
-        person.id,
-        position=None,
-        phone=None,
-        email=None,
-        source="",
-        authority=Authority(Basis.HEAD),
-        now=now,
+    details = OrganisationDetails(full_name=name, short_name=name)
+    organisation_id = store.organisations.add(details, OrganisationStatus.VOTES)
+    store.listings.add(
+        organisation_id, person.id, ListingRole.MAIN, ListingDetails(), listed_by=None, now=now
     )
     return int(person.id)
 

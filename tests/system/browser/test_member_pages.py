@@ -21,7 +21,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.steps import ballots, meetings
 from tests.support.timeouts import HANG_TIMEOUT_MS
-from tests.support.web_client import FakeMailer, WebSite, create_session_cookie
+from tests.support.web_client import FakeMailer, WebSite, create_session_cookie, find_emailed_code
 from tests.support.world import World, make_settings
 
 pytestmark = USES_BROWSER_LOOP
@@ -115,9 +115,6 @@ async def test_an_organisation_votes(
     await button(page, "За").first.click()
     await button(page, "Подтвердить голос").click()
     await expect(page.get_by_role("status")).to_contain_text("Голос принят")
-    cluster.clock.tick(seconds=21)
-    await page.goto(page.url.replace("ballots/1", "notices"))
-    await expect(page.locator("main")).to_contain_text("Голос принят")
     assert await page.evaluate("document.documentElement.scrollWidth") == width
     name = users.participant(number).short_name
     votes = await cluster.rows(
@@ -150,38 +147,30 @@ async def test_newcomer_registers_by_email_and_web_only(
 ) -> None:
     page, participant = await open_page(None), users.participant(6)
     await page.get_by_label("Электронная почта").fill("вера")
-    await button(page, "Получить письмо").click()
+    await button(page, "Получить код").click()
     await expect(page.get_by_role("alert")).to_contain_text("нет знака «@»")
     await expect(page.get_by_label("Электронная почта")).to_have_value("вера")
     await page.get_by_label("Электронная почта").fill(VERA)
-    await button(page, "Получить письмо").click()
-    await expect(page.get_by_role("status")).to_contain_text("Письмо отправлено")
+    await button(page, "Получить код").click()
+    await expect(page.locator("main")).to_contain_text(VERA)
     mail = cluster.app.mailer
     assert isinstance(mail, FakeMailer)
-    [link] = re.findall(r"/login/\S+", mail.emails[VERA][-1].text)
-    await page.goto(page.url.partition("/login")[0] + link)
+    await page.locator("[name=code]").fill(find_emailed_code(mail.emails[VERA][-1].text))
     for label in ("Войти", "Согласен(на)"):
         await button(page, label).click()
     await page.locator("main").get_by_role("button", name="Подать заявку").click()
-    await page.get_by_label("Есть реквизиты?").fill(requisites_text(participant))
-    await button(page, "Заполнить поля").click()
-    await expect(page.locator("#ogrn")).to_have_value(participant.ogrn)
+    await page.locator("#applicant_organisation").fill(requisites_text(participant))
     await page.get_by_label("Поставщик").check()
-    answers = {"specialisation": "Бинты", "name": "Вера Полевая", "position": "директор"}
-    for key, text in (answers | {"phone": "123", "email": VERA}).items():
-        await page.locator(f"#{key}").fill(text)
-    await page.get_by_role("radio", name="доверенности").check()
-    await expect(page.locator("#proxy_number")).to_be_visible()
-    await page.get_by_role("radio", name="руководитель").check()
-    await page.reload()
-    await expect(page.locator("#proxy_number")).to_be_hidden()
+    await page.locator("#applicant_name").fill("Вера Полевая, директор")
+    await page.locator("#applicant_phone").fill("123")
     await button(page, "Отправить заявку").click()
     await expect(page.get_by_role("alert")).to_be_focused()
-    await expect(page.locator("#phone")).to_have_accessible_description(re.compile("короткий"))
-    await expect(page.locator("#phone")).to_have_value("123")
-    await page.locator("#phone").fill("+7 913 000-00-01")
+    await expect(page.locator("#applicant_phone")).to_have_accessible_description(re.compile("короткий"))
+    await expect(page.locator("#applicant_phone")).to_have_value("123")
+    await page.locator("#applicant_phone").fill("+7 913 000-00-01")
     await button(page, "Отправить заявку").click()
-    await expect(page.locator("main")).to_contain_text("Заявка отправлена на проверку")
+    await expect(page.locator("main")).to_contain_text("Заявка у организаторов")
+    await expect(page.locator("main")).to_contain_text(participant.short_name)
 
 
 async def test_invitee_sends_an_rsvp(open_page: OpenPage, site_url: str) -> None:

@@ -23,7 +23,6 @@ from telegram import MessageEntity
 import bot
 from bot.ballots.overview.rules import BallotKind
 from bot.channels.telegram.decode import decode_update, parse_update
-from bot.people.organisations.rules import OrganisationField, RepresentativeField
 from bot.refusal import Refusal
 from bot.registry import FEATURES
 from bot.ui.callbacks import CallbackCodec, UnknownCallbackError
@@ -56,8 +55,6 @@ OTHER_ARGUMENTS = {
     "ZoneInfo": [ZONE],
     "ParseContext": [CONTEXT],
     "Question": [],  # each is fuzzed by `answer_question`
-    "OrganisationField": list(OrganisationField),
-    "RepresentativeField": list(RepresentativeField),
     "Callable[[str], str]": [str],
     "Callable[[date], None]": [str],
     "Sequence[ButtonRow]": [()],
