@@ -197,7 +197,7 @@ async def _seed_activities(
     voter_ids = [participant.person for participant in confirmed if participant.voting]
     owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]
     members = {p.id: (p.person, p.short_name) for p in confirmed}
-    await seed_projects(driver, members, {p.id: p.needs for p in confirmed}, year=today.year)
+    await seed_projects(driver, members, year=today.year)
     await activities.seed_roadmap(driver, first_organiser_id, owners, dates)
     await seed_strategy(driver, first_organiser_id, user_ids[1:], today=today.date())
     await activities.seed_announcement(driver, first_organiser_id)

@@ -16,8 +16,6 @@ DATA_YEAR = 2016
 """The year in which the dates of projects.json are current."""
 SLOW_INVITEE = "org-01"
 """Leaves its first invitation unanswered."""
-NEED_OWNERS = ("org-02", "org-10", "org-17")
-"""The organisations whose needs are on the board."""
 
 
 @dataclass(frozen=True)
@@ -46,13 +44,12 @@ def load_projects(language: Language = Language.RU) -> list[DemoProject]:
 async def seed_projects(
     driver: ChatDriver,
     members: Mapping[str, tuple[int, str]],
-    card_needs: Mapping[str, str],
     *,
     year: int,
 ) -> None:
     """Have the leads create and staff the projects, with dates moved to around `year`.
 
-    `members` gives (user id, organisation's name) and `card_needs` the needs, by participant id.
+    `members` gives (user id, organisation's name) by participant id.
     All leads take each step together, which is faster than taking turns.
     """
     leads = {members[each.participants[0]][0]: each for each in load_projects(driver.language)}
@@ -65,10 +62,6 @@ async def seed_projects(
     await _add_participants(driver, leads, members)
     needs = {lead: "\n".join(project.needs) for lead, project in leads.items() if project.needs}
     await driver.all_press_keys(needs, "need-add")
-    await driver.all_say(needs)
-    needs = {members[key][0]: card_needs[key] for key in NEED_OWNERS}
-    await driver.all_say(dict.fromkeys(needs, "/cooperation"))
-    await driver.all_press_keys(needs, "needs", "need-add")
     await driver.all_say(needs)
 
 
