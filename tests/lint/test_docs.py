@@ -111,10 +111,13 @@ def labels(language: str) -> set[str]:
 # Guarantees
 
 
-def test_both_readmes_name_the_same_existing_tests():
+@pytest.mark.parametrize(
+    "names", [("README.md", "README.ru.md"), ("SECURITY.md", "docs/security.ru.md")]
+)
+def test_guarantees_name_the_same_existing_tests_in_both_languages(names):
     english, russian = (
-        re.findall(r"\[`(test_\w+)`\]\((tests/[\w/]+\.py)\)", read(ROOT / name))
-        for name in ("README.md", "README.ru.md")
+        re.findall(r"\[`(test_\w+)`\]\((?:\.\./)?(tests/[\w/]+\.py)\)", read(ROOT / name))
+        for name in names
     )
     assert english == russian != []
     assert [name for name, path in english if f"def {name}(" not in read(ROOT / path)] == []
