@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from bot.home.menu import commands
+from bot.home.menu.commands import list_commands_for_roles
 from bot.registry import FEATURES
+from bot.ui.permissions import Role
 from tests.support.paths import ROOT
 
 DOCS = ROOT / "docs"
@@ -37,11 +38,7 @@ def test_every_chat_command_is_documented_and_in_the_menu():
     documented = read(DOCS / "commands.md")
     triggers = [route.trigger for feature in FEATURES for route in feature.routes]
     routed = {trigger for trigger in triggers if isinstance(trigger, str)}
-    conditional, for_organisers = (
-        (*commands.TASK_COMMANDS, *commands.APPLICANT_COMMANDS),
-        commands.ORGANISER_COMMANDS,
-    )
-    in_menu = {*commands.COMMON_COMMANDS, *conditional, *commands.MEMBER_COMMANDS, *for_organisers}
+    in_menu = {name for role in Role for name in list_commands_for_roles(frozenset({role}))}
     assert routed == {"start"} | in_menu
     assert {name for name in routed if f"`/{name}`" not in documented} == set()
     assert {name for name in in_menu if f"\ncommand-{name} = " not in locale_source("ru")} == set()
