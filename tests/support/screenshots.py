@@ -36,7 +36,7 @@ from tests.scenarios.test_demo import open_demo
 from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT
 from tests.support.programs import require_program
-from tests.support.steps.invitations import extract_invitation_code
+from tests.support.steps.accounts import emailed_code
 from tests.support.steps.spreadsheets import upload_spreadsheet
 from tests.support.web_client import PUBLIC_URL, SECRET, FakeMailer, create_session_cookie
 from tests.support.world import START_TIME, World, make_settings
@@ -179,22 +179,21 @@ async def press(world: World, person: int, *keys: str) -> None:
 
 
 async def capture_invitations(world: World, camera: Camera) -> list[int]:
-    """Import and invite six participants; return the Telegram ids of the four who join."""
+    """Import and welcome six participants; return the Telegram ids of the four who join."""
     texts, participants = MEETING_TEXTS[world.language], demo.load_participants(world.language)[:6]
     await demo.start_and_consent(world, ORGANISER)
     rows = [(p.short_name, p.name, p.head_position, p.phone, p.email) for p in participants]
     table = "\n".join(";".join(row) for row in (texts.header, *rows))
     await upload_spreadsheet(world, table.encode(), person=ORGANISER, name="participants.csv")
     await camera.message("import", ORGANISER)
-    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
-    await press(world, ORGANISER, "invitation-everyone")
+    await press(world, ORGANISER, "import-confirm", "not-joined")
     await camera.message("invitations", ORGANISER)
     await world.presses(ORGANISER, world.labels(ORGANISER)[0])
-    assert isinstance(world.app.mailer, FakeMailer)
     for participant in participants[:4]:
-        [invitation] = world.app.mailer.emails[participant.email]
-        await world.starts(participant.person, extract_invitation_code(invitation.text))
-        await press(world, participant.person, "consent-agree", "invitee-it-is-me")
+        await demo.start_and_consent(world, participant.person)
+        await press(world, participant.person, "menu-on-the-list")
+        await world.says(participant.person, participant.email)
+        await world.says(participant.person, emailed_code(world, participant.email))
     return [participant.person for participant in participants[:4]]
 
 
