@@ -86,7 +86,7 @@ def submit_rules(request: Request, draft: Draft) -> Screen:
     if draft.answers == answers_from_rules(request.store.cluster_settings.get_rules()):
         return show_settings(request, None).prepend(Text("settings-saved"))
     columns = {key.removeprefix(_PREFIX): value for key, value in draft.answers.items()}
-    terms = {**columns, "notice_days": int(columns["notice_days"])}
+    terms: dict[str, str | int] = {**columns, "notice_days": int(columns["notice_days"])}
     request.store.cluster_settings.save_rules(terms)
     activity.record(request, Act.RULES_CHANGED)
     return show_settings(request, None).prepend(Text("settings-saved"))

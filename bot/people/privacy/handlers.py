@@ -98,8 +98,10 @@ def warn_of_erasure(request: Request, person: Person) -> Confirmation:
     if known is None:
         raise Refusal("erase-nothing-left")
     question = Heading(Text.of("erase-person-sure", name=_title(known)))
-    blocks = [question, _describe(known), Text("erase-what-goes"), Text("data-what-remains")]
-    return Confirmation(blocks, Text("erase-yes"))
+    return Confirmation(
+        [question, _describe(known), Text("erase-what-goes"), Text("data-what-remains")],
+        Text("erase-yes"),
+    )
 
 
 @routes.button(

@@ -14,8 +14,6 @@ from bot.ui.parsing.rich_text import RichText, html_to_text_with_urls, strip_htm
 from bot.ui.screen import Button, Facts, Heading, KeyboardButton, Linkified, Screen, Text, screen
 
 MAX_EXCERPT_CHARS = 80
-MAX_FIELD_BUTTONS = 8
-"""Four rows of two, which leaves rows for submitting and cancelling."""
 
 
 def question_screen(
@@ -250,7 +248,7 @@ def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
     edit = _edit_buttons(questions, draft)
     if form.has_single_question:
         hints, edit = hints or [Text("form-write-again")], []
-    elif form.has_defaults or (not draft.has_changes and len(edit) <= MAX_FIELD_BUTTONS):
+    elif form.has_defaults or not draft.has_changes:  # the user chooses among the fields
         edit = [
             button.as_option(is_chosen=q.widget is Widget.SWITCH and draft.answers[q.key] == YES)
             for q, button in zip(questions, edit, strict=True)

@@ -38,7 +38,7 @@ address-telegram = Telegram (ID { $id })
 address-telegram-named = Telegram ({ $name }, ID { $id })
 
 # Proving an email address.
-menu-on-the-list = I am on the list: enter my email
+menu-on-the-list = I am listed: enter my email
 question-own_email = <b>Write your email address,</b> and we will send a code to it. If you are on the list of participants, use the address on that list.
     Whoever reads that mailbox can sign in and vote as you, so do not use somebody else’s or a shared one.
 form-name-own_email = your email

@@ -38,7 +38,7 @@ address-telegram = Telegram (ID { $id })
 address-telegram-named = Telegram ({ $name }, ID { $id })
 
 # Proving an email address.
-menu-on-the-list = Я есть в списке: указать почту
+menu-on-the-list = Я в списке: указать почту
 question-own_email = <b>Напишите адрес своей почты:</b> на него придёт код. Если вас внесли в список участников, нужен адрес из этого списка.
     Тот, кто читает эту почту, сможет входить и голосовать от вашего имени, поэтому чужой или общий адрес не подойдёт.
 form-name-own_email = ваша почта

@@ -77,9 +77,7 @@ async def test_staff_are_named_and_cannot_replace_a_members_own_dissent(cluster:
     await cluster.presses(users.ORGANISER, "Изменить особое мнение")
     await dispatch_callbacks(cluster, SECOND_VOTER, ["bh:1:2"])
     assert "кто внёс" not in await cluster.says(SECOND_VOTER, DISSENT_TEXT)
-    await cluster.execute(  # as after rejecting the author's authority
-        "UPDATE listings SET authority = 'contact', is_voting = 0 WHERE organisation_id = 2"
-    )
+    await cluster.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 2")
     assert "записала особое мнение сама" in await cluster.says(users.ORGANISER, "Всё устраивает")
     current = await cluster.rows("SELECT text FROM dissents WHERE superseded_at IS NULL")
     assert current == [(DISSENT_TEXT,)]
@@ -109,7 +107,7 @@ async def test_only_those_who_voted_against_can_dissent(cluster: World) -> None:
     await start_and_consent(cluster, users.STRANGER)
     for person, organisation, reason in (
         (FIRST_VOTER, 1, "которая голосовала против"),
-        (FIRST_VOTER, 2, "которая голосовала против"),
+        (FIRST_VOTER, 2, "вы не представляете"),
         (users.STRANGER, 2, "кнопка устарела"),
     ):
         last_message_id = cluster.messages(person)[-1]["message_id"]

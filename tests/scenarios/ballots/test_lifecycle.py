@@ -250,7 +250,6 @@ async def test_ballot_notices_in_english(cluster: World) -> None:
 async def test_representative_who_joins_after_opening_can_vote(cluster: World) -> None:
     await open_ballot(cluster)
     await add_colleague(cluster, users.participant(2))
-    await cluster.presses(VOTER_2, "Принять")
     await cluster.says(users.COLLEAGUE, "/ballots")
     await cluster.presses(users.COLLEAGUE, TITLE, "Против")
     assert "принят" in await cluster.presses(users.COLLEAGUE, "Подтвердить голос")

@@ -14,8 +14,7 @@ from bot.ballots.staff_entries.rules import EntryState
 from bot.ballots.verification.services import close_and_commit
 from bot.ballots.voting.rules import VoteSource, choice_from_keys
 from bot.meetings import callbacks as meeting_callbacks
-from bot.meetings.scheduling_and_roles.rules import MeetingRole
-from bot.people import callbacks as people_callbacks
+from bot.people.models import OrganisationStatus
 from bot.roadmap.callbacks import DownloadBriefing
 from bot.ui.request import Context
 from storage.store import Store
@@ -50,7 +49,7 @@ from tests.support.steps.meetings import (
     open_minutes,
     schedule_meeting,
 )
-from tests.support.steps.people import download_personal_data
+from tests.support.steps.people import change_status, download_personal_data, open_organisation
 from tests.support.steps.secret_ballots import press, set_procedure
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
@@ -112,12 +111,6 @@ async def _decide_in_empty_hall(world: World) -> None:
     await put_to_vote(world)
     await world.presses(ORGANISER, "Голоса из зала", "Остальные (5): «За»", "Да, внести голоса")
     await close_voting(world)
-
-
-async def _exclude_first_organisation(world: World) -> None:
-    await press(world, ORGANISER, people_callbacks.ProposeExclusion(1))
-    await world.says(ORGANISER, "Закрылась", users.participant(2).inn)
-    await world.presses(SECOND_ORGANISER, "Подтвердить исключение")
 
 
 async def _decision_count(world: World) -> int:
@@ -273,15 +266,13 @@ async def test_own_votes_confirm_check_ins_made_by_staff(hall: World) -> None:
 
 
 async def _dismiss(world: World, number: int) -> None:
-    await world.says(ORGANISER, f"/participants {NAMES[number]}")
-    await world.presses(ORGANISER, f"Человек {PEOPLE[number]}", "Прекратить полномочия")
-    await world.says(ORGANISER, "Ошибка в списке")
-    await world.presses(ORGANISER, "Прекратить полномочия")
-    await world.presses(SECOND_ORGANISER, "Прекратить полномочия")
+    await open_organisation(
+        world, NAMES[number], f"Человек {PEOPLE[number]}", "Удалить", "Да, удалить"
+    )
 
 
 @pytest.mark.parametrize("ends_first", [True, False])
-async def test_ending_a_mandate_does_not_hide_an_entry(remote: World, ends_first: bool) -> None:
+async def test_ending_a_listing_does_not_hide_an_entry(remote: World, ends_first: bool) -> None:
     await _enter_by_phone(remote, 3, 4, *([] if ends_first else [2]))
     remote.clock.tick(minutes=1)
     await _dismiss(remote, 2)
@@ -429,52 +420,6 @@ async def test_votes_after_a_meeting_are_entered_and_need_a_second_person(hall: 
     assert await _decision_count(hall) == 1
 
 
-async def test_colleague_is_not_made_independent_by_ending_a_mandate(world: World) -> None:
-    colleague = 900
-    await add_voters(world, 3, 4, 5, 6)
-    await add_representative(world, 2, colleague)
-    await add_representative(world, 2, ORGANISER)
-    await schedule_meeting(world)
-    await draft_motion(world)
-    await open_check_in(world)
-    await press(world, ORGANISER, meeting_callbacks.StartAssignMeetingRole(1, MeetingRole.TELLER))
-    await world.says(ORGANISER, f"Человек {colleague}")
-    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
-    await _tick(world, 3, 4, 5, 6)
-    await put_to_vote(world)
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (4): «За»", "Да, внести голоса")
-    await close_voting(world)
-    [(mandate_id,)] = await world.rows("SELECT id FROM listings WHERE person_id = 1")
-    await press(world, colleague, people_callbacks.StartEndingMandate(5, mandate_id))
-    await world.says(colleague, "Ухожу")
-    await world.presses(colleague, "Прекратить полномочия")
-    assert await world.rows("SELECT 1 FROM ended_mandates")
-    assert "кто-то другой" in await press(world, colleague, callbacks.ConfirmResults(1))
-    assert await _decision_count(world) == 0
-
-
-@pytest.mark.parametrize("is_excluded", [False, True], ids=["colleague", "excluded"])
-async def test_teller_must_be_from_another_participant(world: World, is_excluded: bool) -> None:
-    await add_voters(world, *NUMBERS)
-    if is_excluded:
-        await _exclude_first_organisation(world)
-    else:
-        await add_representative(world, 2, ORGANISER)
-    await schedule_meeting(world)
-    await draft_motion(world)
-    await open_check_in(world)
-    appointer = ORGANISER if is_excluded else SECOND_ORGANISER
-    await press(world, appointer, meeting_callbacks.StartAssignMeetingRole(1, MeetingRole.TELLER))
-    await world.says(appointer, f"Человек {PEOPLE[2]}")
-    await world.presses(appointer, world.labels(appointer)[0])
-    await _tick(world, 3, 4, 5, 6)
-    await put_to_vote(world)
-    await world.presses(ORGANISER, "Голоса из зала", "Остальные (4): «За»")
-    await close_voting(world)
-    assert "кто-то другой" in await press(world, PEOPLE[2], callbacks.ConfirmResults(1))
-    assert await _decision_count(world) == 0
-
-
 async def test_result_keeps_the_name_of_an_erased_author(remote: World) -> None:
     await _enter_by_phone(remote, 2, 3, 4)
     author = await _author(remote)
@@ -567,6 +512,6 @@ async def test_reason_for_a_ruling_is_a_whole_sentence_in_the_minutes(hall: Worl
 async def test_former_member_cannot_take_back_a_confirmation(remote: World) -> None:
     await _enter_by_phone(remote, 2)
     await remote.presses(PEOPLE[2], "Всё верно")
-    await _exclude_first_organisation(remote)
+    await change_status(remote, NAMES[2], OrganisationStatus.FORMER)
     await press(remote, PEOPLE[2], callbacks.DisputeEntry(1))
     assert await remote.rows("SELECT state FROM staff_entries") == [("confirmed",)]

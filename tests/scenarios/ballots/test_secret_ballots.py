@@ -7,7 +7,6 @@ import re
 import sqlite3
 from collections.abc import Mapping
 from contextlib import closing
-from datetime import date
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -35,6 +34,7 @@ from tests.support.steps.ballots import (
 )
 from tests.support.steps.emails import email_text, link_email, open_email_world
 from tests.support.steps.meetings import message_texts
+from tests.support.steps.people import list_by_email
 from tests.support.steps.secret_ballots import (
     TRACKING_CODE,
     cast_secret_vote,
@@ -229,8 +229,6 @@ async def test_a_secret_vote_is_final_and_shown_to_nobody(cluster: World) -> Non
     assert len(alerts) == 1
     assert "голос уже подан" in alerts.pop()
     assert "Против" not in await cluster.all_labels(COLLEAGUE)
-    await cluster.says(VOTER_2, "/organisation")
-    assert "тайный голос" in await cluster.presses(VOTER_2, "История")
     await cluster.says(VOTER_2, "/mydata")
     texts = " ".join(message_texts(cluster, VOTER_2) + message_texts(cluster, COLLEAGUE))
     assert "Против" not in texts
@@ -309,7 +307,7 @@ async def test_the_result_names_voters_and_any_of_them_may_dissent(cluster: Worl
 
 async def test_the_preview_names_who_would_be_unable_to_vote(world: World) -> None:
     await add_voters(world, 2)
-    await add_representative(world, 3, VOTER_3, until=date(2026, 2, 1))
+    await list_by_email(world, "Ким Олег", None, organisation=users.participant(3).short_name)
     await draft_ballot(world)
     await set_procedure(world, "secret")
     page = await telegram_user_browser(world, users.ORGANISER)

@@ -64,12 +64,12 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
     assert f"Почта {EMAIL} подтверждена" in menu
     assert NAME in menu
     assert "Голосования" in await world.all_labels(VERA)
-    assert "Я есть в списке: указать почту" not in await world.all_labels(VERA)
+    assert "Я в списке: указать почту" not in await world.all_labels(VERA)
 
 
 async def test_person_without_a_role_is_first_offered_the_list(world: World) -> None:
     await start_and_consent(world, VERA)
-    assert world.labels(VERA)[0] == "Я есть в списке: указать почту"
+    assert world.labels(VERA)[0] == "Я в списке: указать почту"
     await world.presses(VERA, "Я есть в списке")
     await world.says(VERA, "orlova@lad.exampel")
     assert f"отправленного на {EMAIL}" in await world.says(VERA, EMAIL)
@@ -237,7 +237,7 @@ async def test_cluster_without_email_or_website_offers_neither(tmp_path: Path) -
     world.telegram.add_person("Вера", person_id=VERA)
     await world.starts(VERA, "email")
     assert "почта не настроена" in await world.presses(VERA, "Согласен(на)")
-    assert not {"Я есть в списке: указать почту", "Открыть сайт"} & {*await world.all_labels(VERA)}
+    assert not {"Я в списке: указать почту", "Открыть сайт"} & {*await world.all_labels(VERA)}
     await world.presses(VERA, "Настройки", "Учётная запись")
     assert "Добавить почту" not in await world.all_labels(VERA)
     await world.close()
