@@ -67,7 +67,7 @@ def list_references() -> dict[tuple[str, str], list[str]]:
     These are the foreign keys to `people`, and the columns `ref` and `*_ref`, which hold the
     person's pseudonym in the journal. The schema is the same in both engines.
     """
-    references: dict[str, list[str]] = {}
+    references: dict[tuple[str, str], list[str]] = {}
     with closing(sqlite3.connect(":memory:", isolation_level=None)) as schema:
         create_schema(schema, list_migrations()[-1][0])
         tables = schema.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()

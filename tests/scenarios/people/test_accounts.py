@@ -70,7 +70,7 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
 async def test_person_without_a_role_is_first_offered_the_list(world: World) -> None:
     await start_and_consent(world, VERA)
     assert world.labels(VERA)[0] == "Я в списке: указать почту"
-    await world.presses(VERA, "Я есть в списке")
+    await world.presses(VERA, "Я в списке")
     await world.says(VERA, "orlova@lad.exampel")
     assert f"отправленного на {EMAIL}" in await world.says(VERA, EMAIL)
     assert "В коде 8 цифр" in await world.says(VERA, "1234")
