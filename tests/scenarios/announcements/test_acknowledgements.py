@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people.models import Basis
+from bot.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.steps.announcements import (
     ANNA,
@@ -74,7 +74,7 @@ async def test_a_notice_with_a_file_is_ticked_in_place(cluster: World) -> None:
 
 async def test_a_contact_may_acknowledge(cluster: World) -> None:
     await start_and_consent(cluster, STRANGER)
-    await list_person(cluster, STRANGER, ANNAS_ORGANISATION, Basis.CONTACT)
+    await list_person(cluster, STRANGER, ANNAS_ORGANISATION, ListingRole.CONTACT)
     await announce(cluster, "С отметкой")
     await cluster.presses(STRANGER, "Прочитано")
     assert ANNAS_ORGANISATION not in await open_card(cluster, "Кому позвонить")

@@ -8,7 +8,6 @@ import pytest
 
 from bot.cooperation.connectedness import chart, services
 from bot.cooperation.links import rules
-from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import add_representative, add_voters

@@ -7,12 +7,12 @@ from collections import Counter
 import pytest
 
 from bot.cooperation.needs import handlers
+from bot.people.models import OrganisationStatus
 from bot.people.organisations.search import Search, SearchField
 from tests.support.steps.ballots import add_representative, add_voters
-from bot.people.models import OrganisationStatus
 from tests.support.steps.people import change_status
 from tests.support.steps.projects import add_need, create_project, open_needs
-from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
+from tests.support.users import ORGANISER, participant
 from tests.support.world import World
 
 IMPLANTS, CERAMICS, PACKAGING = 502, 503, 507

@@ -8,12 +8,12 @@ import docx
 import pytest
 
 from bot.cooperation.projects.passport import export_projects
+from bot.people.models import OrganisationStatus
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from tests.support.snapshots import cached_step
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.ballots import add_representative, add_voters, cast_marks
-from bot.people.models import OrganisationStatus
 from tests.support.steps.people import change_status
 from tests.support.steps.projects import (
     add_project_milestone,
@@ -24,7 +24,7 @@ from tests.support.steps.projects import (
     open_project,
     open_projects,
 )
-from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER, participant
+from tests.support.users import COLLEAGUE, ORGANISER, participant
 from tests.support.world import World
 
 LEAD, CERAMICS, PACKAGING = 502, 503, 507

@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from bot import registry
-from bot.people.models import Basis
+from bot.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.acting import Acting, ActingFor
 from bot.ui.callbacks import Callback, CallbackCodec
@@ -369,7 +369,7 @@ async def test_the_organisation_is_asked_before_the_confirmation(cluster: World)
 
 async def test_a_contact_does_not_act_unless_the_route_allows_it(cluster: World) -> None:
     await start_and_consent(cluster, STRANGER)
-    await list_person(cluster, STRANGER, ANNAS_ORGANISATION, Basis.CONTACT)
+    await list_person(cluster, STRANGER, ANNAS_ORGANISATION, ListingRole.CONTACT)
     await plan_visit(cluster)
     await cluster.presses(STRANGER, "Отказаться")
     assert "вы не можете отвечать за неё" in cluster.alert(STRANGER)

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from bot.address import telegram_address
-from bot.people.models import Authority, Basis
+from bot.people.listings.services import add_listing
+from bot.people.models import ListingDetails, ListingRole
 from bot.sandbox.telegram.models import Upload
-from storage.store import Store
+from bot.ui.request import Request
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
+from tests.support.steps.people import as_organiser
 from tests.support.world import World
 
 ANNAS_ORGANISATION, BORISS_ORGANISATION = "ООО «Обь-Имплант»", "ООО «СтериУпак»"
@@ -93,34 +95,28 @@ async def add_organisations(world: World, *names: str) -> None:
     """Add participants that have only a name, in the database."""
     for name in names:
         await world.execute(
-            "INSERT INTO organisations (full_name, short_name, folded_name, votes, status)"
-            " VALUES (:name, :name, :folded, 1, 'confirmed')",
+            "INSERT INTO organisations (full_name, short_name, folded_name, status)"
+            " VALUES (:name, :name, :folded, 'votes')",
             name=name,
             folded=name.lower(),
         )
 
 
 async def list_person(
-    world: World, account: int, organisation: str, basis: Basis = Basis.HEAD
+    world: World, account: int, organisation: str, role: ListingRole | None = None
 ) -> None:
-    """List a person who has started the bot for an organisation, in the database."""
+    """List a person who has started the bot for an organisation."""
 
-    def work(store: Store) -> None:
+    def work(request: Request) -> None:
+        store = request.store
         person = store.people.find_by_address(telegram_address(account))
-        listed_for = store.organisations.find_by_inn_or_name(None, organisation)
+        [listed_for] = [
+            each for each in store.organisations.list_all() if each.name == organisation
+        ]
         assert person
-        assert listed_for
-        store.organisations.add_representative(
-            listed_for.id,
-            person.id,
-            position=None,
-            phone=None,
-            email=None,
-            authority=Authority(basis),
-            now=world.clock.now(),
-        )
+        add_listing(request, listed_for.id, person.id, role, ListingDetails())
 
-    await world.app.database.transaction(work)
+    await as_organiser(world, work)
 
 
 async def suspend(world: World, organisation: str) -> None:
