@@ -96,13 +96,6 @@ def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int,
     return {organisation_id: sort_tasks(own) for organisation_id, own in tasks.items()}
 
 
-def with_organisation_tasks(context: Context, organisation_id: int, base_screen: Screen) -> Screen:
-    """Add an organisation's open tasks, if any, to a screen such as its welcome."""
-    tasks = list_organisation_tasks(context, [organisation_id])[organisation_id]
-    notice = tasks_notice(Text("task-heading"), tasks, now=context.now)
-    return base_screen.append(*notice.blocks) if tasks else base_screen
-
-
 FEATURE = Feature(
     routes=(
         Route("desk", show_tasks, Permission.READ),

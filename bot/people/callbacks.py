@@ -113,6 +113,10 @@ class WelcomeEverybody(Callback, tag="welall"):
     """Send the welcome to all who have an email and have not had it."""
 
 
+class Welcome(Callback, tag="welone"):
+    listing_id: int
+
+
 class WelcomeTicked(Callback, tag="wel"):
     pass
 

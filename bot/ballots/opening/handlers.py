@@ -15,7 +15,8 @@ from bot.ballots.results.views import days_off_text
 from bot.ballots.voting.handlers import show_ballot
 from bot.ballots.voting.views import ballot_list_button
 from bot.meetings.overview.rules import MEETING_ENDED_JOB
-from bot.people.non_responders.services import unreachable_lines
+from bot.people.non_responders.services import list_unable_to_vote
+from bot.people.non_responders.views import unreachable_names_lines
 from bot.refusal import Refusal
 from bot.ui.feature import Feature, FormRoute, Route
 from bot.ui.forms.engine import Draft
@@ -213,7 +214,8 @@ def _show_preview(request: Request, ballot: Ballot) -> Screen:
         preview = preview.append(Text.of("ballot-days-off", days=days_off_text(holidays)))
     if ballot.is_secret:
         return preview
-    return preview.append(*unreachable_lines(request, store.ballots.list_eligible_ids()))
+    unable = list_unable_to_vote(request, store.ballots.list_eligible_ids())
+    return preview.append(*unreachable_names_lines([contact.name for contact in unable]))
 
 
 def _unable_to_vote_lines(request: Request, ballot: Ballot) -> list[Text]:

@@ -8,6 +8,7 @@ from bot.ballots.callbacks import DownloadBallotText
 from bot.ballots.manual_votes.rules import non_voter_ids
 from bot.ballots.overview import views
 from bot.ballots.overview.rules import Ballot, is_open_at
+from bot.people.non_responders.services import list_unable_to_vote
 from bot.people.non_responders.views import unreachable_contacts_paragraphs
 from bot.ui.mailto import email_text_button
 from bot.ui.request import Context, Request
@@ -33,7 +34,7 @@ def with_organiser_controls(request: Request, ballot: Ballot, view: Screen) -> S
         pending_ids.update(request.store.ballots.list_eligible_ids())
     elif ballot.closed_at is None and not ballot.is_on_paper:
         pending_ids.update(non_voter_ids(request.store.ballots.list_roll_entries(ballot.id)))
-    unreachable = request.store.non_responders.list_unreachable(pending_ids, request.app.channels)
+    unreachable = list_unable_to_vote(request, pending_ids)
     view = view.append(*unreachable_contacts_paragraphs(unreachable))
     return view.prepend_buttons(*views.organiser_buttons(ballot, request.now)).append_buttons(
         email_text_button(DownloadBallotText(ballot.id))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from difflib import SequenceMatcher
 
+from bot.address import EMAIL, email_address
 from bot.people import callbacks
 from bot.people.callbacks import Place
 from bot.people.listings import forms, rules, services, views
@@ -74,10 +75,21 @@ def _replace(request: Request, listing: Listing, answers: Answers) -> int:
 
 
 def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
-    """Another address makes it another listing."""
-    if answers[forms.EMAIL] != (listing.email or ""):
-        return _replace(request, listing, answers)
+    """Another address makes it another listing, unless that is a shared mailbox."""
     details = _read_answers(request, answers)
+    if details.email != listing.email:
+        holder = details.email and request.store.people.find_by_address(
+            email_address(details.email)
+        )
+        is_known_mailbox = request.actor.is_organiser and holder and holder.is_shared_mailbox
+        if listing.has_signed_in and (
+            is_known_mailbox or _is_shared_mailbox(request, details, answers)
+        ):
+            reason = Refusal("listing-keeps-own-address", email=details.email)
+            raise QuestionNeededError(
+                reason, {forms.EMAIL: listing.email or "", forms.HOLDER: None}
+            )
+        return _replace(request, listing, answers)
     if details.name != listing.name:
         services.rename(request, listing, details.name)
     services.save_details(request, listing.id, details)
@@ -127,6 +139,9 @@ def show_listing(request: Request, listing: Listing) -> Screen:
         Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id)),
         Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id)).as_destructive(),
     ]
+    welcome = Button(Text("form-send-welcome"), callbacks.Welcome(listing.id)).as_primary()
+    can_be_welcomed = EMAIL in request.app.channels and listing.channel == EMAIL
+    needs_welcome = can_be_welcomed and organisation.is_participant and not listing.has_signed_in
     is_manager = may_manage_people(request, request.actor.id, organisation.id)
     return card(
         request,
@@ -134,6 +149,7 @@ def show_listing(request: Request, listing: Listing) -> Screen:
         views.card_facts(listing, organisation.name, request.today, is_staff=is_staff),
         taken,
         buttons=[
+            welcome if is_staff and needs_welcome else None,
             *(manager_buttons if is_manager else []),
             Button(Text("listing-own-addresses"), callbacks.ShowAccount()) if is_own else None,
             *(staff_buttons if is_staff and not is_own else []),
@@ -257,7 +273,7 @@ def merge_people(request: Request, listing: Listing, person: Person) -> Screen:
     moved = request.store.listings.list_for_person(listing.person_id)
     services.move_listings_and_tasks(request, listing.person_id, person.id)
     for each in moved:
-        services.tell_of_end(request, each)
+        services.tell_of_end(request, each, successor=person.name)
     return show_by_id(request, listing.organisation_id).prepend(Text("merge-done"))
 
 

@@ -115,7 +115,7 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
         store.people.rename(taker_id, listing.name)  # all they had was an account's display name
     listing_id = services.move_listing(request, listing, listing.organisation_id, taker_id)
     store.listings.set_listed_by(listing_id, invitation.made_by)
-    services.tell_of_end(request, listing)
+    services.tell_of_end(request, listing, successor=store.people.get(taker_id).name)
     account = request.sender.name or request.actor.name or request.actor.address.value
     store.use(InvitationRepository).mark_taken(invitation.id, listing_id, account, request.now)
     taken = store.listings.get(listing_id)

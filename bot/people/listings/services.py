@@ -215,7 +215,8 @@ def end_listing(context: Context, listing: Listing) -> None:
     tell_of_end(context, listing)
 
 
-def tell_of_end(context: Context, listing: Listing) -> None:
+def tell_of_end(context: Context, listing: Listing, *, successor: str | None = None) -> None:
+    """`successor` names the record that the listing has moved to, which may be the same human."""
     if not listing.has_signed_in or listing.person_id == context.actor_id:
         return
     store, person = context.store, context.store.people.get(listing.person_id)
@@ -227,6 +228,7 @@ def tell_of_end(context: Context, listing: Listing) -> None:
         Text.of("listing-ended-by", name=store.people.get(context.actor_id).name)
         if context.actor_id
         else None,
+        Text.of("listing-ended-moved", name=successor) if successor and listing.email else None,
         Text("listing-ended-add-email") if may_add_email else None,
         buttons=[
             Button(Text("listing-add-email"), callbacks.AddEmail()) if may_add_email else None

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from urllib.parse import urlencode
 
 from bot.address import EMAIL
+from bot.home.my_tasks import list_organisation_tasks, tasks_notice
 from bot.people import callbacks
 from bot.people.listings import views
+from bot.people.listings.handlers import show_listing
 from bot.people.listings.invitations import make_invitations
 from bot.people.models import Listing
 from bot.refusal import Refusal
+from bot.ui.feature import Task
 from bot.ui.forms import questions
 from bot.ui.forms.engine import Answers, Form
 from bot.ui.messages import MessageKind
@@ -110,7 +113,8 @@ def show_not_joined(request: Request) -> Screen:
 
 @routes.button(callbacks.WelcomeEverybody, refresh=show_not_joined)
 def welcome_everybody(request: Request) -> Screen:
-    return _send(request, list_unwelcomed_ids(request))
+    done = _send(request, list_unwelcomed_ids(request))
+    return show_not_joined(request).prepend(done)
 
 
 @routes.form(
@@ -119,10 +123,17 @@ def welcome_everybody(request: Request) -> Screen:
     refresh=show_not_joined,
 )
 def submit_welcome(request: Request, answers: Answers) -> Screen:
-    return _send(request, questions.picked_ids(answers[RECIPIENTS]))
+    done = _send(request, questions.picked_ids(answers[RECIPIENTS]))
+    return show_not_joined(request).prepend(done)
 
 
-def _send(request: Request, person_ids: Collection[int]) -> Screen:
+@routes.button(callbacks.Welcome, refresh=show_listing)
+def welcome_one(request: Request, listing: Listing) -> Screen:
+    done = _send(request, [listing.person_id])
+    return show_listing(request, listing).prepend(done)
+
+
+def _send(request: Request, person_ids: Collection[int]) -> Text:
     """Queue one welcome for each person, however many organisations they are listed for."""
     by_person: dict[int, list[Listing]] = {}
     for listing in _list_reachable(request):
@@ -131,10 +142,11 @@ def _send(request: Request, person_ids: Collection[int]) -> Screen:
     if not by_person:
         raise Refusal("welcome-nobody")
     names, key = questions.list_participants(request), request.app.new_ref()
+    tasks = list_organisation_tasks(request, names.keys())
     request.notify_each(
         Notification(
             listings[0],
-            _welcome_screen(request, listings, names),
+            _welcome_screen(request, listings, names, tasks),
             WELCOME,
             key,
             about=Subject("person", person_id),
@@ -143,11 +155,16 @@ def _send(request: Request, person_ids: Collection[int]) -> Screen:
     )
     request.store.listings.mark_welcomed(by_person, request.now)
     request.audit("welcome sent", count=len(by_person))
-    return show_not_joined(request).prepend(Text.of("welcome-sent", count=len(by_person)))
+    return Text.of("welcome-sent", count=len(by_person))
 
 
-def _welcome_screen(context: Context, listings: Sequence[Listing], names: dict[int, str]) -> Screen:
-    """It proves nothing and can be forwarded: both of its buttons lead to the emailed code."""
+def _welcome_screen(
+    context: Context,
+    listings: Sequence[Listing],
+    names: dict[int, str],
+    tasks: Mapping[int, list[Task]],
+) -> Screen:
+    """Lead to the emailed code, and to what their organisations were asked before they were listed."""
     app = context.app
     places = tuple(
         Text.of("welcome-place", organisation=names[each.organisation_id], role=str(each.role))
@@ -155,14 +172,29 @@ def _welcome_screen(context: Context, listings: Sequence[Listing], names: dict[i
     )
     login_url = f"{app.public_url}/login?{urlencode({'email': listings[0].email})}"
     in_telegram = Button(Text("welcome-in-telegram"), url=app.start_link("email"))
+    open_tasks = [
+        task
+        for each in listings
+        for task in tasks[each.organisation_id]
+        if not (each.is_contact and task.needs_authority)
+    ]
+    is_mailbox = (
+        not listings[0].name and context.store.people.get(listings[0].person_id).is_shared_mailbox
+    )
+    sign_in = [
+        Button(Text("welcome-on-website"), url=login_url).as_primary(),
+        in_telegram if app.identity.link else None,
+    ]
     return screen(
         Heading(Text.of("welcome-title", cluster=app.cluster_name)),
         Text.of("lines", lines=places),
-        Text("welcome-body"),
-        buttons=[
-            Button(Text("welcome-on-website"), url=login_url).as_primary(),
-            in_telegram if app.identity.link else None,
-        ],
+        Text("welcome-body-shared" if is_mailbox else "welcome-body"),
+        *(
+            tasks_notice(Text("task-heading"), open_tasks, now=context.now).blocks
+            if open_tasks
+            else ()
+        ),
+        buttons=[] if is_mailbox else sign_in,
     )
 
 

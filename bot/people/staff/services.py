@@ -11,7 +11,7 @@ from bot.people.models import Act, Person
 from bot.ui.messages import MessageKind
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, Request
-from bot.ui.screen import Heading, Text, screen
+from bot.ui.screen import Button, Heading, Text, screen
 
 
 def _is_organiser(context: Context, _recipient_id: int, person: Subject) -> bool:
@@ -32,10 +32,12 @@ def appoint(context: Context, person: Person, *, code: str | None = None) -> Non
         return
     activity.record(context, Act.ORGANISER_ADDED, person_id=person.id)
     if isinstance(context, Request) and person.id != context.actor_id:
+        app = context.app
+        sign_in = Button(Text("welcome-on-website"), url=f"{app.public_url}/login").as_primary()
         notice = screen(
-            Heading(Text("staff-you-are")),
+            Heading(Text.of("staff-you-are-in", cluster=app.cluster_name)),
             Text.of("staff-appointed-by", name=context.actor.name or Text("person-nameless")),
-            buttons=[menu_button()],
+            buttons=[sign_in if app.public_url and not person.has_signed_in else menu_button()],
         )
         context.notify(person, notice, kind=APPOINTED, key=context.app.new_ref(), about=person)
 

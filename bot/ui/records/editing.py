@@ -167,7 +167,7 @@ def _save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> 
     old_addressees = copies.list_addressees(request, record)
     if successor_id := record_type.save(request, record, {**current, **changed}):
         successor = Subject(subject.type, successor_id)
-        return access.show_card(request, successor).prepend(Text("record-saved"))
+        return access.show_card(request, successor).prepend(Text(f"record-replaced-{subject.type}"))
 
     is_told = False
     for question in (q for q in record_type.form.questions if q.key in changed):

@@ -13,6 +13,7 @@ from bot.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support.records.clients import ChatClient
+from tests.support.steps.ballots import TITLE, draft_ballot, open_ballot
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.emails import EmailWorld, email_text, open_email_world
 from tests.support.steps.people import (
@@ -285,6 +286,21 @@ async def test_people_behind_a_shared_mailbox_each_join_as_themselves(asked: Ema
     assert len(emails_to(asked, ORLOVAS_EMAIL)) == 1
 
 
+async def test_a_shared_address_on_the_card_does_not_disconnect_somebody(asked: EmailWorld) -> None:
+    await asked.presses(ORGANISER, "Общий ящик", "Добавить")
+    shown = await edit(asked, (IMPLANT.short_name, IMPLANT.name), "Почта", ORLOVAS_EMAIL)
+    assert "потерял бы доступ" in shown
+    assert IMPLANT.short_name in await asked.says(ANNA, "/organisation")
+
+
+async def test_a_shared_mailbox_is_not_invited_to_sign_in(asked: EmailWorld) -> None:
+    await asked.presses(ORGANISER, "Общий ящик", "Добавить")
+    await open_organisation(asked, "Ещё не подключились", "Поприветствовать всех")
+    [welcome] = emails_to(asked, ORLOVAS_EMAIL)
+    assert "нужны личные приглашения" in welcome
+    assert "/login" not in welcome
+
+
 async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: EmailWorld) -> None:
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/people/1")
@@ -408,6 +424,21 @@ async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld)
     await open_organisation(cluster, "Ещё не подключились", "Поприветствовать всех")
     await cluster.presses(ORGANISER, "Выбрать, кому", "Ким Олег", "Готово")
     assert [len(emails_to(cluster, each)) for each in (ORLOVAS_EMAIL, "kim@example.org")] == [1, 2]
+
+
+async def test_somebody_listed_during_a_ballot_finds_it_in_the_welcome(cluster: EmailWorld) -> None:
+    await open_ballot(cluster)
+    await add_person(cluster, LAD, "Ким Олег, kim@example.org")
+    await cluster.presses(ORGANISER, "Отправить приветствие")
+    [welcome] = emails_to(cluster, "kim@example.org")
+    assert TITLE in welcome
+
+
+async def test_a_ballots_preview_names_who_has_only_a_contact_to_reach(cluster: EmailWorld) -> None:
+    await list_by_email(cluster, None, OFFICE, organisation=LUCH, role=ListingRole.CONTACT)
+    preview = await draft_ballot(cluster)
+    assert LUCH in preview
+    assert LAD not in preview
 
 
 async def test_corrections_before_the_welcome_send_nothing(cluster: EmailWorld) -> None:
