@@ -177,10 +177,10 @@ def test_a_move_to_postgres_and_back_equals_two_restores_on_sqlite(
 def test_ids_of_deleted_rows_stay_used_after_a_move_to_postgres_and_back(
     cluster: Cluster, demo_backup: Path
 ):
-    last_id = "SELECT seq FROM sqlite_sequence WHERE name = 'searches'"
+    last_id = "SELECT seq FROM sqlite_sequence WHERE name = 'account_messages'"
     add_and_delete = """
-        INSERT INTO searches (id, person_id, words, cluster_role, part, looked_at)
-        VALUES ({}, 1, '', '', 0, 0); DELETE FROM searches"""
+        INSERT INTO account_messages (id, channel, address, body, not_before, expires_at)
+        VALUES ({}, 'email', '', '', 0, 0); DELETE FROM account_messages"""
     cluster.run("restore", edit_database(demo_backup, cluster.folder, add_and_delete.format(500)))
     cluster.sql(add_and_delete.format("DEFAULT"))
     assert cluster.sql(last_id) == [(501,)]

@@ -50,6 +50,9 @@ class RemoteSite(WebSite):
         self.address, self.mail = address, mail
         self.transport = httpx.AsyncHTTPTransport()
 
+    def latest_text(self, email: str) -> str:
+        return self.mail.emails[email][-1].text
+
 
 @pytest.fixture
 async def mail() -> AsyncIterator[RecordingSmtpHandler]:
@@ -85,14 +88,15 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
         assert (await olga.client.get("/readyz")).status_code == 200
 
         [code] = re.findall(r"/c/start/[\w-]+", output.read_text())
-        await olga.logs_in(OLGA, code)
+        await log_in(olga, OLGA, code)
         assert "Вы — организатор кластера" in await olga.presses("Согласен(на)")
         await olga.writes("Ольга Секретарёва")
         assert "Ольга Секретарёва" in await olga.opens("/organisers")
 
-        nina = await site.new_client().logs_in(NINA)
+        nina = site.new_client()
+        await log_in(nina, NINA, "/login")
         await nina.presses("Согласен(на)")
-        assert "Заявка отправлена на проверку" in await apply_on_web(nina)
+        assert "Заявка у организаторов" in await apply_on_web(nina)
         await wait_until(lambda: len(mail.emails[OLGA]) > 1)
         assert ORGANISATION.short_name in mail.emails[OLGA][-1].text
 
@@ -106,6 +110,12 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
     finally:
         await kill_and_wait(process)
         await site.transport.aclose()
+
+
+async def log_in(browser: WebClient, address: str, path: str) -> None:
+    await browser.asks_for_code(address, path)
+    await wait_until(lambda: browser.site.mail.emails[address])
+    await browser.enters_code(address)
 
 
 async def crawl_pages(browser: WebClient) -> list[str]:
@@ -126,13 +136,9 @@ async def crawl_pages(browser: WebClient) -> list[str]:
 
 async def apply_on_web(browser: WebClient) -> str:
     await browser.presses("Подать заявку")
-    await browser.writes(requisites_text(ORGANISATION))
     return await browser.fills(
-        cluster_role="supplier",
-        specialisation=ORGANISATION.specialisation,
-        name="Нина Новичкова",
-        position="директор",
-        basis="head",
-        phone=ORGANISATION.phone,
-        email=NINA,
+        applicant_organisation=requisites_text(ORGANISATION),
+        applicant_role="supplier",
+        applicant_name="Нина Новичкова, директор",
+        applicant_phone=ORGANISATION.phone,
     )

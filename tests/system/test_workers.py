@@ -53,6 +53,7 @@ async def workers(server: PostgresServer, tmp_path: Path) -> AsyncIterator[Worke
     await world.close()
     async with process_harness(world) as harness, run_workers(harness, server.url) as workers:
         workers.settings["PUBLIC_URL"] = f"https://{PUBLIC_HOST}"
+        workers.settings["OPERATOR_ADDRESS"] = "Новосибирск"
         yield workers
     assert SECRET_KEY not in harness.read_output()
 

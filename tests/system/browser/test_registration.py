@@ -72,7 +72,7 @@ async def test_english_demo_opens_with_three_things_to_try(
         assert re.findall("[А-я]+", await page.inner_text("body")) == []
         await page.go_back()
     await page.go_forward()
-    await expect(button(page, "Apply")).to_be_visible()
+    await expect(button(page, "Apply to join")).to_be_visible()
     await expect(page.locator("#messages")).not_to_contain_text("INN")
 
 
