@@ -89,7 +89,9 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
 
         [code] = re.findall(r"/c/start/[\w-]+", output.read_text())
         await log_in(olga, OLGA, code)
-        assert "Вы — организатор кластера" in await olga.presses("Согласен(на)")
+        assert "Теперь вы организатор" in await olga.presses("Согласен(на)")
+        await olga.opens("/account")
+        await olga.presses("Изменить имя")
         await olga.writes("Ольга Секретарёва")
         assert "Ольга Секретарёва" in await olga.opens("/organisers")
 

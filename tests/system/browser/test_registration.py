@@ -97,7 +97,7 @@ async def test_english_browser_is_offered_the_english_demo_and_the_russian_one_i
 @pytest.mark.parametrize("options", [["--empty"]])
 async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context: BrowserContext):
     organiser = await _open_chat_and_consent(context, sandbox_url, next(iter(ORGANISERS)))
-    await expect(organiser.get_by_text("Вы — организатор кластера")).to_be_visible()
+    await expect(organiser.get_by_text("Ольга Секретарёва, организатор")).to_be_visible()
 
     newcomer = await _open_chat_and_consent(context, sandbox_url, NEWCOMER)
     await _describe_organisation(newcomer)
