@@ -93,7 +93,7 @@ async def test_kill_before_commit_saves_nothing_and_the_update_is_redelivered(
     assert len(submission_receipts(deployment)) == 1
 
 
-async def test_kill_between_commit_and_reply_shows_the_application_that_was_saved_once(
+async def test_kill_between_commit_and_reply_saves_the_application_once(
     deployment: ProcessHarness,
 ) -> None:
     process = deployment.start(FAIL_POINT="committed-not-answered")
@@ -102,9 +102,8 @@ async def test_kill_between_commit_and_reply_shows_the_application_that_was_save
     assert deployment.rows("SELECT id, status FROM applications") == [(1, "pending")]
     assert submission_receipts(deployment) == []
     deployment.start()
-    await wait_until(
-        lambda: any("ждёт решения" in text for text in deployment.texts(APPLICANT))
-    )
+    await wait_until(lambda: "Бот перезапустился" in deployment.texts(APPLICANT)[-1])
+    assert "Моя заявка" in deployment.world.labels(APPLICANT)
     organisers = (
         users.ORGANISER,
         users.SECOND_ORGANISER,

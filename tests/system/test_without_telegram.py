@@ -138,9 +138,11 @@ async def crawl_pages(browser: WebClient) -> list[str]:
 
 async def apply_on_web(browser: WebClient) -> str:
     await browser.presses("Подать заявку")
+    details = requisites_text(ORGANISATION)
+    await browser.submits(browser.button("Заполнить поля"), applicant_organisation=details)
     return await browser.fills(
-        applicant_organisation=requisites_text(ORGANISATION),
         applicant_role="supplier",
-        applicant_name="Нина Новичкова, директор",
+        applicant_name="Нина Новичкова",
+        applicant_position="директор",
         applicant_phone=ORGANISATION.phone,
     )

@@ -165,7 +165,9 @@ async def test_newcomer_registers_by_email_and_web_only(
     await page.locator("#applicant_phone").fill("123")
     await button(page, "Отправить заявку").click()
     await expect(page.get_by_role("alert")).to_be_focused()
-    await expect(page.locator("#applicant_phone")).to_have_accessible_description(re.compile("короткий"))
+    await expect(page.locator("#applicant_phone")).to_have_accessible_description(
+        re.compile("короткий")
+    )
     await expect(page.locator("#applicant_phone")).to_have_value("123")
     await page.locator("#applicant_phone").fill("+7 913 000-00-01")
     await button(page, "Отправить заявку").click()
