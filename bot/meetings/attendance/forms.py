@@ -53,7 +53,7 @@ _NAME = text_question(
 _AUTHORITY = replace(
     text_question("attendee_authority", line_parser(120)),
     choices=(Basis.HEAD,),
-    label_prefix="basis",
+    label_prefix="attendance-basis",
     suggest=_typed_attendee_hint,
 )
 

@@ -70,6 +70,7 @@ question-attendee = <b>Who came?</b> Enter the full name and, if you wish, the p
 question-attendee_authority = <b>Head of the organisation, or by power of attorney?</b> For a power of attorney, enter its number and date, for example: No. 3/16 of 05.07.2016.
 attendance-one-person = Enter one person, on one line. You can record the next one separately.
 label-attendee = Who came
+attendance-basis-head = Head of the organisation
 label-attendee_authority = Authority
 attendance-not-on-roll = The participant list of this meeting is already fixed, and this organisation is not on it.
 
