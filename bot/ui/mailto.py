@@ -2,18 +2,10 @@
 
 from __future__ import annotations
 
-from urllib.parse import quote, urlencode
-
 from bot.ui.callbacks import Callback
 from bot.ui.i18n import restore_links
 from bot.ui.parsing.rich_text import html_to_text_with_urls
 from bot.ui.screen import Button, Screen, Text, TextFile
-
-
-def mailto_button(label: Text, *, subject: str, body: str, to: str = "") -> Button:
-    """Return a button that opens a prefilled email. Only web pages can show it."""
-    query = urlencode({"subject": subject, "body": body}, quote_via=quote)
-    return Button(label, url=f"mailto:{quote(to, safe='@')}?{query}")
 
 
 def email_text_button(callback: Callback) -> Button:

@@ -26,7 +26,9 @@ from bot.meetings.overview.views import (
 from bot.meetings.reminders.services import build_rsvp_reminders, is_rsvp_pending
 from bot.meetings.rsvp import rules, views
 from bot.meetings.rsvp.rules import Rsvp, RsvpAnswer
+from bot.people.callbacks import NewListing
 from bot.people.non_responders.views import response_source_text
+from bot.people.policies import may_manage_people
 from bot.refusal import Refusal
 from bot.reports.spreadsheet_writer import Table
 from bot.ui.feature import Feature, QuotedMessage, Route, Task, always_send
@@ -42,7 +44,7 @@ from bot.ui.pending_responses import (
 )
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Button, Screen, Text
 
 MAX_EXPORTED_MEETINGS = 10
 
@@ -84,7 +86,7 @@ def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     pending = seats_without_rsvp(request, meeting.id, other_seats)
     receipt = views.rsvp_receipt(meeting, seat, answer, pending)
     if answer is RsvpAnswer.DEPUTY:
-        receipt = _add_colleague_invitation(request, seat, receipt)
+        receipt = _explain_listing_a_colleague(request, seat, receipt)
     if request.store.rsvps.save(meeting.id, id_, answer, actor_id=actor_id, now=request.now):
         key = request.audit("meeting answered", meeting=meeting.id, organisation=id_, answer=answer)
         text = views.rsvp_recorded_text(meeting, seat, answer)
@@ -95,15 +97,11 @@ def record_rsvp(request: Request, callback: callbacks.RecordRsvp) -> Screen:
     return receipt
 
 
-def _add_colleague_invitation(request: Request, seat: Seat, receipt: Screen) -> Screen:
-    requisites = request.store.organisations.get(seat.organisation_id).details
-    if requisites.inn is None:
-        return receipt.append(Text("meeting-colleague-by-link"))
-    text = Text.of("meeting-invitation", name=requisites.short_name, inn=requisites.inn)
-    invitation = request.app.renderer.translator.to_plain_text(text, request.language)
-    channel = request.actor.address.channel
-    share = views.invite_colleague_button(request.app, invitation, channel=channel)
-    return receipt.append(Text("meeting-colleague-unknown")).prepend_buttons(share)
+def _explain_listing_a_colleague(request: Request, seat: Seat, receipt: Screen) -> Screen:
+    if not may_manage_people(request, request.actor.id, seat.organisation_id):
+        return receipt.append(Text("meeting-colleague-ask"))
+    add = Button(Text("listing-add"), NewListing(seat.organisation_id))
+    return receipt.append(Text("meeting-colleague-add")).prepend_buttons(add)
 
 
 def show_rsvps(request: Request, callback: callbacks.ShowRsvps) -> Screen:

@@ -4,9 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
 from datetime import datetime
-from urllib.parse import quote, urlencode
 
-from bot.address import TELEGRAM
 from bot.meetings import callbacks
 from bot.meetings.minutes_approval.views import sign_in_sheet_button
 from bot.meetings.overview.rules import Meeting, Seat
@@ -21,10 +19,8 @@ from bot.meetings.overview.views import (
 from bot.meetings.rsvp.rules import ATTENDING_ANSWERS, Rsvp, RsvpAnswer
 from bot.people.callbacks import ChooseResponse
 from bot.people.non_responders.rules import PhoneContact
-from bot.ui.app_context import AppContext
 from bot.ui.chat_layout import shorten_label
 from bot.ui.feature import Task
-from bot.ui.mailto import mailto_button
 from bot.ui.parsing.phone_and_email import phone_text
 from bot.ui.pending_responses import ResponseKind
 from bot.ui.screen import (
@@ -97,15 +93,6 @@ def rsvp_suggestion_screen(
     if len(seats) > 1:
         return screen(text, buttons=rsvp_or_check_in_buttons(meeting, seats, now=now))
     return screen(text, buttons=rsvp_buttons(meeting, seats[0].organisation_id, answers))
-
-
-def invite_colleague_button(app: AppContext, text: str, *, channel: str) -> Button:
-    """Return a link that shares `text` and the cluster's URL, in Telegram or by email."""
-    label = Text("meeting-invite-colleague")
-    if channel != TELEGRAM:
-        return mailto_button(label, subject=app.cluster_name, body=f"{text}\n{app.public_url}")
-    query = urlencode({"url": app.entry_url, "text": text}, quote_via=quote)
-    return Button(label, url=f"https://t.me/share/url?{query}")
 
 
 def attendees_screen(meeting: Meeting, coming: Sequence[tuple[Seat, RsvpAnswer]]) -> Screen:

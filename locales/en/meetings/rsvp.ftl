@@ -7,10 +7,8 @@ meeting-answer-declined = Cannot attend
 meeting-rsvp-saved = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
     { $title }, { $at }
 
-meeting-colleague-unknown = Not registered yet? Invite them.
-meeting-colleague-by-link = To add a representative: /organisation.
-meeting-invite-colleague = Invite a colleague
-meeting-invitation = Please represent our organisation at the meeting of the cluster: { $name }. Open the link, press “Apply” and enter the INN { $inn }.
+meeting-colleague-add = If your colleague is not listed for the organisation yet, add them: only its representatives can vote.
+meeting-colleague-ask = If your colleague is not listed for the organisation yet, ask its main representative or the organisers to add them: only its representatives can vote.
 meeting-replies-closed = The meeting has started, so RSVPs are closed.
 meeting-answer-impossible = That option is not available for this meeting. Choose another one.
 

@@ -8,14 +8,23 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
+from tests.support.steps.people import add_colleague, list_people
 from tests.support.world import World
 
 
-async def test_substitute_rsvp_offers_an_invitation(world: World) -> None:
+async def test_main_representative_lists_a_substitute_from_the_receipt(world: World) -> None:
     await set_up_members(world)
     await schedule_meeting(world)
-    reply = await world.presses(users.APPLICANT, "Придёт коллега")
-    assert "Пригласите" in reply
-    [share] = [b for row in world.messages(users.APPLICANT)[-1]["buttons"] for b in row][:1]
-    assert share["text"] == "Пригласить коллегу"
-    assert users.participant(MANUFACTURER).inn in share["url"]
+    await world.presses(users.APPLICANT, "Придёт коллега", "Добавить человека")
+    await world.says(users.APPLICANT, "Ким Олег, kim@example.org")
+    await world.presses(users.APPLICANT, "Добавить")
+    assert ("Ким Олег", "representative", "kim@example.org") in await list_people(world, "Имплант")
+
+
+async def test_others_are_told_who_can_list_a_substitute(world: World) -> None:
+    await set_up_members(world)
+    await add_colleague(world, users.participant(MANUFACTURER))
+    await schedule_meeting(world)
+    receipt = await world.presses(users.COLLEAGUE, "Придёт коллега")
+    assert "попросите основного представителя" in receipt
+    assert "Добавить человека" not in await world.all_labels(users.COLLEAGUE)
