@@ -29,6 +29,11 @@ _COLUMNS = (
     "listing-role-main",
 )
 
+_OWN_PEOPLE_REQUEST = (
+    r"(добав|приглас)\w+ (коллег|сотрудник|представител)|(помен|смен|измен)\w+ (\w+ )?телефон"
+    r"|(add|invite) (\w+ )?(colleague|representative)|(change|update) (\w+ )?phone"
+)
+
 routes = Routes(Permission.MANAGE)
 
 
@@ -93,6 +98,10 @@ def show_my_organisation(request: Request) -> Screen:
         buttons=[menu_button()],
         source=callbacks.ShowMyOrganisation(),
     )
+
+
+def _answer_with_own_card(request: Request, _text: str) -> Screen:
+    return show_my_organisation(request)
 
 
 @routes.form(callbacks.NewOrganisation, forms.ORGANISATION_FORM, refresh=show_directory)
@@ -200,6 +209,7 @@ FEATURE = routes.feature(
             ),
         ),
         answers=(
+            Answer(_OWN_PEOPLE_REQUEST, Permission.READ, _answer_with_own_card),
             # "Nobody found" comes last, so that «нужна повестка» still opens the agenda.
             Answer(search.SEARCH_REQUEST, Permission.READ, show_complete_matches, order=0),
             Answer(search.SEARCH_REQUEST, Permission.READ, show_matches, order=3),

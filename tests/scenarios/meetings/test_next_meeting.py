@@ -106,7 +106,7 @@ PHRASES = {
         "|когда общее|будет ли кворум|when is it|where do I go?|how do I get there"
         "|who's coming?|what time do we start?|is there a zoom link|when's the next one?"
     ),
-    "Представители": "хочу добавить коллегу|поменять телефон|add a colleague|change my phone",
+    "Вера Полевая": "хочу добавить коллегу|поменять телефон|add a colleague|change my phone",
     "О создании кластера": "что в повестке|покажи повестку|what's on the agenda?",
     "Материалов пока нет": "где материалы|есть презентация?|where are the slides?",
     "Дорожная карта": "мы сделали этап|какие этапы просрочены|we finished a milestone",
