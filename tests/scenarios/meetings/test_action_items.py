@@ -93,7 +93,6 @@ async def test_action_item_in_free_text_is_assigned_to_one_person(cluster: World
     assert "подготовить устав" in await restarted.says(HEAD, "/desk")
     assert "Поручения: " in await download_personal_data(restarted, HEAD)
     await add_colleague(restarted, users.participant(MANUFACTURER), person=users.COLLEAGUE)
-    await restarted.presses(HEAD, "Принять")
     assert "подготовить устав" not in await restarted.says(users.COLLEAGUE, "/desk")
     before = len(message_texts(restarted, users.COLLEAGUE))
     restarted.clock.current_time = restarted.clock.current_time.replace(day=23, hour=3, minute=0)

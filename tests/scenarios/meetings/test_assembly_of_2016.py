@@ -63,9 +63,8 @@ async def create_cluster(folder: Path) -> World:
         world.telegram.add_person(member.name, person_id=member.person)
         await start_and_consent(world, member.person)
         await apply_for(world, member, user_id=member.person)
-        decision = "Принять" if member.voting else "Принять наблюдателем"
-        has_choice = decision in world.labels(users.ORGANISER)
-        await world.presses(users.ORGANISER, decision if has_choice else "Принять")
+        decision = ("Принять",) if member.voting else ("Принять как", "Наблюдателем")
+        await world.presses(users.ORGANISER, *decision)
         world.clock.tick(hours=1)
     return world
 
@@ -101,8 +100,8 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
 
 async def play_2016(cluster: World) -> bytes:
     """Play the year and return the dossier."""
-    voters = await cluster.rows("SELECT votes, COUNT(*) FROM organisations GROUP BY votes")
-    assert voters == [(0, 3), (1, 20)]
+    query = "SELECT status, COUNT(*) FROM organisations GROUP BY status ORDER BY status"
+    assert await cluster.rows(query) == [("observes", 3), ("votes", 20)]
     await send_notice_and_rsvps(cluster)
     for ballot in MEETING_BALLOTS:
         await prepare_item_ballot(cluster, ballot)

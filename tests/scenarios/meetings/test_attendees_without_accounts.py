@@ -10,10 +10,10 @@ import pytest
 from bot.address import email_address, telegram_address
 from tests.support import users
 from tests.support.steps import meetings
-from tests.support.steps.invitations import create_invitation
+from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.meeting_ballots import MEETING_START, open_check_in, wait_a_working_day
 from tests.support.steps.meetings import docx_text
-from tests.support.steps.people import register_organisers, start_and_consent
+from tests.support.steps.people import open_organisation, start_and_consent
 from tests.support.steps.spreadsheets import (
     latest_document,
     make_xlsx,
@@ -162,9 +162,10 @@ async def test_secretary_who_represents_nobody_runs_the_meeting(alone: World) ->
     await alone.presses(ORGANISER, "Загрузить")
     alone.telegram.add_person("Игорь", person_id=CLERK)
     await start_and_consent(alone, CLERK)
-    await alone.says(ORGANISER, "/organisers")
-    await alone.presses(ORGANISER, "Секретари и эксперты", "Назначить секретаря", "Игорь")
-    await walk_chat(alone, CLERK, *SCHEDULING_STEPS[1:])
+    await walk_chat(alone, ORGANISER, *SCHEDULING_STEPS[1:])
+    await walk_chat(
+        alone, ORGANISER, (*OPEN_CARD, "Кто ведёт собрание", "Назвать секретаря", "Игорь")
+    )
     alone.clock.current_time = MEETING_START
     await walk_chat(alone, CLERK, *OPENING_STEPS)
     await walk_chat(alone, ORGANISER, *MOTION_STEPS)
@@ -177,7 +178,8 @@ async def test_secretary_who_represents_nobody_runs_the_meeting(alone: World) ->
 
 
 async def test_listed_contact_needs_a_valid_authority_and_stays_a_contact(alone: World) -> None:
-    header, row = ("Название", "ИНН", "Контакт", "тел."), (*ROWS[0], "Орлова Вера", "+79130000001")
+    header = ("Название", "ИНН", "Контакт", "Роль представителя")
+    row = (*ROWS[0], "Орлова Вера", "Контактное лицо")
     await upload_spreadsheet(alone, make_xlsx(header, row))
     await walk_chat(alone, ORGANISER, *SCHEDULING_STEPS)
     await open_check_in(alone)
@@ -189,7 +191,7 @@ async def test_listed_contact_needs_a_valid_authority_and_stays_a_contact(alone:
     roll = await alone.says(ORGANISER, "дов. б/н от 01.03.2026")
     assert "Записано: Орлова Вера; доверенность от 1 марта 2026" in roll
     assert "Зарегистрировано 1 из 1" in roll
-    assert await alone.rows("SELECT authority FROM listings") == [("contact",)]
+    assert await alone.rows("SELECT role FROM listings") == [("contact",)]
 
 
 async def test_substitute_observer_and_guest_on_the_roll_and_the_sheet(world: World) -> None:
@@ -224,76 +226,38 @@ async def test_substitute_observer_and_guest_on_the_roll_and_the_sheet(world: Wo
     assert "Нона" not in sheet
 
 
-async def test_roll_is_not_frozen_while_all_voting_rights_await_approval(world: World) -> None:
-    await register_organisers(world)
-    await upload_spreadsheet(world, make_xlsx(("Название", "ИНН"), *ROWS))
-    await walk_chat(world, ORGANISER, *SCHEDULING_STEPS)
-    await open_check_in(world)
-    assert "Права голоса пока нет ни у кого" in world.alert(ORGANISER)
-    assert await world.rows("SELECT * FROM meeting_roll") == []
-
-
-async def test_replaced_contact_stays_in_the_minutes_and_passes_nothing_on(alone: World) -> None:
+async def test_replaced_person_stays_in_the_minutes(alone: World) -> None:
     header = ("Название", "Контакт", "Должность", "Почта")
     await upload_spreadsheet(alone, make_xlsx(header, (LAD, "Орлова Вера", "Директор", "v@lad.ru")))
     await walk_chat(alone, ORGANISER, *SCHEDULING_STEPS)
     await open_check_in(alone)
-    roll = await alone.presses(ORGANISER, f"Отметить: {LAD}", "Орлова Вера", "Руководитель")
-    assert "Записано: Орлова Вера, Директор" in roll
-    assert "v@lad.ru → —" in await upload_spreadsheet(
-        alone, make_xlsx(header, (LAD, "Громов Илья"))
-    )
+    roll = await alone.presses(ORGANISER, f"Отметить: {LAD}")
+    assert "Орлова Вера" in roll
+    await open_organisation(alone, LAD, "Орлова Вера", "Заменить")
+    await alone.says(ORGANISER, "Громов Илья, gromov@lad.ru")
     minutes = await walk_chat(
-        alone, ORGANISER, ("press", "Обновить карточки"), CLOSE_MEETING, *APPROVAL_STEPS
+        alone, ORGANISER, ("press", "Заменить"), CLOSE_MEETING, *APPROVAL_STEPS
     )
     assert f"{LAD} — Орлова Вера, Директор" in minutes
-    current = await alone.rows("SELECT position, email FROM listings WHERE ended_at IS NULL")
-    assert current == [(None, None)]
+    current = await alone.rows("SELECT name, email FROM current_listings")
+    assert current == [("Громов Илья", "gromov@lad.ru")]
 
 
-async def test_contact_who_accepts_an_invitation_stays_in_the_minutes(alone: World) -> None:
+async def test_person_who_accepts_an_invitation_stays_in_the_minutes(alone: World) -> None:
     header = ("Название", "Контакт", "Должность", "Почта", "Телефон")
     row = (LAD, "Орлова Вера", "Директор", "v@lad.ru", "+79130000001")
     await upload_spreadsheet(alone, make_xlsx(header, row))
     await walk_chat(alone, ORGANISER, *SCHEDULING_STEPS)
     await open_check_in(alone)
-    await alone.presses(ORGANISER, f"Отметить: {LAD}", "Орлова Вера", "Руководитель")
+    await alone.presses(ORGANISER, f"Отметить: {LAD}")
     alone.telegram.add_person("Вера", person_id=CLERK)
-    await alone.starts(CLERK, await create_invitation(alone, "Орлова Вера", organisation=LAD))
+    invitation = await open_organisation(alone, LAD, "Орлова Вера", "Приглашение")
+    await alone.starts(CLERK, extract_invitation_code(invitation))
     await alone.presses(CLERK, "Согласен(на)", "Да, это я")
-    assert await alone.rows("SELECT COUNT(successor_id) FROM people") == [(1,)], "the contact"
+    assert LAD in await alone.says(CLERK, "/organisation")
     assert f"{LAD} — Орлова Вера, Директор" in await walk_chat(
         alone, ORGANISER, CLOSE_MEETING, *APPROVAL_STEPS
     )
-
-
-async def test_votes_apply_as_previewed_while_no_contact_has_an_account(alone: World) -> None:
-    header = ("Название", "Право голоса", "Контакт")
-    await upload_spreadsheet(alone, make_xlsx(header, ("Обь", "", "Орлова Вера")))
-    await alone.presses(ORGANISER, "Загрузить новые")
-    rows = zip(NAMES, ("да", "без права голоса", "совещательный"), strict=True)
-    preview = await upload_spreadsheet(alone, make_xlsx(header, *rows))
-    assert "С правом голоса: 1, оно действует сразу. Наблюдателей: 2." in preview
-    assert "предоставлено, организаций: 1" in await alone.presses(ORGANISER, "Загрузить новые")
-    votes = await alone.rows("SELECT votes FROM organisations ORDER BY id")
-    assert votes == [(1,), (1,), (0,), (0,)]
-
-
-async def test_removing_everyone_else_does_not_bypass_approval(world: World) -> None:
-    await meetings.set_up_members(world)
-    await meetings.schedule_meeting(world)
-    for statement in (
-        "UPDATE organisers SET ended_at = 1 WHERE person_id > 1",
-        "UPDATE listings SET ended_at = 1, is_voting = 0",
-        "UPDATE identities SET unreachable_since = 1 WHERE person_id > 1",
-    ):
-        await world.execute(statement)
-    world.clock.current_time = MEETING_START
-    await world.settle()
-    assert "второй организатор" in await upload_spreadsheet(world, make_xlsx(("Название",), (LAD,)))
-    question = await walk_chat(world, ORGANISER, ("press", "Загрузить новые"), OPENING_STEPS[0])
-    assert f"Право голоса ещё не подтверждено (1): {LAD}" in question
-    assert "Зарегистрировано 0 из 2" in await world.presses(ORGANISER, "Открыть сейчас")
 
 
 async def test_sign_in_sheet_names_contacts_and_has_spare_rows(alone: World) -> None:

@@ -102,7 +102,6 @@ async def test_wrong_codes_cause_growing_delays(cluster: World) -> None:
 
 async def test_organiser_chooses_which_representative_is_present(cluster: World) -> None:
     await add_colleague(cluster, users.participant(CERAMICS))
-    await cluster.presses(SECOND_VOTER, "Принять")
     await open_meeting_controls(cluster)
     await cluster.presses(users.ORGANISER, "Регистрация")
     prompt = await cluster.presses(users.ORGANISER, "Отметить: ООО «Приобская биокерамика»")
@@ -142,5 +141,5 @@ async def test_signature_sheet_is_available_before_check_in(world: World) -> Non
         "1",
         "ООО «Обь-Имплант»",
         "Борис Заречный\nГенеральный директор",
-        "устав",
+        "",
     ]

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from bot.ballots import callbacks as ballot_callbacks
 from bot.meetings import callbacks
-from bot.people.privacy.erasure import erase_person
+from bot.people.models import OrganisationStatus
+from bot.people.privacy.services import erase_person
 from bot.registry import ALL_FEATURES
 from bot.ui.callbacks import CallbackCodec
 from bot.ui.i18n import Language
@@ -12,6 +13,7 @@ from bot.ui.request import Context
 from storage.store import Store
 from tests.support.steps import meeting_ballots, meetings
 from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.people import as_organiser, change_status, open_organisation
 from tests.support.steps.spreadsheets import latest_document
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -56,7 +58,7 @@ async def read_everything(world: World) -> list[str]:
     return texts + await world.app.database.read(export)
 
 
-async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> None:
+async def test_renaming_leaving_and_erasure_change_nothing(world: World) -> None:
     await meeting_ballots.adopt_motion_at_meeting(world, *meeting_ballots.VOTERS)
     execute = world.execute
     await execute("INSERT INTO dissents VALUES (1, 1, 2, 'Срок нереален', 'ref', 1, NULL, 0)")
@@ -71,21 +73,35 @@ async def test_renaming_exclusion_and_erasure_change_nothing(world: World) -> No
     for text in ("Обь-Имплант", "Борис Заречный", "Срок нереален", "собрать подписи"):
         assert text in str(before)
 
-    [(ref,)] = await world.rows("SELECT ref FROM people WHERE name = 'Борис Заречный'")
-    await world.app.database.transaction(
-        lambda store: erase_person(
-            Context(world.clock.now(), store, world.app.context), str(ref), actor_ref=str(ref)
-        )
-    )
+    [(id_,)] = await world.rows("SELECT id FROM people WHERE name = 'Борис Заречный'")
+    await as_organiser(world, lambda request: erase_person(request, request.store.people.get(id_)))
+    await change_status(world, "биокерамика", OrganisationStatus.FORMER)
     await execute(
         "UPDATE organisations SET short_name = 'Новое', full_name = 'Новое', folded_name = -id"
     )
-    await execute("UPDATE organisations SET status = 'excluded', votes = 0 WHERE id = 2")
     await execute("UPDATE people SET name = 'Новое Имя' WHERE erased_at IS NULL")
     await execute("UPDATE listings SET position = 'Новая должность'")
 
     assert await read_everything(world) == before
     assert await world.rows("SELECT name FROM attendance WHERE name IS NOT NULL") == []
+
+
+async def test_approved_minutes_keep_both_names_after_a_merge(world: World) -> None:
+    await meeting_ballots.adopt_motion_at_meeting(world, *meeting_ballots.VOTERS)
+    await meetings.close_meeting(world)
+    await world.presses(ORGANISER, "Исправить по пунктам", "Разное", "Дать поручение")
+    await world.says(ORGANISER, "биокерамика — собрать подписи — 27 марта")
+    await meetings.open_minutes(world)
+    await meetings.approve_minutes(world)
+    before = await read_everything(world)
+
+    await open_organisation(world, "биокерамика", "Это дубль", "Обь-Имплант", "Да, объединить")
+
+    assert await world.rows("SELECT merged_into_id FROM organisations WHERE id = 2") == [(1,)]
+    assert await read_everything(world) == before
+    minutes = await meetings.open_minutes(world, meeting_ballots.VOTERS[1])
+    for name in ("ООО «Обь-Имплант» — ", "ООО «Приобская биокерамика» — "):
+        assert name in minutes
 
 
 async def test_a_later_action_item_is_no_resolution_of_approved_minutes(world: World) -> None:

@@ -11,7 +11,7 @@ from bot.address import telegram_address
 from bot.meetings import callbacks
 from bot.meetings.attendance.rules import AttendanceMode, Attendee, CheckInRecord
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.people.models import Authority, Basis, OrganisationDetails
+from bot.people.models import ListingDetails, ListingRole, OrganisationDetails, OrganisationStatus
 from bot.registry import ALL_FEATURES
 from bot.ui.callbacks import Callback
 from bot.ui.request import Request, Sender
@@ -45,12 +45,11 @@ async def convene(world: World, firms: int) -> None:
         for number in range(firms):
             names = dict.fromkeys(("full_name", "short_name"), f"Фирма {number:03}")
             details = OrganisationDetails(**empty | names)
-            id_ = store.organisations.add(details, votes=number % 10 != 0)
+            status = OrganisationStatus.VOTES if number % 10 else OrganisationStatus.OBSERVES
+            id_ = store.organisations.add(details, status)
             head = store.people.add(ref=f"firm-{number}", name="Иван", language="ru", now=now)
-            contacts = dict.fromkeys(("position", "phone", "email"))
-            authority = Authority(Basis.HEAD)
-            store.organisations.add_representative(
-                id_, head.id, **contacts, authority=authority, now=now
+            store.listings.add(
+                id_, head.id, ListingRole.MAIN, ListingDetails(), listed_by=None, now=now
             )
 
     def reply(store: Store) -> None:

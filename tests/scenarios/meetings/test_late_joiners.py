@@ -22,19 +22,18 @@ LATE_JOINER = 2005
 MAKER_NAME, CERAMICS_NAME = "ООО «Обь-Имплант»", "ООО «Приобская биокерамика»"
 
 
-async def test_welcome_lists_already_scheduled_meetings_and_ballots(world: World) -> None:
+async def test_newcomer_takes_part_in_already_scheduled_meetings_and_ballots(world: World) -> None:
     await set_up_members(world)
     await schedule_meeting(world)
     await ballots.draft_ballot(world, opens="4 марта 9:00")
     await world.presses(users.ORGANISER, "Назначить открытие")
     world.telegram.add_person("Поздний", person_id=LATE_JOINER)
     await admit_organisation(world, users.participant(5), person=LATE_JOINER)
-    welcome, vote = (message["text"] for message in world.messages(LATE_JOINER)[-2:])
-    assert "Организация подтверждена" in welcome
-    assert f"ответить, придёте ли: {TITLE}" in welcome
-    assert "получает право голоса" in vote
-    assert "голосование «Соглашение об участии» откроется 4 марта 2026 г." in vote
+    assert f"ответить, придёте ли: {TITLE}" in await world.says(LATE_JOINER, "/desk")
     assert TITLE in await world.presses(LATE_JOINER, "Ответить на приглашение")
+    world.clock.tick(days=2, hours=1)
+    await world.settle()
+    assert "Голос принят" in await ballots.cast_vote(world, LATE_JOINER, "За")
 
 
 async def test_representative_of_two_organisations_is_prompted_for_both(world: World) -> None:

@@ -6,8 +6,12 @@ from datetime import date
 
 import pytest
 
+from bot.people.models import OrganisationStatus
+from bot.people.organisations.services import add_organisation
 from tests.support import users
+from tests.support.steps.ballots import add_representative
 from tests.support.steps.meeting_ballots import (
+    THIRD_VOTER,
     VOTERS,
     adopt_motion_at_meeting,
     close_voting,
@@ -32,7 +36,7 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import admit_organisation
+from tests.support.steps.people import admit_organisation, as_organiser
 from tests.support.steps.spreadsheets import latest_document, read_xlsx
 from tests.support.world import World
 
@@ -56,7 +60,7 @@ async def test_minutes_are_a_draft_until_approved(cluster: World) -> None:
     before = len(message_texts(cluster, HEAD))
     draft = await close_meeting(cluster)
     assert draft.startswith("ПРОЕКТ ПРОТОКОЛА № 1 от 16 марта 2026 г.")
-    assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно; устав" in draft
+    assert "ООО «Обь-Имплант» — Борис Заречный, Генеральный директор; очно\n" in draft
     assert (
         "1. СЛУШАЛИ: Открытие собрания — Генеральный директор\n"
         "Решение по вопросу не принималось.\n\n2. СЛУШАЛИ" in draft
@@ -245,15 +249,43 @@ async def test_secretary_records_a_dissent(world: World) -> None:
 
 async def test_sole_trader_is_recorded_as_acting_personally(world: World) -> None:
     await set_up_members(world)
-    world.telegram.add_person("Образцов", person_id=2012)
-    await admit_organisation(world, users.participant(12), person=2012)
-    await world.says(2012, "/organisation")
-    assert "Лично" in await world.presses(2012, "Представители")
+    sole_trader = users.participant(12)
+    await as_organiser(
+        world,
+        lambda request: add_organisation(request, sole_trader.details, OrganisationStatus.VOTES),
+    )
     await schedule_meeting(world)
-    await open_check_in(world, 2012)
+    await open_check_in(world)
+    await world.presses(ORGANISER, "Отметить: ИП Образцов")
+    await world.says(ORGANISER, sole_trader.name, "Руководитель")
     draft = await close_meeting(world)
     line = next(text for text in draft.splitlines() if text.startswith("ИП Образцов"))
     assert line.endswith("; очно; лично")
+
+
+async def test_minutes_mark_a_vote_under_an_expired_power_of_attorney(world: World) -> None:
+    await set_up_members(world)
+    await add_representative(world, 4, THIRD_VOTER, until=date(2026, 3, 15))
+    await schedule_meeting(world)
+    await draft_motion(world)
+    await open_check_in(world, *VOTERS, THIRD_VOTER)
+    await put_to_vote(world)
+    for person in (*VOTERS, THIRD_VOTER):
+        await vote_on_motion(world, person, "За")
+    await close_voting(world)
+
+    draft = await close_meeting(world)
+    assert "«за» — 3" in draft
+    [attendee] = [line for line in draft.splitlines() if "срок доверенности истёк" in line]
+    assert attendee.startswith(users.participant(4).short_name)
+    votes = await world.presses(ORGANISER, "Файлы", "Голоса поимённо")
+    [vote] = [line for line in votes.splitlines() if "по истёкшей доверенности" in line]
+    assert users.participant(4).short_name in vote
+    await open_minutes(world)
+    await approve_minutes(world)
+    document = docx_text(latest_document(world, HEAD))
+    assert "срок доверенности истёк" in document
+    assert "по истёкшей доверенности" in document
 
 
 async def test_resolution_without_ballot_is_in_register_and_briefing(

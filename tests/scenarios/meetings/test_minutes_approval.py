@@ -194,7 +194,8 @@ async def test_latest_corrected_file_wins_until_approval(cluster: World) -> None
         await cluster.app.file_fetcher.download_pending()
         cluster.clock.tick(seconds=11)
         await cluster.settle()
-    files = await cluster.presses(ORGANISER, "Протокол", "Файлы")
+    await open_minutes(cluster)
+    files = await cluster.presses(ORGANISER, "Файлы")
     assert files.count("Протокол с ручной правкой") == 1
     assert sha256(ZIP + b"two").hexdigest() in files
 

@@ -11,17 +11,10 @@ from tests.support.steps.meeting_ballots import (
 )
 from tests.support.steps.meetings import schedule_meeting, set_up_members
 from tests.support.users import ORGANISER
-from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, create_session_cookie
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 PATH = "/meetings/1/projector"
-
-
-async def open_browser(world: World, account: int) -> WebClient:
-    browser = WebSite(world).new_client()
-    cookie = await create_session_cookie(world, account, PUBLIC_URL)
-    browser.client.cookies.set(f"__Host-{cookie['name']}", cookie["value"])
-    return browser
 
 
 async def test_projector_follows_the_meeting_and_hides_the_tally_until_closing(
@@ -29,7 +22,10 @@ async def test_projector_follows_the_meeting_and_hides_the_tally_until_closing(
 ) -> None:
     await set_up_members(world)
     await schedule_meeting(world)
-    hall, desk = await open_browser(world, ORGANISER), await open_browser(world, ORGANISER)
+    hall, desk = (
+        await telegram_user_browser(world, ORGANISER),
+        await telegram_user_browser(world, ORGANISER),
+    )
     assert "Регистрация ещё не открыта" in await hall.opens(PATH)
     assert (await hall.client.get(PATH)).headers["refresh"] == "5"
 
@@ -43,7 +39,7 @@ async def test_projector_follows_the_meeting_and_hides_the_tally_until_closing(
         assert fact in page
     assert "Иванов" not in page
     assert (await hall.client.get(f"/paper{PATH}")).content.startswith(b"\x89PNG")
-    member = await open_browser(world, VOTERS[0])
+    member = await telegram_user_browser(world, VOTERS[0])
     await member.opens(PATH, status=403)
     assert not (await member.client.get(f"/paper{PATH}")).content.startswith(b"\x89PNG")
 
@@ -71,7 +67,7 @@ async def test_search_on_the_web_is_not_taken_as_a_note(world: World) -> None:
     await set_up_members(world)
     await schedule_meeting(world)
     await open_check_in(world)
-    desk = await open_browser(world, ORGANISER)
+    desk = await telegram_user_browser(world, ORGANISER)
     await desk.opens("/meetings/1/run")
     await desk.writes("кто делает стерилизацию")
     assert await world.rows("SELECT text FROM minutes_texts") == []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from bot.people.models import OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.meetings import (
@@ -22,7 +23,7 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import admit_organisation, add_colleague
+from tests.support.steps.people import add_colleague, admit_organisation, change_status
 from tests.support.world import World
 
 
@@ -123,7 +124,6 @@ async def test_buttons_show_agenda_and_expected_attendees(cluster: World) -> Non
 
 async def test_colleague_changes_the_rsvp_and_both_are_notified(cluster: World) -> None:
     await add_colleague(cluster, users.participant(MANUFACTURER))
-    await cluster.presses(users.APPLICANT, "Принять")
     await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно")
     assert "— «Буду очно»" in cluster.screen(users.COLLEAGUE)
@@ -135,7 +135,6 @@ async def test_colleague_changes_the_rsvp_and_both_are_notified(cluster: World) 
 
 async def test_repeated_rsvp_is_saved_and_announced_once(cluster: World) -> None:
     await add_colleague(cluster, users.participant(MANUFACTURER))
-    await cluster.presses(users.APPLICANT, "Принять")
     await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно", "Буду очно")
     assert await cluster.rows("SELECT COUNT(*) FROM meeting_replies") == [(1,)]
@@ -158,15 +157,7 @@ async def test_rsvp_is_accepted_until_the_start(cluster: World) -> None:
 
 async def test_representative_of_two_organisations_rsvps_separately(cluster: World) -> None:
     await admit_organisation(cluster, users.participant(4), person=users.COLLEAGUE)
-    await cluster.says(users.COLLEAGUE, "/organisation")
-    await cluster.presses(users.COLLEAGUE, "Добавить организацию")
-    await cluster.says(users.COLLEAGUE, users.participant(MANUFACTURER).inn)
-    await cluster.presses(users.COLLEAGUE, "Стать представителем")
-    await cluster.says(users.COLLEAGUE, "Игорь Напарник, директор")
-    await cluster.shares_contact(users.COLLEAGUE, "+7 (383) 000-00-77")
-    await cluster.says(users.COLLEAGUE, "two@example.org")
-    await cluster.presses(users.COLLEAGUE, "Отправить")
-    await cluster.presses(users.APPLICANT, "Принять")
+    await add_colleague(cluster, users.participant(MANUFACTURER))
     await schedule_meeting(cluster)
     assert (
         len(
@@ -272,15 +263,12 @@ async def _meeting_list_labels(world: World) -> list[str]:
     return world.labels(users.APPLICANT)
 
 
-async def test_excluded_organisation_leaves_the_forecast_and_cannot_rsvp(
+async def test_former_participant_leaves_the_forecast_and_cannot_rsvp(
     cluster: World,
 ) -> None:
     await schedule_meeting(cluster)
     await cluster.presses(users.APPLICANT, "Буду очно")
-    await cluster.says(users.ORGANISER, "/participants ООО «Обь-Имплант»")
-    await cluster.presses(users.ORGANISER, "Предложить исключить")
-    await cluster.says(users.ORGANISER, "Ликвидация", users.participant(MANUFACTURER).inn)
-    await cluster.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
+    await change_status(cluster, "Обь-Имплант", OrganisationStatus.FORMER)
     assert "Обещали участвовать: 0 из 1, для кворума нужно 1" in await open_meeting_controls(
         cluster
     )

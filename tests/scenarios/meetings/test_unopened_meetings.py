@@ -26,7 +26,7 @@ from tests.support.steps.meetings import (
     schedule_meeting,
     set_up_members,
 )
-from tests.support.steps.people import admit_organisation
+from tests.support.steps.people import admit_organisation, change_status
 from tests.support.steps.spreadsheets import latest_document, participants_xlsx, upload_spreadsheet
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -98,19 +98,11 @@ async def test_attendance_entered_later_is_marked_in_the_minutes(cluster: World)
     await restarted.app.close()
 
 
-async def _set_status(world: World, organisation_id: int, status: OrganisationStatus) -> None:
-    await world.app.database.transaction(
-        lambda store: store.organisations.update_status(
-            organisation_id, status, actor_ref="test", now=world.clock.now()
-        )
-    )
-
-
 async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(cluster: World) -> None:
-    await _set_status(cluster, 3, OrganisationStatus.SUSPENDED)
+    await change_status(cluster, "Минпромторг", OrganisationStatus.FORMER)
     await _advance_to(cluster, THREE_DAYS_LATER)
-    await _set_status(cluster, 3, OrganisationStatus.CONFIRMED)
-    await _set_status(cluster, 2, OrganisationStatus.SUSPENDED)
+    await change_status(cluster, "Минпромторг", OrganisationStatus.OBSERVES)
+    await change_status(cluster, "биокерамика", OrganisationStatus.FORMER)
     cluster.telegram.add_person("Новичок", person_id=7001)
     await admit_organisation(cluster, users.participant(5), person=7001)
     await upload_spreadsheet(cluster, participants_xlsx(6, 7))

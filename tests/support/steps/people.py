@@ -128,7 +128,7 @@ async def admit_organisation(
         year_ahead = world.clock.now().date() + timedelta(days=365)  # the demo data is of 2016
         power = PowerOfAttorney(participant.proxy_number, issued, max(until, year_ahead))
     phone = parse_phone(participant.phone)
-    details = ListingDetails(participant.name, None, participant.position, phone, power)
+    details = ListingDetails(participant.name, None, participant.title, phone, power)
     await _list_account(world, participant, person, details, None)
 
 
