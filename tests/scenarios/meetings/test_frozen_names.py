@@ -63,7 +63,7 @@ async def test_renaming_leaving_and_erasure_change_nothing(world: World) -> None
     execute = world.execute
     await execute("INSERT INTO dissents VALUES (1, 1, 2, 'Срок нереален', 'ref', 1, NULL, 0)")
     await world.presses(ORGANISER, "Регистрация", "Записать гостя")
-    await world.says(ORGANISER, "Борис Заречный")
+    await world.says(ORGANISER, "Глеб Гостев")
     await meetings.close_meeting(world)
     await world.presses(ORGANISER, "Исправить по пунктам", "Разное", "Дать поручение")
     await world.says(ORGANISER, "биокерамика — собрать подписи — 27 марта")
@@ -83,7 +83,7 @@ async def test_renaming_leaving_and_erasure_change_nothing(world: World) -> None
     await execute("UPDATE listings SET position = 'Новая должность'")
 
     assert await read_everything(world) == before
-    assert await world.rows("SELECT name FROM attendance WHERE name IS NOT NULL") == []
+    assert await world.rows(f"SELECT name FROM people WHERE id = {id_}") == [(None,)]
 
 
 async def test_approved_minutes_keep_both_names_after_a_merge(world: World) -> None:

@@ -484,3 +484,26 @@ async def test_a_renewed_power_of_attorney_is_not_warned_of(cluster: EmailWorld)
     cluster.clock.tick(days=20)
     await cluster.settle()
     assert "Доверенность действует" not in str(cluster.messages(COLLEAGUE))
+
+
+@pytest.mark.parametrize("is_still_listed", [True, False])
+async def test_erasure_removes_a_listings_history_and_scan(
+    cluster: EmailWorld, is_still_listed: bool
+) -> None:
+    await add_colleague(cluster, IMPLANT)
+    await enter_power(cluster, "2026-03-31")
+    card = (IMPLANT.short_name, "Напарник")
+    await edit(cluster, card, "Должность", "технолог")
+    history = "SELECT old_value, new_value FROM changes WHERE subject_type = 'listing'"
+    assert "главный инженер" in str(await cluster.rows(history))
+    assert len(await cluster.rows("SELECT * FROM files")) == 1
+    if not is_still_listed:
+        await open_organisation(cluster, *card, "Удалить", "Да, удалить")
+    await cluster.says(COLLEAGUE, "/forget")
+    await cluster.presses(COLLEAGUE, "Да, стереть")
+
+    assert set(await cluster.rows(history)) == {(None, None)}
+    assert await cluster.rows("SELECT * FROM files") == []
+    stored = str(await cluster.rows("SELECT * FROM listings"))
+    for personal in ("технолог", "7/26", "+73830000077"):
+        assert personal not in stored

@@ -287,3 +287,14 @@ async def test_thousand_rows_are_imported(cluster: World) -> None:
     rows = [(f"ООО «Завод {n}»", "Ким Ян", f"a{n}@example.org") for n in range(1000)]
     result = await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), *rows))
     assert "Новых организаций: 1000, людей: 1000" in result.replace("\xa0", "")
+
+
+async def test_erasure_of_the_sender_deletes_a_waiting_list(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/participants")
+    await cluster.presses(ORGANISER, "Загрузить список")
+    await upload_spreadsheet(cluster, participants_xlsx(2, 3))
+    waiting = "SELECT id FROM imports UNION ALL SELECT id FROM files"
+    assert await cluster.rows(waiting)
+    await cluster.says(ORGANISER, "/forget")
+    await cluster.presses(ORGANISER, "Да, стереть")
+    assert await cluster.rows(waiting) == []
