@@ -7,7 +7,7 @@ import pytest
 from tests.support import users
 from tests.support.steps.application_form import chat_transcript
 from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_vote, open_ballot
-from tests.support.steps.people import admit_organisation, register_organisers, submit_application
+from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import World
 
 MAKER = VOTER_BASE + 2
@@ -71,7 +71,8 @@ async def test_double_tap_on_a_permanent_message_gets_one_reply(
 
 async def test_welcome_notice_remains_after_opening_the_menu(world: World) -> None:
     await register_organisers(world)
-    await admit_organisation(world, users.participant(2))
+    await submit_application(world, users.participant(2))
+    await world.presses(OLGA, "Принять")
     welcome = world.screen(users.APPLICANT)
     await world.presses(users.APPLICANT, "Меню")
     assert welcome in chat_transcript(world)
@@ -81,11 +82,11 @@ async def test_prompt_does_not_overwrite_the_message_it_refers_to(world: World) 
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     card = world.screen(OLGA)
-    await world.presses(OLGA, "Задать вопрос")
+    await world.presses(OLGA, "Написать заявителю")
     assert card in chat_transcript(world, OLGA)
     await world.says(OLGA, "Где ваш участок?")
     question = world.screen(users.APPLICANT)
-    await world.presses(users.APPLICANT, "Ответить")
+    await world.presses(users.APPLICANT, "Спросить организаторов")
     assert "Где ваш участок?" in question
     assert question in chat_transcript(world)
 
@@ -100,8 +101,8 @@ async def test_card_shows_a_colleagues_decision_after_a_late_refresh(
     world.clock.tick(hours=3)
     await world.settle()
     [card] = [m for m in world.messages(OLGA) if "Заявка № 1" in m["text"]]
-    assert "Итог: принята" in card["text"]
-    assert "Задать вопрос" not in str(card["buttons"])
+    assert "Состояние: принята" in card["text"]
+    assert "Написать заявителю" not in str(card["buttons"])
 
 
 async def test_decided_application_card_is_edited_in_place(world: World) -> None:
@@ -110,5 +111,5 @@ async def test_decided_application_card_is_edited_in_place(world: World) -> None
     before = len(world.messages(OLGA))
     assert "принята" in await world.presses(OLGA, "Принять")
     assert len(world.messages(OLGA)) == before
-    await world.presses(OLGA, "Все заявки")
-    assert "Итог: принята" in chat_transcript(world, OLGA)
+    await world.presses(OLGA, "Карточка организации")
+    assert "Состояние: принята" in chat_transcript(world, OLGA)

@@ -145,7 +145,7 @@ async def test_photos_are_shown_inline_and_files_are_linked_by_name(world: World
     await world.app.file_fetcher.download_pending()
     anna = await telegram_user_browser(world, ANNA)
     await anna.opens("/meetings/1")
-    await anna.presses("Материалы")
+    await anna.presses("Материалы", "Получить все")
     [picture] = re.findall(r'<img src="([^"]+)" alt="Схема.jpg"', anna.html)
     response = await anna.client.get(picture)
     assert response.headers["content-type"] == "image/jpeg"

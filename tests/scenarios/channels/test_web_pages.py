@@ -12,7 +12,7 @@ from unittest.mock import patch
 import pytest
 
 from bot.channels.web import urls
-from bot.meetings.callbacks import RemoveAgendaItem, ShowAgenda
+from bot.meetings.callbacks import RemoveAgendaItem, ShowAgenda, ShowAgendaItem
 from bot.people.callbacks import AskToEraseMyData, ShowDirectory
 from bot.ui.callbacks import Callback, CallbackCodec
 from bot.ui.request import Request
@@ -119,15 +119,15 @@ async def test_forged_referrer_does_not_redirect_to_another_site(world: World) -
 
 async def test_button_works_on_a_page_that_only_offers_an_action(world: World) -> None:
     def write(request: Request, _callback: Callback) -> Screen:
-        request.store.searches.save(request.actor.id, "завод", request.now)
+        request.store.people.rename(request.actor.id, "Новое Имя")
         return screen(Text.of("page-busy"))
 
     anna, routes = await telegram_user_browser(world, users.APPLICANT), world.app.context.routes
     with patch.dict(routes, {ShowDirectory: replace(routes[ShowDirectory], handler=write)}):
         await anna.opens("/participants")
-        assert await world.rows("SELECT words FROM searches") == []
+        assert ("Новое Имя",) not in await world.rows("SELECT name FROM people")
         await post(anna, ShowDirectory())
-    assert await world.rows("SELECT words FROM searches") == [("завод",)]
+    assert ("Новое Имя",) in await world.rows("SELECT name FROM people")
 
 
 async def test_long_table_is_paged_and_searched(world: World) -> None:
@@ -146,7 +146,7 @@ async def test_long_table_is_paged_and_searched(world: World) -> None:
 
 
 async def test_each_section_is_authorised_separately(world: World) -> None:
-    sections = [ShowAgenda(1)]
+    sections = [ShowAgenda(1), ShowAgendaItem(1, 1)]
     buttons = [Button(Text("page-next"), callback).as_section() for callback in sections]
     with replace_directory(world, screen(Heading("Список"), buttons=buttons)):
         for account, count in ((users.ORGANISER, 2), (users.APPLICANT, 1)):

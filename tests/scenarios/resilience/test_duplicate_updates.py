@@ -14,8 +14,8 @@ from tests.support.steps.application_form import (
     fill_application_until,
 )
 from tests.support.steps.people import (
-    admit_organisation,
     add_colleague,
+    admit_organisation,
     register_organisers,
     submit_application,
 )
@@ -26,8 +26,9 @@ AFFECTED_TABLES = (
     "people",
     "consents",
     "organisations",
-    "organisation_history",
-    "representatives",
+    "changes",
+    "activity",
+    "listings",
     "applications",
     "organisers",
     "drafts",
@@ -75,13 +76,13 @@ async def test_redelivered_submission_creates_one_application(
     queue_callback(world, APPLICANT, "Отправить")
     updates = await world.fetch_updates()
     await deliver_five_times(world, concurrently=concurrently)
-    assert await world.rows("SELECT id, status FROM applications") == [(1, "sent")]
-    assert "отправлена на проверку" in world.screen(APPLICANT)
+    assert await world.rows("SELECT id, status FROM applications") == [(1, "pending")]
+    assert "Заявка у организаторов" in world.screen(APPLICANT)
     clear_seen_updates(world)
     for update in updates:
         await world.app.update_receiver.accept(update)
     await world.app.update_receiver.shut_down()
-    assert "Заявка № 1: на проверке" in world.screen(APPLICANT), "a repeat shows the current state"
+    assert "Заявка № 1" in world.screen(APPLICANT)
     await world.settle()
     cards = [m for m in world.messages(users.ORGANISER) if "Заявка № 1" in m["text"]]
     assert len(cards) == 1
@@ -91,13 +92,13 @@ async def test_redelivered_submission_creates_one_application(
 async def test_redelivered_answer_advances_the_form_one_step(
     world: World, concurrently: bool
 ) -> None:
-    await fill_application_until(world, "address")
-    world.telegram.say(APPLICANT, "Новосибирск")
+    await fill_application_until(world, "role")
+    world.telegram.say(APPLICANT, "Поставщик")
     await deliver_five_times(world, concurrently=concurrently)
-    assert "Шаг 5" in world.screen(APPLICANT)
-    assert "Шаг 6" not in chat_transcript(world)
+    assert "Ваши ФИО" in world.screen(APPLICANT)
+    assert chat_transcript(world).count("Ваши ФИО") == 1
     await world.settle()
-    assert "Шаг 6" in await world.says(APPLICANT, "Поставщик")
+    assert "телефон" in await world.says(APPLICANT, "Иванова Анна, директор")
 
 
 async def test_every_registration_step_is_idempotent(
@@ -110,8 +111,6 @@ async def test_every_registration_step_is_idempotent(
         lambda: queue_callback(world, APPLICANT, "Подать заявку"),
         lambda: world.telegram.say(APPLICANT, users.participant(2).inn),
         lambda: world.telegram.say(APPLICANT, "/cancel"),
-        lambda: queue_callback(world, APPLICANT, "Продолжить"),
-        lambda: queue_callback(world, APPLICANT, "Позже"),
         lambda: world.telegram.say(APPLICANT, "/language"),
         lambda: queue_callback(world, APPLICANT, "English"),
         lambda: world.telegram.say(APPLICANT, "/language"),
@@ -120,24 +119,18 @@ async def test_every_registration_step_is_idempotent(
     for step in steps:
         await _assert_redelivery_has_no_effect(world, step)
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, "Подать заявку", "Начать заново", "Да, начать заново", "Позже")
+    await world.presses(APPLICANT, "Подать заявку", "Удалить черновик", "Да")
     await world.says(APPLICANT, "/menu")
     await fill_application(world)
     world.clock.tick(minutes=1)  # stay within the limit of actions per minute
     for step in [
         lambda: queue_callback(world, APPLICANT, "Отправить"),
-        lambda: queue_callback(world, users.ORGANISER, "Задать вопрос"),
-        lambda: world.telegram.say(users.ORGANISER, "Где вы?"),
-        lambda: queue_callback(world, APPLICANT, "Ответить"),
-        lambda: world.telegram.say(APPLICANT, "В Бердске"),
-        lambda: queue_callback(world, users.ORGANISER, "Карточка заявки"),
-        lambda: queue_callback(world, users.ORGANISER, "Вернуть на доработку"),
+        lambda: queue_callback(world, users.ORGANISER, "Отклонить"),
         lambda: world.telegram.say(users.ORGANISER, "Исправьте адрес"),
-        lambda: queue_callback(world, APPLICANT, "Исправить"),
+        lambda: queue_callback(world, users.ORGANISER, "Отклонить заявку"),
+        lambda: queue_callback(world, APPLICANT, "Исправить заявку"),
         lambda: queue_callback(world, APPLICANT, "Адрес"),
         lambda: world.telegram.say(APPLICANT, "633000, г. Бердск"),
-        lambda: world.telegram.say(APPLICANT, "/menu"),
-        lambda: queue_callback(world, APPLICANT, "Продолжить"),
         lambda: queue_callback(world, APPLICANT, "Отправить"),
         lambda: queue_callback(world, users.SECOND_ORGANISER, "Принять"),
         lambda: world.telegram.say(APPLICANT, "/forget"),
@@ -174,17 +167,16 @@ async def test_double_tap_on_send_submits_once_and_shows_the_application(world: 
     queue_callback(world, APPLICANT, "Отправить", times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
-    assert "Заявка № 1: на проверке" in world.screen(APPLICANT)
+    assert "Заявка у организаторов" in world.screen(APPLICANT)
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
 
 
 @pytest.mark.parametrize(
     ("label", "expected"),
     [
-        ("Принять", "Итог: принята"),
-        ("Задать вопрос", "Что спросить у заявителя?"),
-        ("Вернуть на доработку", "Что исправить в заявке?"),
-        ("Отклонить", "Почему вы отклоняете заявку?"),
+        ("Принять", "Состояние: принята"),
+        ("Написать заявителю", "Что написать заявителю?"),
+        ("Отклонить", "Причина отказа"),
     ],
 )
 async def test_twenty_taps_on_a_decision_apply_it_once(
@@ -195,10 +187,10 @@ async def test_twenty_taps_on_a_decision_apply_it_once(
     queue_callback(world, users.ORGANISER, label, times=20)
     await world.settle()
     assert expected in world.screen(users.ORGANISER)
-    entries = await world.rows("SELECT COUNT(*) FROM journal")
-    assert entries == [(5 if label == "Принять" else 3,)]
-    welcomes = chat_transcript(world).count("Организация подтверждена")
-    assert welcomes == (1 if label == "Принять" else 0)
+    times = int(label == "Принять")
+    assert await world.rows("SELECT COUNT(*) FROM organisations") == [(times,)]
+    assert await world.rows("SELECT COUNT(*) FROM listings") == [(times,)]
+    assert chat_transcript(world).count("Заявка принята") == times
 
 
 @pytest.mark.parametrize("label", ["Согласен(на)", "Не согласен(на)"])
@@ -212,14 +204,14 @@ async def test_double_tap_on_consent_is_applied_once(world: World, label: str) -
 
 
 async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:
-    await fill_application_until(world, "cluster_role")
+    await fill_application_until(world, "role")
     queue_callback(world, APPLICANT, "Поставщик", times=2)
     await world.settle()
-    assert "Шаг 6" in world.screen(APPLICANT)
+    assert "Ваши ФИО" in world.screen(APPLICANT)
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
     queue_callback(world, APPLICANT, "Назад", times=2)
     await world.settle()
-    assert "Шаг 5" in world.screen(APPLICANT)
+    assert "Роль организации" in world.screen(APPLICANT)
 
 
 async def test_double_taps_on_handover_and_erasure_are_applied_once(
@@ -228,17 +220,12 @@ async def test_double_taps_on_handover_and_erasure_are_applied_once(
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
     await add_colleague(world, users.participant(2))
-    await world.presses(APPLICANT, "Принять")
     await world.says(APPLICANT, "/organisation")
-    await world.presses(APPLICANT, "Представители", "Игорь Напарник", "Передать роль")
-    queue_callback(world, APPLICANT, "Да, предложить роль", times=2)
+    await world.presses(APPLICANT, "Напарник", "Изменить", "Роль", "Основной")
+    queue_callback(world, APPLICANT, "Сохранить", times=2)
     await world.settle()
-    assert "Роль уже предложена" in world.alert(APPLICANT)
-    queue_callback(world, users.COLLEAGUE, "Стать основным", times=2)
-    await world.settle()
-    assert "больше не действует" in world.alert(users.COLLEAGUE)
-    voting = await world.rows("SELECT person_id FROM listings WHERE is_voting = 1")
-    assert len(voting) == 1
+    roles = await world.rows("SELECT role FROM current_listings ORDER BY id")
+    assert roles == [("representative",), ("main",)]
     await world.says(APPLICANT, "/forget")
     queue_callback(world, APPLICANT, "Да, стереть", times=2)
     await world.settle()
@@ -254,22 +241,16 @@ async def test_simultaneous_applications_with_one_inn_are_both_submitted(world: 
         queue_callback(world, person, "Отправить")
     await world.settle()
     for person in (APPLICANT, users.COLLEAGUE):
-        assert "Заявка отправлена на проверку: ООО «Обь-Имплант»" in world.screen(person)
-    assert "с этим ИНН ждёт ещё заявка № 1" in world.screen(users.ORGANISER)
+        assert "Заявка у организаторов" in world.screen(person)
+    assert await world.rows("SELECT status FROM applications") == [("pending",)] * 2
 
 
-async def test_inn_registered_during_the_form_offers_joining(
-    world: World,
-) -> None:
+async def test_organisation_added_during_the_form_is_shown_to_staff(world: World) -> None:
     await register_organisers(world)
     await fill_application(world, person=users.COLLEAGUE)
     await admit_organisation(world, users.participant(2))
-    answer = await world.presses(users.COLLEAGUE, "Отправить")
-    assert "ИНН 5499000025 уже в кластере" in answer
-    assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
-    assert "Стать представителем" in world.labels(users.COLLEAGUE)
-    review = await world.presses(users.COLLEAGUE, "Представитель нам неизвестен")
-    assert "Проверьте ответы" in review, "nothing of the form is lost"
+    assert "Заявка у организаторов" in await world.presses(users.COLLEAGUE, "Отправить")
+    assert "Эта организация уже есть" in world.screen(users.ORGANISER)
 
 
 async def test_out_of_order_updates_are_all_processed(world: World) -> None:

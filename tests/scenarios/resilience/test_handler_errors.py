@@ -69,8 +69,8 @@ async def test_callback_error_rolls_back_and_is_reported(world: World, log: io.S
     error_text = world.alert(users.ORGANISER)
     assert "Не получилось: у нас ошибка. Ничего не изменилось и не потеряно" in error_text
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(0,)]
-    assert await world.rows("SELECT status FROM applications") == [("sent",)]
-    assert "подтверждена" not in world.screen(APPLICANT)
+    assert await world.rows("SELECT status FROM applications") == [("pending",)]
+    assert "Заявка принята" not in world.screen(APPLICANT)
     notice = world.screen(users.SECOND_ORGANISER)
     assert f"Ошибка в боте, код {parse_error_code(error_text)}" in notice
     assert "KeyError" in notice

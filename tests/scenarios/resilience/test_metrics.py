@@ -19,13 +19,13 @@ from prometheus_client import generate_latest
 from bot.admin.backups import new_backup_path
 from bot.app import build_app
 from bot.metrics import Metrics
+from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from bot.version import VERSION
 from storage.outbox import Priority
 from tests.support import users
 from tests.support.paths import ROOT
 from tests.support.running_workers import RunningWorkers, queue_message
-from tests.support.steps.people import register_organisers
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World, make_settings
 
@@ -42,7 +42,9 @@ def metrics(monkeypatch: pytest.MonkeyPatch) -> Metrics:
 
 @pytest.fixture
 async def cluster(world: World) -> World:
-    await register_organisers(world)
+    # No cached step: the world that records one would remove the shared gauges as it closes.
+    for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
+        await start_and_consent(world, organiser)
     world.clock.tick(hours=3)  # their live cards expire
     return world
 
