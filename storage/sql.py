@@ -209,11 +209,3 @@ def _column_converters(
 
 def _raise_unsupported_type(value: object) -> object:
     raise TypeError(f"unsupported field annotation for a column of type {type(value).__name__}")
-
-
-def row_to_dict(row: Any) -> dict[str, object]:  # noqa: ANN401 - a database row
-    """Return a row as a dict, with the columns `at` and `*_at` converted to datetimes."""
-    return {
-        name: from_micros(row[name]) if name == "at" or name.endswith("_at") else row[name]
-        for name in row.keys()  # noqa: SIM118 - iterating over a row yields values
-    }

@@ -146,10 +146,6 @@ class Authority:
     valid_until: date | None = None
     scan: str | None = None
 
-    @property
-    def is_head(self) -> bool:
-        return self.basis in {Basis.HEAD, Basis.SELF}
-
 
 @dataclass(frozen=True)
 class ListingDetails:

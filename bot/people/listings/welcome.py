@@ -164,7 +164,7 @@ def _welcome_screen(
     names: dict[int, str],
     tasks: Mapping[int, list[Task]],
 ) -> Screen:
-    """Lead to the emailed code, and to what their organisations were asked before they were listed."""
+    """Lead to the emailed code, and to what their organisations have already been asked."""
     app = context.app
     places = tuple(
         Text.of("welcome-place", organisation=names[each.organisation_id], role=str(each.role))

@@ -20,8 +20,6 @@ PROFILE_FIELDS = ("specialisation", "offers", "needs", "address")
 """What an organisation's own representatives may edit."""
 STATUS, REASON = "organisation_status", "organisation_reason"
 
-NEEDS_FORM = questions.single_question_form("needs", paragraph_parser(rules.MAX_NEEDS_CHARS))
-
 _parse_short_name = name_parser(100)
 
 

@@ -57,8 +57,6 @@ LEGAL_FORMS = (
 
 
 ORGANISATION_DEACTIVATED_JOB = "organisation: out"
-EMPTY_ANSWERS = frozenset({"-", "–", "—", "нет", "no", "none"})
-"""Answers that stand for an empty field."""
 MAX_NEEDS_CHARS = 500
 
 _ABBREVIATIONS = frozenset(

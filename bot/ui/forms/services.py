@@ -344,9 +344,8 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
         request.store.drafts.record_submission(request.actor.id, draft, request.now)
     if opened_another_form:
         return result
-    if route.offers_unfinished_draft:
-        return offer_unfinished_draft(request, result)
-    return _offer_interrupted_draft(request, result)
+    offer = offer_unfinished_draft if route.offers_unfinished_draft else _offer_interrupted_draft
+    return offer(request, result)
 
 
 def _offer_interrupted_draft(request: Request, response: Screen) -> Screen:

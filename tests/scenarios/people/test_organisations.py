@@ -1,4 +1,4 @@
-"""Staff add, correct, delete and merge organisations at once, and members can read what was done."""
+"""Staff add, correct, delete and merge organisations at once; members can read what was done."""
 
 from __future__ import annotations
 

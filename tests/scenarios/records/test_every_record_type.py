@@ -42,7 +42,7 @@ from tests.support.world import World
 FIXED_FIELDS: dict[str, str] = {}
 """Question key -> the product's rule by which no state of the record lets it be edited."""
 REPLACING_FIELDS = {"listing_email", "listing_holder"}
-"""Another address ends a listing and opens a new one: see tests/scenarios/people/test_listings.py."""
+"""Another address ends a listing and opens a new one: see people/test_listings.py."""
 
 MEMBER, OTHER_MEMBER, *_ = MEMBERS
 IS_DELETED = "Эта запись удалена"

@@ -81,7 +81,7 @@ def organisation_details(participant: DemoParticipant) -> OrganisationDetails:
 
 
 async def as_organiser(world: World, work: Callable[[Request], T]) -> T:
-    """Call the product's services as the first organiser, or as nobody before they start the bot."""
+    """Call services as the first organiser, or as nobody before they start the bot."""
 
     def unit(store: Store) -> T:
         address, now, app = telegram_address(users.ORGANISER), world.clock.now(), world.app.context
@@ -154,7 +154,7 @@ async def list_by_email(
     role: ListingRole | None = None,
     phone: str | None = None,
 ) -> int:
-    """List somebody who has never signed in, adding the organisation if it is new; return its id."""
+    """List somebody who has never signed in, adding the organisation if new; return its id."""
 
     def work(request: Request) -> int:
         details = OrganisationDetails(full_name=organisation, short_name=organisation)
@@ -170,7 +170,7 @@ async def list_by_email(
 async def change_status(
     world: World, name: str, status: OrganisationStatus, reason: str = ""
 ) -> None:
-    """Change the status of the organisation whose short name contains `name`, and send the notice."""
+    """Change the status of the organisation whose short name contains `name`, and tell it."""
 
     def work(request: Request) -> None:
         [organisation] = [
