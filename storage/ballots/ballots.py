@@ -345,10 +345,6 @@ class BallotRepository(Repository):
         ballot_id: int | None = self._sql.value("find_ballot_id_by_number", number=number)
         return ballot_id
 
-    def has_any_opened(self) -> bool:
-        """Return whether the cluster's first formal ballot has opened."""
-        return self.next_number() > 1
-
     def list_roll_changes(self, ballot_id: int) -> list[RollChange]:
         """Compare an opened ballot's voters with those of the previous one; [] for the first."""
         previous_id = self._sql.value("find_previous_ballot_id", id=ballot_id)

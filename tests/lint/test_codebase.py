@@ -142,7 +142,7 @@ def referenced_message_keys() -> Iterator[tuple[str, bool]]:
             if (
                 isinstance(node, ast.Call)
                 and node.args
-                and callee_name(node) in {"Text", "Refusal", "notice_screen"}
+                and callee_name(node) in {"Text", "Refusal"}
             ):
                 yield from keys_in_expression(node.args[0])
 

@@ -77,11 +77,5 @@ def languages_screen() -> Screen:
     )
 
 
-def notice_screen(key: str, /, *buttons: Button, **values: object) -> Screen:
-    """Show the message `key` as a heading, then `<key>-body`, `buttons` and the menu button."""
-    heading = Heading(Text(key, values))
-    return screen(heading, Text(f"{key}-body", values), buttons=[*buttons, menu_button()])
-
-
 def menu_button() -> Button:
     return Button(Text("menu-button"), callbacks.ShowMenu()).as_back()
