@@ -115,7 +115,7 @@ async def test_session_works_through_any_worker_and_outlives_the_owner(
     cookie = await sign_in(workers, client, other)
     for url in (owner, other):
         assert (await client.get(f"{url}/?a=%D1%8F+b", headers=cookie)).status_code == 200
-    too_large = await client.post(f"{other}/press", data={"data": "x" * 5_000_000})
+    too_large = await client.post(f"{other}/press", data={"data": "x" * 5_000_000}, headers=cookie)
     assert too_large.status_code == 413
 
     workers.processes[await workers.wait_for_owner()].terminate()
