@@ -178,17 +178,14 @@ async def press(world: World, person: int, *keys: str) -> None:
     await world.presses(person, *(button_label(world, key) for key in keys))
 
 
-async def capture_invitations(world: World, camera: Camera) -> list[int]:
-    """Import and welcome six participants; return the Telegram ids of the four who join."""
+async def import_participants(world: World) -> list[int]:
+    """Import six participants; return the Telegram ids of the four who join."""
     texts, participants = MEETING_TEXTS[world.language], demo.load_participants(world.language)[:6]
     await demo.start_and_consent(world, ORGANISER)
     rows = [(p.short_name, p.name, p.head_position, p.phone, p.email) for p in participants]
     table = "\n".join(";".join(row) for row in (texts.header, *rows))
     await upload_spreadsheet(world, table.encode(), person=ORGANISER, name="participants.csv")
-    await camera.message("import", ORGANISER)
-    await press(world, ORGANISER, "import-confirm", "not-joined")
-    await camera.message("invitations", ORGANISER)
-    await world.presses(ORGANISER, world.labels(ORGANISER)[0])
+    await press(world, ORGANISER, "import-confirm")
     for participant in participants[:4]:
         await demo.start_and_consent(world, participant.person)
         await press(world, participant.person, "menu-on-the-list")
@@ -199,7 +196,7 @@ async def capture_invitations(world: World, camera: Camera) -> list[int]:
 
 async def capture_first_meeting(world: World, camera: Camera) -> None:
     """Follow "Your first meeting" in the organiser's guide."""
-    texts, members = MEETING_TEXTS[world.language], await capture_invitations(world, camera)
+    texts, members = MEETING_TEXTS[world.language], await import_participants(world)
 
     async def open_meeting(person: int) -> None:
         await world.says(person, "/meetings")
@@ -214,9 +211,6 @@ async def capture_first_meeting(world: World, camera: Camera) -> None:
     await camera.message("notice", members[0])
     await camera.page("website", members[0], "/", width=PHONE_WIDTH_PX, height=700)
     await world.all_press_keys(members[:3], "meeting-answer-in_person")
-    await open_meeting(ORGANISER)
-    await press(world, ORGANISER, "pending-button")
-    await camera.message("rsvps", ORGANISER)
 
     world.clock.current_time = CHECK_IN_TIME
     await open_meeting(ORGANISER)
@@ -224,7 +218,6 @@ async def capture_first_meeting(world: World, camera: Camera) -> None:
     for member in members:
         await open_meeting(member)
         await press(world, member, "attendance-here-in_person")
-    await camera.page("check-in", ORGANISER, "/meetings/1/check-in")
 
     world.clock.tick(minutes=40)
     await open_meeting(ORGANISER)
@@ -240,12 +233,11 @@ async def capture_first_meeting(world: World, camera: Camera) -> None:
 
 
 async def capture_demo(world: World, camera: Camera) -> None:
-    """Save the demo cluster's open ballot, a member's dashboard and the map of links."""
+    """Save the demo cluster's open ballot and the map of links."""
     await world.settle()  # the Monday digest would otherwise be the newest message
     open_hint(world.telegram, list_hints(is_empty=False)["vote"])
     await world.settle()
     await camera.message("vote", UNDECIDED_VOTER)
-    await camera.page("dashboard", UNDECIDED_VOTER, "/", height=960)
     await camera.page("map", UNDECIDED_VOTER, "/connectedness", selector="main img")
 
 
