@@ -85,7 +85,6 @@ async def create_cluster(folder: Path, organisations: int) -> Path:
             into, select = statement.split("SELECT", 1)
             values = {"count": organisations, "first": FIRST_ACCOUNT}
             connection.execute(f"{into} {SEQUENCE_SQL} SELECT {select}", values)
-        connection.execute("DELETE FROM changed_cards")  # skip search indexing
     database = await open_database(path)
     try:
         await database.transaction(_open_ballot)
