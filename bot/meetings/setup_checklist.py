@@ -21,7 +21,7 @@ def show_checklist(request: Request, callback: ShowChecklist) -> Screen:
             been called. Never before somebody has joined.
     """
     store = request.store
-    total = len(store.meetings.list_seats())
+    total = store.meetings.count_seats()
     joined = store.meetings.count_joined_organisations()
     have_most_joined = 2 * joined > total
     has_meeting = bool(store.meetings.list_ids())

@@ -71,6 +71,9 @@ class MeetingRepository(Repository):
     def list_agenda(self, meeting_id: int) -> list[AgendaItem]:
         return self._sql.list_of("list_agenda_items", AgendaItem, meeting_id=meeting_id)
 
+    def count_seats(self) -> int:
+        return int(self._sql.value("count_seats"))
+
     def count_joined_organisations(self) -> int:
         """Count the participants for which somebody has signed in."""
         return int(self._sql.value("count_joined_organisations"))

@@ -133,6 +133,11 @@ FROM people p LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'emai
 WHERE COALESCE(p.name, e.address) IS NOT NULL AND NOT EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id)
 ORDER BY p.id LIMIT 10000;
 
+-- name: count_seats$
+-- The participants, with or without a vote.
+-- Full scan: it counts every participant.
+SELECT COUNT(*) FROM organisations WHERE status <> 'former';
+
 -- name: count_joined_organisations$
 -- The participants for which somebody has signed in.
 -- Full scan: it reads every participant.

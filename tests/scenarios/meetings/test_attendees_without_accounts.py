@@ -173,7 +173,7 @@ async def test_secretary_who_represents_nobody_runs_the_meeting(alone: World) ->
     await walk_chat(alone, ORGANISER, CLOSE_BALLOT)
     await walk_chat(alone, CLERK, CLOSE_MEETING)
     await wait_a_working_day(alone)
-    minutes = await walk_chat(alone, CLERK, *APPROVAL_STEPS)
+    minutes = await walk_chat(alone, ORGANISER, *APPROVAL_STEPS)
     assert [line for line in (*ATTENDANCE, *DECISION) if line not in minutes] == []
 
 

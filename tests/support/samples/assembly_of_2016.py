@@ -28,6 +28,8 @@ ONLINE = {5, 9, 17, 22}
 DECLINED = {8, 16}
 NON_RESPONDERS = {12, 21}
 ABSENT = DECLINED | NON_RESPONDERS
+LAST_NUMBER = 25
+"""Demo organisations with higher numbers are not in the records of 2016."""
 BALLOTS_FILE = FIXTURES / "ballots_of_2016.json"
 RSVP_LABELS = {"in_person": "Буду очно", "online": "Буду онлайн", "declined": "Не смогу"}
 THRESHOLD_LABELS = {"participating": "Большинство", "eligible": "Две трети от всех"}
@@ -129,8 +131,8 @@ LEGAL_FORM_BALLOT = load_ballot("ballot-03")
 
 
 def members() -> list[DemoParticipant]:
-    """Return the confirmed demo organisations: 20 voting members and 3 observers."""
-    return [p for p in load_participants() if p.status == "confirmed"]
+    """Return the demo organisations of 2016: 20 voting members and 3 observers."""
+    return [p for p in load_participants() if p.status == "confirmed" and p.number <= LAST_NUMBER]
 
 
 def rsvp_of(participant: DemoParticipant) -> str | None:
