@@ -86,10 +86,6 @@ class DraftRepository(Repository):
         self._sql.change("delete_form_draft", person_id=person_id, **_key_params(draft))
         self._sql.change("reopen_interrupted_draft", person_id=person_id)
 
-    def delete_with_outsider_files(self, *, before: datetime) -> None:
-        """Delete outsiders' drafts that hold a file and have not changed since `before`."""
-        self._sql.change("delete_drafts_with_outsider_files", before=before)
-
     def find_text_target(self, person_id: int) -> str:
         """Return the encoded `TextInput.target` of the person's last chat screen, or ""."""
         return str(self._sql.value("find_text_target", person_id=person_id))

@@ -15,7 +15,6 @@ ALL_OUTSIDERS_BYTES = 1024 * 1024 * 1024
 """Held at any one time. Anybody can create accounts, so a quota for each is not enough."""
 
 QUOTA_WINDOW = timedelta(days=1)
-ABANDONED_DRAFT_TTL = timedelta(days=90)
 
 
 def remaining_bytes(
@@ -37,7 +36,7 @@ def remaining_bytes(
 
 
 def purge_outsider_files(store: Store, now: datetime) -> None:
-    """Delete outsiders' abandoned drafts with files, then the files that nothing refers to.
+    """Delete outsiders' files that nothing refers to.
 
     The files of somebody who has since got a role stop counting as an outsider's and are kept.
     """
@@ -45,5 +44,4 @@ def purge_outsider_files(store: Store, now: datetime) -> None:
         identities = store.people.list_identities(owner_id)
         if not all(is_outsider(store, Address(each.channel, each.address)) for each in identities):
             store.files.clear_outsider_flag(owner_id)
-    store.drafts.delete_with_outsider_files(before=now - ABANDONED_DRAFT_TTL)
     store.files.delete_unused_from_outsiders(before=now - QUOTA_WINDOW)

@@ -57,14 +57,6 @@ DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0 AND interruption_
 -- Delete a draft in any state.
 DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
--- name: delete_drafts_with_outsider_files!
--- Abandoned drafts would otherwise use up the outsiders' shared file limit for ever.
--- Full scan: hourly; a few drafts for each person.
-DELETE FROM drafts WHERE changed_at <= :before AND EXISTS (
-    SELECT 1 FROM files f
-    WHERE f.owner_id = drafts.person_id AND f.is_from_outsider = 1 AND drafts.answers LIKE '%' || f.reference || '%'
-);
-
 -- name: list_drafts_for_person
 -- The open draft, then the most recently changed first.
 SELECT form, subject, step, answers, version, messages, initial_answers, changed_at FROM drafts WHERE person_id = :person_id
