@@ -6,17 +6,13 @@ from collections.abc import AsyncIterator
 
 import pytest
 
-from bot.sandbox.demo.cluster import start_and_consent
+from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
-from tests.support.steps.application_form import (
-    application_answers,
-    chat_transcript,
-    current_question,
-    fill_application,
-)
+from tests.support.steps.application_form import fill_application
 from tests.support.steps.people import (
-    admit_organisation,
     add_colleague,
+    admit_organisation,
+    open_organisation,
     register_organisers,
     submit_application,
 )
@@ -67,29 +63,28 @@ async def counting(world: World) -> AsyncIterator[CallCountingWorld]:
     assert counted.peak_calls
 
 
-async def test_registration_with_buttons_and_a_shared_contact(counting: CallCountingWorld) -> None:
-    await register_organisers(counting)
-    await admit_organisation(counting, users.participant(1))
-    await add_colleague(counting, users.participant(1))
-    await counting.presses(APPLICANT, "Принять")
-    await counting.presses(users.COLLEAGUE, "Моя организация", "История", "Назад", "Представители")
-
-
-async def test_typed_registration_with_a_power_of_attorney_scan(
-    counting: CallCountingWorld,
-) -> None:
+async def test_application_with_buttons_and_a_shared_contact(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await start_and_consent(counting, APPLICANT)
     await counting.presses(APPLICANT, "Подать заявку")
-    answers = application_answers(users.participant(2)) | {"position": "Главный инженер"}
-    while (step := await current_question(counting, APPLICANT)) != "scan":
-        await counting.says(APPLICANT, answers[step])
-    await counting.sends_file(APPLICANT, "scan.pdf", b"%PDF", mime="application/pdf")
-    await counting.says(APPLICANT, answers["phone"], answers["email"])
-    await counting.presses(APPLICANT, "Отправить", "Карточка заявки", "Меню")
+    await counting.says(APPLICANT, requisites_text(users.participant(2)))
+    await counting.presses(APPLICANT, "Поставщик")
+    await counting.says(APPLICANT, "Борис Заречный, директор")
+    await counting.shares_contact(APPLICANT, "73830000002")
+    await counting.presses(APPLICANT, "Отправить заявку", "Открыть заявку", "Меню")
     await counting.says(users.ORGANISER, "/applications")
-    await counting.presses(users.ORGANISER, "№ 1", "Скан доверенности", "Карточка заявки")
-    await counting.presses(users.ORGANISER, "Все заявки", "№ 1", "Принять")
+    await counting.presses(users.ORGANISER, "Имплант", "Принять")
+
+
+async def test_changing_the_people_of_an_organisation(counting: CallCountingWorld) -> None:
+    participant = users.participant(2)
+    await register_organisers(counting)
+    await admit_organisation(counting, participant)
+    await add_colleague(counting, participant)
+    await open_organisation(counting, participant.short_name, "Напарник", "Сделать основным")
+    await open_organisation(counting, participant.short_name, "Добавить человека")
+    await counting.says(users.ORGANISER, "Ким Олег, kim@example.org")
+    await counting.presses(users.ORGANISER, "Добавить", "Приглашение")
 
 
 async def test_invalid_answers_going_back_and_cancelling(counting: CallCountingWorld) -> None:
@@ -108,20 +103,17 @@ async def test_invalid_answers_going_back_and_cancelling(counting: CallCountingW
     await counting.says(APPLICANT, "ещё что-нибудь", "/cancel", "вне анкеты", "/nonsense")
 
 
-async def test_application_question_return_and_withdrawal(counting: CallCountingWorld) -> None:
+async def test_application_question_refusal_and_withdrawal(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await submit_application(counting, users.participant(2))
-    await counting.presses(users.ORGANISER, "Задать вопрос")
+    await counting.presses(users.ORGANISER, "Написать заявителю")
     await counting.says(users.ORGANISER, "Где ваш участок?")
-    await counting.presses(APPLICANT, "Ответить")
-    await counting.says(APPLICANT, "В Бердске")
-    await counting.presses(users.ORGANISER, "Карточка заявки", "Вернуть на доработку")
-    await counting.says(users.ORGANISER, "Адрес")
-    await counting.presses(APPLICANT, "Исправить", "Исправить", "Адрес")
+    await counting.presses(users.ORGANISER, "Отклонить")
+    await counting.says(users.ORGANISER, "Нет адреса")
+    await counting.presses(users.ORGANISER, "Отклонить заявку")
+    await counting.presses(APPLICANT, "Исправить заявку", "Исправить", "Адрес")
     await counting.says(APPLICANT, "630001, г. Новосибирск")
-    await counting.presses(
-        APPLICANT, "Отправить", "Карточка заявки", "Отозвать заявку", "Да, отозвать"
-    )
+    await counting.presses(APPLICANT, "Отправить заявку", "Открыть заявку", "Отозвать заявку")
     await counting.presses(users.ORGANISER, "Принять")
 
 
@@ -136,30 +128,15 @@ async def test_organisers_languages_and_personal_data(counting: CallCountingWorl
     await counting.presses(users.STRANGER, "Да, стереть")
 
 
-async def test_longest_application_card_needs_one_extra_call(counting: CallCountingWorld) -> None:
+async def test_longest_application_card_needs_no_extra_call(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
-    longest_answers = {
-        "full_name": "Кооператив " + "Ыж" * 144,
-        "short_name": "Щука" * 25,
-        "legal_form": "Другая",
-        "specialisation": "Жуки" * 50 + "\n" + "Юг" * 250,
-        "address": "Эхом" * 75,
-        "name": "Яков" * 25,
-        "position": "Председатель правления " + "Ширь" * 19,
-    }
-    await fill_application(counting, **longest_answers)
-    await counting.presses(APPLICANT, "Отправить")
-    await counting.presses(users.ORGANISER, "Задать вопрос")
-    await counting.says(users.ORGANISER, "В" * 1000)
-    await counting.presses(APPLICANT, "Ответить")
-    await counting.says(APPLICANT, "О" * 1000)
-    counting.call_limit = 3
-    await counting.presses(users.ORGANISER, "Карточка заявки")
-    first_part, _ = counting.messages(users.ORGANISER)[-2:]
-    assert "О" * 1000 in first_part["text"]
+    name = "Яков" * 18 + ", председатель правления"
+    await fill_application(counting, organisation="Щука" * 25, name=name)
+    await counting.presses(APPLICANT, "Исправить", "Адрес")
+    await counting.says(APPLICANT, "Эхом" * 75)
+    await counting.presses(APPLICANT, "Отправить заявку")
     await counting.presses(users.ORGANISER, "Отклонить")
-    counting.call_limit = 2
-    await counting.says(users.ORGANISER, "Р" * 1000)
-    assert "Р" * 1000 in counting.screen(users.ORGANISER)
-    await counting.says(APPLICANT, "/organisation")
-    assert "Предложения: " + "Юг" * 250 in chat_transcript(counting)
+    await counting.says(users.ORGANISER, "Нет" * 333)
+    card = await counting.presses(users.ORGANISER, "Отклонить заявку")
+    assert "Эхом" * 75 in card
+    assert "Нет" * 333 in card

@@ -88,11 +88,11 @@ async def test_reply_waiting_for_a_busy_group_does_not_delay_the_private_chat(
 async def test_group_messages_do_not_answer_open_forms(world: World, group: int) -> None:
     await world.presses(users.ORGANISER, "Отклонить")
     await fill_application_until(
-        world, "ogrn", person=users.STRANGER, participant=users.participant(3)
+        world, "inn", person=users.STRANGER, participant=users.participant(3)
     )
     before = await dump_tables(world)
     for person in (users.ORGANISER, users.STRANGER):
-        for text in ("не годится", "@veche_sandbox_bot 1165499000017", "Отмена"):
+        for text in ("не годится", "@veche_sandbox_bot 5499000018", "Отмена"):
             assert await send_to_group(world, group, person, text) == []
     assert await dump_tables(world) == before
 

@@ -3,18 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from functools import partial
 from pathlib import Path
 
 import pytest
 
-from bot.address import Address
 from bot.channels.web.limits import MAX_UPLOAD_BYTES
 from bot.channels.web.sessions import MAX_FORM_BYTES
 from bot.core import file_quota
 from tests.support import users
-from tests.support.steps.application_form import current_question, fill_application_until
 from tests.support.steps.emails import link_email
-from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.people import admit_organisation, open_organisation, register_organisers
+from tests.support.steps.records import announce
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite
 from tests.support.world import World, make_settings
 
@@ -36,12 +36,18 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 
 @pytest.fixture
 async def anna(world: World) -> WebClient:
-    """Anna's browser at the step that asks for a scan of her power of attorney."""
-    await fill_application_until(world, "scan")
-    await link_email(world, ANNA, "anna@x.example")
+    """Anna's browser at the form of her listing, with a power of attorney that lacks its scan."""
+    await admit_organisation(world, users.participant(2))
+    await link_email(world, ANNA, "anna@x.example", is_only_channel=False)
     anna = await WebSite(world).new_client().logs_in("anna@x.example")
-    await anna.presses("Продолжить")
+    await edit_own_listing(anna)
     return anna
+
+
+async def edit_own_listing(anna: WebClient) -> None:
+    await anna.opens("/people/1")
+    await anna.presses("Изменить")
+    anna.input_form.fields.update(listing_power="yes", listing_power_date="2026-01-12")
 
 
 async def test_scan_is_deleted_when_its_sender_is_erased(world: World, anna: WebClient) -> None:
@@ -60,7 +66,7 @@ async def test_upload_may_exceed_the_form_limit(world: World, anna: WebClient) -
 
 
 async def test_upload_over_its_own_limit_is_rejected(anna: WebClient) -> None:
-    files = {"scan-file": ("scan.pdf", b" " * MAX_UPLOAD_BYTES)}
+    files = {"listing_power_scan-file": ("scan.pdf", b" " * MAX_UPLOAD_BYTES)}
     response = await anna.client.post(
         anna.input_form.action, data=anna.input_form.fields, files=files
     )
@@ -83,10 +89,6 @@ async def test_unexpected_upload_is_not_stored(world: World) -> None:
     assert await world.rows(FILE_NAMES_QUERY) == []
 
 
-async def send_scan(world: World, name: str, person: int = ANNA) -> str:
-    return await world.sends_file(person, name, SCAN + name.encode(), mime="application/pdf")
-
-
 async def purge_after(world: World, *, days: int) -> list[object]:
     """Run the cleanup some days later and return the names of the remaining files."""
     await world.app.file_fetcher.download_pending()
@@ -96,55 +98,38 @@ async def purge_after(world: World, *, days: int) -> list[object]:
     return [name for (name,) in await world.rows(FILE_NAMES_QUERY)]
 
 
+async def test_channels_share_a_quota_that_lasts_a_day(
+    world: World, anna: WebClient, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(file_quota, "DAILY_BYTES", 150)
+    await anna.attaches("first.pdf", content=SCAN)
+    await edit_own_listing(anna)
+    assert OVER_QUOTA in await anna.attaches("page.pdf", content=SCAN)
+    await open_organisation(world, "Имплант", users.participant(2).name, person=ANNA)
+    await world.presses(ANNA, "Изменить")
+    if "Продолжить" in world.labels(ANNA):
+        await world.presses(ANNA, "Продолжить")
+    await world.presses(ANNA, "Скан")
+    send_scan = partial(world.sends_file, ANNA, "chat.pdf", SCAN + b"2", mime="application/pdf")
+    assert OVER_QUOTA in await send_scan()
+    assert await purge_after(world, days=2) == ["first.pdf"]
+    assert OVER_QUOTA not in await send_scan()
+
+
 @pytest.mark.parametrize("limit", ["OUTSIDER_DAILY_BYTES", "ALL_OUTSIDERS_BYTES"])
-async def test_channels_share_a_quota_and_the_scan_can_be_skipped(
+async def test_limits_for_outsiders_spare_people_with_a_role(
     world: World, anna: WebClient, monkeypatch: pytest.MonkeyPatch, limit: str
 ) -> None:
-    monkeypatch.setattr(file_quota, limit, 150)
-    await anna.attaches("wrong.bin", content=SCAN)
-    assert OVER_QUOTA in await anna.attaches("page.pdf", content=SCAN)
-    assert OVER_QUOTA in await send_scan(world, "chat.pdf")
-    await world.presses(ANNA, "Пропустить")
-    assert await current_question(world, ANNA) == "phone"
-    assert await purge_after(world, days=0) == ["wrong.bin"]
-    assert await purge_after(world, days=1) == []
-    assert world.app.file_store.contents.list_digests() == []
-
-
-async def test_shared_limit_survives_erasure_and_spares_people_with_a_role(
-    world: World, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(file_quota, "ALL_OUTSIDERS_BYTES", 150)
-    await fill_application_until(world, "scan")
-    await send_scan(world, "1.pdf")
-    await world.says(ANNA, "/forget")
-    await world.presses(ANNA, "Да, стереть")
-    await fill_application_until(world, "scan", person=users.STRANGER)
-    assert OVER_QUOTA in await send_scan(world, "2.pdf", users.STRANGER)
-    organiser = Address("telegram", str(users.ORGANISER))
-    remaining = await world.app.database.read(
-        lambda store: file_quota.remaining_bytes(store, organiser, world.clock.now())
-    )
-    assert remaining == file_quota.DAILY_BYTES
-    assert await purge_after(world, days=1) == []
-    assert OVER_QUOTA not in await send_scan(world, "2.pdf", users.STRANGER)
-
-
-async def test_scan_is_kept_as_long_as_its_draft(world: World) -> None:
-    await fill_application_until(world, "scan")
-    await send_scan(world, "replaced.pdf")
-    await world.says(ANNA, "Назад")
-    await send_scan(world, "final.pdf")
-    assert await purge_after(world, days=89) == ["final.pdf"]
-    assert await purge_after(world, days=1) == []
-    assert await world.rows("SELECT form FROM drafts") == []
+    monkeypatch.setattr(file_quota, limit, 0)
+    await anna.attaches("scan.pdf", content=SCAN)
+    assert await purge_after(world, days=400) == ["scan.pdf"]
 
 
 @pytest.mark.parametrize("kind", ["document", "photo"])
 @pytest.mark.parametrize(
     "statement",
     [
-        "UPDATE applications SET answers = '{\"scan\": \"' || :file || '\"}'",
+        "UPDATE listings SET power_scan = :file",
         "UPDATE outbox SET state = 'ready', finished_at = NULL, body = '[\"' || :file || '\"]'",
         pytest.param(
             "CREATE TABLE later_feature AS SELECT 'photo:other,' || :file || '-1' AS anything",
@@ -154,6 +139,7 @@ async def test_scan_is_kept_as_long_as_its_draft(world: World) -> None:
 )
 async def test_file_referred_to_anywhere_is_kept(world: World, statement: str, kind: str) -> None:
     await admit_organisation(world, users.participant(2))
+    await announce(world)
     await world.app.file_store.add("unused", b"unused", kind, is_from_outsider=True)
     reference = await world.app.file_store.add("used", SCAN, kind, is_from_outsider=True)
     await world.execute(statement, file=reference)
@@ -177,9 +163,7 @@ async def test_files_leave_the_shared_limit_when_their_owner_has_a_role(world: W
     assert await world.app.database.read(lambda store: store.files.count_outsider_bytes()) == 0
 
 
-async def test_tiny_files_use_up_an_outsiders_quota(
-    anna: WebClient, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr(file_quota, "OUTSIDER_DAILY_BYTES", 512 * 1024)
+async def test_tiny_files_use_up_a_quota(anna: WebClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(file_quota, "DAILY_BYTES", 512 * 1024)
     pages = [await anna.attaches(f"{number}.bin", content=b"x") for number in range(3)]
     assert [OVER_QUOTA in page for page in pages] == [False, False, True]

@@ -289,6 +289,21 @@ async def test_fourth_application_of_a_day_stays_a_draft(cluster: World) -> None
     assert "№ 4" in await cluster.presses(APPLICANT, "Отправить заявку")
 
 
+async def test_daily_limit_on_applications_survives_erasure(cluster: World) -> None:
+    await submit_application(cluster, MAKER)
+    for _ in range(2):
+        await cluster.presses(APPLICANT, "Открыть заявку", "Отозвать заявку", "Исправить заявку")
+        await cluster.presses(APPLICANT, "Отправить заявку")
+    await cluster.says(APPLICANT, "/forget")
+    await cluster.presses(APPLICANT, "Да, стереть")
+    cluster.clock.tick(minutes=5)
+    await start_and_consent(cluster, APPLICANT)
+    await fill_application(cluster)
+    await cluster.presses(APPLICANT, "Отправить заявку")
+    assert "Суточный предел" in cluster.alert(APPLICANT)
+    assert await cluster.rows("SELECT id FROM applications WHERE status = 'pending'") == []
+
+
 async def test_answers_of_closed_applications_are_erased_after_thirty_days(cluster: World) -> None:
     await submit_application(cluster, users.participant(3), person=STRANGER)
     await submit_application(cluster, users.participant(4), person=COLLEAGUE)

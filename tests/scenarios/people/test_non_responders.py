@@ -21,8 +21,6 @@ from tests.support.steps.meetings import (
 )
 from tests.support.steps.people import (
     download_personal_data,
-    register_organisers,
-    submit_application,
 )
 from tests.support.world import World
 
@@ -210,27 +208,6 @@ async def test_overdue_milestone_status_can_be_recorded_by_phone(world: World) -
     assert "выполнение ждёт подтверждения" not in world.screen(roadmap.HEAD)
     assert "со слов ответственного, по телефону" in await world.presses(roadmap.HEAD, "История")
     await assert_callbacks_refused(world, roadmap.HEAD, "so:r:0:0", "sa:r:0:4:done")
-
-
-async def test_applicants_can_be_reminded_but_not_answered_for(
-    world: World,
-) -> None:
-    await register_organisers(world)
-    await submit_application(world, users.participant(2))
-    await world.presses(ORGANISER, "Задать вопрос")
-    await world.says(ORGANISER, "Кто подписал доверенность?")
-    await world.says(ORGANISER, "/applications")
-    listing = await world.presses(ORGANISER, "Ждём ответа заявителей")
-    assert "Заявка № 1, задан вопрос" in listing
-    assert "+7 " in listing
-    assert "Чтобы отметить ответ" not in listing
-    world.clock.tick(hours=1)
-    await world.presses(ORGANISER, "Напомнить: 1")
-    questions = [
-        m for m in world.messages(users.APPLICANT) if "Кто подписал доверенность?" in m["text"]
-    ]
-    assert len(questions) == 2
-    await assert_callbacks_refused(world, users.APPLICANT, "so:p:0:0", "sr:p:0")
 
 
 async def test_non_responder_list_in_english(cluster: World) -> None:

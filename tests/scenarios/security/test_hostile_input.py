@@ -205,11 +205,6 @@ SHORT_FORMS = {
         ORGANISER,
         ("/roadmap", "№ 1.", "Отменить веху"),
     ),
-    "exclusion": (
-        "text",
-        ORGANISER,
-        (f"/participants {ORGANISATION_NAME}", "Предложить исключить"),
-    ),
 }
 
 
@@ -229,7 +224,7 @@ async def test_hostile_input_does_not_submit_a_short_form(
 async def _snapshot(world: World) -> list[tuple[object, ...]]:
     rows = [
         await world.rows(f"SELECT * FROM {table}")
-        for table in ("meetings", "milestones", "milestone_reports", "announcements", "proposals")
+        for table in ("meetings", "milestones", "milestone_reports", "announcements")
     ]
     return [row for table in rows for row in table]
 

@@ -27,7 +27,7 @@ async def test_links_in_an_applicants_name_are_not_clickable(
 async def test_links_in_an_organisers_question_stay_clickable(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    await world.presses(users.ORGANISER, "Задать вопрос")
+    await world.presses(users.ORGANISER, "Написать заявителю")
     await world.says(users.ORGANISER, "Заполнили https://example.org/form?")
     question = world.messages(users.APPLICANT)[-1]
     assert "url" in {entity["type"] for entity in question["entities"]}

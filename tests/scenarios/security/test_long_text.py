@@ -29,16 +29,19 @@ async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
         browser = await WebSite(world).new_client().logs_in("vera@ministry.example")
         await browser.presses("Согласен(на)", "Подать заявку")
         for text in ("a" * 1_000_000, "я" * 1_000_000):
-            fields = browser.input_form.fields | {"inn": text}
+            fields = browser.input_form.fields | {"applicant_inn": text}
             assert TOO_LONG in (await browser.client.post("/forms/application", data=fields)).text
         assert TOO_LONG in await browser.writes(LONG_TEXT)
-        assert TOO_LONG in await browser.attaches("scan.pdf", address=LONG_TEXT)
+        assert TOO_LONG in await browser.fills(applicant_address=LONG_TEXT)
         assert TOO_LONG in await browser.opens(f"/c/start/{LONG_TEXT}")
         assert TOO_LONG in await browser.opens(f"/participants?q={LONG_TEXT}")
         await browser.opens("/forms/application")
-        values = {"address": "a" * 4094 + "\r\na", "inn": users.participant(9).inn}
+        values = {
+            "applicant_address": "a" * 4094 + "\r\na",
+            "applicant_inn": users.participant(9).inn,
+        }
         assert TOO_LONG not in await browser.fills(**values)
-        assert "inn" not in browser.errors
+        assert "applicant_inn" not in browser.errors
     finally:
         await world.app.close()
 

@@ -58,7 +58,7 @@ async def test_valid_form_answers_are_not_throttled(world: World) -> None:
     await fill_application(world)
     await world.presses(users.APPLICANT, "Исправить", "Адрес")
     await world.says(users.APPLICANT, "Бердск")
-    assert "отправлена" in await world.presses(users.APPLICANT, "Отправить")
+    assert "Заявка у организаторов" in await world.presses(users.APPLICANT, "Отправить заявку")
     assert WARNING not in chat_transcript(world)
 
 
@@ -71,7 +71,7 @@ async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
     world.clock.tick(seconds=4)
     await world.says(USER, "/menu")
     assert await world.presses(USER, "Продолжить") == prompt, "the first callback from a new screen"
-    assert "КПП" in await world.says(USER, users.participant(2).ogrn)
+    assert "Роль организации" in await world.says(USER, users.participant(2).short_name)
 
 
 async def test_repeated_invalid_answers_are_throttled(world: World) -> None:
@@ -79,7 +79,7 @@ async def test_repeated_invalid_answers_are_throttled(world: World) -> None:
     await world.presses(USER, "Подать заявку")
     before = len(world.messages(USER))
     for _ in range(60):
-        await world.says(USER, "не знаю")
+        await world.says(USER, "5499000019")
     answers = [m["text"] for m in world.messages(USER)[before:]]
     assert answers.count(WARNING) == 1
     assert len(answers) < 45
@@ -133,7 +133,7 @@ async def test_organiser_can_accept_many_applications_quickly(world: World) -> N
     await submit_applications(world, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13)
     await world.says(users.ORGANISER, *["/help"] * 15)
     for message in world.messages(users.ORGANISER):
-        if "Новая организация" in message["text"]:
+        if "Заявка №" in message["text"]:
             world.telegram.press_label(users.ORGANISER, message["message_id"], "Принять")
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(12,)]
