@@ -94,6 +94,13 @@ class ListingRepository(Repository):
     def mark_welcomed(self, person_ids: Collection[int], now: datetime) -> None:
         self._sql.change("mark_welcomed", ids=json.dumps(list(person_ids)), at=now)
 
+    def end_lapsed_meeting_roles(self, person_id: int, now: datetime) -> None:
+        """End the roles that the person lost on leaving the cluster.
+
+        Otherwise any main representative could make them a chair again by listing them.
+        """
+        self._sql.change("end_lapsed_meeting_roles", person_id=person_id, at=now)
+
     def move_tasks(self, source_id: int, target_id: int) -> None:
         """Give a person's open action items and roles at coming meetings to another."""
         self._sql.change("move_person_action_items", source_id=source_id, target_id=target_id)

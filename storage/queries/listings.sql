@@ -75,6 +75,12 @@ UPDATE people SET welcomed_at = :at WHERE id IN (SELECT CAST(value AS BIGINT) FR
 -- Only open ones.
 UPDATE action_items SET given_to = :target_id WHERE given_to = :source_id AND state = 'open';
 
+-- name: end_lapsed_meeting_roles!
+-- Those that need a higher access level than the person has now.
+UPDATE meeting_roles SET ended_at = :at
+WHERE person_id = :person_id AND ended_at IS NULL
+    AND min_level > (SELECT level FROM access_levels WHERE person_id = :person_id);
+
 -- name: move_person_meeting_roles!
 -- At meetings that are not over, unless the target has the same role there.
 UPDATE meeting_roles SET person_id = :target_id

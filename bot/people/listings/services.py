@@ -124,6 +124,19 @@ def add_listing(
     already listed there keeps their listing, with the higher role and any missing details.
     `details.name` and `details.email` are not used.
     """
+    context.store.listings.end_lapsed_meeting_roles(person_id, context.now)
+    return _add(context, organisation_id, person_id, role, details, shown_name=shown_name)
+
+
+def _add(
+    context: Context,
+    organisation_id: int,
+    person_id: int,
+    role: ListingRole | None,
+    details: ListingDetails,
+    *,
+    shown_name: str | None,
+) -> int:
     repository = context.store.listings
     colleagues = repository.list_for(organisation_id)
     role = role or rules.default_role(colleagues)
@@ -271,10 +284,12 @@ def replace_person(
 
 def move_listing(context: Context, listing: Listing, organisation_id: int, person_id: int) -> int:
     """End a listing without a message, and open the same one for another organisation or person."""
+    # Before the listing ends, so that somebody who moves with it keeps their roles.
+    context.store.listings.end_lapsed_meeting_roles(person_id, context.now)
     _end(context, listing)
     own_name = context.store.people.get(listing.person_id).name
     keeps_name = person_id == listing.person_id and listing.name != own_name
-    return add_listing(
+    return _add(
         context,
         organisation_id,
         person_id,
