@@ -36,6 +36,7 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.people import register_organisers
+from tests.support.users import STRANGER
 from tests.support.web_client import WebSite, find_emailed_code
 
 STRANGER_EMAIL = "nobody@example.org"
@@ -544,3 +545,34 @@ async def test_outsiders_attachments_count_against_the_shared_limit_and_are_kept
     await cluster.app.cleanup.purge_expired()
     assert await cluster.rows("SELECT COUNT(*) FROM inquiries") == [(2,)]
     assert await cluster.rows("SELECT is_from_outsider FROM files") == [(1,)]
+
+
+async def test_outsiders_shared_limit_survives_erasure(
+    cluster: EmailWorld, inbox: ImapInbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(file_quota, "ALL_OUTSIDERS_BYTES", 150)
+    await register_organisers(cluster)
+    for account, address in ((ANNA, ANNA_EMAIL), (STRANGER, STRANGER_EMAIL)):
+        await start_and_consent(cluster, account)
+        await link_email(cluster, account, address)
+    await inbox.deliver(with_file(make_email("Вопрос"), PDF))
+    await poll_inbox(cluster)
+    await cluster.says(ANNA, "/forget")
+    await cluster.presses(ANNA, "Да, стереть")
+    await inbox.deliver(with_file(make_email("Ещё вопрос", sender=STRANGER_EMAIL), PDF))
+    await poll_inbox(cluster)
+    assert "не прошли проверку файлы: Скан.pdf" in cluster.screen(ORGANISER)
+
+
+async def test_tiny_files_use_up_an_outsiders_quota(
+    cluster: EmailWorld, inbox: ImapInbox, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(file_quota, "OUTSIDER_DAILY_BYTES", 512 * 1024)
+    await register_organisers(cluster)
+    await start_and_consent(cluster, ANNA)
+    await link_email(cluster, ANNA)
+    for number in range(3):
+        await inbox.deliver(with_file(make_email(f"Вопрос {number}"), PDF))
+    await poll_inbox(cluster)
+    assert await cluster.rows("SELECT COUNT(*) FROM inquiries") == [(3,)]
+    assert await cluster.rows("SELECT COUNT(*) FROM files") == [(2,)]

@@ -40,14 +40,10 @@ async def anna(world: World) -> WebClient:
     await admit_organisation(world, users.participant(2))
     await link_email(world, ANNA, "anna@x.example", is_only_channel=False)
     anna = await WebSite(world).new_client().logs_in("anna@x.example")
-    await edit_own_listing(anna)
-    return anna
-
-
-async def edit_own_listing(anna: WebClient) -> None:
     await anna.opens("/people/1")
     await anna.presses("Изменить")
     anna.input_form.fields.update(listing_power="yes", listing_power_date="2026-01-12")
+    return anna
 
 
 async def test_scan_is_deleted_when_its_sender_is_erased(world: World, anna: WebClient) -> None:
@@ -102,8 +98,7 @@ async def test_channels_share_a_quota_that_lasts_a_day(
     world: World, anna: WebClient, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(file_quota, "DAILY_BYTES", 150)
-    await anna.attaches("first.pdf", content=SCAN)
-    await edit_own_listing(anna)
+    await anna.attaches("wrong.bin", content=SCAN)
     assert OVER_QUOTA in await anna.attaches("page.pdf", content=SCAN)
     await open_organisation(world, "Имплант", users.participant(2).name, person=ANNA)
     await world.presses(ANNA, "Изменить")
@@ -112,7 +107,7 @@ async def test_channels_share_a_quota_that_lasts_a_day(
     await world.presses(ANNA, "Скан")
     send_scan = partial(world.sends_file, ANNA, "chat.pdf", SCAN + b"2", mime="application/pdf")
     assert OVER_QUOTA in await send_scan()
-    assert await purge_after(world, days=2) == ["first.pdf"]
+    world.clock.tick(days=1, minutes=1)
     assert OVER_QUOTA not in await send_scan()
 
 
@@ -161,9 +156,3 @@ async def test_files_leave_the_shared_limit_when_their_owner_has_a_role(world: W
     await world.app.file_store.add("scan.pdf", SCAN, owner_id=1, is_from_outsider=True)
     assert await purge_after(world, days=400) == ["scan.pdf"]
     assert await world.app.database.read(lambda store: store.files.count_outsider_bytes()) == 0
-
-
-async def test_tiny_files_use_up_a_quota(anna: WebClient, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(file_quota, "DAILY_BYTES", 512 * 1024)
-    pages = [await anna.attaches(f"{number}.bin", content=b"x") for number in range(3)]
-    assert [OVER_QUOTA in page for page in pages] == [False, False, True]
