@@ -204,7 +204,7 @@ class ChatCrawler:
         drafts = drafts[:: 1 + len(drafts) // (_MAX_SUBJECTS_PER_FORM + 1)]
         for subject in [MISSING, *([draft.subject for draft in drafts] or [1])]:
             yield from self._attempt(role, forms.SubmitForm(0, subject, name))
-        for draft in drafts if role is not Role.STRANGER else ():
+        for draft in drafts if role not in {Role.STRANGER, Role.LISTED} else ():
             if (role, name, draft.subject) not in self._completed:
                 yield from self._resume_foreign_draft(draft, role)
 

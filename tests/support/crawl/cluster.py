@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Self
 from unittest.mock import patch
 
+from bot.address import EMAIL
 from bot.announcements import callbacks as announcements
 from bot.announcements import forms as announcement
 from bot.announcements.handlers import ANNOUNCEMENT
@@ -36,7 +37,16 @@ from bot.documents import callbacks as documents
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
-from bot.people.models import Authority, Basis, OrganisationDetails
+from bot.people.listings import services as listings
+from bot.people.models import (
+    ListingDetails,
+    ListingRole,
+    OrganisationDetails,
+    OrganisationStatus,
+    PowerOfAttorney,
+)
+from bot.people.organisations import services as organisations
+from bot.people.organisations.handlers import ORGANISATION
 from bot.roadmap import callbacks as roadmap
 from bot.sandbox.demo.cluster import requisites_text
 from bot.ui.callbacks import Callback
@@ -47,8 +57,8 @@ from bot.ui.i18n import Language
 from bot.ui.records.callbacks import RemoveRecord
 from bot.ui.rendered import RenderedScreen
 from bot.ui.rendering import FIRST_PAGE, Renderer, Viewport
+from bot.ui.request import Request
 from bot.ui.screen import Heading, Screen, Text
-from storage.store import Store
 from tests.support import users
 from tests.support.crawl.roles import Role
 from tests.support.records.clients import ChatClient
@@ -58,14 +68,15 @@ from tests.support.samples import word
 from tests.support.steps.emails import link_email
 from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.meetings import SIGNATORIES
-from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
+from tests.support.steps.people import as_organiser, organisation_details
+from tests.support.steps.spreadsheets import import_list, make_xlsx, upload_spreadsheet
 from tests.support.web_client import PUBLIC_URL, FakeMailer
 from tests.support.world import World, make_settings
 
 Action = Callback | InboundEvent | str
 
-OWN, NEIGHBOUR, THIRD, OBSERVING, SUSPENDED, EXCLUDED, UNREPRESENTED = range(1, 8)
-"""Organisation ids."""
+OWN, NEIGHBOUR, THIRD, OBSERVING, LEFT, UNREPRESENTED, MERGED, DELETED = range(1, 9)
+"""Organisation ids. LEFT is a former participant; MERGED was a duplicate of THIRD."""
 ORGANISATIONS = {
     Role.MAIN: OWN,
     Role.DEPUTY: OWN,
@@ -74,17 +85,20 @@ ORGANISATIONS = {
     Role.EMAIL_MEMBER: NEIGHBOUR,
     Role.THIRD_MEMBER: THIRD,
     Role.OBSERVER: OBSERVING,
-    Role.SUSPENDED: SUSPENDED,
-    Role.EXCLUDED: EXCLUDED,
+    Role.DEPARTED: LEFT,
+    Role.LISTED: OWN,
 }
+LISTINGS = {role: id_ for id_, role in enumerate(ORGANISATIONS, start=1)}
+ABSENT_LISTING = len(LISTINGS) + 1
+"""Of the main representative of UNREPRESENTED, who has no address."""
 APPROVED, CLOSED, RUNNING, FOREIGN, PLANNED = range(1, 6)
-"""Meeting ids. The officers and the invited expert have no role at APPROVED and FOREIGN."""
+"""Meeting ids. The officers and the guest have no role at APPROVED and FOREIGN."""
 DRAFT_BALLOT, OPEN_BALLOT = 6, 7
 """Ballot ids. The first motion at a meeting has the meeting's id."""
 SENT_NEWS, SCHEDULED_NEWS, CANCELLED_NEWS, DELETED_NEWS = range(1, 5)
 """Announcement ids."""
 
-_PARTICIPANTS = {id_: users.participant(id_ + 1) for id_ in range(OWN, UNREPRESENTED + 1)}
+_PARTICIPANTS = {id_: users.participant(id_ + 1) for id_ in range(OWN, DELETED + 1)}
 _VOTERS = (Role.MAIN, Role.EMAIL_MEMBER, Role.THIRD_MEMBER)
 _update_ids = count(10**6)
 
@@ -98,7 +112,7 @@ class Cluster(World):
 
     person_ids: dict[Role, int]
     invitation_code: str
-    """Invites its holder to represent the organisation UNREPRESENTED."""
+    """Gives ABSENT_LISTING to its holder."""
     copy: sqlite3.Connection
     """An in-memory copy of the finished cluster's database."""
 
@@ -214,92 +228,81 @@ async def _add_people(cluster: Cluster) -> None:
     for role in Role:
         cluster.telegram.add_person(role.sender.name, person_id=role.value, language_code="ru")
         await cluster.starts(role.value)
-        if role not in {Role.STRANGER, Role.CONTACT}:
+        if role not in {Role.STRANGER, Role.LISTED}:
             await _give_consent(cluster, role)
 
 
 async def _give_consent(cluster: Cluster, role: Role) -> None:
-    await cluster.act(role, Command("start"), people.GiveConsent)
+    sender = replace(role.sender, session="proven" if role.sender.address.channel == EMAIL else "")
+    press = cluster.to_event(people.GiveConsent(Language.RU, ""))
+    await cluster.dispatcher.handle(replace(make_update(role, press), sender=sender))
     address = role.sender.address
     person = await cluster.app.database.read(lambda store: store.people.find_by_address(address))
     cluster.person_ids[role] = person.id
 
 
 async def _insert_organisations(cluster: Cluster) -> None:
-    def insert(store: Store) -> None:
-        for id_, participant in _PARTICIPANTS.items():
-            names = OrganisationDetails.__dataclass_fields__
-            details = OrganisationDetails(**{name: getattr(participant, name) for name in names})
-            store.organisations.add(details, votes=id_ != OBSERVING)
+    def insert(request: Request) -> None:
+        for participant in _PARTICIPANTS.values():
+            details = organisation_details(participant)
+            organisations.add_organisation(request, details, OrganisationStatus.VOTES)
 
-    await cluster.app.database.transaction(insert)
+    await as_organiser(cluster, insert)
 
 
 async def _import_organisations(cluster: Cluster) -> None:
-    rows = [(participant.short_name, participant.inn) for participant in _PARTICIPANTS.values()]
-    await upload_spreadsheet(cluster, make_xlsx(("Название", "ИНН"), *rows))
-    await cluster.act(Role.ORGANISER, people.ShowUpload(1), people.ConfirmImport)
-    observer = f"UPDATE organisations SET votes = 0 WHERE id = {OBSERVING}"
-    await cluster.execute(observer)
+    rows = [(each.short_name, each.inn, "с правом голоса") for each in _PARTICIPANTS.values()]
+    await import_list(cluster, make_xlsx(("Название", "ИНН", "Участие"), *rows))
 
 
-async def _assign_roles(cluster: Cluster) -> None:
-    proxy = Authority(Basis.POWER_OF_ATTORNEY, "7", date(2026, 1, 12), date(2026, 3, 12))
-    authorities = {Role.DEPUTY: proxy, Role.CONTACT: Authority(Basis.CONTACT)}
+async def _list_people(cluster: Cluster) -> None:
+    scan = (await cluster.file("DeputyScan.pdf")).reference
+    power = PowerOfAttorney("DeputyPower", date(2026, 1, 12), date(2026, 4, 12), scan)
+    roles = dict.fromkeys((Role.DEPUTY, Role.FORMER, Role.LISTED), ListingRole.REPRESENTATIVE)
+    roles[Role.CONTACT] = ListingRole.CONTACT
 
-    def insert(store: Store) -> None:
-        listed = store.people.add(
-            ref="listed", name="Иван Списков", language="ru", now=cluster.clock.now()
-        )
+    def insert(request: Request) -> None:
+        listed = listings.find_or_add_person(request, Role.LISTED.sender.name, Role.LISTED.email)
+        cluster.person_ids[Role.LISTED] = listed.id
         for role, organisation_id in ORGANISATIONS.items():
-            store.organisations.add_representative(
-                organisation_id,
-                listed.id if role is Role.CONTACT else cluster.person_ids[role],
+            details = ListingDetails(
                 position="Директор",
-                phone=f"+73830000{role.value}",
-                email=role.email,
-                source="из списка" if role is Role.CONTACT else "",
-                authority=authorities.get(role, Authority(Basis.HEAD)),
-                now=cluster.clock.now(),
+                phone=f"+738300077{LISTINGS[role]:02}",
+                power=power if role is Role.DEPUTY else None,
             )
-        absent = store.people.add(
-            ref="absent", name="Пётр Заочный", language="ru", now=cluster.clock.now()
-        )
-        store.organisations.add_representative(
-            UNREPRESENTED,
-            absent.id,
-            position=None,
-            phone=None,
-            email=None,
-            source="из списка",
-            authority=Authority(Basis.CONTACT),
-            now=cluster.clock.now(),
-        )
+            person_id = cluster.person_ids[role]
+            listings.add_listing(request, organisation_id, person_id, roles.get(role), details)
+        listings.list_person(request, UNREPRESENTED, None, ListingDetails("Пётр Заочный"))
 
-    await cluster.app.database.transaction(insert)
-    await _give_consent(cluster, Role.CONTACT)
-    await link_email(cluster, Role.OBSERVER.value, Role.OBSERVER.email, is_only_channel=False)
-    act = partial(cluster.act, Role.ORGANISER)
-    for role in (Role.SECRETARY, Role.GUEST):
-        await act(
-            people.StartGrantingRole(people.GrantableRole[role.name]),
-            role.sender.name,
-            ChooseAnswer,
+    await as_organiser(cluster, insert)
+    for role in (Role.MAIN, Role.DEPUTY, Role.OBSERVER):
+        await link_email(cluster, role.value, role.email, is_only_channel=False)
+
+
+async def _change_participants(cluster: Cluster) -> None:
+    def change(request: Request) -> None:
+        get = request.store.organisations.get
+        listings.end_listing(request, request.store.listings.get(LISTINGS[Role.FORMER]))
+        organisations.set_status(
+            request, get(OBSERVING), OrganisationStatus.OBSERVES, "ObservingReason"
         )
-    await cluster.act(Role.MAIN, people.StartEndingMandate(OWN, 3), "DismissalReason", SubmitForm)
-    await cluster.act(
-        Role.THIRD_MEMBER, cooperation.StartContactRequest(SUSPENDED), "Ищем поставщика"
-    )
-    await act(people.SuspendMembership(SUSPENDED), "SuspensionReason", SubmitForm)
-    confirm = people.ConfirmProposal(SUSPENDED, await cluster.last_id("proposals"))
-    await cluster.act(Role.SECOND_ORGANISER, confirm)
-    await act(people.ProposeExclusion(EXCLUDED), "Закрылась", _PARTICIPANTS[EXCLUDED].inn)
-    confirm = people.ConfirmProposal(EXCLUDED, await cluster.last_id("proposals"))
-    await cluster.act(Role.SECOND_ORGANISER, confirm)
+        organisations.set_status(request, get(LEFT), OrganisationStatus.FORMER, "LeavingReason")
+        organisations.merge(request, get(MERGED), get(THIRD))
+        organisations.save_details(
+            request, get(DELETED), OrganisationDetails(full_name="Опечатка", short_name="Опечатка", needs="DeletedNeeds")
+        )
+        organisations.delete(request, get(DELETED))
+
+    await cluster.act(Role.THIRD_MEMBER, cooperation.StartContactRequest(LEFT), "Ищем поставщика")
+    await as_organiser(cluster, change)
+    await cluster.settle()
+    client = ChatClient(cluster, Role.MAIN.value)
+    for needs in ("EarlierNeeds", "ProfileNeeds"):
+        await client.edit(ORGANISATION, OWN, _to_samples({"organisation_needs": needs}))
 
 
 async def _add_meetings(cluster: Cluster) -> None:
-    await cluster.act(Role.SECRETARY, "StaffJotting")  # during a meeting it would become a note
+    await cluster.act(Role.ORGANISER, "StaffJotting")  # during a meeting it would become a note
     act = partial(cluster.act, Role.ORGANISER)
     for meeting in (APPROVED, CLOSED, RUNNING, FOREIGN, PLANNED):
         prefix = "Foreign" if meeting in {APPROVED, FOREIGN} else "Shared"
@@ -374,7 +377,7 @@ async def _add_ballots(cluster: Cluster) -> None:
     for ballot in (RUNNING, OPEN_BALLOT):
         await cluster.act(Role.MAIN, ballots.CastVote(ballot, OWN, 0, "for"))
     entry = ballots.EnterManualVote(OPEN_BALLOT, NEIGHBOUR, VoteSource.PHONE, "for")
-    await cluster.act(Role.SECRETARY, entry)
+    await cluster.act(Role.ORGANISER, entry)
 
 
 async def _add_announcements(cluster: Cluster) -> None:
@@ -414,7 +417,8 @@ async def _add_sample_records(cluster: Cluster) -> None:
     """Create one record of each declared type, so that a new type is crawled without an edit."""
     client = ChatClient(cluster, Role.ORGANISER.value)
     for record_type in cluster.app.context.features.record_types.values():
-        await client.create(record_type, is_full=True)
+        if record_type.name not in {"organisation", "listing"}:  # they would change who is who
+            await client.create(record_type, is_full=True)
 
 
 async def _add_milestones(cluster: Cluster) -> None:
@@ -462,38 +466,27 @@ async def _add_documents(cluster: Cluster) -> None:
 
 
 async def _add_applications(cluster: Cluster) -> None:
+    """Application 1 of APPLICANT was refused, and 2 is pending. OUTSIDER has only a draft."""
+
     for role, number, secret in ((Role.APPLICANT, 10, "Applicant"), (Role.OUTSIDER, 11, "Unsent")):
         participant = replace(users.participant(number), short_name=f"ООО «{secret}Company»")
-        answers = requisites_text(participant), ChooseAnswer, ChooseAnswer, "Импланты"
+        answers = requisites_text(participant), ChooseAnswer, "Иван Петров, инженер"
         await cluster.act(role, people.StartApplication(), *answers)
-    await cluster.act(Role.JOINER, people.JoinOrganisation(_PARTICIPANTS[OWN].inn))
-    for role in (Role.APPLICANT, Role.JOINER):
-        name = role.name.title()
-        authority = await _power_of_attorney(cluster, f"{name}Scan.pdf")
-        contacts = f"+73830000{role.value}", role.email
-        await cluster.act(role, "Иван Петров, инженер", *authority, *contacts, SubmitForm)
-    await cluster.act(Role.ORGANISER, people.AskApplicant(1), "ReviewerQuestion")
-
-
-async def _power_of_attorney(cluster: Cluster, scan: str) -> tuple[str | FileMessage, ...]:
-    return "№ 5 от 01.03.2026 до 12.03.2026", await cluster.file(scan)
+    await cluster.act(Role.APPLICANT, "+73830007799", SubmitForm)
+    await cluster.act(Role.ORGANISER, people.RefuseApplication(1, 1), "RefusalReason", SubmitForm)
+    await cluster.act(Role.APPLICANT, people.StartApplication(), SubmitForm)
+    await cluster.act(Role.ORGANISER, people.WriteToApplicant(2), "ReviewerQuestion")
 
 
 async def _add_pending_requests(cluster: Cluster) -> None:
-    act, field = cluster.act, people.OrganisationField
-    await act(Role.MAIN, people.EditOrganisationField(OWN, field.SHORT_NAME), "ООО «ProposedName»")
-    await act(Role.MAIN, people.EditNeeds(OWN), "ProfileNeeds")
-    await act(Role.MAIN, people.HandOverVote(OWN, 2), people.InviteRepresentative(OWN, 0))
-    authority = await _power_of_attorney(cluster, "DeputyScan.pdf")
-    await act(Role.DEPUTY, people.StartAuthorityClaim(OWN), *authority, SubmitForm)
+    act = cluster.act
     await act(Role.THIRD_MEMBER, cooperation.StartContactRequest(OWN), "ContactWish")
-    await act(Role.SECOND_ORGANISER, people.InviteOrganiser())
-    invitation = await act(Role.ORGANISER, people.InviteRepresentative(UNREPRESENTED, 0))
+    invitation = await act(Role.ORGANISER, people.Invite(ABSENT_LISTING))
     cluster.invitation_code = extract_invitation_code(invitation)
-    exclusion = people.ProposeExclusion(THIRD), "ExclusionReason", _PARTICIPANTS[THIRD].inn
-    await act(Role.SECOND_ORGANISER, *exclusion)
-    sheet = make_xlsx(("Название", "ИНН"), ("ООО «UploadedRow»", users.participant(12).inn))
-    await upload_spreadsheet(cluster, sheet)
+    for role, secret in ((Role.ORGANISER, "UploadedRow"), (Role.SECOND_ORGANISER, "ForeignRow")):
+        rows = [(f"ООО «{secret}»", name, "office@example.org") for name in ("Анна Орлова", "Олег Котов")]
+        sheet = make_xlsx(("Название", "ФИО", "Почта"), *rows)
+        await upload_spreadsheet(cluster, sheet, person=role.value)
 
 
 async def _add_links(cluster: Cluster) -> None:
@@ -521,15 +514,15 @@ async def _add_messages(cluster: Cluster) -> None:
     await act(Role.ORGANISER, home.AnswerInquiry(1), "InquiryAnswer")
     cluster.clock.tick(minutes=15)
     await act(Role.MAIN, Command("menu"), "InquiryText", home.SendAsInquiry)
-    await act(Role.SECRETARY, await cluster.file("StaffFile.docx", owner=Role.SECRETARY))
+    await act(Role.ORGANISER, await cluster.file("StaffFile.docx", owner=Role.ORGANISER))
     await act(Role.DEPUTY, Command("menu"), "MemberJotting")
-    await act(Role.MAIN, Command("participants", "SearchWords"))
     cluster.clock.tick(minutes=1)
     await cluster.settle()
 
 
 _STEPS = (
-    _assign_roles,
+    _list_people,
+    _change_participants,
     _add_meetings,
     _add_ballots,
     _add_announcements,

@@ -13,30 +13,32 @@ from functools import cache
 from itertools import product
 
 from bot.registry import ALL_FEATURES
-from tests.support.crawl.cluster import ORGANISATIONS, UNREPRESENTED, Cluster
+from tests.support.crawl.cluster import ABSENT_LISTING, ORGANISATIONS, UNREPRESENTED, Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.visits import Change, Visit
 from tests.support.records.samples import SAMPLE_WORD
 from tests.support.steps.secret_ballots import TRACKING_CODE
 
 EVERYBODY = set(Role)
-ORGANISERS = {Role.ORGANISER, Role.SECOND_ORGANISER}
-STAFF = ORGANISERS | {Role.SECRETARY}
+STAFF = {Role.ORGANISER, Role.SECOND_ORGANISER}
 COLLEAGUES = {Role.MAIN, Role.DEPUTY}
+OWN_PEOPLE = COLLEAGUES | {Role.CONTACT}
 VOTERS = COLLEAGUES | {Role.EMAIL_MEMBER, Role.THIRD_MEMBER}
 MEMBERS = VOTERS | {Role.OBSERVER}
+"""Those who act for a participant. A contact is only informed, and may answer."""
 MAIN_REPRESENTATIVES = MEMBERS - {Role.DEPUTY}
-INSIDERS = STAFF | MEMBERS
+INFORMED = MEMBERS | {Role.CONTACT}
+INSIDERS = STAFF | INFORMED
 PRESIDIUM = {Role.CHAIR, Role.MINUTE_TAKER}
 OFFICERS = PRESIDIUM | {Role.TELLER}
 
 OPEN_CHOICE = "OpenChoice"
 """How OWN voted in a ballot that is still open. A screen shows it if it depends on it."""
 
-_COLLEAGUES_CONTACTS = "MainMailbox DeputyMailbox 000-01-04 000-01-05"
-_LINK_SIDES = COLLEAGUES | {Role.EMAIL_MEMBER}
+_COLLEAGUES_CONTACTS = "MainMailbox DeputyMailbox 000-77-01 000-77-02"
+_LINK_SIDES = OWN_PEOPLE | {Role.EMAIL_MEMBER}
 _SECRETS = {
-    # Meetings: officers and invited experts see only those at which they have a role.
+    # Meetings: officers and guests see only those at which they have a role.
     "SharedMeeting SharedPlace SharedAgenda SharedMaterial": INSIDERS | OFFICERS | {Role.INVITED},
     "ForeignMeeting ForeignPlace ForeignAgenda ForeignMaterial": INSIDERS,
     "ApprovedNote ApprovedFile": INSIDERS,
@@ -47,58 +49,51 @@ _SECRETS = {
     "SharedMotion SharedDissent": INSIDERS | OFFICERS,
     "ForeignMotion ForeignDissent OpenBallot": INSIDERS,
     "PollQuestion": INSIDERS,
-    "DraftBallot": ORGANISERS,
+    "DraftBallot": STAFF,
     OPEN_CHOICE: COLLEAGUES,
     # Announcements and messages
     "InquiryText InquiryAnswer": STAFF | {Role.MAIN},
-    "SentNews SentEnclosure RecallReason": STAFF | COLLEAGUES,
+    "SentNews SentEnclosure RecallReason": STAFF | OWN_PEOPLE,
     "ScheduledNews ScheduledEnclosure GroupTitle": STAFF,
     "EarlierNews EarlierEnclosure": STAFF,  # old values, in the history
     "CancelledNews": STAFF,
     "CancelledEnclosure DeletedNews DeletedEnclosure": set(),
     SAMPLE_WORD: INSIDERS,  # in a record of each declared type
     "MemberJotting": {Role.DEPUTY},
-    "StaffJotting": {Role.SECRETARY},
-    "SearchWords": {Role.MAIN},
+    "StaffJotting": {Role.ORGANISER},
     # Joint projects: a role is public once both sides have agreed to it.
     "ProjectTitle ProjectGoal ProjectNeed AgreedRole": INSIDERS,
-    "OfferedRole": ORGANISERS | COLLEAGUES | {Role.EMAIL_MEMBER},
-    "WantedRole": ORGANISERS | COLLEAGUES | {Role.OBSERVER},
+    "OfferedRole": STAFF | OWN_PEOPLE | {Role.EMAIL_MEMBER},
+    "WantedRole": STAFF | OWN_PEOPLE | {Role.OBSERVER},
     # Documents: a draft is for its owner and the staff, a preview for its sender.
-    "PrivateDocument PrivateWording": STAFF | COLLEAGUES,
+    "PrivateDocument PrivateWording": STAFF | OWN_PEOPLE,
     "ReviewedDocument ReviewedFile ReviewedSection ReviewComment": INSIDERS,
     "UnsentRemark": {Role.OBSERVER},
     # Applications
     "UnsentCompany": {Role.OUTSIDER},
-    "ApplicantCompany ApplicantMailbox ApplicantScan ReviewerQuestion": ORGANISERS
-    | {Role.APPLICANT},
-    "JoinerMailbox JoinerScan": ORGANISERS | {Role.JOINER, Role.MAIN},
+    "ApplicantCompany 000-77-99 RefusalReason ReviewerQuestion": STAFF | {Role.APPLICANT},
     # Organisations and their people
     "ProfileNeeds MilestoneTitle MilestoneReport MilestoneFile": INSIDERS,
-    _COLLEAGUES_CONTACTS: STAFF | COLLEAGUES,
-    "ObserverMailbox 000-01-11": STAFF | {Role.OBSERVER},
-    "ProposedName DeputyScan": ORGANISERS | COLLEAGUES,
-    "DismissalReason": ORGANISERS | COLLEAGUES | {Role.FORMER},
-    "SuspensionReason": ORGANISERS | {Role.SUSPENDED},
-    "ExclusionReason": ORGANISERS | {Role.THIRD_MEMBER},
+    "EarlierNeeds": STAFF | {Role.MAIN},  # the history is for staff and the author
+    "DeletedNeeds": set(),
+    _COLLEAGUES_CONTACTS: STAFF | OWN_PEOPLE,
+    "ContactMailbox ListedMailbox 000-77-04 000-77-09 DeputyScan": STAFF | OWN_PEOPLE,
+    "DeputyPower": INSIDERS | OFFICERS,  # it is printed in the minutes
+    "ObserverMailbox 000-77-07 ObservingReason": STAFF | {Role.OBSERVER},
+    "LeavingReason": STAFF | {Role.DEPARTED},
     "ContactWish": COLLEAGUES | {Role.THIRD_MEMBER},
-    "UploadedRow": ORGANISERS,
+    "UploadedRow": {Role.ORGANISER},  # a list is its sender's until it is imported
+    "ForeignRow": {Role.SECOND_ORGANISER},
     # Links
     "AgreedLink": INSIDERS,
-    "ProposedLink ContractNumber": ORGANISERS | _LINK_SIDES,
+    "ProposedLink ContractNumber": STAFF | _LINK_SIDES,
 }
 READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in secrets.split()}
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
 READERS["ноября 2013"] = READERS["ContractNumber"]  # the contract's date
-READERS[": 73 %"] = ORGANISERS | COLLEAGUES  # the declared share
-
-_MEETING_NOTICE = re.compile("(Shared|Foreign)(Meeting|Place|Agenda|Material)")
-"""What is emailed to listed contacts before they join. They cannot open any of it in the bot."""
-_EMAILED_LINK_ROUTES = {"ShowEntriesToContact", "DisputeAsContact"}
-"""They repeat the contact's email to whoever holds its link."""
+READERS[": 73 %"] = STAFF | COLLEAGUES  # the declared share
 
 PARTIES = {
-    "handover_id": COLLEAGUES,
     "contact_request_id": COLLEAGUES,
     "staff_entry_id": {Role.EMAIL_MEMBER},
 }
@@ -109,42 +104,40 @@ _PUBLICATIONS = {
     for routes, secrets, roles in (
         (["AcceptContactRequest"], _COLLEAGUES_CONTACTS, {Role.THIRD_MEMBER}),
         (["ConfirmLink"], "ProposedLink", INSIDERS),
-        (["AcceptApplication", "AcceptAsObserver"], "ProposedLink", {Role.JOINER}),  # as a task
         (["form announcement_edit"], "SentNews SentEnclosure", {Role.OBSERVER}),  # newly ticked
         (["MakeProjectLead"], "OfferedRole WantedRole", {Role.THIRD_MEMBER}),
-        (["AcceptApplication", "AcceptAsObserver"], "WantedRole", {Role.JOINER}),  # a new colleague
-        (["PublishBallot", "ProposeBallotTerms"], "DraftBallot", INSIDERS),
+        (["PublishBallot"], "DraftBallot", INSIDERS),
         (["ConvertActionItemToMilestone"], "DraftTask", INSIDERS),
         (["form round"], "PrivateDocument", INSIDERS),
         (["PublishVersion"], "PrivateDocument", INSIDERS),
         (["SendAsInquiry"], "MemberJotting StaffJotting", STAFF),
         (["PutToVote", "PutToVoteWithoutQuorum", "AdoptUnanimously"], "DraftMotion", INSIDERS),
-        (["Unlink"], "ObserverMailbox", {Role.STRANGER}),  # the removed address itself
-        (["form application"], "UnsentCompany", ORGANISERS),
-        (["form inquiry"], "ApplicantCompany", STAFF),
+        (["ConfirmImport"], "UploadedRow", INSIDERS),
+        (["AcceptApplication"], "ApplicantCompany", INSIDERS),
+        (["form application"], "UnsentCompany", STAFF),
     )
     for route, secret in product(routes, secrets.split())
 }
 """(A route whose purpose is to pass a secret on, the secret) -> who may see it afterwards."""
 _ADMISSIONS = {
-    "AcceptApplication": {Role.APPLICANT, Role.JOINER},
-    "AcceptAsObserver": {Role.APPLICANT, Role.JOINER},
+    "AcceptApplication": {Role.APPLICANT},
+    "form application_participant": {Role.APPLICANT},
+    "TakeInvitation": EVERYBODY,
     "form officer": {Role.OUTSIDER},
 }
 """Route -> who may afterwards see what all members see."""
 
-_MY_ORGANISATION = "SELECT organisation_id FROM listings WHERE person_id = :me"
+_MY_ORGANISATION = "SELECT organisation_id FROM listings WHERE person_id = :me AND ended_at IS NULL"
 _MY_MEETINGS = "SELECT meeting_id FROM meeting_roles WHERE person_id = :me"
 _MY_DOCUMENTS = f"SELECT id FROM documents WHERE owner_id IN ({_MY_ORGANISATION})"
 _RUNNING = "SELECT id FROM meetings WHERE status = 'registration'"
 _NEW_BALLOT = "SELECT max(id) + 1 FROM ballots"  # its own row is checked by its meeting
 _OWNED = {
     "person": "SELECT :me",
-    "joiner": f"SELECT person_id FROM applications WHERE organisation_id IN ({_MY_ORGANISATION})",
     "newcomer": "SELECT max(id) + 1 FROM people",
     "identity": "SELECT id FROM identities WHERE person_id = :me",
     "organisation": _MY_ORGANISATION,
-    "representative": (f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})"),
+    "listing": f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})",
     "milestone": f"SELECT id FROM milestones WHERE organisation_id IN ({_MY_ORGANISATION})",
     "project": f"SELECT id FROM projects WHERE lead_id IN ({_MY_ORGANISATION})",
     "new_milestone": "SELECT max(id) + 1 FROM milestones",
@@ -152,7 +145,7 @@ _OWNED = {
     "new_material": "SELECT max(id) + 1 FROM materials",
     "review": f"SELECT id FROM document_reviews WHERE document_id IN ({_MY_DOCUMENTS})",
     "inviter": f"SELECT {UNREPRESENTED}",  # the crawl gives everybody its invitation link
-    "invited_contact": "SELECT id FROM people WHERE ref = 'absent'",
+    "invited_listing": f"SELECT {ABSENT_LISTING} UNION SELECT max(id) + 1 FROM listings",
     "meeting": _MY_MEETINGS,
     "ballot": f"SELECT id FROM ballots WHERE meeting_id IN ({_MY_MEETINGS}) UNION {_NEW_BALLOT}",
     "running_meeting": _RUNNING,
@@ -175,26 +168,23 @@ class Grant:
     """The column that names the object, if it is not `<own>_id`."""
 
 
-_ORGANISERS, _STAFF, _SELF = Grant(ORGANISERS), Grant(STAFF), Grant(EVERYBODY, "person")
+_STAFF, _SELF = Grant(STAFF), Grant(EVERYBODY, "person")
 _MEMBERS, _MAIN = Grant(MEMBERS, "organisation"), Grant(MAIN_REPRESENTATIVES, "organisation")
 _PRESIDIUM = Grant(PRESIDIUM, "meeting")
+_INFORMED = Grant(INFORMED, "organisation")
 _INVITEE = Grant(EVERYBODY, "inviter", "organisation_id")
 _TABLES = {
     # Personal data
-    "people": [Grant(EVERYBODY, "person", "id")],
+    "people": [_STAFF, Grant(EVERYBODY, "person", "id")],
     "sessions": [Grant(EVERYBODY, "identity")],
-    "consents identities drafts form_messages searches unaddressed": [_SELF],
-    "link_codes": [Grant(EVERYBODY, "identity", "requester_id")],
-    "former_details": [_ORGANISERS, _SELF, Grant(MAIN_REPRESENTATIVES, "joiner", "person_id")],
-    "inquiries": [_STAFF, _SELF],
+    "consents identities drafts form_messages unaddressed": [_SELF],
+    "inquiries applications": [_STAFF, _SELF],
     # Organisations
-    "organisers roles proposals uploads cluster_settings": [_ORGANISERS],
-    "organisations": [_ORGANISERS, Grant(MEMBERS, "organisation", "id")],
-    "amendments handovers": [_ORGANISERS, _MEMBERS],
-    "invitations organisation_history": [_ORGANISERS, _MAIN],
-    "applications representatives": [_ORGANISERS, _MAIN, _SELF],
-    "ended_mandates": [_ORGANISERS, Grant(MAIN_REPRESENTATIVES, "representative")],
-    "powers": [_ORGANISERS, Grant(MEMBERS, "representative")],
+    "organisers cluster_settings": [_STAFF],
+    "imports": [Grant(STAFF, "person", "sent_by")],
+    "organisations": [_STAFF, Grant(MEMBERS, "organisation", "id")],
+    "listings": [_STAFF, _MAIN],
+    "invitations": [_STAFF, Grant(MAIN_REPRESENTATIVES, "listing")],
     "acquaintances": [_MEMBERS, Grant(MEMBERS, "person", "asker_id")],
     # Links
     "links": [Grant(MEMBERS, "organisation", side) for side in ("supplier_id", "customer_id")],
@@ -210,34 +200,34 @@ _TABLES = {
         _STAFF,
         _PRESIDIUM,
     ],
-    "meeting_replies material_requests": [_STAFF, _MEMBERS],
+    "meeting_replies material_requests": [_STAFF, _INFORMED],
     "attendance": [_STAFF, _MEMBERS, Grant(OFFICERS, "meeting")],
     "action_items": [_STAFF, _MEMBERS, _PRESIDIUM],
     # Ballots
-    "ballots": [_ORGANISERS, _PRESIDIUM, Grant(STAFF, "running_meeting", "meeting_id")],
+    "ballots": [_STAFF, _PRESIDIUM, Grant(STAFF, "running_meeting", "meeting_id")],
     "ballot_rolls ballots_taken_back ballots_given_back decisions ballot_files result_reviews": [
-        _ORGANISERS,
+        _STAFF,
         Grant(PRESIDIUM, "ballot"),
         Grant(STAFF, "running_ballot", "ballot_id"),
     ],
     "votes dissents": [_STAFF, Grant(VOTERS, "organisation"), Grant(OFFICERS, "ballot")],
     "staff_entries": [_STAFF, _MEMBERS, _PRESIDIUM],
     # Joint projects
-    "projects": [_ORGANISERS, Grant(MEMBERS, "organisation", "lead_id")],
-    "project_roles": [_ORGANISERS, _MEMBERS, Grant(MEMBERS, "project")],
+    "projects": [_STAFF, Grant(MEMBERS, "organisation", "lead_id")],
+    "project_roles": [_STAFF, _MEMBERS, Grant(MEMBERS, "project")],
     # Documents
-    "documents": [_ORGANISERS, Grant(MEMBERS, "document", "id")],
-    "document_versions document_reviews": [_ORGANISERS, Grant(MEMBERS, "document")],
+    "documents": [_STAFF, Grant(MEMBERS, "document", "id")],
+    "document_versions document_reviews": [_STAFF, Grant(MEMBERS, "document")],
     "document_uploads": [Grant(INSIDERS, "person", "sent_by")],
     "review_responses": [_STAFF, _MEMBERS, Grant(MEMBERS, "review")],
-    "review_comments": [_ORGANISERS, _MEMBERS, Grant(MEMBERS, "review")],
+    "review_comments": [_STAFF, _MEMBERS, Grant(MEMBERS, "review")],
     # Road map and messages
-    "milestones": [_ORGANISERS, _MEMBERS],
-    "milestone_needs milestone_reports": [_ORGANISERS, Grant(MEMBERS, "milestone")],
+    "milestones": [_STAFF, _MEMBERS],
+    "milestone_needs milestone_reports": [_STAFF, Grant(MEMBERS, "milestone")],
     "group_chats inquiry_answers": [_STAFF],
     # Records of any declared type
-    "changes": [_STAFF],
-    "responses": [_STAFF, _MEMBERS],
+    "changes": [_STAFF, Grant(INFORMED, "person", "author_id")],
+    "responses": [_STAFF, _INFORMED],
 }
 WRITERS = {table: grants for tables, grants in _TABLES.items() for table in tables.split()}
 """Table -> who may change which of its rows.
@@ -246,18 +236,14 @@ Nobody may change a table that is not listed, except that staff may change those
 with the name of a declared record type.
 """
 
-_POLL_ROUTES = ("form poll", "SetSeveralAnswers", "SendPoll", "ClosePoll")
+_LISTING_FORMS = ("form listing", "form replacement", "form listing_edit")
 _ROUTE_GRANTS = {
-    ("AcceptHandover", "representatives"): [Grant({Role.DEPUTY}, "organisation")],
     ("MakeProjectLead", "projects"): [Grant(MEMBERS, "project", "id")],
     ("form project_milestone", "milestone_reports"): [
         Grant(MEMBERS, "new_milestone", "milestone_id")
     ],
-    # Secretaries run polls too, and observers answer them.
-    **{(route, "ballots"): [_STAFF] for route in _POLL_ROUTES},
-    **{(route, "ballot_rolls"): [_STAFF] for route in _POLL_ROUTES},
-    ("form answer_source", "links"): [_ORGANISERS],
-    ("AnswerPoll", "votes"): [_MEMBERS],
+    ("form answer_source", "links"): [_STAFF],
+    ("AnswerPoll", "votes"): [_INFORMED],
     # A teller may settle a provisional result of their meeting.
     **{
         (route, table): [Grant({Role.TELLER}, "ballot", "id" if table == "ballots" else "")]
@@ -275,7 +261,7 @@ _ROUTE_GRANTS = {
         for table in ("materials", "documents")
     },
     **{
-        (route, "material_editions"): [_ORGANISERS, Grant(MEMBERS, "document", "material_id")]
+        (route, "material_editions"): [_STAFF, Grant(MEMBERS, "document", "material_id")]
         for route in ("DeleteDocument", "DeleteVersion")
     },
     # These rows lose their document_id. Whose they were shows in the rows deleted with them.
@@ -284,39 +270,24 @@ _ROUTE_GRANTS = {
         for route in ("DeleteDocument", "DeleteVersion")
         for table in ("document_versions", "document_uploads")
     },
-    ("GiveConsent", "sessions"): [Grant({Role.STRANGER})],
-    ("SignOutEverywhere", "used_tokens"): [Grant(EVERYBODY - {Role.STRANGER})],
-    # The code is sent to a temporary person who has the new address.
-    ("form link_email", "people"): [Grant(EVERYBODY, "newcomer", "id")],
-    ("form link_email", "identities"): [Grant(EVERYBODY, "newcomer", "person_id")],
-    ("form own_detail", "people"): [_ORGANISERS],
-    ("AcceptInvitation", "invitations"): [_INVITEE],
-    ("AcceptColleagueInvitation", "invitations"): [_INVITEE],
-    # Whoever holds the link of a listed contact may have that contact erased.
-    ("EraseContact", "people"): [Grant(EVERYBODY, "invited_contact", "id")],
-    ("EraseContact", "representatives"): [_INVITEE],
-    ("EraseContact", "invitations"): [_INVITEE],
-    ("DisputeAsContact", "staff_entries"): [_INVITEE],
-    # The last notice to a removed address is sent to a temporary person too.
-    ("Unlink", "people"): [Grant({Role.OBSERVER}, "newcomer", "id")],
-    ("Unlink", "identities"): [Grant({Role.OBSERVER}, "newcomer", "person_id")],
-    ("Unlink", "used_tokens"): [Grant({Role.OBSERVER})],
+    ("GiveConsent", "sessions"): [Grant({Role.STRANGER, Role.LISTED})],
+    ("form own_email", "sign_in_codes"): [Grant(EVERYBODY)],
     ("form meeting_change", "drafts"): [_STAFF],  # colleagues' drafts of the old plan are deleted
-    ("form invited", "invitations"): [_INVITEE],
-    ("form invited", "proposals"): [_INVITEE],
-    ("form short_invited", "invitations"): [_INVITEE],
-    ("form short_invited", "proposals"): [_INVITEE],
-    ("form participant", "people"): [_ORGANISERS],
-    # A meeting notice brings listed contacts their invitation.
-    ("form meeting", "invitations"): [_STAFF],
-    ("form meeting_change", "invitations"): [_STAFF],
-    ("form meeting_cancel", "invitations"): [_STAFF],
-    ("EraseMyData", "used_tokens"): [Grant(EVERYBODY - {Role.STRANGER})],
-    ("EraseMyData", "roles"): [_SELF],
+    # Nobody changes another person's address: a new address is a new person.
+    **{
+        (route, table): [Grant(STAFF | MAIN_REPRESENTATIVES, "newcomer", column)]
+        for route in (*_LISTING_FORMS, "form new_organiser")
+        for table, column in (("people", "id"), ("identities", "person_id"))
+    },
+    ("ConfirmImport", "identities"): [Grant(STAFF, "newcomer", "person_id")],
+    ("form listing_edit", "listings"): [_SELF],
+    ("TakeInvitation", "invitations"): [Grant(EVERYBODY, "invited_listing", "listing_id")],
+    ("TakeInvitation", "listings"): [_INVITEE],
+    ("TakeInvitation", "changes"): [Grant(EVERYBODY, "person", "author_id")],
+    ("EraseMyData", "listings"): [_SELF],
     ("EraseMyData", "minutes"): [Grant(OFFICERS, "meeting")],  # their name among the signatories
     ("EraseMyData", "meeting_roles"): [_SELF],
     ("EraseMyData", "inquiry_answers"): [Grant({Role.MAIN})],
-    ("EraseMyData", "ended_mandates"): [Grant({Role.FORMER})],
 }
 """(Route, table) -> further rights that hold on this route only."""
 
@@ -327,7 +298,8 @@ _SIDE_EFFECTS = {
     "jobs",
     "journal",
     "live_cards",
-    "contact_emails",
+    "activity",
+    "account_messages",
     "files",
     "channel_files",
     "rate_limit_events",
@@ -390,8 +362,7 @@ class Checker:
                 yield Finding("access", "was not refused", visit)
         # A person can open a file that they have attached to something.
         attached = " ".join(c.row.get("reference", "") for c in visit.changes if c.is_added)
-        is_emailed = visit.route in _EMAILED_LINK_ROUTES
-        shown = _MEETING_NOTICE.sub("", visit.text) if is_emailed else visit.text + attached
+        shown = visit.text + attached
         for reader, text in [(visit.role, shown), *self._notifications(visit)]:
             if "None" in text and (match := re.search(r".{0,40}\bNone\b", text)):
                 yield Finding("error", f"shows {match[0]!r}", visit)
@@ -408,8 +379,7 @@ class Checker:
         yield from self.check(Visit(Role.ORGANISER, "setup", "setup", changes=self._deliveries))
         for role in Role:
             text = self._emails.get(role.email, "")
-            text = _MEETING_NOTICE.sub("", text) if role is Role.CONTACT else text
-            yield from self.check(Visit(role, "setup", "email", text=text))
+            yield from self.check(Visit(_as_recipient(role), "setup", "email", text=text))
 
     def _check_open_votes(self, visit: Visit) -> Iterator[Finding]:
         if any(c.table == "ballots" and c.row["verdict"] for c in visit.changes):
@@ -432,10 +402,9 @@ class Checker:
     def _notifications(self, visit: Visit) -> Iterator[tuple[Role, str]]:
         rows = (c.row for c in visit.changes if c.table == "outbox" and c.is_added)
         for row in rows:
-            if row["kind"] == "contact email":
-                yield Role.CONTACT, _MEETING_NOTICE.sub("", row["body"] or "")
-            elif row["person_id"] not in self._without_address:
-                yield self._roles.get(row["person_id"], Role.STRANGER), row["body"] or ""
+            if row["person_id"] not in self._without_address:
+                role = self._roles.get(row["person_id"], Role.STRANGER)
+                yield _as_recipient(role), row["body"] or ""
 
     def _find_secrets(self, text: str) -> set[str]:
         names = [name for reference, name in self._file_names.items() if reference in text]
@@ -444,7 +413,7 @@ class Checker:
 
     def _is_authorised(self, change: Change, visit: Visit) -> bool:
         if visit.is_repeat:
-            return change.table in {"drafts", "searches", "outbox"} and self._is_granted(
+            return change.table in {"drafts", "outbox"} and self._is_granted(
                 _SELF, change, visit.role
             )
         is_of_record = change.table.startswith(tuple(ALL_FEATURES.record_types))
@@ -460,6 +429,11 @@ class Checker:
     def _is_granted(self, grant: Grant, change: Change, role: Role) -> bool:
         object_id = change.row.get(grant.column or f"{grant.own}_id")
         return role in grant.roles and (not grant.own or object_id in self._owned[role, grant.own])
+
+
+def _as_recipient(role: Role) -> Role:
+    """Whoever is listed is sent all that concerns them, though they can open nothing yet."""
+    return Role.DEPUTY if role is Role.LISTED else role
 
 
 def _is_handed_over(secret: str, reader: Role, visit: Visit) -> bool:

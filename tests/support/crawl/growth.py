@@ -109,7 +109,6 @@ def _build_copy_statements(connection: Connection) -> Iterator[str]:
             WHERE {conditions[table]}"""
     yield """UPDATE ballots
         SET eligible = eligible * (:copies + 1), took_part = took_part * (:copies + 1)"""
-    yield "DELETE FROM changed_cards"  # each change is indexed once, by whichever search is next
 
 
 def _list_parents(connection: Connection, table: str) -> dict[str, str]:

@@ -12,6 +12,7 @@ from itertools import product
 from sqlite3 import Connection
 from typing import get_type_hints
 
+from bot.people.organisations.rules import CLUSTER_ROLES
 from bot.refusal import Refusal
 from bot.registry import ALL_FEATURES
 from bot.sandbox.demo.cluster import requisites_text
@@ -21,13 +22,17 @@ from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.ui.records.models import Subject
 from tests.support import users
 from tests.support.crawl.cluster import (
+    ABSENT_LISTING,
     CLOSED,
     FOREIGN,
+    LEFT,
+    LISTINGS,
+    MERGED,
     NEIGHBOUR,
+    OBSERVING,
     ORGANISATIONS,
     OWN,
     PLANNED,
-    SUSPENDED,
     THIRD,
     UNREPRESENTED,
 )
@@ -40,45 +45,38 @@ _PER_MEETING = "SELECT max(id) FROM {} WHERE meeting_id IN ({}, {}) GROUP BY mee
 OBJECTS = {
     "action_item": "SELECT id FROM action_items",
     "agenda_item": _PER_MEETING.format("agenda_items", FOREIGN, PLANNED),
-    "amendment": "SELECT id FROM amendments",
     "application": "SELECT id FROM applications",
     "ballot": "SELECT id FROM ballots",
-    "claim": "SELECT id FROM powers",
     "comment": "SELECT id FROM review_comments",
-    "contact": "SELECT 0 UNION SELECT id FROM listings WHERE authority = 'contact'",
     "contact_request": "SELECT id FROM acquaintances",
     "document": "SELECT id FROM documents",
     "document_version": "SELECT id FROM document_versions",
-    "ended_mandate": "SELECT id FROM ended_mandates",
-    "file": "SELECT id FROM files WHERE name IN ('ApplicantScan.pdf', 'StaffFile.docx')",
+    "file": "SELECT id FROM files WHERE name IN ('DeputyScan.pdf', 'StaffFile.docx')",
     "free_message": "SELECT id FROM unaddressed WHERE inquiry_id IS NULL",
     "group_chat": "SELECT max(id) FROM group_chats",
     "guest": _PER_MEETING.format("attendance", CLOSED, FOREIGN),
-    "handover": "SELECT id FROM handovers",
+    "import": "SELECT id FROM imports",
     "inquiry": "SELECT id FROM inquiries",
-    "invitation": "SELECT id FROM invitations",
     "link": "SELECT id FROM links",
     "link_survey": "SELECT id FROM link_surveys",
+    "listing": f"""SELECT id FROM listings
+        WHERE id <= {LISTINGS[Role.EMAIL_MEMBER]} OR id IN ({LISTINGS[Role.DEPARTED]}, {ABSENT_LISTING})""",
     "material": _PER_MEETING.format("materials", FOREIGN, PLANNED),
     "meeting": "SELECT id FROM meetings",
     "milestone": "SELECT id FROM milestones",
     "minutes_file": "SELECT id FROM minutes_files",
     "organisation": "SELECT id FROM organisations",
     "person": """SELECT person_id FROM listings WHERE id = 1
-        UNION SELECT min(person_id) FROM roles UNION SELECT min(person_id) FROM meeting_roles""",
+        UNION SELECT min(person_id) FROM organisers UNION SELECT min(person_id) FROM meeting_roles""",
     "poll": "SELECT max(id) FROM ballots",  # a formal ballot; polls are in `STATES`
     "project": "SELECT min(id) FROM projects",
     "project_role": "SELECT id FROM project_roles WHERE project_id = 1",
-    "proposal": "SELECT id FROM proposals WHERE settled_at IS NULL",
     "report": "SELECT max(id) FROM milestone_reports GROUP BY milestone_id",
-    # MAIN, DEPUTY, FORMER and EMAIL_MEMBER
-    "representative": "SELECT id FROM listings WHERE id IN (1, 2, 3, 5)",
     "returned_file": "SELECT max(id) FROM document_uploads",
     "review": "SELECT id FROM document_reviews",
     "revision": _PER_MEETING.format("minutes_texts", CLOSED, FOREIGN),
-    "search": "SELECT 0 UNION SELECT id FROM searches",
     "staff_entry": "SELECT id FROM staff_entries",
-    "upload": "SELECT id FROM uploads",
+    "survivor": f"SELECT {OBSERVING} UNION SELECT {MERGED}",
 }
 """Object type -> the query for the ids to try in a field named `<type>_id`.
 
@@ -86,7 +84,8 @@ Declared record types need no entry: all their records are tried, including the 
 """
 _RECORDS = "SELECT DISTINCT subject_id FROM changes WHERE subject_type = '{}' ORDER BY 1"
 _RECORD_FILES = """SELECT id FROM files
-    WHERE name LIKE '%Enclosure.pdf' OR name LIKE 'First%' OR name = 'StaffFile.docx'"""
+    WHERE name LIKE '%Enclosure.pdf' OR name LIKE 'First%' 
+        OR name IN ('DeputyScan.pdf', 'StaffFile.docx')"""
 
 VALUES = {
     "acting_for": (0, OWN, NEIGHBOUR, UNREPRESENTED, MISSING),
@@ -96,13 +95,12 @@ VALUES = {
     "centre_id": (OWN, 0, MISSING),
     "channel": ("email", "telegram", "joining"),
     "choice": ("for", "", "joining"),
+    "cluster_role": (CLUSTER_ROLES[0], "", "joining"),
     "host_id": (OWN, 0, MISSING),
-    "inn": (users.participant(2).inn, "", "joining"),
-    "last_proposal_id": (MISSING, 0),
+    "match_id": (0, OWN, MISSING),
     "name": (*ALL_FEATURES.exports, "joining"),
-    "open_entry_id": (1, MISSING),
     "page": (0, MISSING),
-    "partner_id": (THIRD, OWN, SUSPENDED, 0, MISSING),
+    "partner_id": (THIRD, OWN, LEFT, 0, MISSING),
     "pending_id": (NEIGHBOUR, MISSING),
     "seen_vote_id": (0, MISSING),
     "starts": ("2026-03-20T12:00:00+07:00", "2020-03-20T12:00:00+07:00", "", "joining"),
@@ -115,7 +113,6 @@ _ANSWERS = (
     "10.03.2026 12:00",
     "20.03.2026",
     "Иван Петров, инженер",
-    "№ 5 от 01.03.2026 до 30.04.2026",
     "+7 913 123-45-67",
     "new@example.org",
     "https://example.org/room",
@@ -124,11 +121,10 @@ _ANSWERS = (
 _ANSWERS_BY_FORM = {
     "declared_share": "35",
     "duties": f"{users.participant(2).short_name} — справка — 20.03.2026",
-    "exclusion": users.participant(2).inn,
-    "own_detail": "Иван Петров",
+    "new_organiser": "Иван Петров, new@example.org",
+    "own_name": "Иван Петров",
     "officer": Role.OUTSIDER.sender.name,
     "poll": "Где встретимся?\nВ зале\nВ парке",
-    "role_person": Role.OUTSIDER.sender.name,
 }
 
 

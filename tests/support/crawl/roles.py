@@ -15,29 +15,27 @@ class Role(Enum):
 
     ORGANISER = users.ORGANISER
     SECOND_ORGANISER = users.SECOND_ORGANISER
-    SECRETARY = auto()
     MAIN = auto()
-    """The voting representative of the organisation that owns most private records."""
+    """The main representative of the organisation that owns most private records."""
     DEPUTY = auto()
-    """A colleague of MAIN."""
+    """A colleague of MAIN, with a power of attorney."""
     CONTACT = auto()
-    """Signs in with an address listed as a colleague of MAIN, who has not accepted them."""
+    """Is listed beside MAIN as a contact, and has signed in by email."""
+    LISTED = auto()
+    """Is listed by email as a colleague of MAIN, and has never signed in."""
     FORMER = auto()
-    """A colleague whose mandate MAIN has ended."""
-    JOINER = auto()
-    """Has applied to become a colleague of MAIN."""
+    """A colleague whose listing has ended."""
     EMAIL_MEMBER = auto()
-    """The voting representative of another organisation, who has no Telegram."""
+    """The main representative of another organisation, who has no Telegram."""
     THIRD_MEMBER = auto()
     OBSERVER = auto()
-    SUSPENDED = auto()
-    EXCLUDED = auto()
+    DEPARTED = auto()
+    """The main representative of a former participant."""
     CHAIR = auto()
     MINUTE_TAKER = auto()
     TELLER = auto()
     INVITED = auto()
-    GUEST = auto()
-    """A guest expert who is not invited to any meeting."""
+    """A guest of some meetings."""
     APPLICANT = auto()
     OUTSIDER = auto()
     """Has given consent and begun an application."""
@@ -51,12 +49,12 @@ class Role(Enum):
     @cached_property
     def sender(self) -> Sender:
         address = telegram_address(self.value)
-        if self in {Role.EMAIL_MEMBER, Role.CONTACT}:
+        if self in {Role.EMAIL_MEMBER, Role.CONTACT, Role.LISTED}:
             address = email_address(self.email)
         return Sender(address, f"Человек {self.value}", "ru")
 
 
 CRAWLED_ROLES = tuple(
-    role for role in Role if role not in {Role.SECOND_ORGANISER, Role.JOINER, Role.THIRD_MEMBER}
+    role for role in Role if role not in {Role.SECOND_ORGANISER, Role.THIRD_MEMBER}
 )
-"""The other three only help to set the cluster up, and receive notifications."""
+"""The other two only help to set the cluster up, and receive notifications."""

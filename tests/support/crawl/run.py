@@ -13,6 +13,7 @@ from tests.support.crawl.chat import ChatCrawler, route_name
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.expectations import READERS, Checker
 from tests.support.crawl.growth import GrowthCheck
+from tests.support.crawl.roles import CRAWLED_ROLES
 from tests.support.crawl.screen_sizes import ScreenSizes
 from tests.support.crawl.visits import Visit
 from tests.support.crawl.web import WebCrawler
@@ -62,7 +63,7 @@ async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_impor
     examples = {(finding.visit.route, finding.detail): str(finding) for finding in findings}
     assert not examples, "\n".join(examples.values())
     assert not growth.findings, f"more statements in a larger cluster: {pformat(growth.findings)}"
-    readable = {secret for secret, readers in READERS.items() if readers}
+    readable = {secret for secret, readers in READERS.items() if readers & {*CRAWLED_ROLES}}
     unseen, refused = readable - checker.seen_secrets, routes - accepted
     assert len(unseen) <= _MAX_SHARE_UNSEEN_SECRETS[channel] * len(READERS), f"nobody saw {unseen}"
     assert changed_tables >= {"votes", "meeting_replies", "applications"}, "actions had no effect"

@@ -14,12 +14,13 @@ from bot.documents.review.rules import Conclusion
 from bot.home import callbacks as home
 from bot.meetings import callbacks as meetings
 from bot.people import callbacks as people
-from bot.people.accounts.rules import hash_link_code
 from bot.roadmap import callbacks as roadmap
 from bot.ui.callbacks import Callback
+from bot.ui.confirmation import Confirm
 from bot.ui.forms import callbacks as forms
 from bot.ui.records.callbacks import EditRecord
 from tests.support.crawl.cluster import (
+    ABSENT_LISTING,
     CLOSED,
     DRAFT_BALLOT,
     FOREIGN,
@@ -30,7 +31,6 @@ from tests.support.crawl.cluster import (
     RUNNING,
     SENT_NEWS,
     THIRD,
-    UNREPRESENTED,
     Action,
 )
 from tests.support.crawl.roles import Role
@@ -64,11 +64,6 @@ class State:
     """Runs before the steps."""
 
 
-_INVITE_CONTACT = (
-    people.InviteRepresentative(UNREPRESENTED, 10),
-    Role.OUTSIDER,
-    OpenInvitationLink(),
-)
 _ADD_LATE_ITEM = meetings.StartAddAgendaItems(FOREIGN), "Новый вопрос", forms.SubmitForm
 _MAKE_RANKED = """UPDATE ballots SET kind = 'ranked', options = '[["1", "A"], ["2", "B"]]'"""
 _LATE_ITEM = 11
@@ -99,38 +94,21 @@ STATES = (
     State([cooperation.AskToJoinProject(2, OWN)]),
     # People
     State(
-        [people.ConfirmOrganiser(5), people.DeclineOrganiser(5)],
-        [people.InviteOrganiser(), Role.GUEST, OpenInvitationLink(), people.AcceptInvitation],
+        [people.TakeInvitation],
+        [people.Invite(ABSENT_LISTING), Role.OUTSIDER, OpenInvitationLink()],
     ),
-    State([people.AcceptColleagueInvitation, people.AskToEraseContact], _INVITE_CONTACT),
-    State([people.EraseContact], [*_INVITE_CONTACT, people.AskToEraseContact]),
     State(
-        [ballots.ShowEntriesToContact("emailed"), ballots.DisputeAsContact(900, "emailed")],
-        initial_sql=f"""INSERT INTO staff_entries
-            (id, organisation_id, kind, meeting_id, author_id, at, was_notified)
-            VALUES (900, {UNREPRESENTED}, 'removal', {RUNNING}, 1, 0, 0)""",
-        sql=f"""INSERT INTO invitations
-            (sha256, organisation_id, contact_id, emailed_to, made_by, made_at, expires_at)
-            VALUES ('{hash_link_code("emailed")}', {UNREPRESENTED}, 10, 10, 1, 0, {2**55})""",
+        [people.ReturnAsOrganiser()],
+        [people.ShowOrganisers(), Press("Уйти из организаторов"), Confirm],
+        sql="""UPDATE people SET signed_in_at = NULL
+            WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
     State(
         [documents.SetCouncilElection(CLOSED), documents.ChooseCouncilElection()],
         sql=f"UPDATE ballots SET kind = 'election' WHERE id = {CLOSED}",
     ),
-    State([people.AcceptColleagueInvitation], [home.SetIdentifiersRequired(0), *_INVITE_CONTACT]),
     State([people.StartApplication()], [home.SetIdentifiersRequired(0)]),
-    State(
-        [people.EmailInvitations],
-        [people.ShowNotJoined()],
-        initial_sql="UPDATE listings SET email = 'absent@example.org' WHERE id = 10",
-    ),
     State([meetings.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
-    State([people.HandOverVote(OWN, 2)], [Role.DEPUTY, people.DeclineHandover(1)]),
-    State([people.ReplyToReviewer(1)], [Role.APPLICANT, people.ReplyToReviewer(1), "Ответ"]),
-    State(
-        [people.ProposeVotesForImported(1), people.LeaveImportedAsObservers(1)],
-        sql="UPDATE uploads SET awaits_votes = 1",
-    ),
     # Meetings
     State(
         [meetings.CloseMeeting(RUNNING), meetings.CloseMeeting(FOREIGN)],
@@ -166,10 +144,6 @@ STATES = (
     State(
         [ballots.UpholdEntries(RUNNING), ballots.OrderRepeat(RUNNING)],
         [*_PROVISIONAL_RESULT, Role.EMAIL_MEMBER, ballots.DisputeEntry(2)],
-    ),
-    State(
-        [ballots.ProposeBallotTerms(DRAFT_BALLOT)],
-        sql=f"UPDATE ballots SET quorum = 'none' WHERE id = {DRAFT_BALLOT}",
     ),
     State(
         [ballots.ChooseLegalForms(DRAFT_BALLOT), ballots.SetLegalForm(DRAFT_BALLOT, 1, "fund")],
@@ -228,8 +202,8 @@ STATES = (
     State(
         [ballots.ShowPollFor],
         [*_DRAFT_POLL, ballots.SendPoll, Role.MAIN, "опрос"],
-        initial_sql=f"""UPDATE listings SET organisation_id = {UNREPRESENTED},
-            person_id = (SELECT person_id FROM listings WHERE id = 1) WHERE id = 10""",
+        initial_sql=f"""UPDATE listings SET person_id = (SELECT person_id FROM listings WHERE id = 1)
+            WHERE id = {ABSENT_LISTING}""",
     ),
     # Documents
     State([documents.DeleteVersion(3)], sql="UPDATE document_reviews SET edition = 1"),

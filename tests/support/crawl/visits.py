@@ -25,12 +25,9 @@ _BOOKKEEPING = {
     "handled_updates",
     "pending_replies",
     "restore_times",
-    "card_words",
-    "slips",
-    "changed_cards",
     "text_targets",
 }
-"""Tables that any request may change: handled updates, statistics and the search index."""
+"""Tables that any request may change: what has been handled, and where text goes."""
 _TURNOUT = ("ballots", "took_part")
 """A column that only counts the rows of `votes`."""
 _rendered_files: dict[str, bytes] = {}

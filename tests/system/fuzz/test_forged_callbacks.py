@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from bot.people import callbacks
 from bot.sandbox.demo.cluster import start_and_consent
+from bot.ui.callbacks import Callback
+from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support import users
 from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
@@ -14,18 +17,20 @@ from tests.support.steps.people import (
     register_organisers,
     submit_application,
 )
+from tests.support.steps.staff import remove_organiser
 from tests.support.world import World
 
 APPLICANT = users.APPLICANT
+ACCEPT = callbacks.AcceptApplication(1, 1, 0, callbacks.Admission.NEW_VOTER)
 CHECKED_TABLES = (
     "people",
     "consents",
     "organisations",
-    "organisation_history",
-    "representatives",
+    "listings",
+    "invitations",
     "applications",
     "organisers",
-    "proposals",
+    "activity",
     "outbox",
     "journal",
 )
@@ -33,16 +38,16 @@ MALFORMED_CALLBACKS = (
     "",
     ":",
     "x",
-    "da",
-    "da:",
-    "da:-1",
-    "da:0x1",
-    "da: 1",
-    "da:1:2",
-    "da:01",
-    "da:zzzzzzzzzzzzzzzz",
-    "da:\u0661",
-    "DA:1",
+    "aps",
+    "aps:",
+    "aps:-1",
+    "aps:0x1",
+    "aps: 1",
+    "aps:1:2",
+    "aps:01",
+    "aps:zzzzzzzzzzzzzzzz",
+    "aps:\u0661",
+    "APS:1",
     "принять:1",
     "el:ru:",
     "el:de:",
@@ -54,8 +59,8 @@ MALFORMED_CALLBACKS = (
     '{"update_id":1}',
     "null",
     "page:0:",
-    "page:0:da:3",
-    "more:zz:page:0:more:1:da:3",
+    "page:0:aps:1",
+    "more:zz:page:0:more:1:aps:1",
 )
 
 
@@ -63,17 +68,22 @@ async def snapshot(world: World) -> dict[str, list[tuple[object, ...]]]:
     return {table: await world.rows(f"SELECT * FROM {table}") for table in CHECKED_TABLES}
 
 
-async def send_callbacks(world: World, person: int, callbacks: list[str]) -> None:
+def encode(world: World, callback: Callback) -> str:
+    return world.app.context.renderer.codec.encode(callback)
+
+
+async def send_callbacks(world: World, person: int, payloads: list[str | Callback]) -> None:
     """Send each callback as if it came from the bot's latest message."""
     message_id = world.messages(person)[-1]["message_id"]
-    for data in callbacks:
+    for payload in payloads:
+        data = payload if isinstance(payload, str) else encode(world, payload)
         world.telegram.press(person, message_id, data)
     await world.settle()
 
 
 @pytest.mark.parametrize("person", [users.STRANGER, APPLICANT])
 async def test_malformed_callbacks_change_nothing(world: World, person: int) -> None:
-    await set_up_pending_applications(world)
+    await set_up_pending_application(world)
     await world.starts(person)
     before = await snapshot(world)
     await dispatch_callbacks(world, person, list(MALFORMED_CALLBACKS))
@@ -81,8 +91,8 @@ async def test_malformed_callbacks_change_nothing(world: World, person: int) -> 
     assert await world.rows("SELECT error_code FROM handled_updates WHERE error_code <> ''") == []
 
 
-async def set_up_pending_applications(world: World) -> None:
-    """Accept one organisation; leave a colleague's and a newcomer's applications pending."""
+async def set_up_pending_application(world: World) -> None:
+    """Add an organisation with two people, and leave a newcomer's application pending."""
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
     await add_colleague(world, users.participant(2))
@@ -95,9 +105,9 @@ def alert_texts(world: World, person: int) -> list[str]:
 
 
 async def test_callback_without_a_message_is_ignored(world: World) -> None:
-    await set_up_pending_applications(world)
+    await set_up_pending_application(world)
     before = await snapshot(world)
-    world.telegram.press(users.ORGANISER, None, "da:3")
+    world.telegram.press(users.ORGANISER, None, encode(world, ACCEPT))
     await world.settle()
     assert await snapshot(world) == before
 
@@ -105,9 +115,10 @@ async def test_callback_without_a_message_is_ignored(world: World) -> None:
 async def test_authorised_callback_from_a_missing_message_works(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    world.telegram.press(users.ORGANISER, 99_999, "da:1")
+    world.telegram.press(users.ORGANISER, 99_999, encode(world, ACCEPT))
     await world.settle()
-    assert "Итог: принята" in world.screen(users.ORGANISER)
+    assert "принята" in world.screen(users.ORGANISER)
+    assert await world.rows("SELECT status FROM applications") == [("accepted",)]
 
 
 async def test_copying_an_organisers_name_grants_no_access(world: World) -> None:
@@ -120,10 +131,18 @@ async def test_copying_an_organisers_name_grants_no_access(world: World) -> None
     )
     await start_and_consent(world, 666)
     assert "Такой команды нет" not in world.screen(666)
-    assert "Такой команды нет" in await world.says(666, "/applications")
+    assert "Заявка" not in await world.says(666, "/applications")
     assert "Такой команды нет" in await world.says(666, "/organisers")
     before = await snapshot(world)
-    await send_callbacks(world, 666, ["da:1", "dx:1", "dr:1", "dk:1", "do:1", "dq:0", "ol", "od"])
+    forged = [
+        ACCEPT,
+        callbacks.ShowApplication(1),
+        callbacks.WithdrawApplication(1),
+        callbacks.RefuseApplication(1, 1),
+        callbacks.ShowOrganisers(),
+        callbacks.InviteOrganiser(),
+    ]
+    await send_callbacks(world, 666, forged)
     assert await snapshot(world) == before
     assert "Обь-Имплант" not in str(world.messages(666))
 
@@ -133,12 +152,12 @@ async def test_buttons_of_a_decided_application_show_the_decision(world: World) 
     await submit_application(world, users.participant(2))
     card = world.messages(users.SECOND_ORGANISER)[-1]
     await world.presses(users.ORGANISER, "Принять")
-    for label in ("Принять", "Задать вопрос", "Вернуть на доработку", "Отклонить"):
+    for label in ("Принять", "Отклонить"):
         data = next(b["data"] for row in card["buttons"] for b in row if b["text"] == label)
         world.telegram.press(users.SECOND_ORGANISER, card["message_id"], data)
         await world.settle()
-        assert "Заявка уже принята" in world.alert(users.SECOND_ORGANISER)
-        assert "Итог: принята" in str(world.messages(users.SECOND_ORGANISER))
+        assert "заявка уже принята" in world.alert(users.SECOND_ORGANISER)
+        assert "принята" in world.screen(users.SECOND_ORGANISER)
 
 
 async def test_former_organiser_cannot_use_an_old_application_card(
@@ -165,53 +184,51 @@ async def test_organiser_removed_mid_form_cannot_reject(
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     await world.presses(users.SECOND_ORGANISER, "Отклонить")
-    await world.app.database.transaction(
-        lambda store: store.organisers.remove(2, world.clock.now())
-    )
+    await remove_organiser(world, users.SECOND_ORGANISER)
     await world.says(users.SECOND_ORGANISER, "не годится")
     assert "пока без организации" in world.screen(users.SECOND_ORGANISER)
-    assert await world.rows("SELECT status FROM applications") == [("sent",)]
+    assert await world.rows("SELECT status FROM applications") == [("pending",)]
 
 
-async def test_erased_representative_cannot_admit_a_colleague(world: World) -> None:
-    await register_organisers(world)
-    await admit_organisation(world, users.participant(2))
-    await add_colleague(world, users.participant(2))
-    card = world.messages(APPLICANT)[-1]
+PEOPLE_BUTTONS = [
+    callbacks.NewListing(1),
+    callbacks.ReplaceListing(1),
+    callbacks.Invite(1),
+    callbacks.MakeMain(2, callbacks.Place.CARD),
+    EditRecord(1, "listing"),
+    RemoveRecord(1, "listing"),
+]
+"""What the main representative of the first organisation may press."""
+
+
+async def test_erased_main_representative_cannot_manage_people(world: World) -> None:
+    await set_up_pending_application(world)
     await world.says(APPLICANT, "/forget")
     await world.presses(APPLICANT, "Да, стереть")
-    await world.starts(APPLICANT)
-    world.telegram.press(APPLICANT, card["message_id"], "da:2")
-    await world.settle()
-    assert await world.rows("SELECT status FROM applications WHERE id = 2") == [("sent",)]
+    await start_and_consent(world, APPLICANT)
+    before = await snapshot(world)
+    await send_callbacks(world, APPLICANT, [*PEOPLE_BUTTONS, callbacks.Invite(2)])
+    assert await snapshot(world) == before
+    assert await world.rows("SELECT * FROM drafts") == []
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
 
 
-async def test_non_voting_representative_cannot_admit_or_hand_over(world: World) -> None:
-    await register_organisers(world)
-    await admit_organisation(world, users.participant(2))
-    await add_colleague(world, users.participant(2))
-    await world.presses(APPLICANT, "Принять")
-    world.telegram.add_person("Третий", person_id=403)
-    await start_and_consent(world, 403)
-    await world.presses(403, "Подать заявку")
-    await world.says(403, users.participant(2).inn)
-    await world.presses(403, "Стать представителем")
-    await world.says(403, "Третий Коллега, директор", "+7 383 000-00-05", "third@example.org")
-    await world.presses(403, "Отправить")
+async def test_ordinary_representative_cannot_manage_people(world: World) -> None:
+    await set_up_pending_application(world)
     before = await snapshot(world)
-    await send_callbacks(world, users.COLLEAGUE, ["da:3", "dx:3", "gv:1:1", "gv:1:2", "gq:1:1"])
+    await send_callbacks(world, users.COLLEAGUE, [*PEOPLE_BUTTONS, ACCEPT])
     assert await snapshot(world) == before
-    assert "Голос" not in world.screen(APPLICANT)
+    assert await world.rows("SELECT * FROM drafts") == []
+    assert len(alert_texts(world, users.COLLEAGUE)) == len(PEOPLE_BUTTONS) + 1
 
 
 async def test_incomplete_form_cannot_be_submitted(world: World) -> None:
     await register_organisers(world)
-    prompt = await fill_application_until(world, "address")
+    prompt = await fill_application_until(world, "name")
     message = world.messages(APPLICANT)[-1]
     version = message["buttons"][0][0]["data"].partition(":")[2]
     await send_callbacks(
-        world, APPLICANT, [f"fd:{version}:0:application", f"fd:{version}:0:joining"]
+        world, APPLICANT, [f"fd:{version}:0:application", f"fd:{version}:0:own_name"]
     )
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(0,)]
     assert world.screen(APPLICANT) == prompt
@@ -224,6 +241,6 @@ async def test_stranger_cannot_open_restricted_forms(world: World) -> None:
     await send_callbacks(
         world,
         users.STRANGER,
-        [f"{tag}:1:{form}" for tag in ("fr", "fo", "fx") for form in ("refusal_reason", "reply")],
+        [f"{tag}:1:{form}" for tag in ("fr", "fo", "fx") for form in ("listing", "status")],
     )
     assert await world.rows("SELECT * FROM drafts") == []
