@@ -43,10 +43,8 @@ _MEETING = Policy(
 
 
 def is_assignee(request: Request, item: ActionItem) -> bool:
-    """Return whether an action item is assigned to the user or to their organisation."""
-    organisations = request.store.organisations.list_for_person(request.actor.id)
-    own_ids = {organisation.id for organisation in organisations if organisation.is_participant}
-    return item.organisation_id in own_ids or item.person_id == request.actor.id
+    """Return whether an action item is for the user or an organisation that they act for."""
+    return request.may_act_for(item.organisation_id) or item.person_id == request.actor.id
 
 
 def _can_see_action_item(request: Request, action_item_id: int) -> bool:
