@@ -20,13 +20,19 @@ from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
 from bot.ui.confirmation import Confirm
 from bot.ui.feature import Command, Route
 from bot.ui.forms import callbacks as forms
-from bot.ui.forms.engine import Draft, Widget, current_question, applicable_questions
+from bot.ui.forms.engine import Draft, Widget, applicable_questions, current_question
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
 from tests.support.crawl.cluster import Action, Cluster, make_update
 from tests.support.crawl.growth import GrowthCheck
-from tests.support.crawl.inputs import MISSING, CallbackGenerator, find_answer, variations
+from tests.support.crawl.inputs import (
+    MISSING,
+    NEEDED_ANSWERS,
+    CallbackGenerator,
+    find_answer,
+    variations,
+)
 from tests.support.crawl.roles import CRAWLED_ROLES, Role
 from tests.support.crawl.states import STATES, OpenInvitationLink, Press, State, Step
 from tests.support.crawl.visits import ChangeLog, Visit, reply_text
@@ -254,6 +260,8 @@ class ChatCrawler:
     def _next_input(self, draft: Draft, previous: Visit) -> Action:
         form = self._app.forms[draft.form].form
         question, button_types = current_question(form, draft), _FORWARD_BUTTONS
+        if question and question.key in NEEDED_ANSWERS:
+            return NEEDED_ANSWERS[question.key]
         if question and question.options:
             is_picked = draft.answers.get(question.key)
             button_types = (
@@ -280,6 +288,7 @@ class ChatCrawler:
         dispatcher = self._cluster.dispatcher
         update = make_update(role, self._cluster.to_event(action))
         visit = Visit(role, route, action, history=self._history, is_repeat=is_repeat)
+        visit.confirmed_route = self._cluster.name_confirmed_route(action)
         if is_repeat:
             self._store.handled_updates.mark_handled(
                 dispatcher._bot_id, update.update_id, self._now

@@ -50,6 +50,7 @@ from bot.people.organisations.handlers import ORGANISATION
 from bot.roadmap import callbacks as roadmap
 from bot.sandbox.demo.cluster import requisites_text
 from bot.ui.callbacks import Callback
+from bot.ui.confirmation import Confirm
 from bot.ui.feature import Command
 from bot.ui.forms.callbacks import ChooseAnswer, FinishParts, SkipQuestion, SubmitForm
 from bot.ui.forms.questions import NOW, YES
@@ -152,6 +153,12 @@ class Cluster(World):
         if isinstance(action, str):
             return TextMessage(action, self.clock.now(), action, next(_update_ids))
         return action
+
+    def name_confirmed_route(self, action: Action) -> str:
+        """Return the route that a "Yes" confirms; "" for any other action."""
+        codec = self.app.context.renderer.codec
+        confirmed = codec.find(action.action) if isinstance(action, Confirm) else None
+        return type(confirmed).__name__ if confirmed else ""
 
     async def act(self, role: Role, *actions: Action | type[Callback]) -> str:
         """Perform actions, none of which may be refused; return the last screen.
@@ -289,7 +296,9 @@ async def _change_participants(cluster: Cluster) -> None:
         organisations.set_status(request, get(LEFT), OrganisationStatus.FORMER, "LeavingReason")
         organisations.merge(request, get(MERGED), get(THIRD))
         organisations.save_details(
-            request, get(DELETED), OrganisationDetails(full_name="Опечатка", short_name="Опечатка", needs="DeletedNeeds")
+            request,
+            get(DELETED),
+            OrganisationDetails(full_name="Опечатка", short_name="Опечатка", needs="DeletedNeeds"),
         )
         organisations.delete(request, get(DELETED))
 
@@ -467,7 +476,6 @@ async def _add_documents(cluster: Cluster) -> None:
 
 async def _add_applications(cluster: Cluster) -> None:
     """Application 1 of APPLICANT was refused, and 2 is pending. OUTSIDER has only a draft."""
-
     for role, number, secret in ((Role.APPLICANT, 10, "Applicant"), (Role.OUTSIDER, 11, "Unsent")):
         participant = replace(users.participant(number), short_name=f"ООО «{secret}Company»")
         answers = requisites_text(participant), ChooseAnswer, "Иван Петров, инженер"
@@ -475,7 +483,6 @@ async def _add_applications(cluster: Cluster) -> None:
     await cluster.act(Role.APPLICANT, "+73830007799", SubmitForm)
     await cluster.act(Role.ORGANISER, people.RefuseApplication(1, 1), "RefusalReason", SubmitForm)
     await cluster.act(Role.APPLICANT, people.StartApplication(), SubmitForm)
-    await cluster.act(Role.ORGANISER, people.WriteToApplicant(2), "ReviewerQuestion")
 
 
 async def _add_pending_requests(cluster: Cluster) -> None:
@@ -484,7 +491,10 @@ async def _add_pending_requests(cluster: Cluster) -> None:
     invitation = await act(Role.ORGANISER, people.Invite(ABSENT_LISTING))
     cluster.invitation_code = extract_invitation_code(invitation)
     for role, secret in ((Role.ORGANISER, "UploadedRow"), (Role.SECOND_ORGANISER, "ForeignRow")):
-        rows = [(f"ООО «{secret}»", name, "office@example.org") for name in ("Анна Орлова", "Олег Котов")]
+        rows = [
+            (f"ООО «{secret}»", name, "office@example.org")
+            for name in ("Анна Орлова", "Олег Котов")
+        ]
         sheet = make_xlsx(("Название", "ФИО", "Почта"), *rows)
         await upload_spreadsheet(cluster, sheet, person=role.value)
 

@@ -50,7 +50,7 @@ _SECRETS = {
     "ForeignMotion ForeignDissent OpenBallot": INSIDERS,
     "PollQuestion": INSIDERS,
     "DraftBallot": STAFF,
-    OPEN_CHOICE: COLLEAGUES,
+    OPEN_CHOICE: OWN_PEOPLE,
     # Announcements and messages
     "InquiryText InquiryAnswer": STAFF | {Role.MAIN},
     "SentNews SentEnclosure RecallReason": STAFF | OWN_PEOPLE,
@@ -71,7 +71,7 @@ _SECRETS = {
     "UnsentRemark": {Role.OBSERVER},
     # Applications
     "UnsentCompany": {Role.OUTSIDER},
-    "ApplicantCompany 000-77-99 RefusalReason ReviewerQuestion": STAFF | {Role.APPLICANT},
+    "ApplicantCompany 000-77-99 RefusalReason": STAFF | {Role.APPLICANT},
     # Organisations and their people
     "ProfileNeeds MilestoneTitle MilestoneReport MilestoneFile": INSIDERS,
     "EarlierNeeds": STAFF | {Role.MAIN},  # the history is for staff and the author
@@ -81,7 +81,7 @@ _SECRETS = {
     "DeputyPower": INSIDERS | OFFICERS,  # it is printed in the minutes
     "ObserverMailbox 000-77-07 ObservingReason": STAFF | {Role.OBSERVER},
     "LeavingReason": STAFF | {Role.DEPARTED},
-    "ContactWish": COLLEAGUES | {Role.THIRD_MEMBER},
+    "ContactWish": OWN_PEOPLE | {Role.THIRD_MEMBER},
     "UploadedRow": {Role.ORGANISER},  # a list is its sender's until it is imported
     "ForeignRow": {Role.SECOND_ORGANISER},
     # Links
@@ -134,7 +134,7 @@ _RUNNING = "SELECT id FROM meetings WHERE status = 'registration'"
 _NEW_BALLOT = "SELECT max(id) + 1 FROM ballots"  # its own row is checked by its meeting
 _OWNED = {
     "person": "SELECT :me",
-    "newcomer": "SELECT max(id) + 1 FROM people",
+    "newcomer": "SELECT id + (SELECT max(id) FROM people) FROM people",
     "identity": "SELECT id FROM identities WHERE person_id = :me",
     "organisation": _MY_ORGANISATION,
     "listing": f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})",
@@ -236,6 +236,7 @@ Nobody may change a table that is not listed, except that staff may change those
 with the name of a declared record type.
 """
 
+_PERSONAL_TABLES = "consents identities sessions drafts form_messages unaddressed document_uploads"
 _LISTING_FORMS = ("form listing", "form replacement", "form listing_edit")
 _ROUTE_GRANTS = {
     ("MakeProjectLead", "projects"): [Grant(MEMBERS, "project", "id")],
@@ -281,6 +282,8 @@ _ROUTE_GRANTS = {
     },
     ("ConfirmImport", "identities"): [Grant(STAFF, "newcomer", "person_id")],
     ("form listing_edit", "listings"): [_SELF],
+    ("RemoveRecord", "listings"): [_SELF],
+    **{("ErasePerson", table): [_STAFF] for table in _PERSONAL_TABLES.split()},
     ("TakeInvitation", "invitations"): [Grant(EVERYBODY, "invited_listing", "listing_id")],
     ("TakeInvitation", "listings"): [_INVITEE],
     ("TakeInvitation", "changes"): [Grant(EVERYBODY, "person", "author_id")],
@@ -343,7 +346,7 @@ class Checker:
             for address, emails in cluster.app.mailer.emails.items()
         }
         self._file_names = dict(execute("SELECT reference, name FROM files"))
-        [(next_person_id,)] = execute(_OWNED["newcomer"])
+        [(next_person_id,)] = execute("SELECT max(id) + 1 FROM people")
         self._owned = {
             (role, name): {id_ for (id_,) in execute(query, {"me": person_id})}
             for role, person_id in {**cluster.person_ids, Role.STRANGER: next_person_id}.items()
@@ -379,7 +382,9 @@ class Checker:
         yield from self.check(Visit(Role.ORGANISER, "setup", "setup", changes=self._deliveries))
         for role in Role:
             text = self._emails.get(role.email, "")
-            yield from self.check(Visit(_as_recipient(role), "setup", "email", text=text))
+            reader = _as_recipient(role)
+            recalled = "CancelledNews CancelledEnclosure" if reader in OWN_PEOPLE else ""
+            yield from self.check(Visit(reader, "setup", "email", text=text, known=recalled))
 
     def _check_open_votes(self, visit: Visit) -> Iterator[Finding]:
         if any(c.table == "ballots" and c.row["verdict"] for c in visit.changes):
@@ -395,7 +400,7 @@ class Checker:
                 yield Finding("disclosure", f"{visit.role.name} sees {OPEN_CHOICE}: {lines}", visit)
         voters = {c.row["organisation_id"] for c in visit.changes if c.table == "votes"}
         for reader, _ in self._notifications(visit) if voters else ():
-            is_colleague = reader in VOTERS and ORGANISATIONS[reader] in voters
+            is_colleague = reader in INFORMED and ORGANISATIONS[reader] in voters
             if reader is not visit.role and not is_colleague:
                 yield Finding("disclosure", f"{reader.name} is told of a vote", visit)
 
@@ -419,7 +424,7 @@ class Checker:
         is_of_record = change.table.startswith(tuple(ALL_FEATURES.record_types))
         grants = [
             *WRITERS.get(change.table, [_STAFF] if is_of_record else []),
-            *_ROUTE_GRANTS.get((visit.route, change.table), ()),
+            *_ROUTE_GRANTS.get((visit.confirmed_route or visit.route, change.table), ()),
         ]
         if change.table in _SIDE_EFFECTS:
             has_cause = any(other.table not in _SIDE_EFFECTS for other in visit.changes)

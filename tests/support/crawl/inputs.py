@@ -113,6 +113,7 @@ _ANSWERS = (
     "10.03.2026 12:00",
     "20.03.2026",
     "Иван Петров, инженер",
+    "№ 5 от 01.03.2026 до 30.04.2026",
     "+7 913 123-45-67",
     "new@example.org",
     "https://example.org/room",
@@ -126,6 +127,9 @@ _ANSWERS_BY_FORM = {
     "officer": Role.OUTSIDER.sender.name,
     "poll": "Где встретимся?\nВ зале\nВ парке",
 }
+
+NEEDED_ANSWERS = {"listing_name": "Иван Новиков, инженер, new@example.org"}
+"""Question -> the answer, for a question that offers "Skip" though its form needs the answer."""
 
 
 class CallbackGenerator:

@@ -15,7 +15,7 @@ MAX_WORDS = 120
 MAX_RECEIPT_WORDS = 25
 _DOCUMENTS = {
     "consent": re.compile("<b>(Согласие на обработку персональных данных|Consent to)"),
-    "erasure terms": re.compile("<b>Отозвать согласие и стереть ваши данные"),
+    "erasure terms": re.compile("<b>Что остаётся после удаления данных"),
     "minutes": re.compile("<(b|pre)>(ПРОТОКОЛ|ПРОЕКТ ПРОТОКОЛА) №"),
     "result with a ruling": re.compile("Оспоренные записи оставлены в силе"),
     "legal form": re.compile("<b>Учредители:</b>"),

@@ -22,8 +22,10 @@ from bot.ui.records.callbacks import EditRecord
 from tests.support.crawl.cluster import (
     ABSENT_LISTING,
     CLOSED,
+    DELETED,
     DRAFT_BALLOT,
     FOREIGN,
+    LEFT,
     NEIGHBOUR,
     OPEN_BALLOT,
     OWN,
@@ -64,6 +66,9 @@ class State:
     """Runs before the steps."""
 
 
+_ADD_ORGANISATION = people.NewOrganisation(), "ООО «Преемник»", forms.SubmitForm
+_MERGE = people.MergeOrganisations(LEFT, DELETED + 1)
+"""The other organisations are on the rolls of open ballots."""
 _ADD_LATE_ITEM = meetings.StartAddAgendaItems(FOREIGN), "Новый вопрос", forms.SubmitForm
 _MAKE_RANKED = """UPDATE ballots SET kind = 'ranked', options = '[["1", "A"], ["2", "B"]]'"""
 _LATE_ITEM = 11
@@ -97,9 +102,11 @@ STATES = (
         [people.TakeInvitation],
         [people.Invite(ABSENT_LISTING), Role.OUTSIDER, OpenInvitationLink()],
     ),
+    State([_MERGE], _ADD_ORGANISATION),
+    State([Confirm], [*_ADD_ORGANISATION, _MERGE]),
     State(
         [people.ReturnAsOrganiser()],
-        [people.ShowOrganisers(), Press("Уйти из организаторов"), Confirm],
+        [people.RemoveOrganiser(1), Confirm],
         sql="""UPDATE people SET signed_in_at = NULL
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),

@@ -68,6 +68,8 @@ class Visit:
     """Text that the crawl itself gave the person, which is therefore no disclosure."""
     text_if_flipped: str | None = None
     """`text` of the same request after `Cluster.flip_open_votes`; None if it was not repeated."""
+    confirmed_route: str = ""
+    """For a "Yes", the route that had asked for it."""
 
     @property
     def buttons(self) -> list[str]:

@@ -210,7 +210,9 @@ class WebCrawler:
         return visits
 
     async def _press(self, role: Role, route: str, action: Callback | Command) -> Visit:
-        return await self._post(role, route, "/press", self._address(action)[1])
+        visit = await self._post(role, route, "/press", self._address(action)[1])
+        visit.confirmed_route = self._cluster.name_confirmed_route(action)
+        return visit
 
     async def _post(self, role: Role, route: str, path: str, fields: dict[str, str]) -> Visit:
         with self._cluster.rolled_back():
