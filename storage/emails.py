@@ -49,7 +49,6 @@ class EmailRecipient:
     address: str
     is_stopped: bool
     has_signed_in: bool
-    ended_listing_count: int
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 
 from bot.address import Address, email_address
-from bot.ui.email_links import NO_SUBJECT
 from bot.ui.records.models import Subject
 from bot.ui.request import Sender
 from storage.emails import EmailRecipient
@@ -62,7 +61,7 @@ class LinkTokens:
         return self._sign(store, recipient, subject, (self._now() + LINK_TTL).toordinal())
 
     def verify(self, store: Store, token: str) -> EmailLink | None:
-        """Return the link; None if it is forged, or its address, listing or person is gone."""
+        """Return the link; None if it is forged, or its address or person is gone."""
         match = re.fullmatch(_PATTERN, token)
         recipient = store.emails.find_recipient(int(match[1])) if match else None
         if not (match and recipient):
@@ -77,8 +76,7 @@ class LinkTokens:
     ) -> str:
         self._secret = self._secret or self._load_secret(store)
         claims = f"{recipient.person_id}.{subject.type}.{subject.id}.{last_day}"
-        ended_count = 0 if subject == NO_SUBJECT else recipient.ended_listing_count
-        signed = f"email link {claims} {recipient.ref} {ended_count} {recipient.address}"
+        signed = f"email link {claims} {recipient.ref} {recipient.address}"
         signature = hmac.new(self._secret.encode(), signed.encode(), "sha256").hexdigest()
         return f"{claims}.key{signature[:_SIGNATURE_CHARS]}"
 

@@ -61,8 +61,9 @@ def show_activity(request: Request) -> Screen:
             person=entry.person or Text("person-nameless"),
             value=entry.value,
         )
+        by_key = "activity-by-organiser" if entry.is_by_organiser else "activity-by"
         when = ShortTime(entry.at, request.now)
-        return Row(text, [Text.of("activity-by", at=when, name=entry.actor)])
+        return Row(text, [Text.of(by_key, at=when, name=entry.actor)])
 
     entries = request.store.use(ActivityRepository).list_all()
     return screen(

@@ -258,6 +258,8 @@ class Activity:
     at: datetime
     act: Act
     actor: str | None
+    is_by_organiser: bool
+    """Whether the actor was one then. Anybody can change their own name."""
     organisation: str | None
     other_organisation: str | None
     """The one that remained after a merge."""

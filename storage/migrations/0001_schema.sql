@@ -600,6 +600,7 @@ CREATE TABLE activity (
     at BIGINT NOT NULL,
     act TEXT NOT NULL,
     actor_id BIGINT REFERENCES people (id),
+    is_by_organiser BIGINT NOT NULL CHECK (is_by_organiser IN (0, 1)),
     organisation_id BIGINT REFERENCES organisations (id),
     other_id BIGINT REFERENCES organisations (id),
     person_id BIGINT REFERENCES people (id),

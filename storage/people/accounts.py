@@ -17,7 +17,11 @@ ADDRESS_REMOVED = "address removed"
 
 class AccountRepository(Repository):
     def verify_address(self, person_id: int, address: Address, now: datetime) -> None:
-        """Record that a person proved an address, which is theirs already or nobody's."""
+        """Record that a person proved an address, which is theirs already or nobody's.
+
+        They have joined, so invitations that were made for their listings end.
+        """
+        self._sql.change("delete_invitations_of_person", person_id=person_id)
         params = {"person_id": person_id, "now": now, **address._asdict()}
         self._sql.change("save_verified_identity", **params)
 
@@ -83,8 +87,8 @@ class AccountRepository(Repository):
     def delete_codes_sent_to(self, email: str) -> None:
         self._sql.change("delete_sign_in_codes_sent_to", email=email)
 
-    def delete_code(self, code_hash: str) -> None:
-        self._sql.change("delete_sign_in_code", code_hash=code_hash)
+    def delete_code(self, code_hash: str) -> bool:
+        return self._sql.change("delete_sign_in_code", code_hash=code_hash) > 0
 
     def delete_expired_codes(self, now: datetime) -> None:
         self._sql.change("delete_expired_sign_in_codes", now=now)

@@ -5,8 +5,7 @@ FROM outbox d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
 -- name: find_email_recipient^
 -- A person with their email address, proved or not.
-SELECT p.id AS person_id, p.ref, p.language, i.address, i.is_stopped, p.signed_in_at IS NOT NULL AS has_signed_in,
-    (SELECT COUNT(*) FROM listings l WHERE l.person_id = p.id AND l.ended_at IS NOT NULL) AS ended_listing_count
+SELECT p.id AS person_id, p.ref, p.language, i.address, i.is_stopped, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM people p JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
 WHERE p.id = :person_id;
 

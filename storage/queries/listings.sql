@@ -108,6 +108,10 @@ SELECT * FROM invitations WHERE listing_id = :listing_id AND taken_at IS NOT NUL
 -- It now belongs to the taker's listing.
 UPDATE invitations SET listing_id = :listing_id, taker_name = :name, taken_at = :at WHERE id = :id;
 
+-- name: delete_invitations_of_person!
+-- The open ones for a person's listings.
+DELETE FROM invitations WHERE taken_at IS NULL AND listing_id IN (SELECT id FROM listings WHERE person_id = :person_id);
+
 -- name: delete_open_invitations!
 -- After a restore, which may have forgotten that one was used.
 -- Full scan: once after a restore.
@@ -115,13 +119,16 @@ DELETE FROM invitations WHERE taken_at IS NULL;
 
 -- name: insert_activity!
 -- People are stored as ids, so that erasing a name erases it here too.
-INSERT INTO activity (at, act, actor_id, organisation_id, other_id, person_id, listing_id, value)
-VALUES (:at, :act, :actor_id, :organisation_id, :other_id, :person_id, :listing_id, :value);
+INSERT INTO activity (at, act, actor_id, organisation_id, other_id, person_id, listing_id, value, is_by_organiser)
+VALUES (
+    :at, :act, :actor_id, :organisation_id, :other_id, :person_id, :listing_id, :value,
+    (SELECT COUNT(*) FROM organisers WHERE person_id = :actor_id AND ended_at IS NULL)
+);
 
 -- name: list_activity
 -- Newest first.
 -- Full scan: the log is shown and searched whole.
-SELECT a.at, a.act, a.value, actor.name AS actor, o.short_name AS organisation, other.short_name AS other_organisation,
+SELECT a.at, a.act, a.value, a.is_by_organiser, actor.name AS actor, o.short_name AS organisation, other.short_name AS other_organisation,
     COALESCE(r.name, p.name) AS person
 FROM activity a
 LEFT JOIN people actor ON actor.id = a.actor_id

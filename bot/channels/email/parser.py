@@ -37,7 +37,8 @@ MAX_SUBJECT_CHARS = 500
 MAX_TEXT_CHARS = 1_000_000
 MAX_CREDENTIALS = 100
 
-_SIGN_IN_CODE = re.compile(rb"\b\d{8}\b")
+_SIGN_IN_CODE = re.compile(r"(?<![0-9])(?=([0-9](?:[\s-]?[0-9]){7})(?![0-9]))")
+"""Eight digits, which somebody may have typed in groups. Matches may overlap."""
 _OUR_MESSAGE_ID = r"\b([0-9]{1,15}\.[0-9a-f]{20})@"
 _AUTO_REPLY_HEADERS = ("X-Autoreply", "X-Autorespond", "X-Auto-Reply")
 _AUTO_REPLY_SUBJECT = re.compile(
@@ -208,10 +209,10 @@ def _find_returned_id(message: Message, content: bytes) -> str | None:
 
 
 def _find_credentials(message: Message) -> tuple[str, ...]:
-    """Search the text parts, including those of attached and returned emails."""
-    texts = (part for part in message.walk() if part.get_content_maintype() == "text")
-    codes = _SIGN_IN_CODE.findall(b" ".join(map(body.read_bytes, texts)))
-    return tuple(dict.fromkeys(map(bytes.decode, codes)))[:MAX_CREDENTIALS]
+    """Return what may be sign-in codes, as written, from the subject and all text parts."""
+    parts = (part for part in message.walk() if part.get_content_maintype() == "text")
+    texts = [body.read_header(message, "Subject"), *map(body.decode_part, parts)]
+    return tuple(dict.fromkeys(_SIGN_IN_CODE.findall(" | ".join(texts))))[:MAX_CREDENTIALS]
 
 
 def _file_name(part: Message) -> str:

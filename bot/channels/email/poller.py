@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import replace
 from datetime import datetime
 from functools import partial
 
@@ -65,7 +66,8 @@ class MailboxPoller(Worker):
         is_handled = True
         try:
             email = await self._parse(content)
-            await self._database.transaction(partial(self._revoke, email.credentials))
+            codes = await self._database.transaction(partial(self._revoke, email.credentials))
+            email = _without_codes(email, codes) if isinstance(email, IncomingEmail) else email
             if isinstance(email, Bounce):
                 await self._database.transaction(partial(self._handle_bounce, email))
             else:
@@ -91,9 +93,9 @@ class MailboxPoller(Worker):
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
-    def _revoke(self, credentials: Sequence[str], store: Store) -> None:
+    def _revoke(self, credentials: Sequence[str], store: Store) -> list[str]:
         """Cancel the sign-in codes that came back, whoever sent them: staff can read them."""
-        revoke_codes(Context(self._now(), store, self._receiver.app), credentials)
+        return revoke_codes(Context(self._now(), store, self._receiver.app), credentials)
 
     def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""
@@ -109,3 +111,10 @@ class MailboxPoller(Worker):
         )
         if is_new and is_gone:
             store.people.mark_unreachable(delivery.person_id, now, channel=EMAIL)
+
+
+def _without_codes(email: IncomingEmail, codes: Sequence[str]) -> IncomingEmail:
+    for code in codes:
+        subject, text = (each.replace(code, "…") for each in (email.subject, email.text))
+        email = replace(email, subject=subject, text=text)
+    return email

@@ -45,10 +45,12 @@ def redeem_code(context: Context, requester: str, text: str) -> str | Refusal:
     return Refusal("code-wrong", left=attempts_left) if attempts_left else Refusal("code-used-up")
 
 
-def revoke_codes(context: Context, codes: Iterable[str]) -> None:
-    """Cancel those of these texts that are codes, because somebody else can now read them."""
-    for code in codes:
-        context.store.accounts.delete_code(_hash_code(context, code))
+def revoke_codes(context: Context, texts: Iterable[str]) -> list[str]:
+    """Cancel and return those of these texts that are codes: somebody else can now read them."""
+    delete = context.store.accounts.delete_code
+    return [
+        text for text in texts if delete(_hash_code(context, "".join(filter(str.isdigit, text))))
+    ]
 
 
 def _hash_code(context: Context, code: str) -> str:

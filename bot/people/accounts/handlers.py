@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from bot.address import EMAIL, TELEGRAM
 from bot.home.menu.views import menu_button
-from bot.people import callbacks
+from bot.people import activity, callbacks
 from bot.people.accounts import codes, rules, services, start, views
 from bot.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM
+from bot.people.models import Act
 from bot.refusal import Refusal
 from bot.ui.confirmation import Confirmation
 from bot.ui.feature import Feature, FreeMessage, MenuEntry, Task, merge_features
@@ -43,6 +44,8 @@ def show_account(request: Request) -> Screen:
 def save_own_name(request: Request, answers: Answers) -> Screen:
     request.store.people.rename(request.actor.id, answers["text"])
     request.audit("own name changed", person=request.actor.ref)
+    for listing in request.store.listings.list_for_person(request.actor.id):
+        activity.record(request, Act.PERSON_RENAMED, listing=listing)
     return show_account(request).prepend(Text("account-name-saved"))
 
 

@@ -151,14 +151,14 @@ def _join(request: Request, user: Person, owner: Person) -> Person:
     """Merge two records of one human; return the one that remains.
 
     That is the user's, unless only the other has a role, so that as little as possible moves.
-    A name from the list wins over one from Telegram.
+    A name that the cluster knows the user by wins, then one from the list, then one from Telegram.
     """
     store = request.store
     listed = [each for each in (user, owner) if store.listings.list_for_person(each.id)]
     organiser_ids = store.organisers.list_ids()
     with_role = [each for each in (user, owner) if each in listed or each.id in organiser_ids]
     kept, absorbed = (owner, user) if with_role == [owner] else (user, owner)
-    name = next((each.name for each in (*listed, kept, absorbed) if each.name), None)
+    name = next((each.name for each in (*with_role, kept, absorbed) if each.name), None)
     move_listings_and_tasks(request, absorbed.id, kept.id)
     store.accounts.absorb(absorbed.id, into_id=kept.id, now=request.now)
     store.people.rename(kept.id, name)

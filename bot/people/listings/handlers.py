@@ -41,8 +41,12 @@ def _list_editable(request: Request, listing: Listing) -> Collection[str]:
     return keys
 
 
-def _read_answers(request: Request, answers: Answers) -> ListingDetails:
+def _read_answers(request: Request, answers: Answers, old: Listing | None = None) -> ListingDetails:
+    """A member must give a name, or the card would show that of whoever has the address."""
     details = forms.from_answers(answers)
+    stays_nameless = old and not old.name and old.email == details.email
+    if not (details.name or request.actor.is_organiser or stays_nameless):
+        raise QuestionNeededError(Refusal("listing-name-required"), {forms.NAME: None})
     if not (details.name or details.email):
         raise QuestionNeededError(Refusal("listing-needs-name"), {forms.NAME: None})
     if details.email == request.app.sender_email and details.email:
@@ -76,7 +80,7 @@ def _replace(request: Request, listing: Listing, answers: Answers) -> int:
 
 def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
     """Another address makes it another listing, unless that is a shared mailbox."""
-    details = _read_answers(request, answers)
+    details = _read_answers(request, answers, listing)
     if details.email != listing.email:
         holder = details.email and request.store.people.find_by_address(
             email_address(details.email)

@@ -193,7 +193,7 @@ def rename(request: Request, listing: Listing, name: str | None) -> None:
         store.people.rename(listing.person_id, name)
         store.listings.set_name(listing.id, None)
     else:
-        store.listings.set_name(listing.id, name or listing.email)
+        store.listings.set_name(listing.id, name)
     activity.record(request, Act.PERSON_RENAMED, listing=listing)
 
 

@@ -156,3 +156,4 @@ organisation-none = You do not represent this organisation. Your own organisatio
 label-inn = INN
 label-phone = Phone
 directory-needs = Needs: { $text }
+activity-by-organiser = { $at }, organiser { $name }

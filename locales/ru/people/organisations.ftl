@@ -156,3 +156,4 @@ organisation-none = Эту организацию вы не представля
 label-inn = ИНН
 label-phone = Телефон
 directory-needs = Ищет: { $text }
+activity-by-organiser = { $at }, организатор { $name }

@@ -9,16 +9,20 @@ from pathlib import Path
 import pytest
 
 from bot.people import callbacks
+from bot.people.accounts.services import add_proven_email
 from bot.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
+from bot.sandbox.demo.driver import button_label
 from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support.records.clients import ChatClient
 from tests.support.steps.ballots import TITLE, draft_ballot, open_ballot
 from tests.support.steps.counting import CountedChat
-from tests.support.steps.emails import EmailWorld, email_text, open_email_world
+from tests.support.steps.emails import EmailWorld, email_links, email_text, open_email_world
+from tests.support.steps.meetings import schedule_meeting
 from tests.support.steps.people import (
     add_colleague,
     admit_organisation,
+    as_organiser,
     list_by_email,
     list_people,
     open_organisation,
@@ -33,7 +37,7 @@ from tests.support.users import (
     STRANGER,
     participant,
 )
-from tests.support.web_client import telegram_user_browser
+from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.world import World
 
 ANNA, IMPLANT = APPLICANT, participant(2)
@@ -247,6 +251,52 @@ async def test_a_member_learns_nothing_by_listing_a_known_address(cluster: Email
     assert f"{IMPLANT.short_name}: в списке {ORLOVA}" not in log
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
     assert ("Ольга Секретарёва",) in await cluster.rows("SELECT name FROM people")
+
+
+async def test_a_member_cannot_list_an_address_without_a_name(cluster: EmailWorld) -> None:
+    shown = await add_person(cluster, IMPLANT.short_name, ORLOVAS_EMAIL, person=ANNA)
+    assert "Укажите имя" in shown
+    assert ORLOVA not in shown
+    assert len(await list_people(cluster, "Имплант")) == 1
+
+
+async def test_a_member_cannot_end_somebody_elses_emailed_links(cluster: EmailWorld) -> None:
+    await schedule_meeting(cluster)
+    [notice] = cluster.mail.emails_to(ORLOVAS_EMAIL)
+    await add_person(cluster, IMPLANT.short_name, f"Ким Олег, {ORLOVAS_EMAIL}", person=ANNA)
+    await cluster.presses(ANNA, "Удалить", "Да, удалить")
+    browser = WebSite(cluster).new_client()
+    await browser.opens(email_links(notice)["Буду очно"])
+    await browser.presses("Буду очно")
+    assert await cluster.rows("SELECT organisation_id FROM meeting_replies") == [(2,)]
+
+
+async def test_a_member_cannot_rename_somebody_by_listing_their_address(
+    cluster: EmailWorld,
+) -> None:
+    await add_person(cluster, IMPLANT.short_name, f"Некто Другой, {OFFICE}", person=ANNA)
+    await as_organiser(cluster, lambda request: add_proven_email(request, OFFICE))
+    assert "Ольга Секретарёва" in await cluster.says(ANNA, "/organisers")
+
+
+async def test_the_log_shows_an_organiser_who_takes_a_listing_under_its_name(
+    cluster: EmailWorld,
+) -> None:
+    await cluster.execute("UPDATE people SET name = :name WHERE name LIKE 'Ольга%'", name=ORLOVA)
+    await take(cluster, ORGANISER, await invite(cluster, LAD, ORLOVA))
+    log = await open_organisation(cluster, "Журнал изменений", person=ANNA)
+    assert re.search(f"приглашение принято, {ORLOVA}\n.*организатор {ORLOVA}", log)
+
+
+async def test_an_invitation_cannot_displace_somebody_who_has_joined_since(
+    cluster: EmailWorld,
+) -> None:
+    code = await invite(cluster, LAD, ORLOVA)
+    browser = await WebSite(cluster).new_client().logs_in(ORLOVAS_EMAIL)
+    await browser.presses(button_label(cluster, "consent-agree"))
+    await start_and_consent(cluster, STRANGER)
+    await cluster.starts(STRANGER, code)
+    assert "Да, это я" not in cluster.labels(STRANGER)
 
 
 # A second name with a known address
