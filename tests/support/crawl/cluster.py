@@ -295,11 +295,8 @@ async def _change_participants(cluster: Cluster) -> None:
         )
         organisations.set_status(request, get(LEFT), OrganisationStatus.FORMER, "LeavingReason")
         organisations.merge(request, get(MERGED), get(THIRD))
-        organisations.save_details(
-            request,
-            get(DELETED),
-            OrganisationDetails(full_name="Опечатка", short_name="Опечатка", needs="DeletedNeeds"),
-        )
+        typo = OrganisationDetails(full_name="ООО", short_name="ООО", needs="DeletedNeeds")
+        organisations.save_details(request, get(DELETED), typo)
         organisations.delete(request, get(DELETED))
 
     await cluster.act(Role.THIRD_MEMBER, cooperation.StartContactRequest(LEFT), "Ищем поставщика")

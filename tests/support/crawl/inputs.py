@@ -59,15 +59,16 @@ OBJECTS = {
     "inquiry": "SELECT id FROM inquiries",
     "link": "SELECT id FROM links",
     "link_survey": "SELECT id FROM link_surveys",
-    "listing": f"""SELECT id FROM listings
-        WHERE id <= {LISTINGS[Role.EMAIL_MEMBER]} OR id IN ({LISTINGS[Role.DEPARTED]}, {ABSENT_LISTING})""",
+    "listing": f"""SELECT id FROM listings WHERE id <= {LISTINGS[Role.EMAIL_MEMBER]}
+        OR id IN ({LISTINGS[Role.DEPARTED]}, {ABSENT_LISTING})""",
     "material": _PER_MEETING.format("materials", FOREIGN, PLANNED),
     "meeting": "SELECT id FROM meetings",
     "milestone": "SELECT id FROM milestones",
     "minutes_file": "SELECT id FROM minutes_files",
     "organisation": "SELECT id FROM organisations",
     "person": """SELECT person_id FROM listings WHERE id = 1
-        UNION SELECT min(person_id) FROM organisers UNION SELECT min(person_id) FROM meeting_roles""",
+        UNION SELECT min(person_id) FROM organisers
+        UNION SELECT min(person_id) FROM meeting_roles""",
     "poll": "SELECT max(id) FROM ballots",  # a formal ballot; polls are in `STATES`
     "project": "SELECT min(id) FROM projects",
     "project_role": "SELECT id FROM project_roles WHERE project_id = 1",
@@ -84,7 +85,7 @@ Declared record types need no entry: all their records are tried, including the 
 """
 _RECORDS = "SELECT DISTINCT subject_id FROM changes WHERE subject_type = '{}' ORDER BY 1"
 _RECORD_FILES = """SELECT id FROM files
-    WHERE name LIKE '%Enclosure.pdf' OR name LIKE 'First%' 
+    WHERE name LIKE '%Enclosure.pdf' OR name LIKE 'First%'
         OR name IN ('DeputyScan.pdf', 'StaffFile.docx')"""
 
 VALUES = {

@@ -209,7 +209,8 @@ STATES = (
     State(
         [ballots.ShowPollFor],
         [*_DRAFT_POLL, ballots.SendPoll, Role.MAIN, "опрос"],
-        initial_sql=f"""UPDATE listings SET person_id = (SELECT person_id FROM listings WHERE id = 1)
+        initial_sql=f"""UPDATE listings
+            SET person_id = (SELECT person_id FROM listings WHERE id = 1)
             WHERE id = {ABSENT_LISTING}""",
     ),
     # Documents

@@ -91,9 +91,8 @@ class WebCrawler:
 
     def _sign_in(self, store: Store) -> None:
         for role, visitor in self._visitors.items():
-            store.sessions.add(
-                visitor.session, role.sender.address, self._cluster.clock.now() + SESSION_TTL
-            )
+            address = None if role is Role.LISTED else role.sender.address  # has not consented
+            store.sessions.add(visitor.session, address, self._cluster.clock.now() + SESSION_TTL)
 
     async def _open_pages(self, paths: Sequence[str]) -> list[Visit]:
         requests = [(role, path, path) for path, role in product(paths, CRAWLED_ROLES)]

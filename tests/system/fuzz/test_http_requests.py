@@ -107,7 +107,7 @@ async def sign_in(world: World, client: httpx.AsyncClient) -> str:
     """Give the client an organiser's session and the webhook secret; return a CSRF token."""
     auth = Authenticator(SECRET, is_secure=True)
     visitor, now = Visitor.new(telegram_address(ORGANISER)), world.clock.now()
-    assert await world.app.database.transaction(
+    await world.app.database.transaction(
         lambda store: store.sessions.add(visitor.session, visitor.address, now + SESSION_TTL)
     )
     cookie = auth.cookie_value(visitor)
