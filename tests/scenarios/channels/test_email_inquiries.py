@@ -531,6 +531,24 @@ async def test_sign_in_code_that_comes_back_stops_working(
     assert browser.url.startswith("/login") is (way != "absence")
 
 
+@pytest.mark.parametrize("place", ["text", "subject"])
+async def test_sign_in_code_typed_in_groups_is_cancelled_and_hidden(
+    cluster: EmailWorld, inbox: ImapInbox, place: str
+) -> None:
+    await set_up_audience(cluster)
+    await link_email(cluster, ANNA)
+    browser = WebSite(cluster).new_client()
+    await browser.asks_for_code(ANNA_EMAIL)
+    code = find_emailed_code(email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1]))
+    parts = {"text": "Что это?", "subject": "Вопрос", place: f"Мне пришло {code[:4]} {code[4:]}"}
+    await inbox.deliver(make_email(parts["text"], subject=parts["subject"]))
+    await poll_inbox(cluster)
+    stored = str(await cluster.rows("SELECT text, letter_subject FROM inquiries"))
+    assert "Мне пришло …" in stored
+    await browser.types_code(code)
+    assert browser.url.startswith("/login")
+
+
 async def test_outsiders_attachments_count_against_the_shared_limit_and_are_kept(
     cluster: EmailWorld, inbox: ImapInbox, monkeypatch: pytest.MonkeyPatch
 ) -> None:
