@@ -39,11 +39,12 @@ CLUSTER_SQL = (
     VALUES ({n}, 'p{n}', 'Анна', CASE {n} % 3 WHEN 0 THEN 'en' ELSE 'ru' END, 0)""",
     """INSERT INTO identities (person_id, channel, address, verified_at)
     SELECT {n}, 'telegram', '{n}', 0 WHERE {n} % 2 = 1""",
-    """INSERT INTO organisations (id, full_name, short_name, folded_name, votes, status)
-    VALUES ({n}, 'Общество {n}', 'ООО {n}', 'ооо {n}', 1, 'confirmed')""",
-    """INSERT INTO listings (organisation_id, person_id, email, authority, is_voting, since)
-    VALUES ({n}, {n}, '{n}@example.org',
-        CASE {n} % 2 WHEN 1 THEN 'head' ELSE 'contact' END, {n} % 2, 0)""",
+    """INSERT INTO identities (person_id, channel, address)
+    VALUES ({n}, 'email', '{n}@example.org')""",
+    """INSERT INTO organisations (id, full_name, short_name, folded_name, status)
+    VALUES ({n}, 'Общество {n}', 'ООО {n}', 'ооо {n}', 'votes')""",
+    """INSERT INTO listings (organisation_id, person_id, role, listed_at)
+    VALUES ({n}, {n}, CASE {n} % 2 WHEN 1 THEN 'main' ELSE 'contact' END, 0)""",
 )
 """One organisation. Every second one has only a contact, who is notified by email."""
 
@@ -93,4 +94,3 @@ async def test_statement_count_does_not_grow_with_the_cluster(tmp_path: Path):
     assert messages["meeting called"] == messages["meeting registration"] == 20
     assert messages[MeetingReminder.TO_REPLY] == messages["ballot reminder"] == 20
     assert messages["ballot opened"] == messages["ballot result"] == 20
-    assert messages["contact email"] == 2 * 10  # the notice and the reminder

@@ -7,8 +7,8 @@ import pytest
 from tests.support.database import DatabaseHarness
 from tests.support.ids import add_and_delete_rows
 
-ID_WITHOUT_COUNTER = {"journal", "cluster_settings", "documents", "group_chats"}
-"""Numbered without gaps, a single row, and the ids of rows in other tables."""
+ID_WITHOUT_COUNTER = {"journal", "cluster_settings", "email_stop_key", "documents", "group_chats"}
+"""Numbered without gaps, single rows, and the ids of rows in other tables."""
 
 
 async def test_no_table_reuses_the_id_of_a_deleted_row(db: DatabaseHarness):

@@ -7,9 +7,10 @@ import pytest
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
-from tests.support.steps.application_form import fill_application
-from tests.support.steps.people import register_organisers, submit_application
+from tests.support.steps.ballots import VOTER_BASE, add_voters, cast_vote, open_ballot
 from tests.support.world import World
+
+VOTER = VOTER_BASE + 2
 
 
 async def test_unconfirmed_reply_is_resent_and_marked_as_a_repeat(world: World) -> None:
@@ -18,7 +19,7 @@ async def test_unconfirmed_reply_is_resent_and_marked_as_a_repeat(world: World) 
     world.telegram.faults.add(Fault("lost", method="sendmessage", times=1))
     await world.says(users.STRANGER, "5499000018")
     first, second = world.messages(users.STRANGER)[-2:]
-    assert "ОГРН" in first["text"]
+    assert "Название организации" in first["text"]
     assert second["text"].startswith("Повтор")
     assert first["text"] in second["text"]
 
@@ -33,18 +34,19 @@ async def test_reply_known_to_be_unsent_is_retried_unmarked(world: World) -> Non
 async def test_receipt_interrupted_by_shutdown_is_sent_by_the_outbox(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await register_organisers(world)
-    await fill_application(world)
+    await add_voters(world, 2, 3)
+    await open_ballot(world)
+    await world.presses(VOTER, "За")
     monkeypatch.setattr("bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS", 0)
     monkeypatch.setattr(
         world.app.update_receiver, "drain", world.app.update_receiver.shut_down
     )  # as at shutdown
     world.telegram.faults.add(Fault("drop", method="editmessagetext", times=10**9))
-    await world.presses(users.APPLICANT, "Отправить")
-    assert "отправлена на проверку" not in world.screen(users.APPLICANT)
+    await world.presses(VOTER, "Подтвердить голос")
+    assert "Код проверки" not in world.screen(VOTER)
     world.clock.tick(seconds=21)
     await world.settle()
-    assert "отправлена на проверку" in world.screen(users.APPLICANT)
+    assert "Код проверки" in world.screen(VOTER)
 
 
 async def test_reply_is_retried_through_many_temporary_failures(world: World) -> None:
@@ -56,11 +58,12 @@ async def test_reply_is_retried_through_many_temporary_failures(world: World) ->
 
 
 async def test_delivered_receipt_is_not_repeated_by_the_outbox(world: World) -> None:
-    await register_organisers(world)
-    await submit_application(world, users.participant(2))
+    await add_voters(world, 2, 3)
+    await open_ballot(world)
+    await cast_vote(world, VOTER, "За")
     world.clock.tick(minutes=5)
     await world.settle()
-    sent = [m for m in world.messages(users.APPLICANT) if "отправлена на проверку" in m["text"]]
+    sent = [m for m in world.messages(VOTER) if "Код проверки" in m["text"]]
     assert len(sent) == 1
 
 

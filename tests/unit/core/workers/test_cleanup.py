@@ -17,13 +17,13 @@ async def test_rejected_application_is_erased_after_thirty_days(world: World) ->
     await world.presses(users.ORGANISER, "Отклонить заявку")
     world.clock.tick(days=29)
     await world.app.cleanup.purge_expired()
-    assert "org02@example.org" in str(await world.rows("SELECT answers FROM applications"))
+    assert "Борис Заречный" in str(await world.rows("SELECT answers FROM applications"))
     world.clock.tick(days=2)
     await world.app.cleanup.purge_expired()
     assert await world.rows("SELECT answers, status FROM applications") == [("{}", "refused")]
-    text = await world.says(users.APPLICANT, "/organisation")
+    text = await world.says(users.APPLICANT, "/applications")
     assert "отклонена" in text
-    assert "Не по профилю" in text
+    assert "Не по профилю" not in text
 
 
 async def test_pending_application_is_not_erased(world: World) -> None:
@@ -31,7 +31,7 @@ async def test_pending_application_is_not_erased(world: World) -> None:
     await submit_application(world, users.participant(2))
     world.clock.tick(days=60)
     await world.app.cleanup.purge_expired()
-    assert "org02@example.org" in str(await world.rows("SELECT answers FROM applications"))
+    assert "Борис Заречный" in str(await world.rows("SELECT answers FROM applications"))
 
 
 async def test_update_ids_are_deleted_after_a_week(world: World) -> None:
