@@ -44,7 +44,3 @@ class ContactRequestRepository(Repository):
         """Record a person's response; return False if the request was already accepted."""
         params = {"by": responder_id, "at": now, "is_accepted": is_accepted}
         return self._sql.change("answer_contact_request", id=contact_request_id, **params) > 0
-
-    def count_connected_pairs(self) -> int:
-        """Count pairs of organisations with an accepted request in either direction."""
-        return int(self._sql.value("count_connected_pairs"))

@@ -34,13 +34,3 @@ ORDER BY a.id;
 -- name: answer_contact_request!
 -- Changes no row if the request was already accepted.
 UPDATE acquaintances SET answered_by = :by, answered_at = :at, is_made = :is_accepted WHERE id = :id AND is_made = 0;
-
--- name: count_connected_pairs
--- Pairs of organisations with an accepted request, regardless of direction.
--- Full scan: partial index of accepted requests.
-SELECT COUNT(*) FROM (
-    SELECT DISTINCT
-        CASE WHEN organisation_id < from_organisation_id THEN organisation_id ELSE from_organisation_id END,
-        CASE WHEN organisation_id < from_organisation_id THEN from_organisation_id ELSE organisation_id END
-    FROM acquaintances WHERE is_made = 1
-) AS pairs;
