@@ -123,7 +123,11 @@ def ways_to_accept(review: Review, *, has_participants: bool) -> Screen:
 
 def acceptance_notice(organisation: Organisation) -> Screen:
     key = "application-accepted-voter" if organisation.votes else "application-accepted-observer"
-    buttons = [organisation_button(organisation.id).as_primary(), menu_button()]
+    buttons = [
+        organisation_button(organisation.id).as_primary(),
+        ask_organisers_button(),
+        menu_button(),
+    ]
     return screen(Text.of(key, name=organisation.name), buttons=buttons)
 
 
