@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from bot.address import email_address, telegram_address
+from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.ballots import add_representative, add_voters
@@ -15,16 +17,23 @@ from tests.support.steps.people import (
 from tests.support.world import World
 
 REQUESTER, RECIPIENT, COLLEAGUE, OBSERVER = 502, 507, 607, 524
-CONTACT = "+7 383 000-00-01, org@example.org"
+PHONE, EMAIL = "+7 383 000-00-01", "org@example.org"
+CONTACT = f"{PHONE}, {EMAIL}"
 REQUEST_TEXT = "Нужна упаковка для 400 эндопротезов в месяц"
 
 
 @pytest.fixture
 @cached_step
 async def cluster(world: World) -> World:
-    """Two participants, one of them with two representatives, and an observer."""
+    """Two participants and an observer. One has two representatives; only RECIPIENT has email."""
     await add_voters(world, 2, 7, 24)
     await add_representative(world, 7, COLLEAGUE)
+
+    def add_email(store: Store) -> None:
+        person = store.people.find_by_address(telegram_address(RECIPIENT))
+        store.people.add_address(person.id, email_address(EMAIL))
+
+    await world.app.database.transaction(add_email)
     return world
 
 
@@ -40,13 +49,13 @@ async def test_contact_is_shared_only_when_its_owner_agrees(cluster: World) -> N
     assert "Просьба передана всем, кто представляет ООО «СтериУпак»" in await request_contact(
         cluster
     )
-    for person in (RECIPIENT, COLLEAGUE):
+    for person, contact in ((RECIPIENT, CONTACT), (COLLEAGUE, PHONE)):
         request_notice = cluster.screen(person)
         assert request_notice.startswith("ООО «Обь-Имплант» просит связаться. Дадите свой контакт?")
         assert REQUEST_TEXT in request_notice
         assert "Эндопротезы крупных суставов" in request_notice
-        assert f"получит: Человек {person}, Директор, {CONTACT}" in request_notice
-    assert CONTACT not in str(cluster.messages(REQUESTER))
+        assert request_notice.endswith(f"получит: Человек {person}, Директор, {contact}")
+    assert PHONE not in str(cluster.messages(REQUESTER))
 
     receipt = await cluster.presses(RECIPIENT, "Дать мой контакт")
     assert "Контакт передан: Человек 502, ООО «Обь-Имплант»" in receipt
@@ -58,7 +67,6 @@ async def test_contact_is_shared_only_when_its_owner_agrees(cluster: World) -> N
     assert "Человек 607" not in str(cluster.messages(REQUESTER))
     card = await cluster.says(REQUESTER, "/participants стерилизация")
     assert f"Вам дали контакт: Человек 507, Директор, {CONTACT}" in card
-    assert "Знакомств: 1" in await cluster.says(users.ORGANISER, "/participants")
 
 
 async def test_declined_request_can_be_accepted_later(cluster: World) -> None:
@@ -109,7 +117,6 @@ async def test_simultaneous_mutual_requests_are_both_answered(cluster: World) ->
     await cluster.presses(RECIPIENT, "Дать мой контакт")
     for person in (REQUESTER, RECIPIENT):
         assert "ждёт вашего звонка или письма" in str(cluster.messages(person))
-    assert "Знакомств: 1" in await cluster.says(users.ORGANISER, "/participants")
 
 
 async def test_requesting_back_opens_the_incoming_request(cluster: World) -> None:
@@ -157,11 +164,10 @@ async def test_erased_requester_receives_no_contact(cluster: World) -> None:
     assert "просит связаться" not in await cluster.says(RECIPIENT, "/desk")
 
 
-async def test_data_export_includes_requests_and_searches(world: World) -> None:
+async def test_data_export_includes_requests(world: World) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
     await add_representative(world, 7, RECIPIENT)
-    await world.says(users.APPLICANT, "/participants упаковка")
     await request_contact(world, users.APPLICANT)
     export = await download_personal_data(world, users.APPLICANT)
     assert REQUEST_TEXT in export

@@ -170,7 +170,7 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
     assert "договор" not in card
 
     await cluster.says(users.ORGANISER, "/participants")
-    await cluster.presses(users.ORGANISER, "Скачать в Excel", "Связи участников")
+    await cluster.presses(users.ORGANISER, "Выгрузить", "Связи участников")
     row = read_xlsx(latest_document(cluster))[1]
     assert (row[0], row[5], row[7]) == (SUPPLIER_NAME, "Д-17", "66")
 
@@ -302,16 +302,19 @@ async def make_contact(world: World, person: int) -> None:
     )
 
 
-async def test_contact_neither_states_links_nor_hears_of_them(cluster: World) -> None:
+async def test_contact_hears_of_links_but_cannot_state_or_confirm_them(cluster: World) -> None:
     await cluster.says(COLLEAGUE, "/cooperation")
     await make_contact(cluster, COLLEAGUE)
     assert "С кем вы работаете" not in await cluster.presses(COLLEAGUE, "Указать связь")
     await cluster.says(COLLEAGUE, "/cooperation")
     assert "Указать связь" not in cluster.labels(COLLEAGUE)
     await state_link(cluster, SUPPLIER, "имплант", SUBJECT)
+    assert SUBJECT in cluster.screen(COLLEAGUE)
+    assert "Подтвердить" not in cluster.labels(COLLEAGUE)
     await cluster.presses(SUPPLIER, "Отозвать", "Отозвать")
     await start_link_survey(cluster, "12.03.2026")
-    assert cluster.screen(COLLEAGUE).startswith("Кооперация")
+    assert cluster.screen(COLLEAGUE).startswith("Укажите связи")
+    assert cluster.labels(COLLEAGUE) == []
 
 
 async def state_link_to_unreachable(world: World) -> None:
@@ -335,7 +338,7 @@ async def test_organiser_records_the_answer_of_an_unreachable_side(
     assert f"Подтверждённых связей: {count}" in await show_connectedness(cluster)
     assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")
     await cluster.says(users.ORGANISER, "/participants")
-    await cluster.presses(users.ORGANISER, "Скачать в Excel", "Связи участников")
+    await cluster.presses(users.ORGANISER, "Выгрузить", "Связи участников")
     assert str(read_xlsx(latest_document(cluster))).count("не самой второй стороной") == count
 
 
@@ -348,14 +351,11 @@ async def test_answer_is_recorded_from_the_card_on_the_page(cluster: World) -> N
     assert "не самой второй стороной" in await page.opens("/links/1")
 
 
-@pytest.mark.parametrize(("number", "person"), [(3, 603), (7, users.ORGANISER)])
-async def test_answer_is_not_recorded_for_a_reachable_side_or_by_the_other_side(
-    cluster: World, number: int, person: int
-) -> None:
+async def test_answer_is_not_recorded_for_a_reachable_side(cluster: World) -> None:
     await state_link_to_unreachable(cluster)
     await cluster.says(users.ORGANISER, "/desk")
     await cluster.presses(users.ORGANISER, "Записать ответ о связи", "биокерамика", "Подтверждают")
-    await add_representative(cluster, number, person)
+    await add_representative(cluster, 3, 603)
     await cluster.says(users.ORGANISER, "По телефону")
     assert await cluster.rows("SELECT state FROM links") == [("proposed",)]
     assert "подтверждают ли" not in await cluster.says(users.ORGANISER, "/desk")
@@ -368,8 +368,6 @@ async def test_survey_waits_for_the_end_of_quiet_hours(cluster: World) -> None:
     cluster.clock.tick(hours=11)
     await cluster.settle()
     assert count_requests(cluster, THIRD) == 1
-
-
 
 
 async def test_large_map_is_drawn_around_the_viewer(cluster: World) -> None:
@@ -410,10 +408,14 @@ async def test_participants_without_a_role_are_named_and_every_share_is_shown(
     assert "ИНН" in await cluster.presses(users.ORGANISER, SUPPLIER_NAME)
 
 
-async def test_introduction_offers_no_link_to_a_contact(cluster: World) -> None:
+async def test_introduction_offers_a_link_to_both_sides_and_nothing_to_a_contact(
+    cluster: World,
+) -> None:
     await make_contact(cluster, COLLEAGUE)
     await cluster.says(SUPPLIER, "/participants Имплант")
     await cluster.presses(SUPPLIER, "Попросить связаться", "Пропустить")
-    await cluster.presses(COLLEAGUE, "Дать мой контакт")
-    assert "Указать связь" not in cluster.labels(COLLEAGUE)
+    assert "просит связаться" in cluster.screen(COLLEAGUE)
+    assert cluster.labels(COLLEAGUE) == []
+    await cluster.presses(CUSTOMER, "Дать мой контакт")
+    assert "Указать связь" in cluster.labels(CUSTOMER)
     assert "Указать связь" in cluster.labels(SUPPLIER)

@@ -8,7 +8,7 @@ import pytest
 
 from bot.cooperation.needs import handlers
 from bot.people.models import OrganisationStatus
-from bot.people.organisations.search import Search, SearchField
+from bot.people.organisations.search import find_suppliers
 from tests.support.steps.ballots import add_representative, add_voters
 from tests.support.steps.people import change_status
 from tests.support.steps.projects import add_need, create_project, open_needs
@@ -44,18 +44,21 @@ async def test_a_new_need_goes_on_the_card_and_leads_to_an_introduction(cluster:
     assert "Попросить связаться" in cluster.labels(CERAMICS)
 
 
-async def test_a_need_typed_on_the_card_shows_partners_and_is_on_the_board(cluster: World):
+async def test_a_need_typed_on_the_card_is_on_the_board_with_its_partners(cluster: World):
     await cluster.says(CERAMICS, "/organisation")
-    await cluster.presses(CERAMICS, "Исправить карточку", "Потребности")
+    await cluster.presses(CERAMICS, "Изменить", "Потребности")
+    await cluster.says(CERAMICS, NEED)
+    await cluster.presses(CERAMICS, "Сохранить")
 
-    assert participant(7).short_name in await cluster.says(CERAMICS, NEED)
     assert NEED in await open_needs(cluster, IMPLANTS)
+    await open_needs(cluster, CERAMICS)
+    assert participant(7).short_name in await cluster.presses(CERAMICS, NEED)
 
 
 async def test_suppliers_are_found_by_their_specialisation(cluster: World):
-    await cluster.says(IMPLANTS, "/organisation")
+    await open_needs(cluster, IMPLANTS)
 
-    assert participant(7).short_name in await cluster.presses(IMPLANTS, "Кто это предлагает")
+    assert participant(7).short_name in await cluster.presses(IMPLANTS, "Двойная стерильная")
 
 
 @pytest.mark.parametrize(
@@ -72,8 +75,8 @@ async def test_the_right_partner_is_among_the_first_three(world: World, need, ex
     await add_voters(world, 3, 4, 5, 7, 8, 10, 13, 14, 17, 20, 21)
 
     def first_inns(store):
-        matches = store.directory.search(Search(need, SearchField.OFFERS)).matches[:3]
-        return {store.organisations.get(each.organisation_id).details.inn for each in matches}
+        suppliers = find_suppliers(need, store.organisations.list_all())
+        return {each.details.inn for each in suppliers[:3]}
 
     found = await world.app.database.transaction(first_inns)
     assert found & {participant(number).inn for number in expected}

@@ -277,7 +277,7 @@ async def run_sql(world: World, statement: str) -> None:
     await world.execute(statement)
 
 
-async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachable(cluster: World):
+async def test_a_contact_is_only_informed_and_does_not_make_an_invitee_reachable(cluster: World):
     await add_representative(cluster, 3, COLLEAGUE)
     await run_sql(
         cluster,
@@ -288,7 +288,8 @@ async def test_a_mere_contact_is_not_asked_and_does_not_make_an_invitee_reachabl
     assert "Свяжитесь с организацией" in await invite_to_project(
         cluster, ORGANISER, CERAMICS_NAME, ROLE
     )
-    assert ROLE not in cluster.screen(COLLEAGUE)
+    assert ROLE in cluster.screen(COLLEAGUE)
+    assert cluster.labels(COLLEAGUE) == []
 
 
 async def test_organisers_get_the_request_only_when_the_lead_cannot_be_reached(cluster: World):
@@ -393,4 +394,4 @@ async def test_an_empty_cluster_leads_the_organiser_to_adding_participants(world
 
     assert "/menu" in await world.presses(ORGANISER, "Новый проект")
     await world.says(ORGANISER, "/menu")
-    assert "Добавить участника" in world.labels(ORGANISER)
+    assert "Загрузить список" in world.labels(ORGANISER)

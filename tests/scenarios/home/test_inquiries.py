@@ -94,21 +94,23 @@ async def test_inquiry_can_be_marked_as_read(cluster: World) -> None:
 
 async def test_quoted_reply_does_not_answer_the_open_form(cluster: World) -> None:
     await cluster.says(ANNA, "/organisation")
-    assert "ИНН" in await cluster.presses(ANNA, "Добавить организацию")
+    await cluster.presses(ANNA, "Изменить", "Адрес")
     assert "передано организаторам" in await reply_to_message(
         cluster, ANNA, ANNOUNCEMENT_TEXT, STATEMENT
     )
     assert STATEMENT in cluster.screen(ORGANISER)
-    assert "цифр" in await cluster.says(ANNA, "54"), "the form is still open"
+    assert "г. Омск" in await cluster.says(ANNA, "г. Омск")
+    assert "Передать организаторам" not in cluster.labels(ANNA), "the form was still open"
 
 
 async def test_free_message_offers_to_resume_a_draft(cluster: World) -> None:
-    await cluster.says(ANNA, "/organisation")
-    await cluster.presses(ANNA, "Добавить организацию")
-    prompt = await cluster.says(ANNA, users.participant(3).inn)
-    await cluster.says(ANNA, "/menu")
-    assert "Черновик ждёт: заявка организации" in await cluster.says(ANNA, "ООО «Ромашка»")
-    assert await cluster.presses(ANNA, "Продолжить") == prompt
+    await start_and_consent(cluster, users.STRANGER)
+    await cluster.presses(users.STRANGER, "Подать заявку")
+    prompt = await cluster.says(users.STRANGER, users.participant(3).inn)
+    await cluster.says(users.STRANGER, "/menu")
+    offer = await cluster.says(users.STRANGER, "ООО «Ромашка»")
+    assert "Черновик ждёт: заявка организации" in offer
+    assert await cluster.presses(users.STRANGER, "Продолжить") == prompt
 
 
 async def test_an_organiser_answers_by_replying(cluster: World) -> None:
@@ -126,15 +128,15 @@ async def test_an_organiser_answers_by_replying(cluster: World) -> None:
 async def test_inquiry_button_is_on_the_main_screens(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    for command in ("/menu", "/help", "/organisation"):
+    for command in ("/menu", "/help", "/applications"):
         await world.says(ANNA, command)
         assert "Спросить организаторов" in world.labels(ANNA)
     await world.presses(ANNA, "Спросить организаторов")
     await world.says(ANNA, "Когда решите?")
-    assert "О чём: заявка № 1" in world.screen(ORGANISER)
-    assert "Состояние: на проверке" in await world.presses(ORGANISER, "К заявке")
+    assert "О чём: Заявка № 1" in world.screen(ORGANISER)
+    assert "ждёт решения" in await world.presses(ORGANISER, "К заявке")
     await world.presses(ORGANISER, "Принять")
-    welcome = next(m for m in world.messages(ANNA) if "Организация подтверждена" in m["text"])
+    welcome = next(m for m in world.messages(ANNA) if "Заявка принята" in m["text"])
     assert "Спросить организаторов" in str(welcome["buttons"])
 
 
@@ -176,6 +178,10 @@ async def test_organiser_forwards_a_message_to_other_organisers(cluster: World) 
 
 async def test_lone_organiser_is_not_offered_forwarding(world: World) -> None:
     await start_and_consent(world, ORGANISER)
+    await world.execute(
+        "UPDATE organisers SET ended_at = since WHERE person_id IN "
+        f"(SELECT person_id FROM identities WHERE address = '{SECOND_ORGANISER}')"
+    )
     await world.says(ORGANISER, QUESTION)
     assert world.labels(ORGANISER) == ["Сделать объявлением", "Меню"]
 

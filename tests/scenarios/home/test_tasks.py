@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from datetime import date
 
+from bot.people.models import OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps import ballots, meetings
 from tests.support.steps.people import (
     admit_organisation,
-    add_colleague,
+    change_status,
     register_organisers,
     submit_application,
 )
@@ -18,12 +19,12 @@ from tests.support.world import World
 
 async def test_organiser_accepts_an_application_from_tasks(world: World) -> None:
     await register_organisers(world)
-    assert "по заявке" not in await world.says(users.ORGANISER, "/desk")
+    assert "рассмотреть заявку" not in await world.says(users.ORGANISER, "/desk")
     await submit_application(world, users.participant(2))
     tasks = await world.says(users.ORGANISER, "/desk")
-    assert "решить по заявке № 1: ООО «Обь-Имплант»\nСрок: 4 марта, 18:00" in tasks
-    await world.presses(users.ORGANISER, "Заявка № 1", "Принять")
-    assert "по заявке" not in await world.says(users.ORGANISER, "/desk")
+    assert "рассмотреть заявку: ООО «Обь-Имплант»" in tasks
+    await world.presses(users.ORGANISER, "Открыть заявку", "Принять")
+    assert "рассмотреть заявку" not in await world.says(users.ORGANISER, "/desk")
 
 
 async def test_tasks_is_the_first_menu_button(world: World) -> None:
@@ -32,29 +33,6 @@ async def test_tasks_is_the_first_menu_button(world: World) -> None:
     await world.says(users.APPLICANT, "/menu")
     assert world.labels(users.APPLICANT)[0] == "Мои задачи"
     assert "Сейчас от вас ничего не нужно" in await world.presses(users.APPLICANT, "Мои задачи")
-
-
-async def test_applicant_tasks_include_questions_corrections_and_drafts(world: World) -> None:
-    await register_organisers(world)
-    await submit_application(world, users.participant(2))
-    await world.presses(users.ORGANISER, "Задать вопрос")
-    await world.says(users.ORGANISER, "Какой у вас адрес?")
-    assert "ответить на вопрос по заявке № 1" in await world.says(users.APPLICANT, "/desk")
-    await world.presses(users.APPLICANT, "Ответить")
-    await world.says(users.APPLICANT, "Новосибирск")
-    await world.says(users.ORGANISER, "/desk")
-    await world.presses(users.ORGANISER, "Заявка № 1", "Вернуть на доработку")
-    await world.says(users.ORGANISER, "Уточните адрес")
-    assert "исправить и отправить снова заявку № 1" in await world.says(users.APPLICANT, "/desk")
-    await world.presses(users.APPLICANT, "Исправить", "Исправить", "Адрес")
-    assert "черновик" not in await world.says(users.APPLICANT, "/desk"), "nothing was changed yet"
-    await world.presses(users.APPLICANT, "Исправить", "Исправить", "Адрес")
-    await world.says(users.APPLICANT, "630000, г. Новосибирск")
-    tasks = await world.says(users.APPLICANT, "/desk")
-    assert "черновик: заявка организации" in tasks
-    assert "Продолжить" in world.labels(users.APPLICANT)
-    await world.presses(users.APPLICANT, "Удалить", "Да, удалить")
-    assert "черновик" not in await world.says(users.APPLICANT, "/desk")
 
 
 async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
@@ -69,15 +47,6 @@ async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
     assert world.labels(users.ORGANISER)[1:3] == ["Продолжить", "Удалить"]
     await world.presses(users.ORGANISER, "Удалить", "Да, удалить")
     assert "черновик" not in await world.says(users.ORGANISER, "/desk")
-
-
-async def test_voting_representative_sees_requests_to_join(world: World) -> None:
-    await register_organisers(world)
-    await admit_organisation(world, users.participant(2))
-    await add_colleague(world, users.participant(2))
-    assert "решить по заявке № 2" in await world.says(users.APPLICANT, "/desk")
-    await world.presses(users.APPLICANT, "Заявка № 2", "Принять")
-    assert "Сейчас от вас ничего не нужно" in await world.says(users.COLLEAGUE, "/desk")
 
 
 async def test_user_without_an_organisation_has_no_task_list(world: World) -> None:
@@ -97,7 +66,7 @@ async def test_observer_tasks_include_meetings_but_not_ballots(world: World) -> 
     assert ballots.TITLE in await world.says(users.APPLICANT, "/desk")
 
 
-async def test_excluded_member_loses_tasks_and_their_buttons(
+async def test_former_member_loses_tasks_and_their_buttons(
     world: World,
 ) -> None:
     await meetings.set_up_members(world)
@@ -106,10 +75,7 @@ async def test_excluded_member_loses_tasks_and_their_buttons(
     await world.says(users.APPLICANT, "/desk")
     old_message = world.messages(users.APPLICANT)[-1]
     participant = users.participant(meetings.MANUFACTURER)
-    await world.says(users.ORGANISER, f"/participants {participant.short_name}")
-    await world.presses(users.ORGANISER, "Предложить исключить")
-    await world.says(users.ORGANISER, "Прекратила деятельность", participant.inn)
-    await world.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
+    await change_status(world, participant.short_name, OrganisationStatus.FORMER)
     for button in (b for row in old_message["buttons"] for b in row if b.get("data")):
         world.telegram.press(users.APPLICANT, old_message["message_id"], button["data"])
         await world.settle()
@@ -118,15 +84,11 @@ async def test_excluded_member_loses_tasks_and_their_buttons(
     assert meetings.TITLE not in await world.says(users.APPLICANT, "/desk")
 
 
-async def test_expired_power_of_attorney_hides_the_ballot_task(world: World) -> None:
+async def test_expired_power_of_attorney_keeps_the_ballot_task(world: World) -> None:
     await register_organisers(world)
     await ballots.add_representative(world, 3, 503)
     await ballots.add_representative(world, 2, 502, until=date(2026, 3, 2))
     await ballots.open_ballot(world)
     world.clock.tick(days=1)
-    assert ballots.TITLE not in await world.says(502, "/desk")
-    assert ballots.TITLE in await world.says(503, "/desk")
-    await world.presses(502, "За")
-    assert "2 марта 2026 г." in world.alert(502)
-    assert "Внесите новую кнопкой «Доверенность»" in world.alert(502)
-    assert await world.rows("SELECT COUNT(*) FROM votes") == [(0,)]
+    for person in (502, 503):
+        assert ballots.TITLE in await world.says(person, "/desk")

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from bot.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.samples.files import ZIP
 from tests.support.snapshots import cached_step
-from tests.support.steps.people import admit_organisation, add_colleague
+from tests.support.steps.people import add_colleague, admit_organisation, change_status
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     CENTRE,
@@ -168,14 +169,10 @@ async def test_organiser_postpones_without_approval_and_others_are_notified(
     assert "Ольга Секретарёва (организатор): перенос с 29 июля" in history
 
 
-async def test_exclusion_prompts_organisers_to_reassign_milestones(
+async def test_departure_prompts_organisers_to_reassign_milestones(
     cluster: World,
 ) -> None:
-    centre = users.participant(CENTRE)
-    await cluster.says(users.ORGANISER, f"/participants {centre.short_name}")
-    await cluster.presses(users.ORGANISER, "Предложить исключить")
-    await cluster.says(users.ORGANISER, "Прекратила деятельность", centre.inn)
-    await cluster.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
+    await change_status(cluster, users.participant(CENTRE).short_name, OrganisationStatus.FORMER)
     for organiser in (users.ORGANISER, users.SECOND_ORGANISER):
         assert "и не отвечает за вехи" in cluster.screen(organiser)
     assert "№ 5. Опрос" in cluster.screen(users.ORGANISER)
@@ -260,19 +257,15 @@ async def test_stale_and_unauthorised_callbacks_are_refused(cluster: World) -> N
 
 async def test_any_representative_can_report_completion(cluster: World) -> None:
     await add_colleague(cluster, users.participant(CENTRE))
-    await cluster.presses(METHODIST, "Принять")
     await complete_milestone(cluster, users.COLLEAGUE, 5)
     assert "Веха № 5" in cluster.screen(METHODIST)
 
 
-async def test_excluded_organisation_cannot_report_or_be_assigned(cluster: World) -> None:
+async def test_former_organisation_cannot_report_or_be_assigned(cluster: World) -> None:
     cluster.telegram.add_person("Чужой", person_id=777)
     await admit_organisation(cluster, users.participant(4), person=777)
     await open_milestone(cluster, METHODIST, 5)
-    await cluster.says(users.ORGANISER, "/participants ЦКР НСО (демо)")
-    await cluster.presses(users.ORGANISER, "Предложить исключить")
-    await cluster.says(users.ORGANISER, "Реорганизация", users.participant(CENTRE).inn)
-    await cluster.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
+    await change_status(cluster, users.participant(CENTRE).short_name, OrganisationStatus.FORMER)
     await cluster.presses(METHODIST, "Отметить выполнение")
     assert "устарела" in cluster.alert(METHODIST)
     await open_milestone(cluster, users.ORGANISER, 5)

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import pytest
 
+from bot.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.snapshots import cached_step
+from tests.support.steps.people import change_status
 from tests.support.steps.roadmap import (
     ASSEMBLY_TIME,
     CENTRE,
@@ -143,11 +145,8 @@ async def test_restart_neither_loses_nor_repeats_reminders(cluster: World) -> No
     await restarted.app.close()
 
 
-async def test_reminders_for_excluded_organisation_go_to_organisers(cluster: World) -> None:
-    await cluster.says(users.ORGANISER, "/participants ЦКР НСО (демо)")
-    await cluster.presses(users.ORGANISER, "Предложить исключить")
-    await cluster.says(users.ORGANISER, "Реорганизация", users.participant(CENTRE).inn)
-    await cluster.presses(users.SECOND_ORGANISER, "Подтвердить исключение")
+async def test_reminders_for_former_organisation_go_to_organisers(cluster: World) -> None:
+    await change_status(cluster, users.participant(CENTRE).short_name, OrganisationStatus.FORMER)
     await _advance_days(cluster, 17)
     assert _reminder_headings(cluster, METHODIST) == []
     assert _reminder_headings(cluster, users.ORGANISER)[0].startswith("Через 7 дней")
