@@ -130,15 +130,18 @@ def authorise_form(request: Request, form_name: str, subject: int) -> FormRoute:
     is_link = request.actor.link_subject is not None
     if route is None or is_link or (subject and route.subject is None):
         raise Refusal("form-out-of-date")
-    if callable(route.subject):
-        try:
-            objects = route.subject(subject)
-        except LookupError as error:  # a forged number that does not unpack
-            raise Refusal("form-out-of-date") from error
-    else:
-        objects = {route.subject: subject} if route.subject else {}
-    authorise(request, route.permission, objects)
+    authorise(request, route.permission, form_object_ids(route, subject))
     return route
+
+
+def form_object_ids(route: FormRoute, subject: int) -> ObjectIds:
+    """Return the objects that a form's subject stands for; raise Refusal if it is forged."""
+    if not callable(route.subject):
+        return {route.subject: subject} if route.subject else {}
+    try:
+        return route.subject(subject)
+    except LookupError as error:
+        raise Refusal("form-out-of-date") from error
 
 
 def object_ids(callback: Callback) -> ObjectIds:

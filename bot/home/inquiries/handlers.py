@@ -34,7 +34,7 @@ from bot.ui.forms.services import find_unfinished_draft, offer_unfinished_draft,
 from bot.ui.i18n import refusal_text
 from bot.ui.parsing.rich_text import strip_html
 from bot.ui.permissions import Permission
-from bot.ui.policies import authorise, authorise_form
+from bot.ui.policies import authorise, authorise_form, form_object_ids
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text, screen
 
@@ -406,9 +406,15 @@ def _find_reply_topic(request: Request, quoted: QuotedMessage) -> Topic | None:
     if subject and subject.type in request.app.features.inquiry_topics and not topic.kind:
         topic = Topic(TopicKind(subject.type), subject.id)
         topic = topic if _find_topic_link(request, topic) else Topic()
+    return None if _is_subject_of_open_form(request, topic) else topic
+
+
+def _is_subject_of_open_form(request: Request, topic: Topic) -> bool:
     draft = request.store.drafts.find_open(request.actor.id)
-    is_form_answer = draft is not None and topic.id and draft.subject == topic.id
-    return None if is_form_answer else topic
+    route = request.app.forms.get(draft.form) if draft else None
+    if draft is None or route is None or not topic.id:
+        return False
+    return form_object_ids(route, draft.subject).get(topic.kind) == topic.id
 
 
 def handle_free_message(request: Request, message: FreeMessage) -> Screen | None:

@@ -93,6 +93,7 @@ async def test_inquiry_can_be_marked_as_read(cluster: World) -> None:
 
 
 async def test_quoted_reply_does_not_answer_the_open_form(cluster: World) -> None:
+    """The organisation in the form and the announcement have the same id."""
     await cluster.says(ANNA, "/organisation")
     await cluster.presses(ANNA, "Изменить", "Адрес")
     assert "передано организаторам" in await reply_to_message(
