@@ -1403,7 +1403,6 @@ CREATE TABLE acquaintances (
 );
 CREATE INDEX acquaintances_by_pair ON acquaintances (from_organisation_id, organisation_id, id);
 CREATE INDEX acquaintances_waiting ON acquaintances (organisation_id, id) WHERE answered_at IS NULL;
-CREATE INDEX acquaintances_made ON acquaintances (organisation_id, from_organisation_id) WHERE is_made = 1;
 CREATE INDEX acquaintances_by_asker ON acquaintances (asker_id, id);
 CREATE INDEX acquaintances_by_answer ON acquaintances (answered_by, id) WHERE answered_by IS NOT NULL;
 
