@@ -314,7 +314,7 @@ async def test_contact_hears_of_links_but_cannot_state_or_confirm_them(cluster: 
     await cluster.presses(SUPPLIER, "Отозвать", "Отозвать")
     await start_link_survey(cluster, "12.03.2026")
     assert cluster.screen(COLLEAGUE).startswith("Укажите связи")
-    assert cluster.labels(COLLEAGUE) == []
+    assert cluster.labels(COLLEAGUE) == ["Наши связи"]
 
 
 async def state_link_to_unreachable(world: World) -> None:

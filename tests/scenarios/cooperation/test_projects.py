@@ -289,7 +289,7 @@ async def test_a_contact_is_only_informed_and_does_not_make_an_invitee_reachable
         cluster, ORGANISER, CERAMICS_NAME, ROLE
     )
     assert ROLE in cluster.screen(COLLEAGUE)
-    assert cluster.labels(COLLEAGUE) == []
+    assert cluster.labels(COLLEAGUE) == ["К проекту"]
 
 
 async def test_organisers_get_the_request_only_when_the_lead_cannot_be_reached(cluster: World):

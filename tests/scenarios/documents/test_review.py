@@ -364,17 +364,17 @@ async def test_a_member_sends_requests_twice_a_day_and_not_at_night(world: World
     assert count_messages(world, SECOND, "направить замечания") == 1
 
 
-async def test_a_mere_contact_cannot_answer_and_is_not_asked(cluster: World):
-    await cluster.execute(
-        "UPDATE listings SET role = 'contact' WHERE organisation_id = 1"
-    )
+async def test_a_contact_is_reminded_but_cannot_answer(cluster: World):
+    await cluster.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 1")
     await cluster.presses(FIRST, "Замечаний нет")
     assert await cluster.rows("SELECT * FROM review_responses") == []
     assert "Дать замечания" not in await cluster.says(FIRST, "/desk")
     assert "исправлений" not in await return_file(cluster, FIRST, commented_file())
     cluster.clock.tick(days=8)
     await cluster.settle()
-    assert [count_messages(cluster, each, "Ждём ваших") for each in (FIRST, SECOND)] == [0, 1]
+    assert [count_messages(cluster, each, "Ждём ваших") for each in (FIRST, SECOND)] == [1, 1]
+    assert "Замечаний нет" in cluster.labels(SECOND)
+    assert "Замечаний нет" not in cluster.labels(FIRST)
 
 
 async def test_a_remark_in_a_table_quotes_its_row(cluster: World):

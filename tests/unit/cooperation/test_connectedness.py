@@ -63,8 +63,8 @@ def test_demo_cluster_gives_the_reference_figures() -> None:
     assert ids(figures.industrial) == [2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 19, 20]
     assert ids(figures.at_share_benchmark) == [2, 3, 4, 5, 7, 8, 9, 10, 12, 19, 20]
     assert ids(figures.below_share_benchmark) == [6]
-    assert ids(figures.unlinked) == [6]
-    assert (figures.largest_group_size, figures.density_percent) == (19, 11.1)
+    assert ids(figures.unlinked) == [6, 26]
+    assert (figures.largest_group_size, figures.density_percent) == (19, 10.0)
 
 
 def test_empty_cluster_has_zeros_and_no_map() -> None:
