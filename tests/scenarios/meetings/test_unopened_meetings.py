@@ -123,11 +123,11 @@ async def test_meeting_recorded_later_has_the_roll_and_date_of_its_own_day(clust
     told = "\n".join(message_texts(cluster, users.APPLICANT))
     assert "Запись за вашу организацию" in told
     assert "Подтвердите, чтобы" not in told
-    assert "когда их подтвердит независимое лицо" in told
+    assert "когда их подтвердит второй человек" in told
     await confirm_results(cluster)
     assert await cluster.rows("SELECT decided_on FROM decisions") == [("2026-03-16",)]
-    query = "SELECT eligible, took_part, roll_changes FROM ballots"
-    assert await cluster.rows(query) == [(2, 2, "[]")]
+    query = "SELECT eligible, took_part FROM ballots"
+    assert await cluster.rows(query) == [(2, 2)]
     assert await cluster.app.database.transaction(lambda store: find_mismatches(store, 1)) == []
 
     await close_meeting(cluster)

@@ -55,7 +55,7 @@ async def collect_links_and_projects(world: World) -> None:
     await world.presses(by_id["org-17"].person, "Подтвердить")
 
     await _move_to(world, "2016-08-15 11:00")
-    await seed_projects(world, accounts, {each.id: each.needs for each in members()}, year=2016)
+    await seed_projects(world, accounts, year=2016)
     await draft_priority_ballot(world)
     await _open_and_vote(world, "Эндопротез", "Сосудистый")
 
