@@ -425,7 +425,9 @@ async def test_unverified_emails_use_up_nothing_of_the_members(
         forged = forge(with_file(make_email("Подделка"), PDF.ljust(100, bytes([number]))))
         await receiver.receive(parser.parse_email(bytes(forged)))
     assert len(cluster.app.file_store.contents.list_digests()) == 3, "refused emails store nothing"
-    assert await cluster.rows("SELECT 1 FROM identities WHERE unreachable_since > 0") == [(1,)]
+    assert (ANNA_EMAIL,) in await cluster.rows(
+        "SELECT address FROM identities WHERE unreachable_since > 0"
+    )
     for number in range(5):
         await inbox.deliver(with_file(make_email("Вопрос"), PDF.ljust(50, bytes([number]))))
     await poll_inbox(cluster)

@@ -63,9 +63,9 @@ async def test_the_dispatcher_refuses_long_text_in_any_message(world: World) -> 
 async def test_a_long_spreadsheet_cell_is_reported(world: World) -> None:
     await register_organisers(world)
     row = ("ООО «Лад»", "5499000018", "a," * 3000 + "lad@example.org")
-    assert "строка 2" in await upload_spreadsheet(
-        world, make_xlsx(("Название", "ИНН", "E-mail"), row)
-    )
+    preview = await upload_spreadsheet(world, make_xlsx(("Название", "ИНН", "E-mail"), row))
+    assert "Строка 2" in preview
+    assert "слишком длинно" in preview
 
 
 def test_a_long_email_subject_is_truncated() -> None:

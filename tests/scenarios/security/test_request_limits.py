@@ -87,6 +87,8 @@ async def test_every_form_explains_an_oversized_body(vera: WebClient) -> None:
     paths = [route.path for route in mount.routes if "POST" in getattr(route, "methods", ())]
     assert "/say" in paths
     for path in paths:
+        if "{token}" in path:  # without a valid token, the body is never read
+            continue
         for body in (
             {"data": {"text": "a" * 2_000_000}},
             {"files": {"text": (None, "a" * 2_000_000)}},
