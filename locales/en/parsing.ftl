@@ -39,7 +39,7 @@ answers-inn-length = An organisation’s INN has 10 digits, an entrepreneur’s 
 answers-inn-is-ogrn = You entered { $count } digits: this looks like an { $count ->
         [15] OGRNIP
        *[13] OGRN
-    }. We will ask for it later. For now, send the INN: 10 digits for an organisation, 12 for an entrepreneur.
+    }. Send the INN: 10 digits for an organisation, 12 for an entrepreneur.
 answers-inn-zeros = An INN cannot be all zeros. Send your organisation’s INN.
 answers-inn-checksum = There is a mistake in the INN: its check digits do not match. Compare every digit with the document and send it again.
 
