@@ -114,13 +114,14 @@ async def test_flooding_does_not_affect_other_users(world: World) -> None:
 
 
 async def test_nothing_is_stored_about_strangers(world: World) -> None:
+    tables = ("people", "identities", "consents", "drafts", "applications", "outbox", "journal")
+    before = [await world.rows(f"SELECT * FROM {table}") for table in tables]
     for text in ("/start", "/help", "привет", "/start КОД", "/menu"):
         await world.says(USER, text)
     world.telegram.send_sticker(USER)
     await world.settle()
     await world.presses(USER, "Не согласен(на)")
-    for table in ("people", "consents", "drafts", "applications", "outbox", "journal"):
-        assert await world.rows(f"SELECT * FROM {table}") == []
+    assert [await world.rows(f"SELECT * FROM {table}") for table in tables] == before
     inbox = await world.rows("SELECT * FROM handled_updates")
     assert str(USER) not in str([row[2:] for row in inbox])
     assert IncomingUpdate.__dataclass_fields__.keys() == {

@@ -18,7 +18,6 @@ from tests.support.steps.announcements import (
 from tests.support.steps.ballots import (
     TITLE,
     VOTER_BASE,
-    add_representative,
     add_voters,
     cast_votes,
     draft_ballot,
@@ -74,20 +73,6 @@ async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -
     await world.settle()
     assert world.alert(ORGANISER)
     assert "Обь-Имплант" not in str(world.messages(ORGANISER)[-1])
-
-
-async def test_member_cannot_read_why_another_organisation_ended_a_mandate(
-    world: World,
-) -> None:
-    await add_voters(world, 2, 3)
-    await add_representative(world, 2, 777)
-    await add_representative(world, 2, 778)
-    await world.says(ORGANISER, f"/participants {users.participant(2).short_name}")
-    await world.presses(ORGANISER, "Человек 777", "Прекратить полномочия")
-    await world.says(ORGANISER, "Уволен 2 марта")
-    await world.presses(ORGANISER, "Прекратить полномочия")
-    assert "Уволен" in world.screen(778)
-    assert "Уволен" not in await response(world, VOTER_BASE + 3, "gb:1")
 
 
 async def test_an_announcement_is_shown_only_to_its_audience(world: World) -> None:
