@@ -159,7 +159,16 @@ def _join(request: Request, user: Person, owner: Person) -> Person:
     with_role = [each for each in (user, owner) if each in listed or each.id in organiser_ids]
     kept, absorbed = (owner, user) if with_role == [owner] else (user, owner)
     name = next((each.name for each in (*with_role, kept, absorbed) if each.name), None)
+    typed_names = {  # a member who listed the address must not learn whose it is
+        each.organisation_id: each.name
+        for each in store.listings.list_for_person(owner.id)
+        if each.listed_by not in organiser_ids and each.name != name
+    }
+    own_ids = store.organisations.list_ids_for_person(user.id)
     move_listings_and_tasks(request, absorbed.id, kept.id)
+    for listing in store.listings.list_for_person(kept.id):
+        if listing.organisation_id in typed_names.keys() - own_ids:
+            store.listings.set_name(listing.id, typed_names[listing.organisation_id])
     store.accounts.absorb(absorbed.id, into_id=kept.id, now=request.now)
     store.people.rename(kept.id, name)
     store.people.set_language(kept.id, user.language)

@@ -151,6 +151,9 @@ def show_listing(request: Request, listing: Listing) -> Screen:
         request,
         listing,
         views.card_facts(listing, organisation.name, request.today, is_staff=is_staff),
+        Text.of("listing-address-of", name=request.store.people.get(listing.person_id).name)
+        if is_staff and services.has_typed_name(request, listing)
+        else None,
         taken,
         buttons=[
             welcome if is_staff and needs_welcome else None,
@@ -260,6 +263,8 @@ def warn_of_merge(request: Request, listing: Listing, person: Person) -> Confirm
     remaining = store.listings.list_for_person(person.id)
     if person.id == listing.person_id or not remaining:
         raise Refusal("button-expired")
+    if services.has_typed_name(request, listing):
+        raise Refusal("merge-is-other-person", name=store.people.get(listing.person_id).name)
     moved = store.organisations.list_for_person(listing.person_id)
     body = Text.of(
         "merge-people-body",

@@ -182,12 +182,22 @@ def _warning_time(context: Context, last_day: date) -> datetime:
     return datetime.combine(last_day - POWER_WARNING_PERIOD, time(10), context.app.zone)
 
 
+def has_typed_name(context: Context, listing: Listing) -> bool:
+    """Return whether it shows a name that a member typed for somebody else's address.
+
+    Staff who act on such a card mean the person whom it names, so the real one must be left alone.
+    """
+    own_name = context.store.people.get(listing.person_id).name
+    return not rules.is_same_name(listing.name or "", own_name or "")
+
+
 def rename(request: Request, listing: Listing, name: str | None) -> None:
     """Correct a name. A member changes only what their own card shows of somebody known."""
     store = request.store
     is_only_here = not listing.has_signed_in and store.listings.count_places(listing.person_id) == 1
     is_own = listing.person_id == request.actor.id
-    if request.actor.is_organiser or is_own or is_only_here:
+    may_rename = request.actor.is_organiser or is_only_here
+    if is_own or (may_rename and not has_typed_name(request, listing)):
         if store.people.get(listing.person_id).is_shared_mailbox and name:
             raise Refusal("listing-mailbox-has-no-name")
         store.people.rename(listing.person_id, name)
@@ -275,7 +285,12 @@ def replace_person(
     )
     repository = request.store.listings
     is_same_name = rules.is_same_name(listing.name or "", details.name or "")
-    if is_same_name and request.actor.is_organiser and not listing.has_signed_in:
+    is_mended = is_same_name and not (listing.has_signed_in or has_typed_name(request, listing))
+    if (
+        is_mended
+        and request.actor.is_organiser
+        and not repository.list_for_person(listing.person_id)
+    ):
         repository.move_tasks(listing.person_id, repository.get(listing_id).person_id)
     if listing.power and listing.power.scan:
         request.store.files.delete_unused([listing.power.scan])
@@ -287,8 +302,7 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
     # Before the listing ends, so that somebody who moves with it keeps their roles.
     context.store.listings.end_lapsed_meeting_roles(person_id, context.now)
     _end(context, listing)
-    own_name = context.store.people.get(listing.person_id).name
-    keeps_name = person_id == listing.person_id and listing.name != own_name
+    keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
     return _add(
         context,
         organisation_id,

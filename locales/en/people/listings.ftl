@@ -128,3 +128,5 @@ record-replaced-listing = Saved. The place in the organisation has passed to the
 listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
 welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can RSVP straight from the email. It cannot sign in or vote. Representatives need personal invitations: ask for them in a reply to this email.
 listing-name-required = Give a name.
+listing-address-of = The cluster knows this address under the name { $name }.
+merge-is-other-person = This email belongs to somebody else: { $name }. Correct the address on the card, or delete it.

@@ -277,6 +277,31 @@ async def test_a_member_cannot_rename_somebody_by_listing_their_address(
     await add_person(cluster, IMPLANT.short_name, f"Некто Другой, {OFFICE}", person=ANNA)
     await as_organiser(cluster, lambda request: add_proven_email(request, OFFICE))
     assert "Ольга Секретарёва" in await cluster.says(ANNA, "/organisers")
+    assert "Секретарёва" not in await cluster.says(ANNA, "/organisation")
+
+
+@pytest.mark.parametrize("favour", ["merge", "address", "name"])
+async def test_staff_who_mend_a_members_card_leave_the_addresss_real_owner_alone(
+    cluster: EmailWorld, favour: str
+) -> None:
+    await schedule_meeting(cluster)
+    await cluster.execute(
+        "INSERT INTO meeting_roles (meeting_id, person_id, role, since, given_by)"
+        " SELECT 1, person_id, 'chair', 0, 1 FROM listings WHERE id = 2"
+    )
+    chair = await cluster.rows("SELECT person_id FROM meeting_roles")
+    await add_person(cluster, IMPLANT.short_name, f"Ким Олек, {ORLOVAS_EMAIL}", person=ANNA)
+    card = (IMPLANT.short_name, "Ким Олек")
+    assert f"известен под именем: {ORLOVA}" in await open_organisation(cluster, *card)
+    if favour == "merge":
+        await cluster.presses(ORGANISER, "Это дубль", IMPLANT.name)
+        assert "принадлежит другому человеку" in cluster.alert(ORGANISER)
+    elif favour == "address":
+        await edit(cluster, card, "Почта", "kim@example.org")
+    else:
+        assert "Ким Олег" in await edit(cluster, card, "Имя", "Ким Олег")
+    assert await list_people(cluster, LAD) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
+    assert await cluster.rows("SELECT person_id FROM meeting_roles") == chair
 
 
 async def test_the_log_shows_an_organiser_who_takes_a_listing_under_its_name(
