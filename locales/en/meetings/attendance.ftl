@@ -72,7 +72,6 @@ attendance-one-person = Enter one person, on one line. You can record the next o
 label-attendee = Who came
 attendance-basis-head = Head of the organisation
 label-attendee_authority = Authority
-basis-head = Head of the organisation
 attendance-not-on-roll = The participant list of this meeting is already fixed, and this organisation is not on it.
 
 task-meeting-start = open check-in, { $at }: { $title }

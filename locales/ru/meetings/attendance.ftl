@@ -72,7 +72,6 @@ attendance-one-person = Напишите одного человека, в од�
 label-attendee = Кто пришёл
 attendance-basis-head = Руководитель
 label-attendee_authority = Полномочия
-basis-head = Руководитель
 attendance-not-on-roll = Список участников собрания составлен раньше, и этой организации в нём нет.
 
 task-meeting-start = открыть регистрацию, { $at }: { $title }
