@@ -111,7 +111,7 @@ async def test_organisation_is_notified_of_a_recorded_rsvp_and_can_change_it(
     await restarted.presses(ORGANISER, "Карточка собрания", "Кто не ответил")
     assert MAKER_NAME not in restarted.screen(ORGANISER), "a member's RSVP is not overridden"
     assert MAKER_NAME not in str(restarted.labels(ORGANISER))
-    assert "Ответ: Очно" in await download_personal_data(restarted, ORGANISER)
+    assert "Ответ: Буду очно" in await download_personal_data(restarted, ORGANISER)
     await restarted.app.close()
 
 
