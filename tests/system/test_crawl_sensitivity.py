@@ -39,8 +39,8 @@ async def test_the_crawl_fails_if_any_one_policy_allows_everything(tmp_path: Pat
     async with Cluster.build(tmp_path, is_imported=False) as cluster:
         policies, checker = cluster.app.context.features.policies, Checker(cluster)
         for object_type, policy in list(policies.items()):
-            if object_type == "survivor":
-                continue  # only staff reach its route, and they may name any organisation
+            if object_type in {"survivor", "person"}:
+                continue  # whoever may use their routes may name any object
             with patch.dict(policies, {object_type: AllowAll(load=policy.load)}):
                 visits = ChatCrawler(cluster).crawl(routes_naming(object_type))
                 findings = (finding for visit in visits for finding in checker.check(visit))

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import re
+from collections.abc import AsyncIterator
 from pathlib import Path
 from unittest.mock import patch
+
+import pytest
 
 from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
 from bot.ui.forms.engine import new_draft
@@ -13,7 +16,8 @@ from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.web import serve_from_copy
-from tests.support.steps.people import register_organisers
+from tests.support.steps.accounts import open_world_with_mail
+from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
 from tests.support.web_client import WebClient, telegram_user_browser
 from tests.support.world import World
 
@@ -25,6 +29,7 @@ ANSWERS = (
     "+7 913 123-45-67",
     "new@example.org",
     "импланты",
+    "Иван Петров, new@example.org",
     users.participant(13).inn,
     users.participant(13).ogrn,
     users.participant(2).inn,
@@ -34,12 +39,21 @@ ANSWERS = (
     "7",
     "Где встретимся?\nВ зале\nВ парке",
 )
-EDITED_FIELDS = {"text", "meeting_place", "rules_notice_days", "project_goal"}
+EDITED_FIELDS = {
+    *("text", "meeting_place", "rules_notice_days", "project_goal"),
+    *("organisation_offers", "listing_position"),
+}
 """Filled in even if not refused, because a prefilled form is reviewed only after a change."""
 OPTION = re.compile(r'type="(?:radio|checkbox)" name="(\w+)" value="(\w+)"')
 CHAT_WORDING = re.compile("одним сообщением|нажмите|пришлите", re.IGNORECASE)
 MIN_SHARE_OPENED = 0.75
 """The other forms need another cluster setting, an email or several steps."""
+
+
+@pytest.fixture
+async def world(tmp_path: Path) -> AsyncIterator[World]:
+    async with open_world_with_mail(tmp_path) as world:
+        yield world
 
 
 async def complete(page: WebClient) -> bool:
@@ -103,6 +117,8 @@ async def test_every_form_is_completed_on_its_page(tmp_path: Path) -> None:
 
 async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) -> None:
     await register_organisers(world)
+    await admit_organisation(world, users.participant(2))  # pickers need something to offer
+    await list_by_email(world, "Анна Орлова", "orlova@example.org")
     page = await telegram_user_browser(world, users.ORGANISER)
     for name, route in world.app.context.forms.items():
         with patch(
