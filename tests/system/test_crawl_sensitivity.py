@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from unittest.mock import patch
 
-from bot.people.callbacks import ShowNotJoined
+from bot.people.callbacks import InviteEverybody
 from bot.registry import ALL_FEATURES
 from bot.ui.feature import Route
 from bot.ui.policies import Policy
@@ -53,9 +53,9 @@ async def test_the_crawl_fails_if_a_route_loads_organisations_one_by_one(tmp_pat
     def get_each(repository: OrganisationRepository, ids: list[int]) -> dict[int, object]:
         return {id_: repository.get(id_) for id_ in ids}
 
-    routes = [route for route in ALL_FEATURES.routes if route.trigger is ShowNotJoined]
+    routes = [route for route in ALL_FEATURES.routes if route.trigger is InviteEverybody]
     async with Cluster.build(tmp_path, is_imported=False) as cluster:
         growth = GrowthCheck(cluster)
         with patch.object(OrganisationRepository, "get_many", get_each):
             list(ChatCrawler(cluster, growth).crawl(routes))
-    assert growth.findings == {"ShowNotJoined": "get_organisation +1"}
+    assert growth.findings == {"InviteEverybody": "get_organisation +2"}
