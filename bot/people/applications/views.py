@@ -9,7 +9,17 @@ from bot.people import callbacks
 from bot.people.applications.models import Application, ApplicationStatus, Review
 from bot.people.callbacks import Admission
 from bot.people.models import Organisation
-from bot.ui.screen import Button, Facts, Heading, Screen, Status, StatusTone, Text, screen
+from bot.ui.screen import (
+    Button,
+    Facts,
+    Heading,
+    Linkified,
+    Screen,
+    Status,
+    StatusTone,
+    Text,
+    screen,
+)
 
 _TONES: dict[ApplicationStatus, StatusTone] = {
     ApplicationStatus.PENDING: "active",
@@ -139,12 +149,12 @@ def colleague_notice(organisation: Organisation, name: str | None) -> Screen:
 
 def refusal_notice(application: Application, reason: str) -> Screen:
     edit = Button(Text("application-edit"), callbacks.StartApplication())
-    text = Text.of("application-refused", title=title(application), reason=reason)
+    text = Text.of("application-refused", title=title(application), reason=Linkified(reason))
     return screen(text, buttons=[edit, ask_button(application)])
 
 
 def message_notice(application: Application, text: str) -> Screen:
     """A reply to it goes to the organisers' inbox."""
     show = Button(Text("application-open"), callbacks.ShowApplication(application.id))
-    message = Text.of("application-message", title=title(application), text=text)
+    message = Text.of("application-message", title=title(application), text=Linkified(text))
     return screen(message, buttons=[ask_button(application), show])
