@@ -101,10 +101,7 @@ async def test_channels_share_a_quota_that_lasts_a_day(
     await anna.attaches("wrong.bin", content=SCAN)
     assert OVER_QUOTA in await anna.attaches("page.pdf", content=SCAN)
     await open_organisation(world, "Имплант", users.participant(2).name, person=ANNA)
-    await world.presses(ANNA, "Изменить")
-    if "Продолжить" in world.labels(ANNA):
-        await world.presses(ANNA, "Продолжить")
-    await world.presses(ANNA, "Скан")
+    await world.presses(ANNA, "Изменить", "Продолжить")
     send_scan = partial(world.sends_file, ANNA, "chat.pdf", SCAN + b"2", mime="application/pdf")
     assert OVER_QUOTA in await send_scan()
     world.clock.tick(days=1, minutes=1)

@@ -38,6 +38,7 @@ async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
         await browser.opens("/forms/application")
         values = {
             "applicant_address": "a" * 4094 + "\r\na",
+            "applicant_organisation": users.participant(9).short_name,
             "applicant_inn": users.participant(9).inn,
         }
         assert TOO_LONG not in await browser.fills(**values)
