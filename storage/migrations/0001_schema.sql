@@ -583,6 +583,7 @@ WHERE r.ended_at IS NULL;
 
 -- Single-use links that move a listing to whoever takes them. They end with the listing and with their maker's rights.
 --   taker_name: what the taker's account was called, for the card.
+--   former_listing_id: once it is taken, the listing that it was made for; listing_id is then the taker's.
 CREATE TABLE invitations (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     listing_id BIGINT NOT NULL REFERENCES listings (id),
@@ -590,7 +591,8 @@ CREATE TABLE invitations (
     made_by BIGINT NOT NULL REFERENCES people (id),
     expires_at BIGINT NOT NULL,
     taken_at BIGINT,
-    taker_name TEXT
+    taker_name TEXT,
+    former_listing_id BIGINT REFERENCES listings (id)
 );
 CREATE INDEX invitations_by_listing ON invitations (listing_id);
 

@@ -15,6 +15,7 @@ from bot.people.models import (
     Listing,
     ListingDetails,
     ListingRole,
+    Person,
     PowerOfAttorney,
 )
 from storage.sql import Repository, from_micros, from_row
@@ -139,6 +140,10 @@ class InvitationRepository(Repository):
     def find_taken(self, listing_id: int) -> Invitation | None:
         """Return the invitation by which a listing came to its holder."""
         return self._sql.find("find_taken_invitation", Invitation, listing_id=listing_id)
+
+    def list_replaced(self, taker_id: int) -> list[Person]:
+        """Return the records, never signed in, whose listings a person took by invitation."""
+        return self._sql.list_of("list_people_replaced_by_invitation", Person, id=taker_id)
 
     def mark_taken(
         self, invitation_id: int, listing_id: int, taker_name: str | None, now: datetime

@@ -134,8 +134,9 @@ def show_listing(request: Request, listing: Listing) -> Screen:
     )
     make_main = Button(Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD))
     invite = Button(Text("invitation-button"), callbacks.Invite(listing.id))
+    replace = Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id))
     manager_buttons = [
-        Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id)),
+        replace if is_staff or not is_own else None,  # nobody would be left to invite a successor
         make_main if listing.name and not listing.is_main else None,
         None if is_own else invite,
     ]

@@ -126,7 +126,9 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
         Text.of("invitation-taken", organisation=organisation.name),
         Text("invitation-add-email") if needs_email else None,
         buttons=[
-            Button(Text("listing-add-email"), callbacks.AddEmail()) if needs_email else None,
+            Button(Text("listing-add-email"), callbacks.AddEmail()).as_primary()
+            if needs_email
+            else None,
             menu_button(),
         ],
     )

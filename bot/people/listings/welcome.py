@@ -92,6 +92,7 @@ def show_not_joined(request: Request) -> Screen:
         ]
         return Row(views.title(listing), details, callbacks.ShowListing(listing.id))
 
+    hint_key = "not-joined-hint" if EMAIL in request.app.channels else "not-joined-hint-no-mail"
     columns = ("label-listing_name", "directory-organisation", "welcome-column")
     everybody = Button(
         Text.of("welcome-everybody", count=len(unwelcomed_ids)), callbacks.WelcomeEverybody()
@@ -99,7 +100,7 @@ def show_not_joined(request: Request) -> Screen:
     ticked = Button(Text("welcome-ticked"), callbacks.WelcomeTicked())
     return screen(
         Heading(Text("not-joined")),
-        Text("not-joined-hint" if listings else "not-joined-nobody"),
+        Text(hint_key if listings else "not-joined-nobody"),
         Table(listings, to_row, (*columns, "label-listing_email", "label-listing_phone")),
         buttons=[
             everybody.as_primary() if unwelcomed_ids else None,

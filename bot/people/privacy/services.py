@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from bot.people import activity, callbacks
+from bot.people.listings.rules import is_same_name
 from bot.people.listings.services import end_listing, tell_organisation
 from bot.people.models import Act, Listing, Person
 from bot.ui.request import Context
 from bot.ui.screen import Button, Text, screen
+from storage.people.listings import InvitationRepository
 from storage.people.privacy import PrivacyRepository
 
 
@@ -17,7 +19,8 @@ def erase_person(context: Context, person: Person) -> None:
     The message `data-what-remains` promises what this does, and has to change with it.
     """
     store, privacy = context.store, context.store.use(PrivacyRepository)
-    for account in privacy.list_accounts(person.id):
+    accounts = privacy.list_accounts(person.id)
+    for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
         for listing in listings:
             end_listing(context, listing)
@@ -27,6 +30,20 @@ def erase_person(context: Context, person: Person) -> None:
         scans = [each.power.scan for each in listings if each.power and each.power.scan]
         privacy.erase(account.id, context.now, scans=scans)
         context.audit("person erased", person=account.ref)
+
+
+def _list_records_before_invitation(
+    context: Context, person: Person, accounts: list[Person]
+) -> list[Person]:
+    """An invitation leaves behind the record that staff had entered, with its name and address."""
+    invitations = context.store.use(InvitationRepository)
+    replaced = {each for account in accounts for each in invitations.list_replaced(account.id)}
+    return [
+        each
+        for each in sorted(replaced - {*accounts}, key=lambda each: each.id)
+        if is_same_name(each.name or "", person.name or "")
+        and not context.store.listings.count_places(each.id)
+    ]
 
 
 def _tell_colleagues(context: Context, listing: Listing) -> None:

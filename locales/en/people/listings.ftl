@@ -118,7 +118,7 @@ invitation-question = { $name }, { $organisation }. { $role }.
     Is this you? If not, pass the link on to that person.
 invitation-take = Yes, this is me
 invitation-taken = <b>You have joined: { $organisation }.</b>
-invitation-add-email = Enter your email too: it signs you in on the website, and messages go there when Telegram is down.
+invitation-add-email = Now enter your email, even if we have written to it before: it signs you in on the website, and messages go there when Telegram is down.
 invitation-taken-by = The invitation was taken on { $at }. Account: { $name }.
 invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
@@ -130,3 +130,4 @@ welcome-body-shared = This is a shared mailbox: meeting notices, ballots and ann
 listing-name-required = Give a name.
 listing-address-of = The cluster knows this address under the name { $name }.
 merge-is-other-person = This email belongs to somebody else: { $name }. Correct the address on the card, or delete it.
+not-joined-hint-no-mail = These people get no messages. Pass their invitations on to them.

@@ -27,7 +27,7 @@ sheet-values = Possible values
 import-start = Import a list
 form-name-import = participant list
 question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV) or as text.</b>
-    Paste cells from Excel or Word, or write one organisation per line:
+    Send a table as a file, because Telegram loses its columns. In a text, write one organisation per line:
     Lad LLC — Anna Orlova, director@example.org
 
     Only the name is required. You will see a preview first.

@@ -432,6 +432,16 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     assert "уже использовано" in await cluster.starts(COLLEAGUE, code)
 
 
+async def test_erasure_reaches_the_record_that_an_invitation_left_behind(
+    cluster: EmailWorld,
+) -> None:
+    await take(cluster, STRANGER, await invite(cluster, LAD, ORLOVA))
+    await open_organisation(cluster, LAD, ORLOVA, "Стереть данные", "Да, стереть")
+    stored = [await cluster.rows(f"SELECT * FROM {each}") for each in ("people", "identities")]
+    assert not re.search(f"Орлова|{ORLOVAS_EMAIL}", str(stored))
+    assert "Орлова" not in await open_organisation(cluster, "Журнал изменений")
+
+
 async def test_a_member_who_takes_an_invitation_keeps_their_name(cluster: EmailWorld) -> None:
     await take(cluster, ANNA, await invite(cluster, LAD, ORLOVA))
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
