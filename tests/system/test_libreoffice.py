@@ -24,9 +24,12 @@ def test_libreoffice_converts_the_minutes_to_pdf(tmp_path: Path):
 
 async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_path: Path):
     cluster = await create_cluster(tmp_path)
-    with ZipFile(BytesIO(await play_2016(cluster))) as archive:
+    try:
+        dossier = await play_2016(cluster)
+    finally:
+        await cluster.app.close()
+    with ZipFile(BytesIO(dossier)) as archive:
         archive.extractall(tmp_path / "dossier")
-    await cluster.app.close()
     files = [
         file for file in (tmp_path / "dossier").rglob("*") if file.suffix in {".docx", ".xlsx"}
     ]
