@@ -41,9 +41,12 @@ ANSWERS = (
 )
 EDITED_FIELDS = {
     *("text", "meeting_place", "rules_notice_days", "project_goal"),
-    *("organisation_offers", "listing_position"),
+    *("organisation_offers", "listing_name"),
 }
-"""Filled in even if not refused, because a prefilled form is reviewed only after a change."""
+"""Filled in even if not refused, because a prefilled form is reviewed only after a change.
+
+A listing needs a name or an email, so neither field is required.
+"""
 OPTION = re.compile(r'type="(?:radio|checkbox)" name="(\w+)" value="(\w+)"')
 CHAT_WORDING = re.compile("одним сообщением|нажмите|пришлите", re.IGNORECASE)
 MIN_SHARE_OPENED = 0.75

@@ -287,6 +287,7 @@ _ROUTE_GRANTS = {
     ("TakeInvitation", "invitations"): [Grant(EVERYBODY, "invited_listing", "listing_id")],
     ("TakeInvitation", "listings"): [_INVITEE],
     ("TakeInvitation", "changes"): [Grant(EVERYBODY, "person", "author_id")],
+    ("EraseMyData", "sessions"): [Grant(EVERYBODY)],  # a new one, in which to read the receipt
     ("EraseMyData", "listings"): [_SELF],
     ("EraseMyData", "minutes"): [Grant(OFFICERS, "meeting")],  # their name among the signatories
     ("EraseMyData", "meeting_roles"): [_SELF],
@@ -366,7 +367,9 @@ class Checker:
         # A person can open a file that they have attached to something.
         attached = " ".join(c.row.get("reference", "") for c in visit.changes if c.is_added)
         shown = visit.text + attached
-        for reader, text in [(visit.role, shown), *self._notifications(visit)]:
+        has_signed_in = visit.route == "GiveConsent" and visit.reply is None and visit.changes
+        viewer = _as_recipient(visit.role) if has_signed_in else visit.role  # only on the website
+        for reader, text in [(viewer, shown), *self._notifications(visit)]:
             if "None" in text and (match := re.search(r".{0,40}\bNone\b", text)):
                 yield Finding("error", f"shows {match[0]!r}", visit)
             for secret in self._find_secrets(text) - self._find_secrets(visit.known):
