@@ -522,6 +522,7 @@ async def _add_messages(cluster: Cluster) -> None:
     cluster.clock.tick(minutes=15)
     await act(Role.MAIN, Command("menu"), "InquiryText", home.SendAsInquiry)
     await act(Role.ORGANISER, await cluster.file("StaffFile.docx", owner=Role.ORGANISER))
+    await cluster.file("UnsharedFile.docx", owner=Role.SECOND_ORGANISER)
     await act(Role.DEPUTY, Command("menu"), "MemberJotting")
     cluster.clock.tick(minutes=1)
     await cluster.settle()

@@ -60,6 +60,7 @@ _SECRETS = {
     "CancelledEnclosure DeletedNews DeletedEnclosure": set(),
     SAMPLE_WORD: INSIDERS,  # in a record of each declared type
     "MemberJotting": {Role.DEPUTY},
+    "UnsharedFile": {Role.SECOND_ORGANISER},
     "StaffJotting": {Role.ORGANISER},
     # Joint projects: a role is public once both sides have agreed to it.
     "ProjectTitle ProjectGoal ProjectNeed AgreedRole": INSIDERS,

@@ -51,7 +51,7 @@ OBJECTS = {
     "contact_request": "SELECT id FROM acquaintances",
     "document": "SELECT id FROM documents",
     "document_version": "SELECT id FROM document_versions",
-    "file": "SELECT id FROM files WHERE name IN ('DeputyScan.pdf', 'StaffFile.docx')",
+    "file": "SELECT id FROM files WHERE name IN ('UnsharedFile.docx', 'StaffFile.docx')",
     "free_message": "SELECT id FROM unaddressed WHERE inquiry_id IS NULL",
     "group_chat": "SELECT max(id) FROM group_chats",
     "guest": _PER_MEETING.format("attendance", CLOSED, FOREIGN),
