@@ -833,7 +833,7 @@ CREATE TABLE meeting_roll (
 
 -- Check-ins, with the attendee's authority at that time. An attendee need not be a known person.
 --   organisation_id: NULL for a guest.
---   name, position: as typed by staff; NULL if person_id is set, and after erasure.
+--   name, position: as typed by staff; NULL if person_id is set.
 --   authority: 'contact' for an observer or a guest who stated none.
 CREATE TABLE attendance (
     id INTEGER PRIMARY KEY AUTOINCREMENT,

@@ -67,9 +67,9 @@ def basic_viewer(request: Request) -> Viewer:
 def _access_digest(request: Request) -> str:
     actor = request.actor
     organisations = request.store.organisations.list_for_person(actor.person_id or 0)
-    mandates = sorted((each.id, each.is_participant) for each in organisations)
+    listings = sorted((each.id, each.is_participant) for each in organisations)
     meeting_roles = sorted((id_, sorted(roles)) for id_, roles in actor.meeting_roles.items())
-    facts = (actor.address, actor.ref, sorted(actor.roles), meeting_roles, mandates)
+    facts = (actor.address, actor.ref, sorted(actor.roles), meeting_roles, listings)
     return sha256(repr(facts).encode()).hexdigest()[:32]
 
 

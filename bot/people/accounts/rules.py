@@ -28,7 +28,6 @@ CONSENT_VERSION = "2027-01"
 """Any change to the consent text in `locales/` needs a new version (152-FZ, art. 9)."""
 
 CODE_BYTES = 16
-_CODE_PATTERN = re.compile("[A-Za-z0-9_-]{22}")
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
 _LABELLED_CODE = re.compile(
@@ -102,11 +101,6 @@ class RemovedAddress:
 def generate_link_code() -> str:
     """Return 128 random bits as 22 URL-safe characters, for a one-time deep link."""
     return secrets.token_urlsafe(CODE_BYTES)
-
-
-def looks_like_link_code(text: str) -> bool:
-    """Return whether text is exactly 22 URL-safe characters, and so fits in a callback."""
-    return bool(_CODE_PATTERN.fullmatch(text))
 
 
 def extract_link_code(text: str) -> str:

@@ -276,7 +276,7 @@ async def test_members_cannot_manage_check_in(cluster: World) -> None:
     assert await cluster.rows("SELECT COUNT(*) FROM attendance") == [(0,)]
 
 
-async def test_bulk_check_in_skips_organisations_without_a_mandate(cluster: World) -> None:
+async def test_bulk_check_in_skips_organisations_without_a_representative(cluster: World) -> None:
     await cluster.execute("UPDATE listings SET ended_at = 1 WHERE organisation_id = 2")
     await _open_checkin(cluster)
     confirmation = await cluster.presses(users.ORGANISER, "Все, кто обещал")

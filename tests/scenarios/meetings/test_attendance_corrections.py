@@ -105,7 +105,9 @@ async def test_correction_is_refused_after_approval_and_for_members(cluster: Wor
     assert rows == [(1,)]
 
 
-async def test_organisation_without_a_mandate_is_added_with_a_typed_name(cluster: World) -> None:
+async def test_organisation_without_a_representative_is_added_with_a_typed_name(
+    cluster: World,
+) -> None:
     cluster.clock.tick(days=2)
     await cluster.execute("UPDATE listings SET ended_at = 1 WHERE organisation_id = 2")
     await cluster.presses(ORGANISER, "Кто был на собрании", "Отметить: ООО «Приобская биокерамика»")

@@ -31,7 +31,7 @@ from bot.meetings.attendance.rules import (
 )
 from bot.meetings.overview.rules import Meeting, MeetingPlan, MeetingStatus, Seat
 from bot.meetings.rsvp.rules import RsvpAnswer
-from bot.people.accounts.rules import looks_like_link_code
+from bot.people.accounts.rules import extract_link_code
 from bot.people.models import Authority, Basis, Listing, ListingRole
 from bot.refusal import Refusal
 
@@ -205,7 +205,7 @@ def test_concurrent_meetings_get_different_codes():
 
 def test_check_in_link_is_recognised_as_a_deep_link_code():
     code = generate_check_in_code(1, "0123456789abcdef", ())
-    assert looks_like_link_code(code.link)
+    assert extract_link_code(code.link) == code.link
     assert is_check_in_link(code.link)
 
 
