@@ -13,7 +13,7 @@ from functools import cache
 from itertools import product
 
 from bot.registry import ALL_FEATURES
-from tests.support.crawl.cluster import ABSENT_LISTING, ORGANISATIONS, UNREPRESENTED, Cluster
+from tests.support.crawl.cluster import ABSENT_LISTING, ORGANISATIONS, OWN, UNREPRESENTED, Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.visits import Change, Visit
 from tests.support.records.samples import SAMPLE_WORD
@@ -412,7 +412,7 @@ class Checker:
         rows = (c.row for c in visit.changes if c.table == "outbox" and c.is_added)
         for row in rows:
             if row["person_id"] not in self._without_address:
-                role = self._roles.get(row["person_id"], Role.STRANGER)
+                role = self._roles.get(row["person_id"]) or _find_new_role(row["person_id"], visit)
                 yield _as_recipient(role), row["body"] or ""
 
     def _find_secrets(self, text: str) -> set[str]:
@@ -438,6 +438,17 @@ class Checker:
     def _is_granted(self, grant: Grant, change: Change, role: Role) -> bool:
         object_id = change.row.get(grant.column or f"{grant.own}_id")
         return role in grant.roles and (not grant.own or object_id in self._owned[role, grant.own])
+
+
+def _find_new_role(person_id: int, visit: Visit) -> Role:
+    """Return who may see as much as a person whom this visit, or an earlier one, has added."""
+    is_colleague = any(
+        (change.row["person_id"], change.row["organisation_id"]) == (person_id, OWN)
+        for step in (*visit.history, visit)
+        for change in step.changes
+        if change.table == "listings"
+    )
+    return Role.LISTED if is_colleague else Role.STRANGER
 
 
 def _as_recipient(role: Role) -> Role:
