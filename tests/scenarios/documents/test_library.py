@@ -448,9 +448,7 @@ async def test_a_queued_notice_about_a_deleted_round_is_dropped(cluster: World):
 
 async def test_a_mere_contact_cannot_act_for_the_owner(cluster: World):
     assert "Разработчик: АО «Обской" in await add_document(cluster, strategy_file(), person=OWNER)
-    await cluster.execute(
-        "UPDATE listings SET role = 'contact' WHERE organisation_id = 1"
-    )
+    await cluster.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 1")
 
     assert "Документов пока нет" in await cluster.says(OWNER, "/documents")
     assert "Добавить документ" not in cluster.labels(OWNER)

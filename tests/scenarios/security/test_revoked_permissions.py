@@ -89,8 +89,6 @@ async def _start_announcement_edit(world: World) -> None:
     await world.presses(ORGANISER, "Изменить", "С отметкой")
 
 
-
-
 async def _fill_status(world: World) -> None:
     await world.says(ORGANISER, "/participants")
     await world.presses(ORGANISER, users.participant(CERAMICS).short_name, "Статус", "Выбыла")
@@ -173,8 +171,6 @@ async def _fill_postponement(world: World) -> None:
     await world.says(ANNA, "Нет бумаги")
 
 
-
-
 async def _exclude(world: World) -> None:
     name = users.participant(MANUFACTURER).short_name
     await change_status(world, name, OrganisationStatus.FORMER)
@@ -196,9 +192,7 @@ async def test_excluded_member_cannot_continue_a_form(world: World, form: FormCa
     before = await _snapshot(world)
     await _continue_form(world, ANNA, form)
     assert await _snapshot(world) == before
-    assert "Выбыла" in "\n".join(meetings.message_texts(world, ANNA)), (
-        "the menu replaces the form"
-    )
+    assert "Выбыла" in "\n".join(meetings.message_texts(world, ANNA)), "the menu replaces the form"
     assert "устарел" in world.alert(ANNA) or form.text
     await world.says(ANNA, "/menu")
     assert "Продолжить" not in world.labels(ANNA)
