@@ -53,8 +53,12 @@ UNION ALL SELECT * FROM stored_staff_entries WHERE meeting_id = :meeting_id AND 
 UPDATE staff_entries SET state = :state, answered_by = :person_id WHERE id = :id;
 
 -- name: was_staff_entry_received$
--- Whether its notice was delivered.
-SELECT EXISTS (SELECT 1 FROM outbox WHERE kind = 'staff entry' AND key = CAST(:id AS TEXT) AND state = 'sent');
+-- Whether its notice was delivered to somebody who is still listed, and so can dispute it.
+SELECT EXISTS (
+    SELECT 1 FROM outbox d JOIN staff_entries e ON e.id = :id
+    JOIN listings r ON r.person_id = d.person_id AND r.organisation_id = e.organisation_id AND r.ended_at IS NULL
+    WHERE d.kind = 'staff entry' AND d.key = CAST(:id AS TEXT) AND d.state = 'sent'
+);
 
 -- name: upsert_result_review!
 -- Save the state of a provisional result.

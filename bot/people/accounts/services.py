@@ -151,14 +151,20 @@ def _join(request: Request, user: Person, owner: Person) -> Person:
     """Merge two records of one human; return the one that remains.
 
     That is the user's, unless only the other has a role, so that as little as possible moves.
-    A name that the cluster knows the user by wins, then one from the list, then one from Telegram.
+    A name that staff listed wins, then one that goes with a role, then one from Telegram.
     """
     store = request.store
     listed = [each for each in (user, owner) if store.listings.list_for_person(each.id)]
     organiser_ids = store.organisers.list_ids()
     with_role = [each for each in (user, owner) if each in listed or each.id in organiser_ids]
     kept, absorbed = (owner, user) if with_role == [owner] else (user, owner)
-    name = next((each.name for each in (*with_role, kept, absorbed) if each.name), None)
+    named_by_staff = [
+        each
+        for each in listed
+        if any(own.listed_by in organiser_ids for own in store.listings.list_for_person(each.id))
+    ]
+    sources = (*named_by_staff, *with_role, kept, absorbed)
+    name = next((each.name for each in sources if each.name), None)
     typed_names = {  # a member who listed the address must not learn whose it is
         each.organisation_id: each.name
         for each in store.listings.list_for_person(owner.id)

@@ -7,7 +7,7 @@ meeting-answer-declined = Cannot attend
 meeting-rsvp-saved = <b>RSVP recorded: { $name } — “{ $answer }”.</b>
     { $title }, { $at }
 
-meeting-colleague-add = If your colleague is not listed for the organisation yet, add them: only its representatives can vote.
+meeting-colleague-add = To let your colleague vote, add them.
 meeting-colleague-ask = If your colleague is not listed for the organisation yet, ask its main representative or the organisers to add them: only its representatives can vote.
 meeting-replies-closed = The meeting has started, so RSVPs are closed.
 meeting-answer-impossible = That option is not available for this meeting. Choose another one.

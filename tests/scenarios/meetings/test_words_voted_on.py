@@ -11,7 +11,7 @@ from tests.support.samples.files import ZIP
 from tests.support.steps.ballots import QUESTION, TITLE
 from tests.support.steps.emails import (
     ANNA_EMAIL,
-    email_attachments,
+    email_links,
     email_text,
     link_email,
     open_email_world,
@@ -146,4 +146,4 @@ async def test_email_has_the_warning_and_both_files(tmp_path: Path) -> None:
         await approve_with_upload(world)
         email = world.mail.emails_to(ANNA_EMAIL)[-1]
         assert WARNING in " ".join(email_text(email).split())
-        assert list(email_attachments(email)) == [GENERATED_NAME, EDITED_NAME]
+        assert {GENERATED_NAME, EDITED_NAME} <= email_links(email).keys()
