@@ -664,7 +664,7 @@ WHERE EXISTS (
     OR EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = p.id AND g.ended_at IS NULL)
     OR EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id);
 
--- 2 for an insider, 1 for a guest expert, 0 for anyone else.
+-- 2 for an insider, 0 for anyone else.
 CREATE VIEW access_levels AS
 SELECT p.id AS person_id, CASE
     WHEN EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = p.id) THEN 2

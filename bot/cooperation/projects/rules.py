@@ -120,7 +120,7 @@ class Project:
 
     @property
     def has_active_lead(self) -> bool:
-        """False while the lead is suspended, excluded or withdrawn; organisers can replace it."""
+        """False once the lead is a former participant; organisers can replace it."""
         return self.find_role(self.lead_id) is not None
 
     def find_role(self, organisation_id: int) -> ProjectRole | None:
