@@ -194,6 +194,11 @@ class Listing:
         return self.role is ListingRole.CONTACT
 
     @property
+    def scans(self) -> list[str]:
+        """The reference of the scanned power of attorney, if there is one."""
+        return [self.power.scan] if self.power and self.power.scan else []
+
+    @property
     def details(self) -> ListingDetails:
         return ListingDetails(self.name, self.email, self.position, self.phone, self.power)
 

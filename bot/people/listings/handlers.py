@@ -116,7 +116,7 @@ LISTING = RecordType(
     editable=_list_editable,
     save=_save,
     delete=services.end_listing,
-    files=lambda listing: [listing.power.scan] if listing.power and listing.power.scan else [],
+    files=lambda listing: listing.scans,
 )
 
 routes = Routes(Permission.MANAGE_PEOPLE)

@@ -283,6 +283,7 @@ def replace_person(
     listing_id = list_person(
         request, listing.organisation_id, role, details, is_shared_mailbox=is_shared_mailbox
     )
+    request.store.files.delete_unused(listing.scans)
     repository = request.store.listings
     is_same_name = rules.is_same_name(listing.name or "", details.name or "")
     is_mended = is_same_name and not (listing.has_signed_in or has_typed_name(request, listing))

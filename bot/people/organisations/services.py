@@ -95,6 +95,7 @@ def set_status(
 def delete(request: Request, organisation: Organisation) -> None:
     for listing in request.store.listings.list_for(organisation.id):
         listings.end_listing(request, listing)
+        request.store.files.delete_unused(listing.scans)
     request.store.organisations.delete(organisation.id, request.now)
     activity.record(request, Act.ORGANISATION_DELETED, organisation_id=organisation.id)
 

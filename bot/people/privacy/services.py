@@ -27,7 +27,7 @@ def erase_person(context: Context, person: Person) -> None:
             _tell_colleagues(context, listing)
         if store.organisers.remove(account.id, context.now):
             activity.record(context, Act.ORGANISER_REMOVED, person_id=account.id)
-        scans = [each.power.scan for each in listings if each.power and each.power.scan]
+        scans = [scan for each in listings for scan in each.scans]
         privacy.erase(account.id, context.now, scans=scans)
         context.audit("person erased", person=account.ref)
 

@@ -592,3 +592,31 @@ async def test_erasure_removes_a_listings_history_and_scan(
     stored = str(await cluster.rows("SELECT * FROM listings"))
     for personal in ("технолог", "7/26", "+73830000077"):
         assert personal not in stored
+
+
+async def test_a_wrong_scan_is_deleted_when_it_is_replaced_or_taken_off(
+    cluster: EmailWorld,
+) -> None:
+    await add_colleague(cluster, IMPLANT)
+    await enter_power(cluster, "2027-03-31")
+    page = await telegram_user_browser(cluster, ANNA)
+    await page.opens("/people/3")
+    await page.presses("Изменить")
+    await page.attaches("right.pdf", content=b"%PDF-1.7 right")
+    assert await cluster.rows("SELECT name FROM files") == [("right.pdf",)]
+    await page.presses("Изменить")
+    await page.fills(listing_power="no")
+    assert await cluster.rows("SELECT name FROM files") == []
+
+
+@pytest.mark.parametrize("ending", ["replacement", "organisation"])
+async def test_a_scan_goes_with_its_listing(cluster: EmailWorld, ending: str) -> None:
+    await add_colleague(cluster, IMPLANT)
+    await enter_power(cluster, "2027-03-31")
+    if ending == "replacement":
+        await open_organisation(cluster, IMPLANT.short_name, "Напарник", "Заменить")
+        await cluster.says(ORGANISER, "Ким Олег, kim@example.org")
+        await cluster.presses(ORGANISER, "Заменить")
+    else:
+        await open_organisation(cluster, IMPLANT.short_name, "Удалить", "Да, удалить")
+    assert await cluster.rows("SELECT name FROM files") == []
