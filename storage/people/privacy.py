@@ -127,6 +127,8 @@ class PrivacyRepository(Repository):
         Source: 152-FZ, art. 21.
         """
         owned = [row["reference"] for row in self.list_rows("files", "owner_id", [person_id])]
+        for row in self._sql.all("list_inbox_files_of_person", id=person_id):
+            owned += row["files"].split()
         self._sql.change("keep_outsider_file_sizes_for_person", person_id=person_id)
         ImportRepository(self._sql).delete_of_person(person_id)
         self._sql.change("erase_history_of_inbox_items", id=person_id)

@@ -86,3 +86,9 @@ WHERE (subject_type = 'inbox_item' AND subject_id IN (SELECT id FROM inbox_items
     OR (subject_type = 'inbox_answer' AND subject_id IN (
         SELECT a.id FROM inbox_items i JOIN inbox_answers a ON a.item_id = i.id WHERE i.person_id = :id
     ));
+
+-- name: list_inbox_files_of_person
+-- Those of their items and of the answers, which go when the person is erased.
+SELECT files FROM inbox_items WHERE person_id = :id
+UNION SELECT a.files FROM inbox_items i JOIN inbox_answers a ON a.item_id = i.id WHERE i.person_id = :id
+ORDER BY 1;

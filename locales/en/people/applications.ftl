@@ -100,7 +100,6 @@ application-refuse-sure = <b>Refuse this application?</b> { $title }
 question-application_refusal = <b>Why do you refuse?</b> The applicant will read this and can correct the application.
 form-name-application_message = message to the applicant
 form-send-application_message = Send
-form-send-application_message = Send
 
 # Notices.
 

@@ -100,7 +100,6 @@ application-refuse-sure = <b>Отклонить заявку?</b> { $title }
 question-application_refusal = <b>Причина отказа.</b> Заявитель прочитает её и сможет исправить заявку.
 form-name-application_message = сообщение заявителю
 form-send-application_message = Отправить
-form-send-application_message = Отправить
 
 # Notices.
 
