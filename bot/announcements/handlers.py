@@ -9,7 +9,7 @@ from bot.announcements.callbacks import Place
 from bot.announcements.models import Announcement
 from bot.announcements.policies import POLICY
 from bot.groups.callbacks import ShowGroupChats
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people.reachability import unreachable_lines
 from bot.ui.acting import Acting, ActingFor
 from bot.ui.forms.engine import Answers

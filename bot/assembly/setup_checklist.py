@@ -6,7 +6,7 @@ from bot.assembly.callbacks import NewMeeting
 from bot.assembly.models import ASSEMBLY_ID
 from bot.base.refusal import Refusal
 from bot.home.callbacks import ShowChecklist
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
 from bot.ui.feature import URGENT
 from bot.ui.permissions import Permission

@@ -8,7 +8,7 @@ from collections.abc import Collection
 from bot.cooperation import callbacks, connectedness, exports, forms, rules, services, views
 from bot.cooperation.models import Link, LinkState, Need, Project
 from bot.cooperation.policies import LINK_POLICY, PROJECT_POLICY, is_insider
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people.callbacks import ShowOrganisation
 from bot.people.models import Organisation
 from bot.people.organisations.partners import find_suppliers

@@ -16,7 +16,7 @@ from bot.documents.review import handlers as review_handlers
 from bot.documents.review import services as reviews
 from bot.documents.services import documents
 from bot.documents.word.rules import Readability
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people.reachability import unreachable_lines
 from bot.ui.confirmation import Confirmation
 from bot.ui.feature import BallotSubject, Feature, merge_features

@@ -7,7 +7,7 @@ from bot.dossier.archive import pack
 from bot.dossier.contents import load_contents
 from bot.dossier.models import ALL_TIME, Period
 from bot.dossier.summary import profile_facts
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.parsing.tax_numbers import parse_ogrn
 from bot.ui.forms.engine import Answers, Draft
 from bot.ui.permissions import Permission

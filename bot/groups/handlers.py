@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.base.address import TELEGRAM, telegram_address
 from bot.groups import callbacks
 from bot.groups.models import ChatStatus, GroupChat
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.ui.feature import ChatMembership, Feature
 from bot.ui.messages import MessageKind
 from bot.ui.permissions import Permission

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 from bot.base.refusal import Refusal
 from bot.home import callbacks
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.ui.feature import Feature, Task
 from bot.ui.messages import MessageKind
 from bot.ui.permissions import Permission

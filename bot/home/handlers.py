@@ -6,9 +6,8 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.base.refusal import Refusal
-from bot.home import after_restore, callbacks, my_tasks
+from bot.home import after_restore, callbacks, my_tasks, views
 from bot.home.commands import list_commands_for_roles
-from bot.home.menu import views
 from bot.ui.feature import (
     URGENT,
     DashboardSection,

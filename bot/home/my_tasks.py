@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import UTC, datetime
 
 from bot.home import callbacks
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.ui.feature import Task
 from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import list_resumable_drafts

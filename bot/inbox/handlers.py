@@ -6,7 +6,7 @@ from dataclasses import replace
 from functools import cache, partial
 
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.inbox import callbacks, filing, forms, services, views
 from bot.inbox.callbacks import Topic
 from bot.inbox.models import InboxAnswer, InboxItem, ItemState

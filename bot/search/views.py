@@ -10,7 +10,7 @@ from textwrap import shorten
 from bot.announcements.callbacks import ShowAnnouncement
 from bot.assembly import callbacks as assembly
 from bot.cooperation.callbacks import ShowProject
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.parsing.matching import Term, find_passage
 from bot.people.callbacks import ShowOrganisation
 from bot.search.models import Entry, Kind

@@ -12,7 +12,7 @@ from bot.assembly.models import Ballot, Meeting, Stage
 from bot.assembly.policies import may_see
 from bot.assembly.services.absentee import shorten
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.ui.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.ui.permissions import Permission
 from bot.ui.records import responses

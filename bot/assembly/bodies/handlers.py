@@ -9,7 +9,7 @@ from bot.assembly.bodies import forms, services, views
 from bot.assembly.models import ASSEMBLY_ID, Body, Meeting, Member
 from bot.assembly.policies import BODY_POLICY, may_see
 from bot.assembly.views import body_name, show_meeting
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.ui.feature import BallotSubject, Feature
 from bot.ui.forms.engine import Answers
 from bot.ui.permissions import Permission

@@ -12,7 +12,7 @@ from bot.assembly.meetings import views
 from bot.assembly.minutes import views as minutes
 from bot.assembly.models import Meeting, Stage
 from bot.assembly.policies import runs_meeting
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.inbox.callbacks import Topic
 from bot.inbox.views import write_button
 from bot.ui.permissions import Permission

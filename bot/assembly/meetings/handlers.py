@@ -16,7 +16,7 @@ from bot.assembly.models import Body, Meeting, Stage
 from bot.assembly.policies import MEETING_POLICY, runs_meeting
 from bot.base.refusal import Refusal
 from bot.base.work_calendar import MIN_LEAD_TIME
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people.reachability import unreachable_lines
 from bot.reports.ical import CALENDAR_DOWNLOAD
 from bot.ui.feature import Feature

@@ -16,7 +16,7 @@ from bot.assembly.models import Meeting
 from bot.assembly.policies import runs_meeting
 from bot.assembly.views import body_name
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.ui.callbacks import Callback
 from bot.ui.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.ui.forms import engine

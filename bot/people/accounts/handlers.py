@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bot.base.address import EMAIL, TELEGRAM
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.parsing.phone_and_email import parse_email
 from bot.parsing.rich_text import strip_html
 from bot.people import activity, callbacks

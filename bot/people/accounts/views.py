@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 
 from bot.base.address import EMAIL, TELEGRAM, Address
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import callbacks
 from bot.people.accounts import rules
 from bot.people.accounts.rules import Identity

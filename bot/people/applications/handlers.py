@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.base.address import EMAIL
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.inbox import forms as inbox_forms
 from bot.inbox.services import write_first
 from bot.parsing.requisites import extract_requisites

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.inbox.callbacks import Topic
 from bot.inbox.views import write_button
 from bot.people import callbacks

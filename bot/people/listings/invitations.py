@@ -8,7 +8,7 @@ from datetime import timedelta
 
 from bot.base.address import EMAIL
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import activity, callbacks
 from bot.people.accounts.rules import generate_link_code, hash_link_code
 from bot.people.listings import services, views

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import callbacks
 from bot.people.models import Organisation, OrganisationStatus
 from bot.people.organisations import forms, services, views

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import callbacks
 from bot.people.models import KnownPerson, Person
 from bot.people.privacy.export import build_export

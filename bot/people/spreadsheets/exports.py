@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import callbacks
 from bot.people.models import Listing, Organisation
 from bot.people.spreadsheets import views

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.base.address import EMAIL, email_address
 from bot.base.refusal import Refusal
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import callbacks
 from bot.people.listings import forms as listing_forms
 from bot.people.listings.services import find_or_add_person, find_other_holder

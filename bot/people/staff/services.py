@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.base.address import Address
-from bot.home.menu.views import menu_button
+from bot.home.views import menu_button
 from bot.people import activity
 from bot.people.models import Act, Person
 from bot.ui.messages import MessageKind
