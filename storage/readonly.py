@@ -19,8 +19,6 @@ from storage.store import Store
 
 T = TypeVar("T")
 
-_BACKUP_STEP_PAGES = 1000
-
 
 @contextmanager
 def connect_read_only(path: Path) -> Iterator[sqlite3.Connection]:
@@ -84,20 +82,15 @@ def list_file_digests(path: Path) -> list[str]:
         return []
 
 
-def copy_database(path: Path, destination: Path, on_progress: Callable[[int, int], None]) -> None:
+def copy_database(path: Path, destination: Path) -> None:
     """Write a consistent snapshot to one self-contained file, even while the bot runs.
 
-    Concurrent writes are not included and do not restart the copy. Calls `on_progress(pages copied,
-    total pages)`.
+    Concurrent writes are not included.
     """
     with connect_read_only(path) as source, closing(sqlite3.connect(destination)) as target:
         source.execute("BEGIN")
         source.execute("SELECT COUNT(*) FROM sqlite_master").fetchone()
-        source.backup(
-            target,
-            pages=_BACKUP_STEP_PAGES,
-            progress=lambda _status, remaining, total: on_progress(total - remaining, total),
-        )
+        source.backup(target)
         target.execute("PRAGMA journal_mode = DELETE")
 
 

@@ -18,10 +18,8 @@ from datetime import UTC, date, datetime
 from hashlib import file_digest, sha256
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import IO
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
-from bot.admin.progress_bar import NO_PROGRESS_BAR, ProgressBar, ProgressCallback
 from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -96,13 +94,12 @@ def write_archive(
     files_dir: Path,
     target: Path,
     now: datetime,
-    progress: ProgressBar = NO_PROGRESS_BAR,
     *,
     cluster_name: str | None = None,
 ) -> Archive:
     """Write the database and stored files to a new ZIP archive.
 
-    It appears at `target` only after being read back and verified. Uses three progress stages.
+    It appears at `target` only after being read back and verified.
 
     Raises:
         DamagedDatabaseError: If the database is corrupt.
@@ -113,12 +110,12 @@ def write_archive(
     try:
         with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
             snapshot, temp_archive = Path(folder, DATABASE_NAME), Path(folder, "archive")
-            copy_database(database, snapshot, progress.next_stage())
+            copy_database(database, snapshot)
             if damage := find_corruption(snapshot):
                 raise sqlite3.DatabaseError(damage)
             digests = set(list_file_digests(snapshot))
             origin = {"made_at": now.isoformat(), "cluster_name": cluster_name}
-            totals, files = _pack_and_verify(snapshot, files_dir, temp_archive, origin, progress)
+            totals, files = _pack_and_verify(snapshot, files_dir, temp_archive, origin)
             missing = digests - {file.name for file in files}
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
@@ -129,19 +126,15 @@ def write_archive(
     return Archive(target, _sha256(target), totals, len(missing))
 
 
-def unpack_backup(
-    file: Path, folder: Path, progress: ProgressBar = NO_PROGRESS_BAR
-) -> UnpackedBackup:
+def unpack_backup(file: Path, folder: Path) -> UnpackedBackup:
     """Extract and verify a backup (a ZIP archive or a bare SQLite file) into `folder`.
-
-    Uses one progress stage.
 
     Raises:
         FatalError: If the file is unreadable, a checksum is wrong or the database is corrupt.
     """
     snapshot = folder / DATABASE_NAME
     try:
-        made_at, cluster_name = _extract(file, snapshot, progress.next_stage())
+        made_at, cluster_name = _extract(file, snapshot)
         if damage := find_corruption(snapshot):
             raise FatalError(f"{file} is damaged ({damage}): use another backup")
         totals = _count(snapshot, _list_files(folder / FILES_DIR))
@@ -172,14 +165,13 @@ def _pack_and_verify(
     files_dir: Path,
     temp_archive: Path,
     origin: dict[str, str | None],
-    progress: ProgressBar,
 ) -> tuple[Totals, list[Path]]:
     with ZipFile(temp_archive, "w", ZIP_DEFLATED) as archive:
         with (
             snapshot.open("rb") as source,
             archive.open(DATABASE_NAME, "w", force_zip64=True) as packed,
         ):
-            _copy_stream(source, packed, snapshot.stat().st_size, progress.next_stage())
+            shutil.copyfileobj(source, packed, _CHUNK_BYTES)
         files = [file for file in _list_files(files_dir) if _pack_if_sound(archive, file)]
         totals = _count(snapshot, files)
         manifest = {
@@ -190,7 +182,7 @@ def _pack_and_verify(
         archive.writestr(MANIFEST_NAME, json.dumps(manifest, indent=1))
     with temp_archive.open("rb") as stream:
         os.fsync(stream.fileno())
-    _extract(temp_archive, snapshot, progress.next_stage())
+    _extract(temp_archive, snapshot)
     return totals, files
 
 
@@ -206,16 +198,14 @@ def _pack_if_sound(archive: ZipFile, file: Path) -> bool:
     return is_sound
 
 
-def _extract(
-    file: Path, snapshot: Path, on_progress: ProgressCallback
-) -> tuple[datetime, str | None]:
+def _extract(file: Path, snapshot: Path) -> tuple[datetime, str | None]:
     """Write the database to `snapshot` and the files beside it; return the time and cluster."""
     if not is_zipfile(file):
-        return _copy_bare_database(file, snapshot, on_progress), None
+        return _copy_bare_database(file, snapshot), None
     with ZipFile(file) as archive:
         manifest = json.loads(archive.read(MANIFEST_NAME))
         with archive.open(DATABASE_NAME) as packed, snapshot.open("wb") as unpacked:
-            _copy_stream(packed, unpacked, archive.getinfo(DATABASE_NAME).file_size, on_progress)
+            shutil.copyfileobj(packed, unpacked, _CHUNK_BYTES)
         for name in archive.namelist():
             if name.startswith(f"{FILES_DIR}/"):
                 _extract_stored_file(archive, name, snapshot.parent / FILES_DIR)
@@ -239,7 +229,7 @@ def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:
         raise ValueError(f"the checksum of {name} does not match")
 
 
-def _copy_bare_database(file: Path, snapshot: Path, on_progress: ProgressCallback) -> datetime:
+def _copy_bare_database(file: Path, snapshot: Path) -> datetime:
     """Copy an SQLite file, such as a pre-migration backup; return its modification time."""
     with file.open("rb") as stream:
         header = stream.read(len(SQLITE_MAGIC))
@@ -247,18 +237,8 @@ def _copy_bare_database(file: Path, snapshot: Path, on_progress: ProgressCallbac
         raise ValueError("the archive is incomplete, perhaps after an interrupted copy")
     if header != SQLITE_MAGIC:
         raise ValueError("it is neither an archive nor a database")
-    copy_database(file, snapshot, on_progress)
+    copy_database(file, snapshot)
     return datetime.fromtimestamp(file.stat().st_mtime, UTC)
-
-
-def _copy_stream(
-    source: IO[bytes], target: IO[bytes], size: int, on_progress: ProgressCallback
-) -> None:
-    done = 0
-    while chunk := source.read(_CHUNK_BYTES):
-        target.write(chunk)
-        done += len(chunk)
-        on_progress(done, size)
 
 
 def _sha256(path: Path) -> str:

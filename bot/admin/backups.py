@@ -14,7 +14,6 @@ import structlog
 from bot.admin.archives import Archive, list_backups
 from bot.admin.checks import find_backup_problems
 from bot.admin.engine import select_engine, select_unchecked_engine
-from bot.admin.progress_bar import NO_PROGRESS_BAR, show_progress_bar
 from bot.base.threads import run_in_thread, wait_for_event
 from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
@@ -48,7 +47,7 @@ def new_backup_path(settings: Settings, now: datetime) -> Path:
 
 
 def create_backup(settings: Settings, destination: Path | None) -> Archive:
-    """Back up the database and stored files, showing a progress bar on a terminal.
+    """Back up the database and stored files.
 
     `destination` is a new file, an existing folder, or None for the backups folder. Raises
     FatalError if there is no sound database or the backup fails.
@@ -59,8 +58,7 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
     target = destination or new_backup_path(settings, now)
     if target.is_dir():
         target /= new_backup_path(settings, now).name
-    with show_progress_bar("Backing up", stages=engine.backup_stages) as progress:
-        return engine.back_up(target, now, progress)
+    return engine.back_up(target, now)
 
 
 def delete_expired_backups(settings: Settings, now: datetime) -> None:
@@ -176,7 +174,7 @@ class BackupWorker(SleepingWorker):
     def _back_up(self, now: datetime) -> None:
         target = new_backup_path(self._settings, now)
         try:
-            archive = self._engine.back_up(target, now, NO_PROGRESS_BAR)
+            archive = self._engine.back_up(target, now)
         except FatalError as error:
             log.error("daily backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
             since = self._found_problems[0].since if self._found_problems else now

@@ -19,7 +19,6 @@ from bot.admin.archives import (
 )
 from bot.admin.database_errors import check_folder_is_unused, check_sqlite_file
 from bot.admin.erasure_log import append_erased_refs
-from bot.admin.progress_bar import ProgressBar
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -37,7 +36,6 @@ class Engine(Protocol):
 
     name: str
     """The file or schema, for messages."""
-    backup_stages: int
 
     def exists(self) -> bool:
         """Return whether a first start or a restore has created the database."""
@@ -45,8 +43,8 @@ class Engine(Protocol):
     def read(self, unit: Callable[[Store], T]) -> T:
         """Run `unit` on a snapshot and return its result. Safe while the bot is running."""
 
-    def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
-        """Write a snapshot as `write_archive` does, in `backup_stages` stages of progress."""
+    def back_up(self, target: Path, now: datetime) -> Archive:
+        """Write a snapshot as `write_archive` does."""
 
     def log_erasures(self, refs: Collection[str]) -> bool:
         """Durably add pseudonyms to the erasure log; return False if none were new.
@@ -95,8 +93,6 @@ def select_unchecked_engine(settings: Settings) -> Engine:
 class SqliteEngine:
     """A database file, with the stored files and the erasure log in the data folder."""
 
-    backup_stages = 3
-
     def __init__(self, settings: Settings) -> None:
         self._path = settings.database_path
         self._folder = settings.data_dir
@@ -109,13 +105,12 @@ class SqliteEngine:
     def read(self, unit: Callable[[Store], T]) -> T:
         return readonly.read_database(self._path, unit)
 
-    def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
+    def back_up(self, target: Path, now: datetime) -> Archive:
         return write_archive(
             self._path,
             self._folder / FILES_DIR,
             target,
             now,
-            progress,
             cluster_name=self._cluster_name,
         )
 

@@ -8,7 +8,6 @@ from pathlib import Path
 from typing import TypeVar
 
 from bot.admin.checks import read_database
-from bot.admin.progress_bar import ProgressCallback
 from bot.app.registry import ALL_FEATURES, build_app_context
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -43,7 +42,7 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
     return len(table.rows)
 
 
-def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback) -> Archive:
+def export_dossier(settings: Settings, file: Path) -> Archive:
     """Write the dossier as a ZIP file in the cluster's language.
 
     Raises:
@@ -54,7 +53,7 @@ def export_dossier(settings: Settings, file: Path, on_progress: ProgressCallback
     language = Language(settings.default_language)
     contents = _read(settings, lambda context: load_contents(context, ALL_TIME, language))
     try:
-        archive = pack(contents, on_progress)
+        archive = pack(contents)
     except RenderError:
         raise FatalError("a document could not be rendered in time: try again") from None
     except DatabaseUnavailableError as error:

@@ -13,7 +13,6 @@ from typing import TypeVar
 from bot.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
 from bot.admin.database_errors import check_folder_is_unused, unsupported_schema_message
 from bot.admin.erasure_log import append_erased_refs, read_erased_refs
-from bot.admin.progress_bar import ProgressBar, show_progress_bar
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -71,7 +70,6 @@ async def open_database(settings: Settings, *, worker_url: str) -> Database:
 class PostgresEngine:
     """The `Engine` for a schema. Only `lock` makes this process the cluster's owner."""
 
-    backup_stages = 4
     _owner: Adapter
     """The connection that holds the lock, within `lock`."""
 
@@ -90,15 +88,15 @@ class PostgresEngine:
             check_schema(connection)
             return unit(Store(Sql(connection, load_queries())))
 
-    def back_up(self, target: Path, now: datetime, progress: ProgressBar) -> Archive:
+    def back_up(self, target: Path, now: datetime) -> Archive:
         self.log_erasures(())  # the cluster may be about to move to SQLite
         try:
             with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
                 database, files_dir = Path(folder, DATABASE_NAME), Path(folder, FILES_DIR)
                 with self._connect() as connection:
-                    transfer.dump(connection, database, files_dir, progress.next_stage())
+                    transfer.dump(connection, database, files_dir)
                 return write_archive(
-                    database, files_dir, target, now, progress, cluster_name=self._cluster_name
+                    database, files_dir, target, now, cluster_name=self._cluster_name
                 )
         except (OSError, sqlite3.Error) as error:
             raise FatalError(f"cannot write the backup {target} ({error})") from None
@@ -146,8 +144,7 @@ class PostgresEngine:
             folder = files_dir if (files_dir / digest).exists() else self._folder / FILES_DIR
             return FolderContents(folder).read(digest) if (folder / digest).exists() else None
 
-        with show_progress_bar("Loading", stages=1) as progress:
-            transfer.load(self._owner, database, find_content, progress.next_stage())
+        transfer.load(self._owner, database, find_content)
 
     def _unsaved_error(self, error: FatalError) -> FatalError:
         return FatalError(

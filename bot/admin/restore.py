@@ -21,7 +21,6 @@ from bot.admin.checks import count_missing_files
 from bot.admin.database_errors import unsupported_schema_message
 from bot.admin.engine import Engine, select_unchecked_engine
 from bot.admin.erasure_log import read_erased_refs
-from bot.admin.progress_bar import show_progress_bar
 from bot.app.registry import build_app_context
 from bot.assembly.ballots.restore import cancel_open_ballots
 from bot.config import data_dir
@@ -107,8 +106,7 @@ def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetim
 
 def _unpack_supported_backup(file: Path, folder: Path) -> UnpackedBackup:
     try:
-        with show_progress_bar("Reading the backup", stages=1) as progress:
-            return unpack_backup(file, folder, progress)
+        return unpack_backup(file, folder)
     finally:  # such a backup may also fail to unpack, with a less helpful message
         if has_unsupported_schema(folder / DATABASE_NAME):
             raise FatalError(unsupported_schema_message("the backup")) from None
@@ -131,8 +129,7 @@ def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Pat
     while Path(name).exists() or Path(f"{name}.zip").exists():  # two restores in one second
         name += "-2"
     try:
-        with show_progress_bar("Saving the present data", stages=engine.backup_stages) as progress:
-            return engine.back_up(Path(f"{name}.zip"), now, progress).path
+        return engine.back_up(Path(f"{name}.zip"), now).path
     except FatalError as error:
         engine.save_unarchived(Path(name), error)
     return Path(name)

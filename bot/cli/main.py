@@ -20,7 +20,6 @@ from bot.admin.backups import create_backup
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
 from bot.admin.erasure_log import read_erased_refs
 from bot.admin.organiser_link import make_organiser_link
-from bot.admin.progress_bar import show_progress_bar
 from bot.admin.restore import restore_backup
 from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
 from bot.base.version import VERSION
@@ -231,8 +230,7 @@ def export(*, table: str, file: Path, as_json: bool) -> int:
     """Export a table to FILE (CSV if its name ends in .csv, else XLSX), or the dossier as ZIP."""
     settings = _effective_settings()
     if table == "dossier":
-        with show_progress_bar("Packing", stages=1) as progress:
-            archive = exports.export_dossier(settings, file, progress.next_stage())
+        archive = exports.export_dossier(settings, file)
         row = {"path": file, "files": archive.file_count}
         _print_rows([row], as_json=as_json, template="{path}: {files} files")
         for title in archive.missing:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from dataclasses import dataclass
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
@@ -20,9 +19,7 @@ class Archive:
     """The titles of annexes with a lost file, which the summary marks."""
 
 
-def pack(
-    contents: Contents, on_progress: Callable[[int, int], None] = lambda _done, _total: None
-) -> Archive:
+def pack(contents: Contents) -> Archive:
     """Render and read all files. Blocks for seconds.
 
     Raises:
@@ -45,8 +42,6 @@ def pack(
                     add(f"{translate('dossier-annexes')}/{name}", content)
                 elif annex not in missing:
                     missing.append(annex)
-            on_progress(number, len(annexes) + 1)
         add(file_name(contents.name, ".docx"), Summary(contents, missing).render())
-        on_progress(len(annexes) + 1, len(annexes) + 1)
         file_count = len(archive.namelist())
     return Archive(buffer.getvalue(), file_count, [annex.title for annex in missing])

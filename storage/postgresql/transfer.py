@@ -29,12 +29,10 @@ class IncompleteCopyError(Exception):
     """The copy differs from its source. The message names the table."""
 
 
-def dump(
-    source: Adapter, database: Path, files_dir: Path, on_progress: Callable[[int, int], None]
-) -> None:
+def dump(source: Adapter, database: Path, files_dir: Path) -> None:
     """Write one snapshot to a new SQLite file of the same schema version, and a new folder.
 
-    The cluster may have an owner meanwhile. Calls `on_progress(tables and files done, total)`.
+    The cluster may have an owner meanwhile.
 
     Raises:
         NewerSchemaError: If a newer release wrote the schema.
@@ -52,14 +50,12 @@ def dump(
             # Lock before the snapshot starts, or a restore could make the tables look empty.
             source.execute(f"LOCK TABLE {_quote(tables)} IN ACCESS SHARE MODE")
             digests = list_digests(source)
-            for done, table in enumerate(tables, 1):
+            for table in tables:
                 _dump_table(source, target, table)
-                on_progress(done, len(tables) + len(digests))
             _ids(target).reserve(_ids(source).list_last())
             files_dir.mkdir(mode=0o700)
-            for done, digest in enumerate(digests, len(tables) + 1):
+            for digest in digests:
                 (files_dir / Path(digest).name).write_bytes(read_content(source, digest) or b"")
-                on_progress(done, len(tables) + len(digests))
             _verify(source, target, tables)
         for definition in triggers.values():
             target.execute(definition)
@@ -84,7 +80,6 @@ def load(
     target: Adapter,
     database: Path,
     find_content: Callable[[str], bytes | None],
-    on_progress: Callable[[int, int], None],
 ) -> None:
     """Replace the cluster's data in one transaction, so that any failure changes nothing.
 
@@ -92,7 +87,6 @@ def load(
         target: A connection that owns the cluster. Its role must own the tables.
         database: An SQLite file with this release's schema. NUL in its text becomes U+FFFD.
         find_content: Returns the file with a SHA-256; None keeps what the schema has, if anything.
-        on_progress: Called with (tables and files done, total).
 
     Raises:
         IncompleteCopyError: If the row counts, the journal's head or a file differ afterwards.
@@ -106,21 +100,19 @@ def load(
             target.execute(f'ALTER TABLE "{table}" DISABLE TRIGGER USER')
         target.execute(f"TRUNCATE {_quote(tables)}")
         target.execute("SET CONSTRAINTS ALL DEFERRED")
-        for done, table in enumerate(tables, 1):
+        for table in tables:
             _load_table(source, target, table)
-            on_progress(done, len(tables) + len(digests))
         target.execute("SET CONSTRAINTS ALL IMMEDIATE")
         for table, last_id in _ids(source).list_last().items():
             target.execute(_RESERVE_IDS, {"name": table, "id": last_id})
         for table in tables:
             target.execute(f'ALTER TABLE "{table}" ENABLE TRIGGER USER')
         target.execute(_DELETE_UNREFERENCED_CONTENTS)
-        for done, digest in enumerate(digests, len(tables) + 1):
+        for digest in digests:
             if (content := find_content(digest)) is not None:
                 write_content(target, digest, content)
                 if read_content(target, digest) != content:
                     raise IncompleteCopyError(f"the file {digest} differs")
-            on_progress(done, len(tables) + len(digests))
         _verify(source, target, tables)
         # Plans are poor without statistics, and also with those of an empty table that then grows.
         target.execute(f"ANALYZE {_quote([name for name in tables if count_rows(source, name)])}")

@@ -123,8 +123,13 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     assert "Матрица" in report.text
     assert not re.search("Стратегия кластера|Совет по инвестициям|Учредительное", report.text)
 
+<<<<<<< HEAD
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip", lambda *_: None)
     assert (exported.file_count, exported.missing) == (len(dossier.files), [])
+=======
+    exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
+    assert (exported.file_count, exported.missing) == (len(files) + 1, [])
+>>>>>>> aa620ca0 (Remove the progress bars of console commands)
     assert verify_journal(cluster.settings) == []
 
 

@@ -162,11 +162,11 @@ async def test_a_scan_accompanies_its_minutes_and_a_lost_one_is_named(
     contents = cluster.app.file_store.contents
     for digest in contents.list_digests():
         contents.write(digest, b"damaged")
-    exported = export_dossier(cluster.settings, tmp_path / "dossier.zip", lambda *_: None)
+    exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
     assert exported.missing == [title]
     assert "представляется отдельно" in Archive(exported.content).lines[-1]
     with pytest.raises(FatalError, match=r"dossier\.zip"):
-        export_dossier(cluster.settings, tmp_path / "dossier.xlsx", lambda *_: None)
+        export_dossier(cluster.settings, tmp_path / "dossier.xlsx")
 
 
 async def test_a_report_has_only_its_periods_meetings_decisions_and_participants(cluster: World):

@@ -7,7 +7,6 @@ import asyncio
 import pytest
 
 from bot.admin.engine import select_engine
-from bot.admin.progress_bar import NO_PROGRESS_BAR
 from bot.admin.restore import restore_backup
 from bot.people.listings.services import move_listings_and_tasks
 from bot.sandbox.demo.cluster import start_and_consent
@@ -135,7 +134,7 @@ async def test_only_a_record_joined_by_code_counts_as_own(cluster: World, is_pro
 async def test_erasure_is_repeated_after_a_restore(cluster: World) -> None:
     settings = cluster.settings
     backup = settings.data_dir / "before.zip"
-    select_engine(settings).back_up(backup, cluster.clock.now(), NO_PROGRESS_BAR)
+    select_engine(settings).back_up(backup, cluster.clock.now())
     await forget(cluster, APPLICANT)
     await cluster.app.close()
     await asyncio.to_thread(restore_backup, settings, backup)

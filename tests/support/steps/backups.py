@@ -6,14 +6,13 @@ import asyncio
 from pathlib import Path
 
 from bot.admin.engine import select_engine
-from bot.admin.progress_bar import NO_PROGRESS_BAR
 from bot.admin.restore import restore_backup
 from tests.support.world import World
 
 
 def take_backup(world: World) -> Path:
     target = world.settings.data_dir / f"{world.clock.now():%H%M%S}.zip"
-    return select_engine(world.settings).back_up(target, world.clock.now(), NO_PROGRESS_BAR).path
+    return select_engine(world.settings).back_up(target, world.clock.now()).path
 
 
 async def restart_from_backup(
