@@ -9,8 +9,8 @@ from io import BytesIO
 from pathlib import Path
 
 import docx
-import openpyxl
 import pytest
+from python_calamine import CalamineWorkbook
 
 from bot.admin.checks import verify_journal
 from bot.admin.exports import export_dossier
@@ -123,13 +123,8 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     assert "Матрица" in report.text
     assert not re.search("Стратегия кластера|Совет по инвестициям|Учредительное", report.text)
 
-<<<<<<< HEAD
-    exported = export_dossier(cluster.settings, tmp_path / "dossier.zip", lambda *_: None)
-    assert (exported.file_count, exported.missing) == (len(dossier.files), [])
-=======
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
-    assert (exported.file_count, exported.missing) == (len(files) + 1, [])
->>>>>>> aa620ca0 (Remove the progress bars of console commands)
+    assert (exported.file_count, exported.missing) == (len(dossier.files), [])
     assert verify_journal(cluster.settings) == []
 
 
@@ -137,7 +132,7 @@ def _read_annex(name: str, content: bytes) -> str:
     if name.endswith(".docx"):
         return "\n".join(text_lines(content))
     if name.endswith(".xlsx"):
-        return str([*openpyxl.load_workbook(BytesIO(content)).active.values])
+        return str(CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python())
     assert content == pdf_file()
     return name
 

@@ -7,6 +7,7 @@ from tests.support.samples.assembly_of_2016 import members, novosibirsk_time
 from tests.support.samples.word import Heading, pdf_file, with_change, with_comment, word_file
 from tests.support.steps import documents
 from tests.support.steps.absentee import latest_vote, reach_deadline
+from tests.support.steps.bodies import create_body
 from tests.support.steps.cooperation import show_connectedness, state_link
 from tests.support.steps.dossier import open_dossier
 from tests.support.steps.voting import CONFIRM
@@ -84,10 +85,8 @@ async def adopt_founding_documents(world: World) -> None:
 
 async def elect_council_and_fill_in_profile(world: World) -> None:
     await _move_to(world, "2016-12-01 11:00")
-    await world.says(ORGANISER, "/meetings")
-    await world.presses(ORGANISER, "Органы", "Новый орган")
-    await world.says(ORGANISER, "Совет кластера")
-    await world.presses(ORGANISER, "Не нужно", "Создать", "Избрать состав")
+    await create_body(world, "Совет кластера")
+    await world.presses(ORGANISER, "Избрать состав")
     await world.says(ORGANISER, "\n".join((*COUNCIL, "ООО «НейроШаг»")))
     await world.presses(ORGANISER, "Готово", "3", "Способ", "Тайно")
     await _open_and_vote(world, "Проголосовать", *COUNCIL, CONFIRM)
