@@ -6,7 +6,6 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import TypeVar
 
-from storage.assembly.action_items import ActionItemRepository
 from storage.assembly.ballots import BallotRepository, VoteRepository
 from storage.assembly.bodies import BodyRepository
 from storage.assembly.decisions import DecisionRepository, DissentRepository
@@ -36,6 +35,7 @@ from storage.rate_limits import RateLimitRepository
 from storage.records.changes import ChangeRepository
 from storage.records.copies import CopyRepository
 from storage.records.responses import ResponseRepository
+from storage.roadmap import ActionItemRepository
 from storage.sessions import SessionRepository
 from storage.sql import Sql
 

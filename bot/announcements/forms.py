@@ -7,11 +7,10 @@ from datetime import UTC, datetime
 from functools import partial
 
 from bot.announcements.models import Announcement
-from bot.assembly.bodies.forms import in_user_language
 from bot.assembly.models import ASSEMBLY_ID
 from bot.ui.forms import questions
 from bot.ui.forms.engine import Answers, Form, Tell
-from bot.ui.forms.questions import NO, NOW, YES, picked_ids, to_picked
+from bot.ui.forms.questions import NO, NOW, YES, in_user_language, picked_ids, to_picked
 from bot.ui.request import Context
 from bot.ui.screen import Text
 

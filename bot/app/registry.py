@@ -30,6 +30,7 @@ DOMAINS = (
     "home",
     "inbox",
     "people",
+    "roadmap",
     "assembly",
     "announcements",
     "cooperation",

@@ -482,21 +482,3 @@ class NewActionItems(Callback, tag="actnew"):
 
 class NewActionItem(Callback, tag="actone"):
     agenda_item_id: int
-
-
-class ShowActionItems(Callback, tag="acts"):
-    agenda_item_id: int
-
-
-class ShowActionItem(Callback, tag="act"):
-    action_item_id: int
-
-
-class MarkActionItem(Callback, tag="actdone"):
-    action_item_id: int
-    enabled: int
-    """1 for done, 0 for open again."""
-
-
-class ConvertActionItemToMilestone(Callback, tag="actmile"):
-    action_item_id: int

@@ -364,6 +364,8 @@ class Ballot:
     subject_kind: str | None = None
     """The key in `Feature.ballot_subjects` of what it decides outside the meeting."""
     subject_id: int | None = None
+    milestone_id: int | None = None
+    """The action item that its decision completes."""
     opened_at: datetime | None = None
     wording_version: int = 0
     """How many times its words have changed since it opened."""

@@ -37,6 +37,8 @@ class Style(NamedTuple):
     total: int = 0
     options: tuple[RenderedButton, ...] = ()
     """Those of a `Choice`."""
+    field_date: str = ""
+    """The value of a `Choice`'s date field, which its only option submits."""
 
 
 @dataclass(frozen=True)
@@ -177,8 +179,8 @@ def _load_row(fields: dict[str, Any]) -> RenderedRow:
 
 
 def _load_style(values: list[Any]) -> Style:
-    kind, done, total, options = values
-    return Style(kind, done, total, _load_buttons(options))
+    kind, done, total, options, field_date = values
+    return Style(kind, done, total, _load_buttons(options), field_date)
 
 
 def _load_buttons(buttons: list[list[Any]]) -> tuple[RenderedButton, ...]:

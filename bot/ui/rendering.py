@@ -166,7 +166,11 @@ class _Rendering:
 
     def _cell_style(self, value: Value) -> Style:
         if isinstance(value, Choice):
-            return _style(value.text)._replace(options=self._buttons(value.options))
+            style = _style(value.text)._replace(options=self._buttons(value.options))
+            if value.date_button:
+                options = self._buttons([value.date_button])
+                return style._replace(options=options, field_date=str(value.text))
+            return style
         return _style(value)
 
     def _with_chat_layout(self, rendered: RenderedScreen, *, is_compact: bool) -> RenderedScreen:

@@ -94,6 +94,8 @@ class Choice:
 
     text: Value
     options: Sequence[Button]
+    date_button: Button | None = None
+    """Replaces the options if `text` is a date. A page adds the chosen one to its data, as ISO."""
 
 
 Value = (

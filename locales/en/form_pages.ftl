@@ -28,6 +28,5 @@ field-files_of_item = <b>Note and files</b> The note is optional.
 field-ballot_opens = <b>When should it open?</b> At a meeting, an organiser opens the ballot when its agenda item is reached.
 field-ballot_closes = <b>When should it close?</b>
 field-phase = <b>Phase</b>
-field-milestone_due = <b>Due date</b>
 field-new_due = <b>New due date</b>
 field-anchor = <b>Date of the general assembly</b> Due dates are counted from that day.

@@ -28,6 +28,5 @@ field-files_of_item = <b>Подпись и файлы</b> Подпись мож�
 field-ballot_opens = <b>Когда открыть?</b> На собрании голосование открывает организатор, когда доходят до вопроса.
 field-ballot_closes = <b>Когда закрыть?</b>
 field-phase = <b>Этап</b>
-field-milestone_due = <b>Срок</b>
 field-new_due = <b>Новый срок</b>
 field-anchor = <b>День общего собрания</b> От него отсчитываются сроки.

@@ -17,6 +17,7 @@ from bot.people.organisations.rules import normalise_name
 from storage.sql import Repository, from_row
 
 _MERGE_QUERIES = (
+    "move_reports_on_open_action_items",
     "move_open_action_items",
     "move_announcement_recipients",
     "close_links_between_merged",

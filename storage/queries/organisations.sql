@@ -73,6 +73,7 @@ SELECT EXISTS (
     UNION ALL SELECT 1 FROM project_participants WHERE organisation_id = :id
     UNION ALL SELECT 1 FROM responses WHERE organisation_id = :id AND answered_at IS NOT NULL
     UNION ALL SELECT 1 FROM action_items WHERE organisation_id = :id
+    UNION ALL SELECT 1 FROM reports WHERE organisation_id = :id
 );
 
 -- name: find_running_title$
@@ -95,6 +96,11 @@ ORDER BY 1 LIMIT 1;
 -- Full scan: once for a merge.
 UPDATE organisations SET merged_into_id = :survivor_id, status = 'former', status_reason = NULL, inn = NULL
 WHERE id = :duplicate_id OR merged_into_id = :duplicate_id;
+
+-- name: move_reports_on_open_action_items!
+-- So that the survivor can read and correct them.
+UPDATE reports SET organisation_id = :survivor_id
+WHERE organisation_id = :duplicate_id AND (SELECT a.state FROM action_items a WHERE a.id = reports.action_item_id) = 'open';
 
 -- name: move_open_action_items!
 -- Finished ones keep the name under which they were done.

@@ -27,6 +27,10 @@ UPDATE changes SET is_to_tell = 0 WHERE subject_type = :type AND subject_id = :i
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
 WHERE subject_type = :type AND subject_id = :id AND action = 'edited';
 
+-- name: delete_cancellation!
+-- The journal keeps it.
+DELETE FROM changes WHERE subject_type = :type AND subject_id = :id AND action = 'cancelled';
+
 -- name: list_addressees
 -- Those who are listed for the participants in :organisation_ids, and those in :person_ids. Both are JSON arrays.
 SELECT p.id AS person_id, p.language, EXISTS (SELECT 1 FROM group_chats g WHERE g.id = p.id) AS is_group

@@ -48,6 +48,10 @@ class ChangeRepository(Repository):
         self._sql.change("mark_changes_told", **subject._asdict())
         return changes
 
+    def undo_cancellation(self, subject: Subject) -> None:
+        """Let a cancelled record be edited again."""
+        self._sql.change("delete_cancellation", **subject._asdict())
+
     def erase_values(self, subject: Subject) -> None:
         """Erase the values of all edits. Who changed which field, and when, remains."""
         self._sql.change("erase_change_values", **subject._asdict())

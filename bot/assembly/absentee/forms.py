@@ -162,7 +162,11 @@ def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
     ballot = ballot_forms.from_answers(context, answers, base)
     if ballot.options or ballot.subject_kind or ballot.previous_id:
         return [ballot]
-    return [replace(ballot, question=text) for text in rules.split_questions(ballot.question)]
+    first, *others = rules.split_questions(ballot.question)  # the first one decides the milestone
+    return [
+        replace(ballot, question=first),
+        *(replace(ballot, question=text, milestone_id=None) for text in others),
+    ]
 
 
 def join_questions(ballots: Sequence[Ballot]) -> str:

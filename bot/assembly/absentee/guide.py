@@ -7,6 +7,7 @@ from bot.assembly.absentee.legal_forms import LegalForm, load_guide
 from bot.assembly.absentee.proposals import propose
 from bot.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Option
 from bot.base.refusal import Refusal
+from bot.roadmap.rules import LEGAL_FORM_CODE
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.routing import Routes
@@ -63,7 +64,14 @@ def propose_legal_forms(request: Request) -> Screen:
     translate = request.app.in_default_language
     options = tuple(Option(key, translate(Text(f"guide-option-{key}"))) for key in LEGAL_FORM_KEYS)
     question = translate(Text("guide-question"))
-    return propose(request, Ballot(question=question, kind=BallotKind.CHOICE, options=options))
+    milestone = request.store.action_items.find_by_code(LEGAL_FORM_CODE)
+    ballot = Ballot(
+        question=question,
+        kind=BallotKind.CHOICE,
+        options=options,
+        milestone_id=milestone.id if milestone else None,
+    )
+    return propose(request, ballot)
 
 
 FEATURE = routes.feature()

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.assembly import callbacks
-from bot.assembly.action_items import views as action_item_views
+from bot.assembly.action_items.services import list_visible
 from bot.assembly.agenda import rules, services
 from bot.assembly.attendance import cards as attendance_cards
 from bot.assembly.ballots import views as ballot_views
@@ -14,6 +14,8 @@ from bot.assembly.models import AgendaItem, Ballot, Meeting, Stage, Verdict
 from bot.assembly.policies import runs_meeting
 from bot.assembly.services.agenda import find_current
 from bot.assembly.services.roll import list_seats
+from bot.roadmap.callbacks import ShowActionItems
+from bot.roadmap.views import item_line
 from bot.ui.chat_layout import shorten_label
 from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from bot.ui.records.cards import card
@@ -82,11 +84,8 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
     is_running = meeting.stage(request.now) is Stage.RUNNING
     current = find_current(items, meeting) or item
     left_open = [b for b in all_ballots if b.is_open and b.agenda_item_id != item.id and is_runner]
-    action_items = action_item_views.list_visible(
-        request,
-        [a for a in store.action_items.list_for_meeting(meeting.id) if a.agenda_item_id == item.id],
-    )
-    action_lines = tuple(map(action_item_views.action_item_line, action_items))
+    action_items = list_visible(request, meeting, item.id)
+    action_lines = tuple(map(item_line, action_items))
     duration = Text.of("item-minutes", count=item.duration_minutes or 0)
     blocks: list[Block | None] = [
         _remark(request, meeting, item),
@@ -111,7 +110,7 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
         if is_minuting
         else _reading_buttons(request, meeting, items, item, is_runner=is_runner)
     )
-    actions = (callbacks.ShowActionItems if action_items else callbacks.NewActionItems)(item.id)
+    actions = (ShowActionItems if action_items else callbacks.NewActionItems)(item.id)
     previous = items[item.number - 2] if item.number > 1 else None
     others = [
         *map(_ballot_button, [*left_open, *reversed(ballots)]),

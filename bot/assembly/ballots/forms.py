@@ -23,7 +23,7 @@ from bot.base.refusal import Refusal
 from bot.parsing.text import paragraph_parser, reason_parser, strip_list_markers
 from bot.parsing.text_folding import fold_words
 from bot.ui.forms import questions
-from bot.ui.forms.engine import HIDDEN_KEY, Answers, Form, ParseContext, Question, Widget
+from bot.ui.forms.engine import HIDDEN_KEY, Answers, Form, ParseContext, Question, Tell, Widget
 from bot.ui.forms.questions import NO, YES, Condition, picked_ids, to_picked
 from bot.ui.permissions import Permission
 from bot.ui.request import Context, Request
@@ -44,6 +44,7 @@ ELECTED_SEATS = "ballot_elected_seats"
 PROCEDURE = "ballot_procedure"
 MAJORITY = "ballot_majority"
 IS_PROCEDURAL = "ballot_is_procedural"
+MILESTONE = "ballot_milestone"
 LEAVES_OUT = "ballot_leaves_out"
 LEFT_OUT = "ballot_left_out"
 LEFT_OUT_REASON = "ballot_left_out_reason"
@@ -182,6 +183,18 @@ def _list_electable_bodies(context: Context) -> dict[int, str]:
     }
 
 
+def _list_open_milestones(context: Context) -> dict[int, str]:
+    """Only staff close milestones, so only they may let a ballot do it."""
+    if isinstance(context, Request) and not context.actor.is_organiser:
+        return {}
+    items = context.store.action_items.list_open()
+    return {item.id: item.text for item in items if item.is_milestone}
+
+
+def _list_milestone_titles(context: Context) -> dict[int, str]:
+    return {item.id: item.text for item in context.store.action_items.list_milestones()}
+
+
 def _takes_options(answers: Answers) -> bool:
     """An opened ballot's kind is hidden, though the titles of its options may not be."""
     return _has_options(answers) or not _is_shown(KIND)(answers)
@@ -230,6 +243,13 @@ RULE_QUESTIONS = (
         ),
         "most_votes",
         lambda answers: _takes_options(answers) or _is_election(answers),
+    ),
+    questions.pick(
+        MILESTONE,
+        options=_list_open_milestones,
+        labels=_list_milestone_titles,
+        optional=True,
+        tell=Tell.NEVER,
     ),
     questions.switch(LEAVES_OUT, default=False),
     questions.pick_organisation(LEFT_OUT, many=True, when=_leaves_out),
@@ -284,6 +304,7 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
         PROCEDURE: str(ballot.procedure),
         MAJORITY: majorities.get((ballot.terms.threshold, ballot.terms.base), "most_votes"),
         IS_PROCEDURAL: YES if ballot.is_procedural else NO,
+        MILESTONE: str(ballot.milestone_id or ""),
         LEAVES_OUT: YES if ballot.left_out_ids else NO,
         LEFT_OUT: to_picked(ballot.left_out_ids),
         LEFT_OUT_REASON: ballot.left_out_reason or "",
@@ -292,7 +313,7 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
     if not ballot.opened_at:
         return answers
     keys = [QUESTION, *([OPTIONS] if answers.get(OPTIONS) else [])] if may_reword(ballot) else []
-    keys += [] if ballot.final_at else [IS_PROCEDURAL]
+    keys += [] if ballot.final_at else [IS_PROCEDURAL, MILESTONE]
     answers = {key: answers[key] for key in keys if key in answers}
     if ballot.correction or not may_reword(ballot):
         answers[CORRECTION] = ballot.correction or ""
@@ -314,6 +335,8 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
     )
     if IS_PROCEDURAL in answers:
         ballot = replace(ballot, is_procedural=answers[IS_PROCEDURAL] == YES)
+    if MILESTONE in answers:
+        ballot = replace(ballot, milestone_id=next(iter(picked_ids(answers[MILESTONE])), None))
     if _leaves_out(answers):
         ids = tuple(picked_ids(answers[LEFT_OUT]))
         ballot = replace(ballot, left_out_ids=ids, left_out_reason=answers[LEFT_OUT_REASON])

@@ -17,8 +17,8 @@ from bot.base.refusal import Refusal
 from bot.parsing.text import name_parser
 from bot.ui.forms import questions
 from bot.ui.forms.engine import Answers, Form, Question, Tell
-from bot.ui.forms.questions import picked_ids, to_picked
-from bot.ui.request import Context, Request
+from bot.ui.forms.questions import in_user_language, picked_ids, to_picked
+from bot.ui.request import Context
 from bot.ui.screen import Text
 
 MAX_NAME_CHARS = 80
@@ -33,12 +33,6 @@ BASE = "body_base"
 NOTICE_DAYS = "body_notice_days"
 BALLOT_DAYS = "body_ballot_days"
 LEGAL_FORCE = "body_legal_force"
-
-
-def in_user_language(context: Context, text: Text) -> str:
-    """Translate the label of a picker's option; in a job, to the cluster's language."""
-    language = context.language if isinstance(context, Request) else context.app.default_language
-    return context.app.renderer.translator.to_plain_text(text, language)
 
 
 def list_body_names(context: Context) -> dict[int, str]:

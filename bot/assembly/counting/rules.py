@@ -193,6 +193,7 @@ def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:
         previous_id=ballot.id,
         subject_kind=ballot.subject_kind,
         subject_id=ballot.subject_id,
+        milestone_id=ballot.milestone_id,
     )
 
 

@@ -181,8 +181,10 @@ def _list_assignments(context: Context, meeting: Meeting) -> dict[int, list[Assi
     for each in context.store.action_items.list_for_meeting(meeting.id):
         person = surname_with_initials(each.person) if each.person else None
         assignee = ", ".join(filter(None, (person, each.organisation)))
-        assignment = Assignment(each.text, assignee or ("—" if each.person_id else None), each.due)
-        by_item.setdefault(each.agenda_item_id, []).append(assignment)
+        assignment = Assignment(
+            each.text, None if each.is_for_everybody else assignee or "—", each.due
+        )
+        by_item.setdefault(each.agenda_item_id or 0, []).append(assignment)
     return by_item
 
 

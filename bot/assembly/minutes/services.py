@@ -8,7 +8,6 @@ from datetime import datetime
 from functools import cache
 from hashlib import sha256
 
-from bot.assembly.action_items import services as action_items
 from bot.assembly.minutes import signers, views
 from bot.assembly.minutes.content import collect, fingerprint, list_dissents
 from bot.assembly.minutes.models import Content, Edition, Participant
@@ -17,6 +16,8 @@ from bot.assembly.models import Meeting
 from bot.assembly.services import ballots
 from bot.assembly.services.meetings import close_meeting
 from bot.base.refusal import Refusal
+from bot.roadmap import services as action_items
+from bot.roadmap.news import take_for_minutes
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind
 from bot.ui.records.models import Addressee, Audience, Subject
@@ -86,7 +87,8 @@ def issue(
     edition = _add_edition(request, state, content, asked_id=asked_id, typo=typo)
 
     is_news = state.content is None or content.differs_in_substance(state.content)
-    assigned = action_items.publish(request, meeting.id)
+    action_items.publish(request, meeting.id)
+    assigned = take_for_minutes(request, meeting.id)
     _send(request, edition, content, assigned, is_for_everybody=is_news or tells_everybody)
     _schedule_reminder(request, edition)
     return edition

@@ -12,6 +12,7 @@ from bot.assembly.models import Ballot, Meeting, Outcome
 from bot.assembly.services import integrity
 from bot.assembly.services.roll import build_roll
 from bot.base.refusal import Refusal
+from bot.roadmap.services import close as close_milestone
 from bot.ui.request import Context
 
 RESULT_JOB = "absentee result"
@@ -136,8 +137,11 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     if (winners := integrity.list_registered_titles(ballot, box)) is not None:
         meeting = store.meetings.get(ballot.meeting_id)
         decided_at = (ballot.closed_at if meeting.is_remote else None) or meeting.starts_at
-        store.decisions.add(ballot.id, decided_at.astimezone(context.app.zone).date(), winners)
+        decided_on = decided_at.astimezone(context.app.zone).date()
+        decision_id = store.decisions.add(ballot.id, decided_on, winners)
         integrity.commit_decision(context, ballot)
+        if milestone := store.action_items.find(ballot.milestone_id or 0):
+            close_milestone(context, milestone, decision_id)
     if ballot.subject_kind and not ballot.is_procedural:
         subject = context.app.features.ballot_subjects[ballot.subject_kind]
         subject.on_final(context, ballot, rules.count_box(ballot, box))
@@ -189,7 +193,7 @@ def _extend_correction(ballot: Ballot, correction: str | None) -> str | None:
 
 
 def save_wording(context: Context, edited: Ballot) -> Ballot:
-    """Save an opened ballot's correction, question, option titles and `is_procedural`.
+    """Save an opened ballot's correction, question, option titles, milestone and `is_procedural`.
 
     Raises:
         Refusal: If the words changed although somebody has pressed a vote on them, or anything but
@@ -198,6 +202,9 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
     old = context.store.ballots.get(edited.id)
     old = replace(old, correction=_extend_correction(old, edited.correction))
     context.store.ballots.save_correction(old.id, old.correction)
+    if edited.milestone_id != old.milestone_id:
+        old = replace(old, milestone_id=edited.milestone_id)
+        context.store.ballots.update(old)
     new = replace(
         old, question=edited.question, options=edited.options, is_procedural=edited.is_procedural
     )

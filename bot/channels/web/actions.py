@@ -89,7 +89,7 @@ class WebActions:
             name, _, code = command.partition(" ")
             return await self._dispatch(request, visitor, Command(name, code))
         csrf_token = await read_form_field(request, "page")
-        data = await read_form_field(request, "data")
+        data = await read_form_field(request, "data") + await read_form_field(request, "date")
         target = await read_form_field(request, "target")
         if target and (text := await read_form_field(request, "typed")):
             markup, now = html.escape(text, quote=False), self.sessions.now()

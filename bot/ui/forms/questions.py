@@ -158,6 +158,12 @@ def pick(
     )
 
 
+def in_user_language(context: Context, text: Text) -> str:
+    """Translate the label of a picker's option; in a job, to the cluster's language."""
+    language = getattr(context, "language", context.app.default_language)
+    return context.app.renderer.translator.to_plain_text(text, language)
+
+
 def list_participants(context: Context) -> dict[int, str]:
     """Return {id: name} of the organisations that take part, by name."""
     organisations = context.store.organisations.list_all()

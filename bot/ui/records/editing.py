@@ -180,6 +180,13 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     return shown.prepend(status)
 
 
+def edit_record(request: Request, record: Record, answers: Answers) -> None:
+    """Save checked answers as Edit would, for a change in a table's row. The caller authorises."""
+    record_type = type_of(request, record)
+    get_uncancelled(record_type, request, record.id)
+    save_edit(record_type, request, Draft(record_type.form.name, record.id, answers=answers))
+
+
 def _audit(request: Request, subject: Subject, action: Action, values: Answers) -> None:
     """The journal is never erased, so it gets the fields' names and only a hash of the values."""
     request.audit(

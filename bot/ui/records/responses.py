@@ -289,8 +289,13 @@ def _call_button(record: Record) -> Button:
 
 
 def _list_delivered(context: Context, record: Record) -> list[Delivered]:
-    audience = type_of(context, record).audience(context, record)
-    return context.store.copies.list_delivered(Subject.of(record), audience.organisation_ids)
+    """A record without a notice of its own is told with others, to all who can be reached."""
+    record_type = type_of(context, record)
+    ids = record_type.audience(context, record).organisation_ids
+    if record_type.notice or not ids:
+        return context.store.copies.list_delivered(Subject.of(record), ids)
+    unreachable = context.store.organisations.list_unreachable(context.app.channels)
+    return [Delivered(id_, has_arrived=id_ not in unreachable, is_waiting=False) for id_ in ids]
 
 
 def with_progress(request: Request, record: Record, card: Screen) -> Screen:
@@ -298,7 +303,8 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     if not request.actor.is_organiser or access.is_cancelled(request, record):
         return card
     delivered, responses = _list_delivered(request, record), list_for(request, record)
-    if not (delivered and (responses or type_of(request, record).notice)):
+    has_notice = type_of(request, record).notice is not None
+    if not (delivered and (responses or has_notice)):
         return card
     audience_ids = {each.organisation_id for each in delivered}
     responses = [each for each in responses if each.organisation_id in audience_ids]
@@ -309,7 +315,7 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     answered = len(responses) - len(_missing(responses))
     arrived = sum(each.has_arrived for each in delivered)
     facts = {
-        "record-delivered": progress(arrived, len(delivered)),
+        "record-delivered": progress(arrived, len(delivered)) if has_notice else None,
         "record-answered": progress(answered, len(responses)) if responses else None,
     }
     is_worth_a_look = arrived < len(delivered) or any(

@@ -81,6 +81,7 @@ directory-export = Export
 directory-applications = Applications
 directory-changed = Saved. { $name }: { $value }.
 choice-empty = Choose
+choice-date = New date
 activity-log = Activity log
 activity-none = Nothing has changed yet.
 activity-by = { $at }, { $name }

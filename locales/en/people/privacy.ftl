@@ -61,7 +61,6 @@ data-table-votes = Votes
 data-table-dissents = Dissents
 data-table-minutes = Issuing and signing of minutes
 data-table-action_items = Action items
-data-table-milestone_reports = Milestone reports
 data-table-links = Cooperation links
 data-table-acquaintances = Contact requests
 data-table-documents = Documents

@@ -81,6 +81,7 @@ directory-export = Выгрузить
 directory-applications = Заявки
 directory-changed = Сохранено. { $name }: { $value }.
 choice-empty = Выбрать
+choice-date = Новая дата
 activity-log = Журнал изменений
 activity-none = Изменений пока не было.
 activity-by = { $at }, { $name }

@@ -61,7 +61,6 @@ data-table-votes = Голоса
 data-table-dissents = Особые мнения
 data-table-minutes = Выпуск и подписание протоколов
 data-table-action_items = Поручения
-data-table-milestone_reports = Отчёты о вехах
 data-table-links = Кооперационные связи
 data-table-acquaintances = Запросы контактов
 data-table-documents = Документы

@@ -12,6 +12,7 @@ from tests.support.world import World
 HOST, CENTRE, AUTHORITY = 1, 23, 25
 HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
 ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
+EVERYBODY, STAFF = "Все участники", "Организаторы"
 RESPONSIBLE_NAMES = ("АО «Обской медтехнопарк»", "ЦКР НСО (демо)", "Минэкономразвития НСО (демо)")
 
 
@@ -25,13 +26,11 @@ async def add_responsible_organisations(world: World) -> None:
 
 
 async def fill_roadmap_template(world: World, *, day: str = "05.07.2016") -> str:
-    """Fill in the template as the organiser and return the confirmation screen."""
+    """Fill in the template as the organiser and return its review, which ends in «Составить»."""
     await world.says(users.ORGANISER, "/roadmap")
-    await world.presses(users.ORGANISER, "По образцу")
+    await world.presses(users.ORGANISER, "Составить по образцу")
     await world.says(users.ORGANISER, day)
-    for organisation in RESPONSIBLE_NAMES:
-        await world.presses(users.ORGANISER, organisation)
-    return world.screen(users.ORGANISER)
+    return await world.presses(users.ORGANISER, *RESPONSIBLE_NAMES)
 
 
 async def create_roadmap(world: World) -> str:
@@ -41,16 +40,54 @@ async def create_roadmap(world: World) -> str:
     return await world.presses(users.ORGANISER, "Составить")
 
 
-async def complete_milestone(world: World, person: int, number: int) -> None:
-    """Report milestone `number` as done and have the organiser confirm it."""
-    await open_milestone(world, person, number)
-    await world.presses(person, "Отметить выполнение")
-    await world.says(person, "Сделано, протокол подписан")
-    await world.presses(person, "Пропустить", "Отправить")
-    await world.presses(users.ORGANISER, "Подтвердить")
+async def add_item(
+    world: World,
+    text: str,
+    owner: str,
+    due: str,
+    phase: str = "Без этапа",
+    *,
+    person: int = users.ORGANISER,
+) -> str:
+    """Add an action item or, with a phase, a milestone, and return its card.
+
+    Args:
+        owner: A part of an organisation's name, EVERYBODY or STAFF.
+    """
+    await world.says(person, "/roadmap")
+    await world.presses(person, "Новая веха или поручение")
+    await world.says(person, text)
+    if owner in {EVERYBODY, STAFF}:
+        await world.presses(person, owner)
+    else:
+        await world.presses(person, "Организация")
+        await world.says(person, owner)
+    await world.says(person, due)
+    return await world.presses(person, phase, "Записать")
+
+
+async def open_item(world: World, person: int, title: str) -> str:
+    """Open the item whose text starts with `title` from the roadmap, and return its card."""
+    await world.says(person, "/roadmap")
+    return await world.presses(person, title[:20])
+
+
+async def send_report(world: World, person: int, text: str = "Сделано, протокол подписан") -> str:
+    """Report on the item whose card the person saw last, and return the report's card."""
+    await world.presses(person, "Сообщить о выполнении")
+    await world.says(person, text)
+    return await world.presses(person, "Отправить отчёт")
 
 
 async def open_milestone(world: World, person: int, number: int) -> str:
-    """Find milestone `number` on the roadmap and return its card, or raise LookupError."""
-    await world.says(person, "/roadmap")
-    return await world.presses(person, f"№ {number}.")
+    """Open the milestone made from entry `number` (1 to 14) of the template; return its card."""
+    [(title,)] = await world.rows(f"SELECT text FROM action_items WHERE code = 'm{number:02}'")
+    return await open_item(world, person, str(title))
+
+
+async def complete_milestone(world: World, person: int, number: int) -> str:
+    """Report on a milestone of the template, have the organiser close it, and return its card."""
+    await open_milestone(world, person, number)
+    await send_report(world, person)
+    await open_milestone(world, users.ORGANISER, number)
+    return await world.presses(users.ORGANISER, "Отметить выполнение")

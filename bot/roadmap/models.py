@@ -1,0 +1,133 @@
+"""Action items, of which milestones are a kind, and the reports on them."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from enum import StrEnum
+
+SOON = timedelta(days=7)
+
+
+class Phase(StrEnum):
+    INITIATION = "initiation"
+    ASSEMBLY = "assembly"
+    STRATEGY = "strategy"
+    LEGAL_FORM = "legal_form"
+    AGREEMENT = "agreement"
+    FORMALISATION = "formalisation"
+    DEVELOPMENT = "development"
+
+
+class State(StrEnum):
+    OPEN = "open"
+    DONE = "done"
+    CANCELLED = "cancelled"
+
+
+class Stage(StrEnum):
+    """The state on a given day, with an open item told apart by its reports and its date."""
+
+    PLANNED = "planned"
+    SOON = "soon"
+    OVERDUE = "overdue"
+    REPORTED = "reported"
+    DONE = "done"
+    CANCELLED = "cancelled"
+
+
+@dataclass(frozen=True, kw_only=True)
+class ActionItem:
+    """Who does what by when. Without an organisation or `is_for_everybody`, it is the staff's."""
+
+    id: int = 0
+    text: str
+    due: date
+    result: str | None = None
+    """What is expected, in more words."""
+    organisation_id: int | None = None
+    person_id: int | None = None
+    """Reads as None once they no longer act for the organisation, which then has the item."""
+    is_for_everybody: bool = False
+    """Each member of the meeting's body, or else each participant, reports for itself."""
+    phase: Phase | None = None
+    project_id: int | None = None
+    agenda_item_id: int | None = None
+    code: str | None = None
+    """The entry of the template from which it was made."""
+    state: State = State.OPEN
+    done_on: date | None = None
+    decision_id: int | None = None
+    """The decision that completed it."""
+    published_on: date | None = None
+    """None while only those who run its meeting see it, until the minutes are issued."""
+
+    is_assignee_told: bool = False
+    told_stage: Stage | None = None
+    """With `told_due`, what people last heard. The difference from now is their next message."""
+    told_due: date | None = None
+    changed_by: int | None = None
+    """Who made the last change, and so need not hear of it."""
+
+    meeting_id: int | None = None
+    """Read only, like the fields below."""
+    body_id: int | None = None
+    organisation: str | None = None
+    person: str | None = None
+    """The name of the person to whom it was given, even if they have left since."""
+    is_reported: bool = False
+    """Whether all who were asked have reported."""
+    has_owner_left: bool = False
+
+    @property
+    def is_milestone(self) -> bool:
+        return bool(self.phase or self.project_id)
+
+    @property
+    def is_open(self) -> bool:
+        return self.state is State.OPEN
+
+    @property
+    def is_for_staff(self) -> bool:
+        return not (self.organisation_id or self.is_for_everybody)
+
+    @property
+    def is_backdated(self) -> bool:
+        """Whether it is a milestone from before the road map, of which nobody is asked or told."""
+        return bool(self.is_milestone and self.published_on and self.due < self.published_on)
+
+    def stage(self, today: date) -> Stage:
+        if not self.is_open:
+            return Stage(self.state)
+        if self.is_reported:
+            return Stage.REPORTED
+        if self.due < today:
+            return Stage.OVERDUE
+        return Stage.SOON if self.due <= today + SOON else Stage.PLANNED
+
+
+@dataclass(frozen=True, kw_only=True)
+class Report:
+    """What an organisation says it has done for an action item."""
+
+    id: int = 0
+    action_item_id: int
+    organisation_id: int
+    html: str
+    """Sanitised Telegram HTML. Empty if a filed reply had only files."""
+    files: str
+    """References, separated by spaces."""
+    is_entered: bool
+    """Whether staff entered it for the organisation."""
+    at: datetime
+    organisation: str = ""
+    """Read only."""
+
+
+@dataclass(frozen=True)
+class Citation:
+    """The number and date of a decision, and the ballot that made it."""
+
+    number: int
+    decided_on: date
+    ballot_id: int

@@ -1,0 +1,202 @@
+"""Adding, changing, closing and reporting on action items. Reminders are the platform's."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime, time
+
+from bot.base.refusal import Refusal
+from bot.roadmap import forms, news, rules
+from bot.roadmap.models import ActionItem, Report, Stage, State
+from bot.ui.acting import ActingFor
+from bot.ui.forms.engine import Answers
+from bot.ui.records import editing, responses
+from bot.ui.records.declaration import type_of
+from bot.ui.records.filing import Reply
+from bot.ui.records.models import Subject
+from bot.ui.request import Context, Request
+from bot.ui.screen import Screen, Text
+
+END_OF_DAY = time(23, 59)
+
+
+def deadline(context: Context, item: ActionItem) -> datetime:
+    return datetime.combine(item.due, END_OF_DAY, context.app.zone)
+
+
+def _save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionItem:
+    """Store an item, await the reports that it now needs, and have the change told."""
+    repository = context.store.action_items
+    repository.update(replace(item, changed_by=context.actor_id or None))
+    item = repository.get(item.id)
+    if item.is_open and not item.is_backdated:
+        responses.ask(context, item, news.list_owner_ids(context, item), deadline(context, item))
+    else:
+        responses.stop_asking(context, item)
+    if item.published_on:
+        news.schedule(context, item, is_new=is_new)
+    return repository.get(item.id)
+
+
+def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
+    """Save a new item and return its card. Only its assignees will hear of it.
+
+    Args:
+        is_published: False for an item of a meeting whose minutes are still to be issued.
+    """
+    if is_published:
+        stage = item.stage(request.today)
+        item = replace(item, published_on=request.today, told_stage=stage, told_due=item.due)
+    item = _save(request, replace(item, id=request.store.action_items.add(item)), is_new=True)
+    return editing.created(request, type_of(request, item), item.id)
+
+
+def apply_template(request: Request, answers: Answers) -> None:
+    """Add the template's milestones, all open and worded in the cluster's language."""
+    day, translate = (
+        date.fromisoformat(answers[forms.ASSEMBLY_DATE]),
+        request.app.in_default_language,
+    )
+    for entry in rules.TEMPLATE:
+        owner = answers.get(f"template_{entry.role}")
+        milestone = ActionItem(
+            text=translate(Text(f"template-{entry.code}")),
+            result=translate(Text(f"template-result-{entry.code}")),
+            due=rules.template_due_date(entry, day, request.app.calendar),
+            organisation_id=int(owner) if owner else None,
+            phase=entry.phase,
+            code=entry.code,
+        )
+        create(request, milestone)
+
+
+def publish(context: Context, meeting_id: int) -> None:
+    """Make a meeting's new action items visible, and ask for their reports."""
+    for item in context.store.action_items.list_for_meeting(meeting_id):
+        if not item.published_on:
+            _save(context, replace(item, published_on=context.today), is_new=True)
+
+
+def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
+    new = forms.from_answers(request, answers, old)
+    has_same_owner = (
+        new.organisation_id == old.organisation_id and new.is_for_everybody == old.is_for_everybody
+    )
+    if not has_same_owner or new.person_id != old.person_id:
+        news.tell_withdrawn(request, old, is_deleted=False)
+        new = replace(new, is_assignee_told=False)
+    if new.is_open and not has_same_owner:
+        request.store.responses.delete_all(Subject.of(old))
+        new = replace(new, is_reported=False)
+        if new.told_stage is Stage.REPORTED:
+            new = replace(new, told_stage=new.stage(request.today))
+    _save(request, new)
+
+
+def is_relied_on(context: Context, item: ActionItem) -> bool:
+    """Return whether it is in the minutes, was completed by a decision or has a report."""
+    is_minuted = item.agenda_item_id and item.published_on
+    return bool(is_minuted or item.decision_id or context.store.action_items.list_reports(item.id))
+
+
+def delete(request: Request, item: ActionItem) -> None:
+    news.tell_withdrawn(request, item, is_deleted=True)
+    request.store.action_items.delete(item.id)
+
+
+def cancel(request: Request, item: ActionItem, _reason: str) -> None:
+    _save(request, replace(item, state=State.CANCELLED, done_on=None))
+
+
+def close(context: Context, item: ActionItem, decision_id: int | None = None) -> None:
+    """Mark an item as done, unless it is done or cancelled already."""
+    if item.is_open:
+        day = item.due if item.is_backdated and not decision_id else context.today
+        _save(context, replace(item, state=State.DONE, done_on=day, decision_id=decision_id))
+        context.audit("action_item done", action_item=item.id, decision=decision_id)
+
+
+def reopen(context: Context, item: ActionItem) -> None:
+    """Await the missing reports again or, if none is missing, all of them. Reports stay."""
+    if item.is_open and not item.is_reported:
+        return
+    context.store.changes.undo_cancellation(Subject.of(item))
+    item = _save(context, replace(item, state=State.OPEN, done_on=None, decision_id=None))
+    if item.is_reported:
+        context.store.responses.clear(Subject.of(item), news.list_owner_ids(context, item))
+    context.audit("action_item reopened", action_item=item.id)
+
+
+# Reports
+
+
+def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
+    """Return the organisations that may report now; refuse if it is done or cancelled."""
+    if not action_item.is_open:
+        raise Refusal(f"action-is-{action_item.state}")
+    return news.list_owner_ids(context, action_item)
+
+
+def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply) -> Screen:
+    """Save a report and return its card. The last one awaited closes an item, but no milestone."""
+    repository = request.store.action_items
+    report = Report(
+        action_item_id=item.id,
+        organisation_id=acting_for.organisation_id,
+        html=reply.html,
+        files=" ".join(reply.files),
+        is_entered=acting_for.is_entered,
+        at=reply.sent_at,
+    )
+    report = replace(report, id=repository.add_report(report))
+    responses.mark_answered(request, item, acting_for)
+    item = repository.get(item.id)
+    if item.is_reported:
+        item = replace(item, told_stage=Stage.REPORTED, told_due=item.due, is_assignee_told=True)
+        repository.update(item)
+        if not item.is_milestone:
+            close(request, item)
+    return editing.created(request, type_of(request, report), report.id)
+
+
+def list_filing_options(context: Context, item: ActionItem) -> dict[int, Text]:
+    return (
+        {1: Text("report-file-as")} if item.is_open and news.list_owner_ids(context, item) else {}
+    )
+
+
+def file_reply(
+    request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply, _option: int
+) -> None:
+    """Store an item of the inbox as its sender's report."""
+    if acting_for.organisation_id not in list_reporting_ids(request, item):
+        raise Refusal("action-not-theirs")
+    for report in request.store.action_items.list_reports(item.id):
+        is_own = report.organisation_id == acting_for.organisation_id and not report.is_entered
+        if is_own and report.at > reply.sent_at:
+            raise Refusal("filing-answered-since")
+    add_report(request, item, acting_for, reply)
+
+
+def save_report(request: Request, report: Report, answers: Answers) -> None:
+    edited = replace(report, html=answers[forms.REPORT_TEXT], files=answers[forms.REPORT_FILES])
+    request.store.action_items.update_report(edited)
+
+
+def delete_report(request: Request, report: Report) -> None:
+    """Without its only report, the organisation is asked again, unless staff closed the item."""
+    repository, organisation_id = request.store.action_items, report.organisation_id
+    repository.delete_report(report.id)
+    item = repository.get(report.action_item_id)
+    if any(each.organisation_id == organisation_id for each in repository.list_reports(item.id)):
+        return
+    was_closed_by_reports = item.state is State.DONE and item.is_reported and not item.is_milestone
+    if item.is_open or (
+        was_closed_by_reports and organisation_id in news.list_owner_ids(request, item)
+    ):
+        responses.undo_entry(request, item, organisation_id)
+        request.store.responses.clear(Subject.of(item), [organisation_id])
+        item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
+        if item.told_stage in {Stage.REPORTED, Stage.DONE}:
+            item = replace(item, told_stage=item.stage(request.today))
+        _save(request, item)

@@ -1,0 +1,216 @@
+# The road map: milestones, action items and the reports on them.
+
+roadmap-empty = There are no milestones yet. The organisers start from a template of 14 typical milestones, or add them one by one.
+roadmap-new = New milestone or action item
+roadmap-template = Start from the template
+roadmap-milestones = Milestones
+roadmap-action-items = Action items
+roadmap-done = Milestones reached
+roadmap-overdue = Overdue
+roadmap-all = The whole roadmap
+table-roadmap = Roadmap
+
+roadmap-chart = Milestone timeline
+roadmap-chart-part = The nearest { $shown } of { $total } milestones
+roadmap-chart-alt = Gantt chart. The due dates and statuses are listed below.
+roadmap-chart-note = { $due }, { $status }
+roadmap-chart-earlier = ← { $due }, { $status }
+roadmap-chart-today = today, { $day }
+
+## One item
+
+record-name-action_item = Roadmap item
+action-what = What to do
+action-state = Status
+action-who = Responsible
+action-done-on = Done on
+action-decision = Decision
+action-open-decision = Open the decision
+action-stage-planned = planned
+action-stage-soon = due soon
+action-stage-overdue = overdue
+action-stage-reported = reported
+action-stage-done = done
+action-stage-cancelled = cancelled
+action-everybody = All participants
+action-staff = The organisers
+action-person = { $person } ({ $who })
+action-with-assignee = { $who }: { $text } — by { $due }
+action-other-owner = Somebody else…
+action-done = Mark as done
+action-reopen = Reopen
+action-told-with-minutes = Whoever is responsible will hear of it with the minutes.
+action-will-be-announced = The milestone is reached. Participants will be told on the next working morning.
+action-is-done = This is already done. If that is a mistake, an organiser can reopen it.
+action-is-cancelled = This item is cancelled and needs no report.
+action-not-theirs = Another organisation is responsible for this, so the message cannot be filed as a report.
+task-reported = read the report and mark as done: { $text }
+task-unattended = mark as done or set a new date: { $text }
+task-owner-left = choose who is responsible now: { $text }
+
+## Its form
+
+form-name-action_item = milestone or action item
+form-send-action_item = Add
+form-name-meeting_action_item = action item
+form-send-meeting_action_item = Save the action item
+form-name-project_milestone = project milestone
+form-send-project_milestone = Add the milestone
+label-action_text = What to do
+question-action_text = <b>What is to be done?</b>
+label-action_for = Assigned to
+question-action_for = <b>Who is responsible?</b>
+action-for-organisation = An organisation
+action-for-person = A person
+action-for-everybody = All participants
+action-for-staff = The organisers
+label-action_organisation = Organisation
+question-action_organisation = <b>Which organisation?</b>
+label-action_person = Person
+question-action_person = <b>Who exactly?</b>
+label-action_due = Due
+question-action_due = <b>By when?</b> For example: 11 July.
+field-action_due = <b>Due</b>
+label-action_result = Result
+question-action_result = <b>What should it produce?</b> For example: minutes, a list of projects.
+label-action_phase = Phase
+question-action_phase = <b>Which phase is the milestone in?</b> All participants hear of milestones; of an action item, only those responsible.
+phase-none = No phase: an action item
+phase-project = Joint project
+phase-development = Developing the cluster
+phase-initiation = Initiation
+phase-assembly = General assembly
+phase-strategy = Strategic documents
+phase-legal_form = Management organisation
+phase-agreement = Participants’ agreement
+phase-formalisation = Official registration
+
+## Reports
+
+record-name-report = Report
+reports = Reports
+report-title = Report: { $name }
+report-at = Date
+report-new = Report as done
+report-enter = Enter their report
+report-file-as = Report of completion
+report-is-entered = Entered by an organiser on the organisation’s word.
+report-saved = The report is saved.
+report-to-confirm = The report is saved. It is the organisers who mark a milestone as done.
+form-name-report = report
+form-send-report = Send the report
+label-report_text = What was done
+question-report_text = <b>What was done?</b> Name the result, and the number and date of the document. You can attach files.
+label-report_files = Files
+question-report_files = <b>Files.</b> Send documents or photos, up to 20 MB each.
+field-report_files = <b>Files</b> Documents or photos, up to 20 MB each.
+
+## Messages
+
+news-paragraph = <b>{ $heading }</b>
+    { $lines }
+news-line = { $event ->
+        [assigned] { $text } — by { $due }
+        [moved] { $text }: was { $old }, now { $due }
+        [done] { $text } — { $who }
+        [cancelled] { $text }
+       *[other] { $text } — { $who }, due { $due }
+    }
+news-milestone-assigned = { $count ->
+        [1] You are responsible for a milestone
+       *[other] You are responsible for these milestones
+    }
+news-milestone-done = { $count ->
+        [1] Milestone reached
+       *[other] Milestones reached
+    }
+news-milestone-reopened = { $count ->
+        [1] Milestone reopened
+       *[other] Milestones reopened
+    }
+news-milestone-cancelled = { $count ->
+        [1] Milestone cancelled
+       *[other] Milestones cancelled
+    }
+news-milestone-moved = { $count ->
+        [1] Milestone moved
+       *[other] Milestones moved
+    }
+news-milestone-overdue = { $count ->
+        [1] Milestone overdue
+       *[other] Milestones overdue
+    }
+news-milestone-soon = { $count ->
+        [1] Milestone due soon
+       *[other] Milestones due soon
+    }
+news-action-assigned = { $count ->
+        [1] You have a new action item
+       *[other] You have new action items
+    }
+news-action-done = { $count ->
+        [1] Action item done
+       *[other] Action items done
+    }
+news-action-reopened = { $count ->
+        [1] Action item reopened
+       *[other] Action items reopened
+    }
+news-action-cancelled = { $count ->
+        [1] Action item cancelled; nothing needs to be done
+       *[other] Action items cancelled; nothing needs to be done
+    }
+news-action-moved = { $count ->
+        [1] Action item moved
+       *[other] Action items moved
+    }
+news-reassigned = <b>Somebody else is now responsible for this, and no report is needed from you:</b> { $text }
+news-deleted = Your roadmap item that was due on { $due } has been deleted. Nothing needs to be done.
+
+## The template
+
+form-name-roadmap_template = roadmap from the template
+form-send-roadmap_template = Create the roadmap
+label-template_date = Assembly date
+question-template_date = <b>The date of the general assembly,</b> from which the due dates are counted. If it is past, give the year too: 5 July 2016.
+field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past.
+label-template_host = Anchor organisation
+question-template_host = <b>Who is responsible for the assembly, choosing projects and the founding?</b> Usually the anchor organisation. If you choose nobody, the organisers are.
+label-template_centre = Development centre
+question-template_centre = <b>Who is responsible for the register, cluster map, programme and agreement?</b> Usually the cluster development centre.
+label-template_authority = Public authority
+question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b> Usually a public authority.
+roadmap-has-template = The template has already been applied. You can add milestones one by one.
+roadmap-template-applied = { $past ->
+        [0] The roadmap is ready.
+        [one] The roadmap is ready. One milestone’s date has passed: mark it as done or set a new date.
+       *[other] The roadmap is ready. The dates of { $past } milestones have passed: mark those that are done, and set new dates for the rest.
+    }
+template-m01 = Decision to create the cluster
+template-m02 = Initiative group and rationale
+template-m03 = Questionnaires and register of potential participants
+template-m04 = General assembly of potential participants
+template-m05 = Poll on the legal form
+template-m06 = Map of cooperation links and cluster map
+template-m07 = Selection of joint cluster projects
+template-m08 = Draft development programme (strategy) of the cluster
+template-m09 = Charter and founding documents
+template-m10 = Cluster participation agreement
+template-m11 = Founders’ meeting of the management organisation
+template-m12 = State registration of the management organisation
+template-m13 = Approval of the development programme and the cluster council
+template-m14 = Official registration: application and entry in the register
+template-result-m01 = Minutes of the body that made the decision
+template-result-m02 = Analysis of the conditions and competitive advantages; list of potential participants
+template-result-m03 = Participant questionnaires; register of potential participants
+template-result-m04 = Minutes of the assembly; attendance list; list of action items
+template-result-m05 = Comparative note on legal forms; poll summary
+template-result-m06 = Matrix of cooperation links; functional map of the cluster
+template-result-m07 = List of priority projects; project summaries
+template-result-m08 = Draft development programme
+template-result-m09 = Draft charter; draft founding decision; consent of the owners of founding institutions
+template-result-m10 = Signed agreement; list of signatories
+template-result-m11 = Founding decision (minutes); approved charter; decision electing the governing bodies
+template-result-m12 = Extract from the state register; tax registration certificate
+template-result-m13 = Approved development programme; minutes of the participants’ meeting; rules of the cluster council
+template-result-m14 = Application with its documents; notice of entry in the register

@@ -1,0 +1,82 @@
+"""Action items, milestones among them, and reports."""
+
+from __future__ import annotations
+
+from dataclasses import asdict
+from datetime import date
+
+from bot.roadmap.models import ActionItem, Citation, Report
+from storage.sql import Repository
+
+
+class ActionItemRepository(Repository):
+    def add(self, item: ActionItem) -> int:
+        """Insert what never changes and return the id. `update` stores the rest."""
+        return int(self._sql.value("insert_action_item", **asdict(item)))
+
+    def update(self, item: ActionItem) -> None:
+        flags = {
+            "is_for_everybody": int(item.is_for_everybody),
+            "is_assignee_told": int(item.is_assignee_told),
+        }
+        self._sql.change("update_action_item", **asdict(item) | flags)
+
+    def delete(self, item_id: int) -> None:
+        self._sql.change("delete_action_item", id=item_id)
+
+    def find(self, item_id: int) -> ActionItem | None:
+        return self._sql.find("find_action_item", ActionItem, id=item_id)
+
+    def get(self, item_id: int) -> ActionItem:
+        return self._sql.get("find_action_item", ActionItem, "button-expired", id=item_id)
+
+    def find_by_code(self, code: str) -> ActionItem | None:
+        """Return the open milestone that was made from this entry of the template."""
+        return next((item for item in self.list_open() if item.code == code), None)
+
+    def list_for_meeting(self, meeting_id: int) -> list[ActionItem]:
+        """Return those not cancelled, in the order of the agenda."""
+        return self._sql.list_of("list_action_items_for_meeting", ActionItem, meeting_id=meeting_id)
+
+    def list_for_project(self, project_id: int) -> list[ActionItem]:
+        """Return those not cancelled, by due date."""
+        return self._sql.list_of("list_project_milestones", ActionItem, project_id=project_id)
+
+    def list_milestones(self) -> list[ActionItem]:
+        """Return those of the cluster and its projects that are not cancelled, by due date."""
+        return self._sql.list_of("list_milestones", ActionItem)
+
+    def list_open(self) -> list[ActionItem]:
+        """Return the published ones, by due date."""
+        return self._sql.list_of("list_open_action_items", ActionItem)
+
+    def list_current(self, since: date) -> list[ActionItem]:
+        """Return done milestones, and the published items that are open or due from `since`."""
+        return self._sql.list_of("list_current_action_items", ActionItem, since=since)
+
+    def list_to_tell(self) -> list[ActionItem]:
+        """Return the published items that are open, or of whose end nobody has been told."""
+        return self._sql.list_of("list_action_items_to_tell", ActionItem)
+
+    def has_minutes(self, meeting_id: int) -> bool:
+        return bool(self._sql.value("has_issued_minutes", meeting_id=meeting_id))
+
+    def find_citation(self, decision_id: int) -> Citation | None:
+        return self._sql.find("find_decision_citation", Citation, id=decision_id)
+
+    def add_report(self, report: Report) -> int:
+        columns = asdict(report) | {"is_entered": int(report.is_entered)}
+        return int(self._sql.value("insert_report", **columns))
+
+    def update_report(self, report: Report) -> None:
+        self._sql.change("update_report", id=report.id, html=report.html, files=report.files)
+
+    def delete_report(self, report_id: int) -> None:
+        self._sql.change("delete_report", id=report_id)
+
+    def find_report(self, report_id: int) -> Report | None:
+        return self._sql.find("find_report", Report, id=report_id)
+
+    def list_reports(self, item_id: int) -> list[Report]:
+        """Return the reports on an item, newest first."""
+        return self._sql.list_of("list_reports", Report, id=item_id)
