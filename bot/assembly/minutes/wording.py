@@ -117,10 +117,12 @@ def numbers_line(result: Result, results: Sequence[Result]) -> Text:
     ballot, parts = result.ballot, []
     if is_round(result, results):
         parts.append(Text.of("minutes-round", number=result.round_number))
-    if (ballot.seats > 1 or result.earlier_winners) and not result.outcome.is_withheld:
+    has_several_seats = ballot.seats > 1 or bool(result.earlier_winners)
+    if has_several_seats and not result.outcome.is_withheld:
         parts.append(Text.of("minutes-seats", count=ballot.seats))
     parts.append(_numbers(result))
-    if is_round(result, results) and is_resolution(result) and result.outcome.winners:
+    is_deciding_round = is_round(result, results) and is_resolution(result)
+    if has_several_seats and is_deciding_round and result.outcome.winners:
         names = list_titles(ballot, result.outcome.winners).removesuffix(".")
         parts.append(Text.of("minutes-round-winners", names=names))
     return join(parts, "minutes-space")
