@@ -65,7 +65,7 @@ def render_xlsx(table: Table) -> bytes:
             _write_grid(book, sheet, table)
         else:
             _write_list(book, sheet, table, widths)
-        _set_print_layout(sheet, sum(widths))
+        _set_print_layout(sheet, table.title, sum(widths))
         if table.choices:
             _add_dropdowns(book, sheet, table)
     return buffer.getvalue()
@@ -109,8 +109,8 @@ def _write_grid(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - 
             sheet.write_string(number, column, cell or "", style)
 
 
-def _set_print_layout(sheet: Any, width_chars: int) -> None:  # noqa: ANN401 - xlsxwriter has no types
-    """Print on landscape A4, with the header and a number on each page.
+def _set_print_layout(sheet: Any, title: str, width_chars: int) -> None:  # noqa: ANN401 - xlsxwriter has no types
+    """Print on landscape A4, with the title, the header and a number on each page.
 
     Columns that would be too small to read on one page continue on others, after the first column.
     """
@@ -122,6 +122,7 @@ def _set_print_layout(sheet: Any, width_chars: int) -> None:  # noqa: ANN401 - x
         sheet.set_print_scale(MIN_PRINT_SCALE_PERCENT)
         sheet.repeat_columns(0)
     sheet.repeat_rows(0)
+    sheet.set_header("&C" + title.replace("&", "&&"))
     sheet.set_footer("&C&P / &N")
 
 
