@@ -124,5 +124,5 @@ def _describe_project(
     blocks += table_section("label-project_participants", _PARTICIPANT_COLUMNS, rows, translate)
     for key, lines in views.project_texts(project).items():
         blocks.append(heading(translate(key)))
-        blocks += (paragraph(line, style=Style.LIST) for line in lines)
+        blocks += map(paragraph, lines)
     return blocks

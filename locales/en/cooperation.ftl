@@ -188,4 +188,4 @@ project-milestones = Milestones
 project-milestone = Milestone
 project-add-milestone = Add a milestone
 project-passport = Project passport
-project-passport-note = As of { $day }. This is working material, not an official form.
+project-passport-note = As of { $day }.

@@ -188,4 +188,4 @@ project-milestones = Вехи
 project-milestone = Веха
 project-add-milestone = Добавить веху
 project-passport = Паспорт проекта
-project-passport-note = Сведения на { $day }. Рабочий материал, не является официальной формой.
+project-passport-note = Сведения приведены по состоянию на { $day }.
