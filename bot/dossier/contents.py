@@ -62,6 +62,8 @@ class Contents:
     projects: list[Project]
     minutes: list[MinutesDocument]
     """Those of the period. They are the first annexes, in this order."""
+    has_omitted_minutes: bool
+    """Whether an absentee vote that adopted nothing leaves a gap in their numbers."""
     decisions: dict[int, Decision]
     """The whole register, by id, oldest first."""
     annexes: list[Annex]
@@ -90,11 +92,11 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     store, translate = context.store, context.app.renderer.translator.for_language(language)
     decisions = {each.id: each for each in reversed(store.decisions.list_all())}
     deciding_ids = {decision.meeting_id for decision in decisions.values()}
+    issued = [each for each in list_valid_minutes(context, language) if each.content.day in period]
     minutes = [
         each
-        for each in list_valid_minutes(context, language)
-        if each.content.day in period
-        and (not each.content.is_remote or each.edition.meeting_id in deciding_ids)
+        for each in issued
+        if not each.content.is_remote or each.edition.meeting_id in deciding_ids
     ]
     organisations = {each.id: each for each in store.organisations.list_all()}
     projects = [
@@ -122,6 +124,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         participants=_list_participants(context, period, organisations, minutes),
         bodies=store.bodies.list_all(),
         minutes=minutes,
+        has_omitted_minutes=len(minutes) < len(issued),
         decisions=decisions,
         connectedness=figures,
         projects=projects,

@@ -9,7 +9,6 @@ from bot.assembly.decisions.wording import decision_number, decision_text
 from bot.assembly.views import body_name
 from bot.base.chart import Chart
 from bot.cooperation import connectedness
-from bot.cooperation.views import link_status
 from bot.dossier.contents import Annex, Contents
 from bot.dossier.models import ALL_TIME, ClusterProfile
 from bot.people.models import OrganisationStatus
@@ -21,7 +20,6 @@ from bot.reports.docx_model import (
     Strong,
     Style,
     TitlePage,
-    fact,
     heading,
     paragraph,
 )
@@ -75,10 +73,16 @@ class Summary:
         """Translate the values that are not empty, one on each line."""
         return "\n".join(self.contents.translate("as-is", text=line) for line in lines if line)
 
-    def _facts(self, facts: Mapping[str, Value]) -> Iterator[Block]:
-        for key, value in facts.items():
-            if value:
-                yield fact(self.contents.translate(key), self._plain(value))
+    def _facts(self, facts: Mapping[str, Value]) -> Block:
+        """Return a table of the values that are not empty, by the locale keys of their labels."""
+        translate = self.contents.translate
+        rows = [(translate(key), self._plain(value)) for key, value in facts.items() if value]
+        widths = {"dossier-column-fact": 45, "dossier-column-value": 55}
+        return translated_table(widths, rows, translate)
+
+    def _note(self, text: str) -> list[Block]:
+        """Return a paragraph that follows a table."""
+        return [paragraph(style=Style.GAP), paragraph(text)]
 
     def _table(self, widths: Mapping[str, int], rows: Iterable[Sequence[Value]]) -> list[Block]:
         """Return a table with numbered rows, or nothing; `widths` are by `dossier-column-<key>`."""
@@ -94,7 +98,7 @@ class Summary:
     def _general(self) -> Iterator[Block]:
         contents = self.contents
         statuses = [each.status for each in contents.participants]
-        yield from self._facts(
+        yield self._facts(
             {
                 "dossier-name": contents.cluster,
                 **profile_facts(contents.profile),
@@ -104,23 +108,23 @@ class Summary:
             }
         )
         if contents.period != ALL_TIME:
-            yield paragraph(style=Style.GAP)
-            yield paragraph(contents.translate("dossier-report-as-of", day=contents.today))
+            yield from self._note(self._t("report-as-of", day=contents.today))
 
     def _participants(self) -> list[Block]:
         order, rows = list(OrganisationStatus), []
-        for each in sorted(self.contents.participants, key=lambda each: order.index(each.status)):
+        by_name = sorted(self.contents.participants, key=lambda each: each.details.full_name)
+        for each in sorted(by_name, key=lambda each: order.index(each.status)):
             details = each.details
             role = details.cluster_role and Text(f"cluster-role-{details.cluster_role}")
+            status = self._t("status", status=str(each.status))
             rows.append(
                 (
                     self._plain(details.full_name, details.address),
                     self._plain(details.inn, details.ogrn),
-                    self._plain(role, details.specialisation),
-                    self._t("status", status=str(each.status)),
+                    self._plain(status, role, details.specialisation),
                 )
             )
-        return self._table({"organisation": 35, "numbers": 20, "role": 26, "status": 16}, rows)
+        return self._table({"organisation": 43, "numbers": 25, "role": 26}, rows)
 
     def _bodies(self) -> Iterator[Block]:
         contents = self.contents
@@ -147,14 +151,18 @@ class Summary:
         chart = connectedness.cluster_map(figures)
         if chart is None:
             return
-        yield from self._facts(connectedness.figures_facts(figures).values)
-        yield from self._facts(connectedness.share_facts(figures).values)
-        yield paragraph(self.contents.translate("connectedness-basis"))
+        shares = connectedness.share_facts(figures).values
+        yield self._facts({**connectedness.figures_facts(figures).values, **shares})
+        yield from self._note(self.contents.translate("connectedness-basis"))
         rows = (
-            (link.supplier_name, link.customer_name, link.subject, link_status(link))
+            (
+                link.supplier_name,
+                link.customer_name,
+                link.subject if link.is_active else self._t("planned", subject=link.subject),
+            )
             for link in figures.links
         )
-        yield from self._table({"supplier": 26, "customer": 26, "subject": 32, "stage": 16}, rows)
+        yield from self._table({"supplier": 31, "customer": 31, "subject": 32}, rows)
         yield self._picture(chart, self._t("map"))
 
     def _projects(self) -> list[Block]:
@@ -166,21 +174,24 @@ class Summary:
             )
             for each in self.contents.projects
         )
-        return self._table({"project": 42, "participants": 33, "budget": 19}, rows)
+        return self._table({"project": 37, "participants": 38, "budget": 19}, rows)
 
     def _meetings(self) -> list[Block]:
         rows = [
             (
                 each.content.day,
-                each.content.body or Text("body-assembly"),
-                self._t("absentee-vote") if each.content.is_remote else each.content.title,
+                self._plain(
+                    each.content.body or Text("body-assembly"),
+                    self._t("absentee-vote") if each.content.is_remote else each.content.title,
+                ),
                 self._t("turnout", count=each.content.voter_count, total=len(each.content.voters)),
                 self._t("minutes", number=str(each.edition.number), annex=annex),
             )
             for annex, each in enumerate(self.contents.minutes, 1)
         ]
-        widths = {"date": 21, "body": 19, "meeting": 26, "turnout": 13, "minutes": 19}
-        return self._table(widths, rows)
+        table = self._table({"date": 25, "meeting": 33, "turnout": 15, "minutes": 21}, rows)
+        has_gaps = table and self.contents.has_omitted_minutes
+        return table + self._note(self._t("omitted-minutes")) if has_gaps else table
 
     def _decisions(self) -> list[Block]:
         contents, rows = self.contents, []
@@ -191,7 +202,7 @@ class Summary:
                 mark = repeal and self._t("repealed", number=decision_number(repeal))
                 source = self._plain(decision_number(each), bodies[each.body_id])
                 rows.append((source, self._plain(mark, decision_text(each))))
-        widths = {"dossier-column-source": 31, "dossier-column-decision": 69}
+        widths = {"dossier-column-source": 35, "dossier-column-decision": 65}
         return [translated_table(widths, rows, contents.translate)] if rows else []
 
     def _annexes(self) -> Iterator[Block]:

@@ -47,6 +47,8 @@ dossier-report-days = from { $first } to { $last }
 dossier-report-as-of = This report was made on { $day }. The members of bodies, the progress of milestones, links and projects are shown as of that date.
 
 dossier-general = General information
+dossier-column-fact = Item
+dossier-column-value = Value
 dossier-name = Name
 dossier-voter-count = Voting participants
 dossier-observer-count = Observers
@@ -55,12 +57,11 @@ dossier-former-count = Left during the period
 dossier-participants = Participants
 dossier-column-organisation = Name and address
 dossier-column-numbers = Tax and registration numbers
-dossier-column-role = Role and specialisation
-dossier-column-status = Status
+dossier-column-role = Status, role and specialisation
 dossier-status = { $status ->
-    [observes] observer
-    [former] left
-   *[votes] participant
+    [observes] Observer
+    [former] Left
+   *[votes] Participant
 }
 
 dossier-bodies = Bodies
@@ -90,6 +91,7 @@ dossier-links = Links between participants
 dossier-column-supplier = Supplier
 dossier-column-customer = Customer
 dossier-column-subject = Subject
+dossier-planned = { $subject } (planned)
 dossier-map = Map of links
 
 dossier-projects = Joint projects
@@ -101,13 +103,14 @@ dossier-lead = { $name } (lead)
 
 dossier-meetings = Meetings and absentee votes
 dossier-column-date = Date
-dossier-column-body = Body
-dossier-column-meeting = Meeting
+dossier-column-meeting = Body and meeting
 dossier-column-turnout = Turnout
 dossier-column-minutes = Minutes
 dossier-absentee-vote = Absentee vote
 dossier-turnout = { $count } of { $total }
-dossier-minutes = No. { $number }, annex { $annex }
+dossier-minutes = No. { $number }
+    (annex { $annex })
+dossier-omitted-minutes = The minutes of absentee votes that adopted no decision are not enclosed.
 
 dossier-decisions = Decisions
 dossier-column-source = Number, date and body

@@ -47,6 +47,8 @@ dossier-report-days = с { $first } по { $last }
 dossier-report-as-of = Отчёт составлен { $day }. Состав органов, выполнение мероприятий, связи и проекты показаны на эту дату.
 
 dossier-general = Общие сведения
+dossier-column-fact = Показатель
+dossier-column-value = Значение
 dossier-name = Наименование
 dossier-voter-count = Участников с правом голоса
 dossier-observer-count = Наблюдателей
@@ -55,12 +57,11 @@ dossier-former-count = Выбыло за период
 dossier-participants = Участники кластера
 dossier-column-organisation = Наименование, адрес
 dossier-column-numbers = ИНН, ОГРН
-dossier-column-role = Роль в кластере, специализация
-dossier-column-status = Статус
+dossier-column-role = Статус, роль, специализация
 dossier-status = { $status ->
-    [observes] наблюдатель
-    [former] выбыл
-   *[votes] участник
+    [observes] Наблюдатель
+    [former] Выбыл
+   *[votes] Участник
 }
 
 dossier-bodies = Органы кластера
@@ -90,6 +91,7 @@ dossier-links = Функциональная связанность
 dossier-column-supplier = Поставщик
 dossier-column-customer = Получатель
 dossier-column-subject = Предмет
+dossier-planned = { $subject } (планируется)
 dossier-map = Карта связей участников
 
 dossier-projects = Совместные проекты
@@ -101,13 +103,14 @@ dossier-lead = { $name } (ведущая организация)
 
 dossier-meetings = Заседания и заочные голосования
 dossier-column-date = Дата
-dossier-column-body = Орган
-dossier-column-meeting = Заседание
+dossier-column-meeting = Орган, заседание
 dossier-column-turnout = Участие
 dossier-column-minutes = Протокол
 dossier-absentee-vote = Заочное голосование
 dossier-turnout = { $count } из { $total }
-dossier-minutes = № { $number }, приложение { $annex }
+dossier-minutes = № { $number }
+    (приложение { $annex })
+dossier-omitted-minutes = Протоколы заочных голосований, по итогам которых решения не приняты, не прилагаются.
 
 dossier-decisions = Принятые решения
 dossier-column-source = Номер, дата, орган

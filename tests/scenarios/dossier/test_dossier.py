@@ -123,6 +123,7 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
 
     assert [*dossier.annexes] == ["1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx"]
     assert "Утвердить смету." in dossier.lines
+    assert "решения не приняты, не прилагаются" in dossier.text
     assert not re.search("взнос|перерыв|томограф|[0-9a-f]{16}", dossier.text)
 
 
@@ -183,11 +184,11 @@ async def test_a_report_has_only_its_periods_meetings_decisions_and_participants
     assert report.lines[1:3] == ["ГОДОВОЙ ОТЧЁТ", "за 2026 год"]
     assert [*report.annexes] == ["1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx"]
     assert [word in report.text for word in ("первую", left)] == [True, True]
-    assert not re.search(f"вторую|{joined}|выбыл", report.text)
+    assert not re.search(f"вторую|{joined}|Выбыл", report.text)
 
     report = await download_report(cluster, "01.01.2027", "31.03.2027")
     assert report.name == "Отчёт о деятельности с 1 января 2027 г. по 31 марта 2027 г.docx"
-    assert "Выбыло за период\t1" in report.lines
+    assert "Выбыло за период\n1\n" in report.text
     assert "первую" not in report.text
     assert left not in (await download_dossier(cluster)).text
 
