@@ -14,7 +14,7 @@ QUIET_HOURS_END = time(9)
 
 
 MIN_LEAD_TIME = timedelta(hours=1)
-"""A postponed reminder must still come at least this long before its event."""
+"""A message that waits for the end of quiet hours must still come this long before its event."""
 
 _DAY = timedelta(days=1)
 
@@ -71,20 +71,6 @@ class WorkCalendar:
         local = after.astimezone(self.zone)
         earliest_day = local.date() if local.time() < local_time else local.date() + _DAY
         return self._combine(self.working_day_on_or_after(earliest_day), local_time)
-
-    def reminder_time(self, planned_at: datetime, event_at: datetime) -> datetime:
-        """Return when to send a reminder of an event so that it arrives outside quiet hours.
-
-        A time within them moves to their end or, if that leaves less than MIN_LEAD_TIME before
-        `event_at`, back to the last minute before they began.
-        """
-        if not self.is_quiet(planned_at):
-            return planned_at.astimezone(UTC)
-        postponed = self.next_sending_time(planned_at)
-        if event_at - postponed >= MIN_LEAD_TIME:
-            return postponed
-        last_working_day = self.add_working_days(postponed.astimezone(self.zone).date(), -1)
-        return self._combine(last_working_day, QUIET_HOURS_START) - timedelta(minutes=1)
 
     def _combine(self, day: date, local_time: time) -> datetime:
         return datetime.combine(day, local_time, self.zone).astimezone(UTC)

@@ -6,8 +6,6 @@ from datetime import UTC, date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from bot.base.work_calendar import WorkCalendar
 
@@ -97,24 +95,3 @@ def test_the_next_time_of_day_is_strictly_later():
     friday = local("2026-07-10 17:00")
     assert RUSSIA.next_working_day_at(time(17), after=friday - timedelta(minutes=1)) == friday
     assert RUSSIA.next_working_day_at(time(17), after=friday) == local("2026-07-13 17:00")
-
-
-@pytest.mark.parametrize(
-    ("event_at", "expected"),
-    [("2026-01-12 10:00", "2026-01-12 09:00"), ("2026-01-12 09:59", "2025-12-30 19:59")],
-)
-def test_a_reminder_goes_before_quiet_hours_if_their_end_is_too_late(event_at: str, expected: str):
-    assert RUSSIA.reminder_time(local("2026-01-12 08:00"), local(event_at)) == local(expected)
-
-
-@given(
-    st.sampled_from([RUSSIA, GERMANY, SAUDI_ARABIA]),
-    st.integers(0, 2 * 365 * 24 * 60),
-    st.integers(0, 20 * 24 * 60),
-)
-def test_a_reminder_is_never_in_quiet_hours_or_after_its_event(calendar, offset, lead_minutes):
-    planned_at = datetime(2025, 1, 1, tzinfo=UTC) + timedelta(minutes=offset)
-    event_at = planned_at + timedelta(minutes=lead_minutes)
-    send_at = calendar.reminder_time(planned_at, event_at)
-    assert not calendar.is_quiet(send_at)
-    assert send_at <= event_at

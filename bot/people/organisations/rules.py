@@ -179,21 +179,9 @@ def _proper_name(name: str) -> str:
     return " ".join(word for word in name.split() if word.casefold() not in _ABBREVIATIONS) or name
 
 
-def is_identified_by(details: OrganisationDetails, text: str) -> bool:
-    """Return whether a text contains the INN or is the short name, in any case and quotes."""
-    words = fold_words(text)
-    return details.inn in words or words == fold_words(details.short_name)
-
-
 def split_needs(text: str | None) -> list[str]:
     """Return the needs in a text, one per line, without repeats."""
     needs: dict[str, str] = {}
     for line in filter(None, map(str.strip, (text or "").splitlines())):
         needs.setdefault(line.casefold(), line)
     return list(needs.values())
-
-
-def list_added_needs(before: str | None, after: str | None) -> list[str]:
-    """Return the needs of `after` that `before` lacks, ignoring case."""
-    known = {need.casefold() for need in split_needs(before)}
-    return [need for need in split_needs(after) if need.casefold() not in known]

@@ -92,14 +92,3 @@ def test_full_name_follows_a_correction(short_name: str, full_name: str, correct
 def test_a_public_authority_observes_by_default() -> None:
     assert rules.default_status("authority") is OrganisationStatus.OBSERVES
     assert rules.default_status(None) is OrganisationStatus.VOTES
-
-
-def test_a_text_names_an_organisation_by_its_inn_or_short_name() -> None:
-    lad = details("ООО «Лад»", inn=INN)
-    assert rules.is_identified_by(lad, f"ИНН {INN}")
-    assert rules.is_identified_by(lad, "ооо лад")
-    assert not rules.is_identified_by(lad, "ООО «Ладья»")
-
-
-def test_added_needs_ignore_case_and_repeats() -> None:
-    assert rules.list_added_needs("Титан", "титан\nУпаковка\n\nупаковка") == ["Упаковка"]
