@@ -220,7 +220,7 @@ async def capture_first_meeting(world: World, camera: Camera) -> None:
 
 async def capture_demo(world: World, camera: Camera) -> None:
     """Save the demo cluster's open ballot and the map of links."""
-    await world.settle()  # the Monday digest would otherwise be the newest message
+    await world.settle()  # a pending reminder would otherwise be the newest message
     open_hint(world.telegram, list_hints(is_empty=False)["vote"])
     await world.settle()
     await camera.message("vote", UNDECIDED_VOTER)

@@ -41,7 +41,7 @@ from tests.support.steps.invitations import extract_invitation_code
 _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
-_FORWARD_BUTTONS = (forms.SubmitForm, forms.FinishParts, forms.SkipQuestion, forms.ChooseAnswer)
+_FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
 _TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}
 
 

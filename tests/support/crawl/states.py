@@ -67,6 +67,7 @@ _REMOTE_VOTES = [
     assembly.CastVote(id_, 0, 0, "for") for id_ in (REMOTE_BALLOT, REMOTE_SECRET_BALLOT)
 ]
 _ALL_VOTE = (Role.EMAIL_MEMBER, *_REMOTE_VOTES, Role.SECRETARY, *_REMOTE_VOTES, Role.ORGANISER)
+_FIND_DRAFT = people.NewOrganisation(), "ООО «Преемник»", people.NewOrganisation()
 
 STATES = (
     # People
@@ -127,5 +128,7 @@ STATES = (
         sql="""INSERT INTO restore_times (name, at)
             VALUES ('pending restore', 1000000), ('backup', 0), ('restore', 1000000)""",
     ),
-    State([forms.AskToRestartForm(0, "application"), forms.RestartForm(0, "application")]),
+    State([forms.RestartForm, forms.DeleteDraft], _FIND_DRAFT),
+    State([Confirm], [*_FIND_DRAFT, forms.RestartForm]),
+    State([Confirm], [*_FIND_DRAFT, forms.DeleteDraft]),
 )
