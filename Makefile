@@ -28,7 +28,8 @@ INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input 
 # Fixture snapshots are cached per worker, so all tests of a file go to the same worker.
 PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
-RULES_TESTS := $(addprefix tests/unit/,home people assembly roadmap cooperation documents test_work_calendar.py)
+RULES_TESTS := $(addprefix tests/unit/,people assembly roadmap cooperation documents dossier search \
+	test_work_calendar.py)
 POSTGRES_TESTS := tests/unit/storage tests/scenarios
 QUERY_RECORD := build/queries.jsonl
 

@@ -14,7 +14,6 @@ from starlette.routing import BaseRoute, Mount, Route
 
 from bot.app.registry import build_app_context, list_commands
 from bot.base.address import EMAIL, TELEGRAM, Address
-from bot.base.metrics import ClusterMetrics, Metrics
 from bot.channels.email.channel import EmailChannel, Mailer
 from bot.channels.email.imap import ImapClient
 from bot.channels.email.inbound import EMAIL_BOT_ID, EmailReceiver
@@ -52,6 +51,7 @@ from bot.core.inbound.dispatch import Dispatcher
 from bot.core.inbound.quarantine import ATTEMPTS_FOLDER, Quarantine
 from bot.core.inbound.throttling import Throttle
 from bot.core.link_tokens import LinkTokens
+from bot.core.metrics import ClusterMetrics, Metrics
 from bot.core.workers.account_messages import AccountMessageWorker, SendToAddress
 from bot.core.workers.base import Worker, wake_workers_when_due
 from bot.core.workers.cleanup import CleanupWorker

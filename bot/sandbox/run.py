@@ -21,13 +21,13 @@ from bot.admin import startup
 from bot.admin.backups import BackupWorker
 from bot.app.runtime import App, build_app, build_email_receiver, build_web_routes
 from bot.base.address import telegram_address
-from bot.base.metrics import Metrics
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.config import data_dir
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.http_server import start_http_server
+from bot.core.metrics import Metrics
 from bot.core.workers.watchdog import create_stop_event
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import DemoInfo

@@ -20,7 +20,6 @@ from bot.admin.integrity import IntegrityWorker
 from bot.admin.organiser_link import describe_use
 from bot.app.runtime import App, build_app, build_mailbox_poller, build_web_routes
 from bot.base.address import TELEGRAM
-from bot.base.metrics import Metrics
 from bot.base.threads import run_in_thread
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
@@ -28,6 +27,7 @@ from bot.config import data_dir, keys
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
 from bot.core import http_server
+from bot.core.metrics import Metrics
 from bot.server.forwarding import UNAVAILABLE
 from storage.database import DatabaseUnavailableError
 

@@ -15,13 +15,13 @@ from prometheus_client.registry import Collector
 from starlette.applications import Starlette
 
 from bot.admin.backups import BackupExpiryWorker
-from bot.base.metrics import Metrics
 from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor, configure_logging, list_secret_values
 from bot.config.settings import Settings
 from bot.core.clock import SteadyClock, make_clock
 from bot.core.http_server import start_http_server
+from bot.core.metrics import Metrics
 from bot.core.workers.base import Worker
 from bot.core.workers.watchdog import ClockMonitor, Watchdog, create_stop_event
 from bot.server.health import can_serve, clusters_readiness_route, health_routes

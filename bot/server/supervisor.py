@@ -16,12 +16,12 @@ from starlette.responses import PlainTextResponse
 from starlette.types import Receive, Scope, Send
 
 from bot.admin.checks import database_problem, settings_problem
-from bot.base.metrics import Metrics
 from bot.base.threads import wait_for_event, wait_for_first
 from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
+from bot.core.metrics import Metrics
 from bot.server.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
 from bot.server.health import STARTING, can_serve, find_database_blockage, list_problems
 from bot.server.instance import Instance, open_instance

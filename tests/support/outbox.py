@@ -11,13 +11,13 @@ import pytest
 
 from bot.app.registry import build_app_context
 from bot.base.address import telegram_address
-from bot.base.metrics import ClusterMetrics, Metrics
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.outbox import OutboxWorker
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.core.failpoints import FailPoints
+from bot.core.metrics import ClusterMetrics, Metrics
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.ui.messages import MessageKind

@@ -13,7 +13,6 @@ from functools import partial
 import structlog
 
 from bot.base.address import EMAIL, TELEGRAM
-from bot.base.metrics import ClusterMetrics
 from bot.base.refusal import Refusal
 from bot.base.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.core.delivery.channel import Channel, DeliveryError, SendFailure, SendOutcome
@@ -26,6 +25,7 @@ from bot.core.delivery.retry import (
     decide_retry,
 )
 from bot.core.failpoints import FailPoints
+from bot.core.metrics import ClusterMetrics
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language

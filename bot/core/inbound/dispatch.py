@@ -12,7 +12,6 @@ from typing import TypeVar
 import structlog
 
 from bot.base.address import EMAIL, Address, telegram_address
-from bot.base.metrics import UpdateMetrics
 from bot.core.inbound.events import (
     ButtonPress,
     EmailReceived,
@@ -30,6 +29,7 @@ from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards, 
 from bot.core.inbound.router import Router
 from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
 from bot.core.inbound.viewports import ViewportTracker
+from bot.core.metrics import UpdateMetrics
 from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import is_marked_permanent

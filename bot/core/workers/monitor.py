@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime, timedelta
 
-from bot.base.metrics import ClusterMetrics
+from bot.core.metrics import ClusterMetrics
 from bot.core.workers.base import SleepingWorker, earliest
 from bot.ui.app_context import AppContext
 from bot.ui.problems import Problem

@@ -18,8 +18,8 @@ from prometheus_client import generate_latest
 
 from bot.admin.backups import new_backup_path
 from bot.app.runtime import build_app
-from bot.base.metrics import Metrics
 from bot.base.version import VERSION
+from bot.core.metrics import Metrics
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from storage.outbox import Priority
