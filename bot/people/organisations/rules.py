@@ -52,8 +52,6 @@ LEGAL_FORMS = (
     "other",
 )
 
-
-ORGANISATION_DEACTIVATED_JOB = "organisation: out"
 MAX_NEEDS_CHARS = 500
 
 _ABBREVIATIONS = frozenset(

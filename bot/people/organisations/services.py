@@ -81,9 +81,6 @@ def set_status(
     if status is organisation.status:
         return
     activity.record(context, Act.STATUS_CHANGED, organisation_id=organisation.id, value=status)
-    if status is OrganisationStatus.FORMER:
-        job_key = str(organisation.id)
-        context.store.jobs.schedule(rules.ORGANISATION_DEACTIVATED_JOB, job_key, context.now)
     notice = screen(
         Heading(Text.of("status-notice", name=organisation.name, status=str(status))),
         Text.of("status-notice-body", status=str(status)),
