@@ -389,6 +389,7 @@ async def _add_documents(cluster: Cluster) -> None:
 async def _add_sample_records(cluster: Cluster) -> None:
     """Create one record of each declared type, so that a new type is crawled without an edit."""
     client = ChatClient(cluster, Role.ORGANISER.value)
+    client.writer = Role.THIRD_MEMBER.value
     for record_type in cluster.app.context.features.record_types.values():
         if record_type.name not in {"organisation", "listing"}:  # they would change who is who
             await client.create(record_type, is_full=True)

@@ -59,13 +59,11 @@ OBJECTS = {
     "import": "SELECT id FROM imports",
     "listing": f"""SELECT id FROM listings WHERE id <= {LISTINGS[Role.EMAIL_MEMBER]}
         OR id IN ({LISTINGS[Role.DEPARTED]}, {ABSENT_LISTING})""",
-    "milestone": "SELECT id FROM milestones",
     "minutes": f"SELECT id FROM meetings WHERE id <= {UNSENT_VOTE}",
     "organisation": "SELECT id FROM organisations",
     "person": """SELECT person_id FROM listings WHERE id = 1
         UNION SELECT min(person_id) FROM organisers
         UNION SELECT min(person_id) FROM meeting_guests""",
-    "report": "SELECT max(id) FROM milestone_reports GROUP BY milestone_id",
     "review": "SELECT id FROM document_reviews",
     "survivor": f"SELECT {OBSERVING} UNION SELECT {MERGED}",
 }

@@ -50,6 +50,8 @@ class Client(ABC):
         self.buttons: list[Callback] = []
         """What that screen offers, including links and what is under "More"."""
         self.seen_buttons: set[Callback] = set()
+        self.writer = MEMBERS[-1]
+        """The account that sends the inbox item which a new answer needs."""
 
     @classmethod
     async def connect(cls, world: World, account: int) -> Self:
@@ -123,7 +125,7 @@ class Client(ABC):
     async def _create_parent(self, record_type: RecordType) -> int:
         """Its texts lack `SAMPLE_WORD`, by which tests recognise the record that they are about."""
         if record_type.name == "inbox_item":  # nobody is sent an answer to their own message
-            await write_to_organisers(self.world, MEMBERS[-1], "Parent")
+            await write_to_organisers(self.world, self.writer, "Parent")
             return (await self.world.rows("SELECT max(id) FROM inbox_items"))[0][0]
         plan = await self.read(
             lambda request: samples.plan_answers(request, record_type.form, is_full=False, given={})
