@@ -220,7 +220,9 @@ class ChatCrawler:
     def _resume_foreign_draft(self, draft: Draft, role: Role) -> list[Visit]:
         """Act as somebody who began this draft and has since lost the right to submit it."""
         with self._rolled_back():
-            self._store.drafts.save(self._cluster.person_ids[role], draft, self._now, is_open=True)
+            person_id = self._cluster.person_ids[role]
+            self._store.drafts.close_open(person_id)
+            self._store.drafts.save(person_id, draft, self._now, is_open=True)
             self._changes.take()
             opening = self._send(role, forms.ResumeForm(draft.subject, draft.form), "ResumeForm")
             visits = [opening, *self._complete_form(opening)]

@@ -45,6 +45,9 @@ from bot.people.models import (
 )
 from bot.people.organisations import services as organisations
 from bot.people.organisations.handlers import ORGANISATION
+from bot.roadmap import callbacks as roadmap
+from bot.roadmap import forms as item
+from bot.roadmap.handlers import ACTION_ITEM
 from bot.sandbox.demo.cluster import requisites_text
 from bot.ui.callbacks import Callback
 from bot.ui.confirmation import Confirm
@@ -311,6 +314,26 @@ async def _change_participants(cluster: Cluster) -> None:
         await client.edit(ORGANISATION, OWN, _to_samples({"organisation_needs": needs}))
 
 
+async def _add_roadmap(cluster: Cluster) -> None:
+    """OWN has reported on one of its two milestones, and on an action item for everybody."""
+    cluster.clock.tick(minutes=2)
+    await cluster.settle()
+    staff, main = (ChatClient(cluster, role.value) for role in (Role.ORGANISER, Role.MAIN))
+    owned = {item.ASSIGNEE: "organisation", item.ORGANISATION: str(OWN), item.PHASE: "1"}
+    milestone = owned | {item.TEXT: "MilestoneTitle"}
+    common = {item.TEXT: "CommonTask", item.ASSIGNEE: "everybody", item.PHASE: "0"}
+    for entered, prefix in ((milestone, ""), (milestone, "Milestone"), (common, "Private")):
+        item_id = await staff.create(ACTION_ITEM, given=_to_samples(entered))
+        if prefix:
+            report = {
+                item.REPORT_TEXT: f"{prefix}Report",
+                item.REPORT_FILES: f"{prefix}Enclosure.pdf",
+            }
+            await main.send(roadmap.NewReport(item_id, OWN))
+            await main.fill(_to_samples(report))
+            await main.submit()
+
+
 async def _add_announcements(cluster: Cluster) -> None:
     """All are for OWN and ask for an acknowledgement. Staff have entered one for UNREPRESENTED."""
     cluster.clock.tick(minutes=2)  # or the receipts of `act` would arrive during the forms
@@ -423,7 +446,7 @@ async def _add_messages(cluster: Cluster) -> None:
     act = cluster.act
     await act(Role.MAIN, Command("help"), inbox.WriteToOrganisers, "InboxText", SubmitForm)
     [(item_id,)] = await cluster.rows("SELECT max(id) FROM inbox_items")
-    await act(Role.ORGANISER, inbox.AnswerItem(item_id), "InboxAnswer", SubmitForm)
+    await act(Role.ORGANISER, inbox.AnswerItem(item_id), "InboxReply", SubmitForm)
     cluster.clock.tick(minutes=15)
     await act(Role.MAIN, Command("menu"), "InboxText", inbox.SendToOrganisers)
     await cluster.file("StaffFile.docx", owner=Role.ORGANISER)
@@ -437,6 +460,7 @@ _STEPS = (
     _list_people,
     _change_participants,
     add_assembly,
+    _add_roadmap,
     _add_announcements,
     _add_cooperation,
     _add_documents,

@@ -37,7 +37,7 @@ OPEN_TO_LINKS = {
     *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),
     *("ShowBallot", "ShowBallotDetails", "ShowAbsenteeVote"),
     *("ShowPoll", "ShowPollFor", "ShowPollAnswers", "AnswerPoll"),
-    *("ShowDocument", "ShowVersion", "ShowReview", "ShowMilestone"),
+    *("ShowDocument", "ShowVersion", "ShowReview", "ShowInboxAnswer"),
 }
 PHONE, DRAFT_NOTE = "000-77-77", "UnpublishedDraft"
 """What the link's owner, an organiser, may see only with a session."""

@@ -52,7 +52,7 @@ _SECRETS = {
     "OpenChoice": OWN_PEOPLE,
     "SecretChoice": set(),
     # Announcements and messages
-    "InboxText InboxAnswer": STAFF | {Role.MAIN},
+    "InboxText InboxReply": STAFF | {Role.MAIN},
     "SentNews SentEnclosure RecallReason": STAFF | OWN_PEOPLE,
     "ScheduledNews ScheduledEnclosure GroupTitle": STAFF,
     "EarlierNews EarlierEnclosure": STAFF,  # old values, in the history
@@ -62,6 +62,9 @@ _SECRETS = {
     "MemberJotting": {Role.DEPUTY},
     "UnsharedFile": {Role.SECOND_ORGANISER},
     "StaffJotting": {Role.ORGANISER},
+    # Road map: only the report on a milestone is for all members.
+    "MilestoneTitle MilestoneReport MilestoneEnclosure CommonTask": INSIDERS,
+    "PrivateReport PrivateEnclosure": STAFF | OWN_PEOPLE,
     # Joint projects
     "ProjectTitle ProjectGoal ProjectNeed": INSIDERS,
     # Documents: a draft is for its drafter and the staff.
@@ -71,7 +74,7 @@ _SECRETS = {
     "UnsentCompany": {Role.OUTSIDER},
     "ApplicantCompany 000-77-99 RefusalReason": STAFF | {Role.APPLICANT},
     # Organisations and their people
-    "ProfileNeeds MilestoneTitle MilestoneReport MilestoneFile": INSIDERS,
+    "ProfileNeeds": INSIDERS,
     "EarlierNeeds": STAFF | {Role.MAIN},  # the history is for staff and the author
     "DeletedNeeds": set(),
     _COLLEAGUES_CONTACTS: STAFF | OWN_PEOPLE,
@@ -104,7 +107,7 @@ FINALISING_ROUTES = {"SignMinutes", "form minutes_scan", "CloseEarly"}
 
 _SENDING_A_VERSION = (
     *("form review", "form document_version", "form document_version_edit"),
-    "PublishVersion",
+    *("PublishVersion", "form proposal"),
 )
 _PUBLICATIONS = {
     (route, secret): roles
@@ -113,7 +116,6 @@ _PUBLICATIONS = {
         (["form announcement_edit"], "SentNews SentEnclosure", {Role.OBSERVER}),  # newly ticked
         (["SendNow"], "PendingQuestion PendingEnclosure", INSIDERS),
         (["form minutes_issue"], "SharedNote DraftTask", INSIDERS | GUESTS),
-        (["ConvertActionItemToMilestone"], "DraftTask ForeignDraft", INSIDERS),
         (_SENDING_A_VERSION, "PrivateDocument PrivateWording", INSIDERS),
         (["SendToOrganisers"], "MemberJotting StaffJotting", STAFF),
         (["ConfirmImport"], "UploadedRow", INSIDERS),
@@ -142,9 +144,7 @@ _OWNED = {
     "identity": "SELECT id FROM identities WHERE person_id = :me",
     "organisation": _MY_ORGANISATION,
     "listing": f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})",
-    "milestone": f"SELECT id FROM milestones WHERE organisation_id IN ({_MY_ORGANISATION})",
     "project": f"SELECT id FROM projects WHERE lead_id IN ({_MY_ORGANISATION})",
-    "new_milestone": "SELECT max(id) + 1 FROM milestones",
     "document": _MY_DOCUMENTS,
     "review": f"SELECT review_id FROM titled_document_versions WHERE document_id IN ({_MY_DOCUMENTS})",
     "inviter": f"SELECT {UNREPRESENTED}",  # the crawl gives everybody its invitation link
@@ -210,8 +210,7 @@ _TABLES = {
     "document_versions": [_STAFF, Grant(MEMBERS, "document")],
     "review_comments": [_STAFF, _MEMBERS, Grant(MEMBERS, "review")],
     # Road map and messages
-    "milestones": [_STAFF, _MEMBERS],
-    "milestone_needs milestone_reports": [_STAFF, Grant(MEMBERS, "milestone")],
+    "reports": [_STAFF, _MEMBERS],
     "group_chats inbox_answers": [_STAFF],
     # Records of any declared type
     "changes": [_STAFF, Grant(INFORMED | OFFICERS, "person", "author_id")],
@@ -228,9 +227,6 @@ _PERSONAL_TABLES = "consents identities sessions drafts"
 _LISTING_FORMS = ("form listing", "form replacement", "form listing_edit")
 _ROUTE_GRANTS = {
     ("form project", "project_participants"): [Grant(MEMBERS)],
-    ("form project_milestone", "milestone_reports"): [
-        Grant(MEMBERS, "new_milestone", "milestone_id")
-    ],
     # Stating, correcting or removing a link changes what the other side is asked.
     **{
         (route, table): [Grant(MEMBERS)]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import fields, replace
-from datetime import date, datetime
+from datetime import datetime
 from enum import EnumType
 from functools import cache
 from itertools import product
@@ -79,19 +79,15 @@ _RECORD_FILES = """SELECT max(id) FROM files
 
 VALUES = {
     "acting_for": (0, OWN, NEIGHBOUR, UNREPRESENTED, MISSING),
-    "assembly_ordinal": (date(2026, 7, 6).toordinal(), 0, 2**40),
-    "authority_id": (OWN, 0, MISSING),
-    "centre_id": (OWN, 0, MISSING),
     "channel": ("email", "telegram", "joining"),
     "choice": ("for", "", "A", "CBA", "Z", "joining"),
     "cluster_role": (CLUSTER_ROLES[0], "", "joining"),
-    "host_id": (OWN, 0, MISSING),
+    "day": ("2026-03-25", "", "2020-03-20", "joining"),
     "invitee": (OWN, 0, UNREPRESENTED, LEFT, MISSING),
     "mark": ("for", "absent", "", "A", "joining"),
     "match_id": (0, OWN, MISSING),
     "name": (*ALL_FEATURES.exports, "joining"),
     "page": (0, MISSING),
-    "pending_id": (NEIGHBOUR, MISSING),
     "start": ("", "2026-03-20T12:00+07:00", "2020-03-20T12:00+07:00", "joining"),
     "voter": (NEIGHBOUR, OWN, UNREPRESENTED, OBSERVING, MISSING),
 }
@@ -110,7 +106,6 @@ _ANSWERS = (
     requisites_text(users.participant(13)),
 )
 _ANSWERS_BY_FORM = {
-    "declared_share": "35",
     "action_items": f"{users.participant(2).short_name} — справка — 20.03.2026",
     "new_organiser": "Иван Петров, new@example.org",
     "own_name": "Иван Петров",

@@ -160,6 +160,7 @@ class WebCrawler:
         visits = await self._get_all([request])
         with self._cluster.rolled_back():
             if person_id := self._cluster.person_ids.get(role):
+                self._store.drafts.close_open(person_id)
                 self._store.drafts.save(person_id, draft, self._cluster.clock.now(), is_open=True)
                 draft = self._store.drafts.find_open(person_id)
                 self._changes.take()
