@@ -11,15 +11,16 @@ from storage.sql import Repository
 
 
 class DecisionRepository(Repository):
-    def add(self, ballot_id: int, decided_on: date, winners: Sequence[str]) -> None:
-        """Register a decision under the next number of its year; `winners` are titles."""
-        self._sql.change(
+    def add(self, ballot_id: int, decided_on: date, winners: Sequence[str]) -> int:
+        """Register it under the next number of its year and return the id; `winners` are titles."""
+        decision_id = self._sql.value(
             "insert_decision",
             year=decided_on.year,
             ballot_id=ballot_id,
             decided_on=decided_on,
             winners="\n".join(winners),
         )
+        return int(decision_id)
 
     def save_repeal(self, decision_id: int, repealed_by_id: int | None) -> None:
         self._sql.change("update_decision_repeal", id=decision_id, repealed_by_id=repealed_by_id)

@@ -1,7 +1,8 @@
--- name: insert_decision!
--- It gets the next number of its year.
+-- name: insert_decision$
+-- It gets the next number of its year. Returns the id.
 INSERT INTO decisions (year, number, ballot_id, decided_on, winners)
-VALUES (:year, 1 + COALESCE((SELECT MAX(d.number) FROM decisions d WHERE d.year = :year), 0), :ballot_id, :decided_on, :winners);
+VALUES (:year, 1 + COALESCE((SELECT MAX(d.number) FROM decisions d WHERE d.year = :year), 0), :ballot_id, :decided_on, :winners)
+RETURNING id;
 
 -- name: update_decision_repeal!
 -- NULL takes a mistaken repeal back.
