@@ -49,6 +49,10 @@ class ProjectRepository(Repository):
         self._sql.change("delete_project_participants", id=project_id)
         self._sql.change("delete_project", id=project_id)
 
+    def has_milestones(self, project_id: int) -> bool:
+        """Cancelled ones count too."""
+        return bool(self._sql.value("has_project_milestones", id=project_id))
+
     def find(self, project_id: int) -> Project | None:
         return next(iter(self._to_projects(self._sql.all("find_project", id=project_id))), None)
 

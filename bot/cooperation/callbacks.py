@@ -17,6 +17,10 @@ class DownloadLinkMatrix(Callback, tag="matrix"):
     pass
 
 
+class StartLinkSurvey(Callback, tag="linkask"):
+    pass
+
+
 class ShowLinks(Callback, tag="links"):
     organisation_id: int
 
@@ -53,6 +57,10 @@ class ShowProject(Callback, tag="proj"):
 
 class NewProject(Callback, tag="newproj"):
     pass
+
+
+class NewProjectMilestone(Callback, tag="projstep"):
+    project_id: int
 
 
 class LeaveProject(Callback, tag="projout"):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from datetime import date
 from functools import partial
 
 from bot.cooperation import connectedness, services, views
@@ -13,6 +14,8 @@ from bot.reports.docx_model import Block, Style, fact, heading, paragraph
 from bot.reports.layout import render_document, table_section
 from bot.reports.models import Translate
 from bot.reports.spreadsheet_writer import Cell, Table
+from bot.roadmap.models import ActionItem
+from bot.roadmap.views import assignee_on_paper, progress_on_paper
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from bot.ui.screen import LazyFile
@@ -32,10 +35,10 @@ _PARTICIPANT_COLUMNS = {
     "label-organisation_specialisation": 40,
 }
 _MILESTONE_COLUMNS = {
-    "project-milestone": 33,
-    "doc-column-who": 25,
-    "doc-column-due": 22,
-    "label-link_status": 20,
+    "project-milestone": 30,
+    "doc-column-who": 26,
+    "doc-column-due": 25,
+    "action-state": 19,
 }
 
 
@@ -96,10 +99,13 @@ def passport_files(
     organisations = context.store.organisations.get_many(
         id_ for project in projects for id_ in (project.lead_id, *project.participants)
     )
+    milestones = context.store.action_items.list_milestones()
     title, cluster, files = translate("project-passport"), context.app.cluster_name, []
     for project in projects:
+        own_milestones = [each for each in milestones if each.project_id == project.id]
         blocks = [
             *_describe_project(project, organisations, translate),
+            *_milestone_section(own_milestones, today, translate),
             paragraph("", style=Style.GAP),
             paragraph(translate("project-passport-note", day=today)),
         ]
@@ -126,3 +132,14 @@ def _describe_project(
         blocks.append(heading(translate(key)))
         blocks += map(paragraph, lines)
     return blocks
+
+
+def _milestone_section(
+    milestones: Sequence[ActionItem], today: date, translate: Translate
+) -> list[Block]:
+    values = (
+        (each.text, assignee_on_paper(each), each.due, progress_on_paper(each, today))
+        for each in milestones
+    )
+    rows = [[translate("as-is", text=value) for value in row] for row in values]
+    return table_section("project-milestones", _MILESTONE_COLUMNS, rows, translate)

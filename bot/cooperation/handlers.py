@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection
+from dataclasses import replace
 
 from bot.cooperation import callbacks, connectedness, exports, forms, rules, services, views
 from bot.cooperation.models import Link, LinkState, Need, Project
@@ -13,6 +14,9 @@ from bot.people.callbacks import ShowOrganisation
 from bot.people.models import Organisation
 from bot.people.organisations.partners import find_suppliers
 from bot.people.spreadsheets.exports import export_file_screen
+from bot.roadmap import forms as item_forms
+from bot.roadmap.services import create as create_item
+from bot.roadmap.views import item_table
 from bot.ui.acting import Acting, ActingFor
 from bot.ui.confirmation import Confirmation
 from bot.ui.feature import Feature
@@ -78,6 +82,7 @@ PROJECT = RecordType(
     editable=_list_editable,
     save=services.save_project,
     delete=lambda request, project: services.projects(request).delete(project.id),
+    is_relied_on=lambda context, project: services.projects(context).has_milestones(project.id),
     audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
     notice=views.project_notice,
     recall_notice=lambda _context, _project: screen(Text("project-recalled")),
@@ -151,6 +156,7 @@ def show_connectedness(request: Request) -> Screen:
     unlinked_caption = Text.of("connectedness-unlinked", count=len(figures.unlinked))
     unconfirmed_caption = Text.of("connectedness-unconfirmed", count=len(unconfirmed))
     matrix = Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix())
+    survey = Button(Text("link-survey"), callbacks.StartLinkSurvey())
     return screen(
         Heading(Text("connectedness-title")),
         connectedness.figures_facts(figures),
@@ -162,6 +168,7 @@ def show_connectedness(request: Request) -> Screen:
         Table(linked, to_row, caption=Text.of("connectedness-linked", count=len(linked))),
         buttons=[
             matrix if figures.links else None,
+            survey if is_staff and len(figures.participants) > 1 else None,
             views.TO_COOPERATION,
         ],
         source=callbacks.ShowConnectedness(),
@@ -171,6 +178,13 @@ def show_connectedness(request: Request) -> Screen:
 @routes.page(callbacks.DownloadLinkMatrix)
 def download_matrix(request: Request) -> Screen:
     return export_file_screen(exports.matrix_table(request, request.language))
+
+
+@routes.button(callbacks.StartLinkSurvey, permission=Permission.MANAGE, refresh=show_connectedness)
+def start_link_survey(request: Request) -> Screen:
+    translate = request.app.in_default_language
+    text, result = translate(Text("link-survey-text")), translate(Text("link-survey-result"))
+    return item_forms.open_for_everybody(request, text, result)
 
 
 # Links
@@ -315,13 +329,17 @@ def show_project(request: Request, project: Project) -> Screen:
     lists |= views.project_texts(project)
     takes_part = not project.participants.keys().isdisjoint(request.list_acting_ids())
     leave = Button(Text("project-leave"), callbacks.LeaveProject(project.id, 0))
+    milestones = item_table(request.store.action_items.list_for_project(project.id), request.today)
+    add = Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
     return card(
         request,
         project,
         Facts(views.project_facts(project)),
         *(views.captioned_list(key, lines) for key, lines in lists.items() if lines),
+        replace(milestones, caption=Text("project-milestones")),
         buttons=[
             Button(Text("project-passport"), GetGeneratedFile.of(project, "passport")),
+            add if request.actor.is_organiser and project.is_open else None,
             leave.as_destructive() if takes_part else None,
         ],
         has_progress=False,
@@ -335,6 +353,25 @@ def hide_priority(request: Request) -> Answers:
 @routes.form(callbacks.NewProject, forms.PROJECT_FORM, refresh=show_projects, initial=hide_priority)
 def submit_project(request: Request, answers: Answers) -> Screen:
     return created(request, PROJECT, services.add_project(request, answers))
+
+
+def assign_to_lead(request: Request, project: Project) -> Answers:
+    """A lead that has left the cluster is no default."""
+    if not request.store.organisations.get(project.lead_id).is_participant:
+        return {}
+    return {item_forms.ASSIGNEE: "organisation", item_forms.ORGANISATION: str(project.lead_id)}
+
+
+@routes.form(
+    callbacks.NewProjectMilestone,
+    item_forms.PROJECT_MILESTONE_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_project,
+    initial=assign_to_lead,
+)
+def submit_milestone(request: Request, project: Project, answers: Answers) -> Screen:
+    milestone = item_forms.from_answers(request, answers)
+    return create_item(request, replace(milestone, project_id=project.id))
 
 
 def warn_of_leaving(_request: Request, project: Project) -> Confirmation:

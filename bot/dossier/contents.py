@@ -18,6 +18,7 @@ from bot.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.people.models import Organisation, OrganisationStatus
 from bot.reports.models import Translate
 from bot.reports.spreadsheet_writer import render_xlsx
+from bot.roadmap.models import ActionItem
 from bot.ui.i18n import Language
 from bot.ui.request import Context
 from storage.cooperation import ProjectRepository
@@ -58,6 +59,8 @@ class Contents:
     """Those of the period, each with its status at the end of it."""
     bodies: list[Body]
     """Dissolved ones too."""
+    milestones: list[ActionItem]
+    """Those that were due or reached in the period, by due date."""
     connectedness: Connectedness
     projects: list[Project]
     minutes: list[MinutesDocument]
@@ -104,6 +107,11 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         for each in store.use(ProjectRepository).list_all()
         if period.overlaps(each.starts_on, each.ends_on) and (each.is_open or each.participants)
     ]
+    milestones = [
+        each
+        for each in store.action_items.list_milestones()
+        if each.published_on and (each.due in period or (each.done_on or each.due) in period)
+    ]
     figures = connectedness.load(context)
     annexes = _minutes_annexes(context, minutes, translate)
     annexes += _document_annexes(context, period, translate)
@@ -123,6 +131,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         organisations=organisations,
         participants=_list_participants(context, period, organisations, minutes),
         bodies=store.bodies.list_all(),
+        milestones=milestones,
         minutes=minutes,
         has_omitted_minutes=len(minutes) < len(issued),
         decisions=decisions,

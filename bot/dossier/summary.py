@@ -9,6 +9,7 @@ from bot.assembly.decisions.wording import decision_number, decision_text
 from bot.assembly.views import body_name
 from bot.base.chart import Chart
 from bot.cooperation import connectedness
+from bot.dossier import timeline
 from bot.dossier.contents import Annex, Contents
 from bot.dossier.models import ALL_TIME, ClusterProfile
 from bot.people.models import OrganisationStatus
@@ -24,6 +25,7 @@ from bot.reports.docx_model import (
     paragraph,
 )
 from bot.reports.layout import translated_table
+from bot.roadmap.views import assignee_on_paper, phase_text, progress_on_paper
 from bot.ui.screen import Text, Value
 
 
@@ -50,6 +52,7 @@ class Summary:
             "general": [*self._general()],
             "participants": self._participants(),
             "bodies": [*self._bodies()],
+            "roadmap": [*self._roadmap()],
             "links": [*self._links()],
             "projects": self._projects(),
             "meetings": self._meetings(),
@@ -90,10 +93,10 @@ class Summary:
         cells = [(str(number), *map(self._plain, row)) for number, row in enumerate(rows, 1)]
         return [translated_table(columns, cells, self.contents.translate)] if cells else []
 
-    def _picture(self, chart: Chart[Value], caption: str) -> Picture:
+    def _picture(self, chart: Chart[Value]) -> Picture:
         translated = chart.translate(self._plain)
         png = render_process.render(translated.as_wide() if chart.bars else translated)
-        return Picture(png, translated.alt_text, caption, is_landscape=bool(chart.bars))
+        return Picture(png, translated.alt_text, is_landscape=bool(chart.bars))
 
     def _general(self) -> Iterator[Block]:
         contents = self.contents
@@ -146,6 +149,27 @@ class Summary:
             yield paragraph(name, text or self._t("members"), keep_with_next=True)
             yield from self._table({"member": 94}, ([member] for member in members))
 
+    def _roadmap(self) -> Iterator[Block]:
+        milestones, today = self.contents.milestones, self.contents.today
+        if not milestones:
+            return
+        done = sum(not each.is_open for each in milestones)
+        yield paragraph(self._t("progress", done=done, total=len(milestones)), keep_with_next=True)
+        rows = (
+            (
+                self._plain(
+                    each.text,
+                    phase_text(each) if each.project_id else None,
+                    each.result and self._t("result", result=each.result),
+                ),
+                assignee_on_paper(each),
+                self._plain(each.due, progress_on_paper(each, today)),
+            )
+            for each in milestones
+        )
+        yield from self._table({"milestone": 44, "owner": 25, "due": 25}, rows)
+        yield from map(self._picture, timeline.draw_pages(milestones, today))
+
     def _links(self) -> Iterator[Block]:
         figures = self.contents.connectedness
         chart = connectedness.cluster_map(figures)
@@ -163,7 +187,7 @@ class Summary:
             for link in figures.links
         )
         yield from self._table({"supplier": 31, "customer": 31, "subject": 32}, rows)
-        yield self._picture(chart, self._t("map"))
+        yield self._picture(chart)
 
     def _projects(self) -> list[Block]:
         rows = (

@@ -85,11 +85,10 @@ class Table:
 
 @dataclass(frozen=True)
 class Picture:
-    """A picture as large as the page allows, with its caption under it."""
+    """A picture as large as the page allows. It contains its own title."""
 
     png: bytes
     alt_text: str
-    caption: str
     is_landscape: bool = False
     """Whether it gets a page of its own, turned on its side."""
 

@@ -52,7 +52,7 @@ MAX_PROPERTY_CHARS = 255
 HANDWRITING_ROW_HEIGHT = Mm(9)
 PORTRAIT_PICTURE_SIZE = (TEXT_WIDTH, Mm(235))
 LANDSCAPE_PICTURE_SIZE = (Mm(252), Mm(155))
-"""The greatest width and height that leave room for a caption."""
+"""The greatest width and height."""
 
 _CHANGE_PROPERTIES = {
     kind: parse_xml(f"<w:rPr {nsdecls('w')}>{properties}</w:rPr>")
@@ -160,12 +160,9 @@ def _add_picture(file: DocxFile, block: Picture) -> None:
     if picture.height > max_height:
         picture.width = Emu(max_width * max_height // picture.height)
         picture.height = max_height
-    layout = file.paragraphs[-1].paragraph_format
-    layout.alignment, layout.keep_with_next = WD_ALIGN_PARAGRAPH.CENTER, True
+    file.paragraphs[-1].alignment = WD_ALIGN_PARAGRAPH.CENTER
     [properties] = file.element.xpath("w:body/w:p[last()]//wp:docPr")
     properties.set("descr", normalise_text(block.alt_text))
-    _add_paragraph(file, paragraph(block.caption))
-    file.paragraphs[-1].alignment = WD_ALIGN_PARAGRAPH.CENTER
 
 
 def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> None:

@@ -1,4 +1,4 @@
-"""The road map as a Gantt chart. A page draws it itself; a chat and the dossier get a picture."""
+"""The road map as a Gantt chart. A page draws it itself; a chat gets a picture."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ MAX_GRID_LINES = 5
 VISIBLE_PAST = timedelta(days=60)
 """How far the axis reaches back from today."""
 
-_TONES: dict[Stage, Tone] = {
+TONES: dict[Stage, Tone] = {
     Stage.DONE: "good",
     Stage.SOON: "accent",
     Stage.REPORTED: "accent",
@@ -39,7 +39,7 @@ def gantt_chart(items: Sequence[ActionItem], today: date) -> Chart[Value]:
             status=Text(f"action-stage-{stage}"),
         )
         left, right = (max(day, first_day).toordinal() for day in (start, item.due))
-        bars.append(Bar(item.text, left, right, note, _TONES.get(stage, "muted")))
+        bars.append(Bar(item.text, left, right, note, TONES.get(stage, "muted")))
     months = rules.month_starts(first_day, max(today, shown[-1].due), limit=MAX_GRID_LINES)
     title_key = "roadmap-chart" if len(shown) == len(items) else "roadmap-chart-part"
     return Chart(

@@ -226,6 +226,9 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     if decision:
         ballot = request.app.features.record_types["ballot"].show(decision.ballot_id)
         buttons.append(Button(Text("action-open-decision"), ballot))
+    if item.project_id:
+        project = request.app.features.record_types["project"].show(item.project_id)
+        buttons.append(Button(Text("action-open-project"), project))
     return card(
         request,
         item,

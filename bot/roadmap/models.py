@@ -75,6 +75,8 @@ class ActionItem:
     organisation: str | None = None
     person: str | None = None
     """The name of the person to whom it was given, even if they have left since."""
+    project: str | None = None
+    """The title of its project."""
     is_reported: bool = False
     """Whether all who were asked have reported."""
     has_owner_left: bool = False

@@ -53,6 +53,15 @@ def assignee_text(item: ActionItem) -> Text:
     return Text("action-everybody" if item.is_for_everybody else "action-staff")
 
 
+def assignee_on_paper(item: ActionItem) -> Text:
+    """A paper for outsiders names the organisation, and no person."""
+    return assignee_text(replace(item, person=None))
+
+
+def progress_on_paper(item: ActionItem, today: date) -> Text:
+    return Text.of("action-on-paper", stage=str(item.stage(today)))
+
+
 def item_line(item: ActionItem) -> Text:
     """Return the assignee, the task and the due date in one line."""
     return Text.of("action-with-assignee", who=assignee_text(item), text=item.text, due=item.due)
@@ -65,7 +74,7 @@ def status(item: ActionItem, today: date) -> Status:
 
 def phase_text(item: ActionItem) -> Text | None:
     if item.project_id:
-        return Text("phase-project")
+        return Text.of("phase-project", title=item.project)
     return Text(f"phase-{item.phase}") if item.phase else None
 
 

@@ -73,26 +73,20 @@ dossier-column-member = Organisation
 dossier-roadmap = Road map
 dossier-column-milestone = Milestone
 dossier-column-owner = Responsible
-dossier-column-due = Due
-dossier-column-stage = Status
-dossier-result = Result: { $result }
-dossier-stage = { $stage ->
-    [done] done
-    [reported] reported
-    [overdue] overdue
-   *[planned] planned
-}
+dossier-column-due = Due date and status
+dossier-progress = Milestones reached: { $done } of { $total }.
+dossier-result = Expected result: { $result }
 dossier-gantt = Timeline of the road map{ $pages ->
     [1] {""}
    *[other] , milestones { $first }–{ $last }
 }
+dossier-gantt-alt = A Gantt chart. The table of milestones has the same facts.
 
 dossier-links = Links between participants
 dossier-column-supplier = Supplier
 dossier-column-customer = Customer
 dossier-column-subject = Subject
 dossier-planned = { $subject } (planned)
-dossier-map = Map of links
 
 dossier-projects = Joint projects
 dossier-column-project = Project

@@ -26,12 +26,19 @@ action-who = Responsible
 action-done-on = Done on
 action-decision = Decision
 action-open-decision = Open the decision
+action-open-project = Open the project
 action-stage-planned = planned
 action-stage-soon = due soon
 action-stage-overdue = overdue
 action-stage-reported = reported
 action-stage-done = done
 action-stage-cancelled = cancelled
+action-on-paper = { $stage ->
+        [done] done
+        [reported] reported
+        [overdue] overdue
+       *[planned] planned
+    }
 action-everybody = All participants
 action-staff = The organisers
 action-person = { $person } ({ $who })
@@ -76,7 +83,7 @@ question-action_result = <b>What should it produce?</b> For example: minutes, a 
 label-action_phase = Phase
 question-action_phase = <b>Which phase is the milestone in?</b> All participants hear of milestones; of an action item, only those responsible.
 phase-none = No phase: an action item
-phase-project = Joint project
+phase-project = Project “{ $title }”
 phase-development = Developing the cluster
 phase-initiation = Initiation
 phase-assembly = General assembly

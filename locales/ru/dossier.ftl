@@ -73,26 +73,20 @@ dossier-column-member = Организация
 dossier-roadmap = Дорожная карта
 dossier-column-milestone = Мероприятие
 dossier-column-owner = Ответственный
-dossier-column-due = Срок
-dossier-column-stage = Состояние
-dossier-result = Результат: { $result }
-dossier-stage = { $stage ->
-    [done] выполнено
-    [reported] представлен отчёт
-    [overdue] срок истёк
-   *[planned] по плану
-}
+dossier-column-due = Срок, состояние
+dossier-progress = Выполнено мероприятий: { $done } из { $total }.
+dossier-result = Ожидаемый результат: { $result }
 dossier-gantt = График дорожной карты{ $pages ->
     [1] {""}
    *[other] , мероприятия { $first }–{ $last }
 }
+dossier-gantt-alt = Диаграмма Ганта. Те же сведения есть в таблице мероприятий.
 
 dossier-links = Функциональная связанность
 dossier-column-supplier = Поставщик
 dossier-column-customer = Получатель
 dossier-column-subject = Предмет
 dossier-planned = { $subject } (планируется)
-dossier-map = Карта связей участников
 
 dossier-projects = Совместные проекты
 dossier-column-project = Проект

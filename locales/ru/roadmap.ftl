@@ -26,12 +26,19 @@ action-who = Ответственный
 action-done-on = Выполнено
 action-decision = Решение
 action-open-decision = Открыть решение
+action-open-project = Открыть проект
 action-stage-planned = в плане
 action-stage-soon = скоро срок
 action-stage-overdue = просрочено
 action-stage-reported = есть отчёт
 action-stage-done = выполнено
 action-stage-cancelled = отменено
+action-on-paper = { $stage ->
+        [done] выполнено
+        [reported] представлен отчёт
+        [overdue] срок истёк
+       *[planned] запланировано
+    }
 action-everybody = Все участники
 action-staff = Организаторы
 action-person = { $person } ({ $who })
@@ -76,7 +83,7 @@ question-action_result = <b>Какой нужен результат?</b> Нап
 label-action_phase = Этап
 question-action_phase = <b>К какому этапу относится веха?</b> О вехах узнают все участники, о поручении — только ответственный.
 phase-none = Без этапа: это поручение
-phase-project = Совместный проект
+phase-project = Проект «{ $title }»
 phase-development = Развитие кластера
 phase-initiation = Инициирование
 phase-assembly = Общее собрание

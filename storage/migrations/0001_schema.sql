@@ -950,77 +950,6 @@ FROM minutes n
 WHERE NOT EXISTS (SELECT 1 FROM minutes later WHERE later.meeting_id = n.meeting_id AND later.edition > n.edition);
 
 -- =============================================================================
--- Road map
--- =============================================================================
-
--- Action items for an organisation, a person (given_to), everybody or else the staff. A milestone has a phase or a project.
---   code: the entry of the template from which it was made.
---   published_on: NULL until the minutes of its meeting are issued.
---   is_assignee_told, told_stage, told_due: what people last heard of it.
-CREATE TABLE action_items (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    text TEXT NOT NULL CHECK (text <> ''),
-    due TEXT NOT NULL,
-    result TEXT,
-    organisation_id BIGINT REFERENCES organisations (id),
-    given_to BIGINT REFERENCES people (id),
-    is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
-    phase TEXT,
-    project_id BIGINT,
-    agenda_item_id BIGINT REFERENCES agenda_items (id) ON DELETE SET NULL,
-    code TEXT,
-    state TEXT NOT NULL DEFAULT 'open',
-    done_on TEXT,
-    decision_id BIGINT REFERENCES decisions (id),
-    published_on TEXT,
-    is_assignee_told BIGINT NOT NULL DEFAULT 0 CHECK (is_assignee_told IN (0, 1)),
-    told_stage TEXT,
-    told_due TEXT,
-    changed_by BIGINT REFERENCES people (id),
-    CHECK ((done_on IS NOT NULL) = (state = 'done'))
-);
-CREATE INDEX action_items_open ON action_items (due, id) WHERE state = 'open';
-CREATE INDEX action_items_by_item ON action_items (agenda_item_id);
-CREATE INDEX action_items_by_project ON action_items (project_id);
-CREATE INDEX action_items_by_organisation ON action_items (organisation_id);
-CREATE INDEX action_items_by_person ON action_items (given_to);
-CREATE INDEX action_items_by_editor ON action_items (changed_by);
-
--- Action items with their assignees. If the person has left, the organisation keeps the item.
-CREATE VIEW action_items_with_assignees AS
-SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person,
-CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
-    SELECT r.person_id FROM listings r
-    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
-        AND r.role <> 'contact' AND r.ended_at IS NULL
-) END AS person_id,
-CASE WHEN o.status = 'former' THEN 1 ELSE 0 END AS has_owner_left,
-COALESCE((
-    SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
-    FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'
-    WHERE s.subject_type = 'action_item' AND s.subject_id = a.id
-), 0) AS is_reported
-FROM action_items a
-LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
-LEFT JOIN meetings m ON m.id = i.meeting_id
-LEFT JOIN organisations o ON o.id = a.organisation_id
-LEFT JOIN people p ON p.id = a.given_to;
-
--- What organisations have reported on action items.
---   files: references, separated by spaces.
-CREATE TABLE reports (
-    id INTEGER PRIMARY KEY AUTOINCREMENT,
-    action_item_id BIGINT NOT NULL REFERENCES action_items (id),
-    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
-    html TEXT NOT NULL,
-    files TEXT NOT NULL,
-    is_entered BIGINT NOT NULL CHECK (is_entered IN (0, 1)),
-    at BIGINT NOT NULL
-);
-CREATE INDEX reports_by_item ON reports (action_item_id);
-CREATE INDEX reports_by_organisation ON reports (organisation_id);
-
--- =============================================================================
 -- Cooperation
 -- =============================================================================
 
@@ -1069,6 +998,78 @@ CREATE TABLE project_participants (
     PRIMARY KEY (project_id, organisation_id)
 );
 CREATE INDEX project_participants_by_organisation ON project_participants (organisation_id);
+
+-- =============================================================================
+-- Road map
+-- =============================================================================
+
+-- Action items for an organisation, a person (given_to), everybody or else the staff. A milestone has a phase or a project.
+--   code: the entry of the template from which it was made.
+--   published_on: NULL until the minutes of its meeting are issued.
+--   is_assignee_told, told_stage, told_due: what people last heard of it.
+CREATE TABLE action_items (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    text TEXT NOT NULL CHECK (text <> ''),
+    due TEXT NOT NULL,
+    result TEXT,
+    organisation_id BIGINT REFERENCES organisations (id),
+    given_to BIGINT REFERENCES people (id),
+    is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
+    phase TEXT,
+    project_id BIGINT REFERENCES projects (id),
+    agenda_item_id BIGINT REFERENCES agenda_items (id) ON DELETE SET NULL,
+    code TEXT,
+    state TEXT NOT NULL DEFAULT 'open',
+    done_on TEXT,
+    decision_id BIGINT REFERENCES decisions (id),
+    published_on TEXT,
+    is_assignee_told BIGINT NOT NULL DEFAULT 0 CHECK (is_assignee_told IN (0, 1)),
+    told_stage TEXT,
+    told_due TEXT,
+    changed_by BIGINT REFERENCES people (id),
+    CHECK ((done_on IS NOT NULL) = (state = 'done'))
+);
+CREATE INDEX action_items_open ON action_items (due, id) WHERE state = 'open';
+CREATE INDEX action_items_by_item ON action_items (agenda_item_id);
+CREATE INDEX action_items_by_project ON action_items (project_id);
+CREATE INDEX action_items_by_organisation ON action_items (organisation_id);
+CREATE INDEX action_items_by_person ON action_items (given_to);
+CREATE INDEX action_items_by_editor ON action_items (changed_by);
+
+-- Action items with their assignees. If the person has left, the organisation keeps the item.
+CREATE VIEW action_items_with_assignees AS
+SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person, j.title AS project,
+CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
+    SELECT r.person_id FROM listings r
+    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
+        AND r.role <> 'contact' AND r.ended_at IS NULL
+) END AS person_id,
+CASE WHEN o.status = 'former' THEN 1 ELSE 0 END AS has_owner_left,
+COALESCE((
+    SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
+    FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'
+    WHERE s.subject_type = 'action_item' AND s.subject_id = a.id
+), 0) AS is_reported
+FROM action_items a
+LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
+LEFT JOIN meetings m ON m.id = i.meeting_id
+LEFT JOIN organisations o ON o.id = a.organisation_id
+LEFT JOIN people p ON p.id = a.given_to
+LEFT JOIN projects j ON j.id = a.project_id;
+
+-- What organisations have reported on action items.
+--   files: references, separated by spaces.
+CREATE TABLE reports (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    action_item_id BIGINT NOT NULL REFERENCES action_items (id),
+    organisation_id BIGINT NOT NULL REFERENCES organisations (id),
+    html TEXT NOT NULL,
+    files TEXT NOT NULL,
+    is_entered BIGINT NOT NULL CHECK (is_entered IN (0, 1)),
+    at BIGINT NOT NULL
+);
+CREATE INDEX reports_by_item ON reports (action_item_id);
+CREATE INDEX reports_by_organisation ON reports (organisation_id);
 
 -- =============================================================================
 -- Documents

@@ -50,6 +50,10 @@ WHERE id = :id;
 -- Its participants must be deleted first.
 DELETE FROM projects WHERE id = :id;
 
+-- name: has_project_milestones$
+-- Cancelled ones count too.
+SELECT EXISTS (SELECT 1 FROM action_items WHERE project_id = :id);
+
 -- name: find_project
 -- At most one row, with the name of the lead.
 SELECT p.*, o.short_name AS lead_name FROM projects p JOIN organisations o ON o.id = p.lead_id WHERE p.id = :id;

@@ -144,7 +144,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     await assembly.seed_past_meetings()
     await assembly.wait_until(dates.preparation, time(10))
     await seed_links(driver, members)
-    await seed_projects(driver, members, year=now.year)
+    await seed_projects(driver, ORGANISERS[0], members, year=now.year)
     await _seed_activities(driver, confirmed, clock, dates)
     await assembly.call_second_assembly()
     await assembly.open_legal_form_ballot()

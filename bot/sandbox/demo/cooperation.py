@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 from pathlib import Path
 
 from pydantic import BaseModel
@@ -15,6 +15,8 @@ from bot.cooperation import services
 from bot.cooperation.handlers import LINK, PROJECT
 from bot.cooperation.models import Link, LinkKind, LinkState, Project, Stage
 from bot.people.organisations.services import update_details
+from bot.roadmap.models import ActionItem
+from bot.roadmap.services import create as create_item
 from bot.sandbox.demo.driver import ChatDriver
 from bot.ui.acting import ActingFor
 from bot.ui.i18n import Language
@@ -25,6 +27,7 @@ from storage.store import Store
 
 DATA_YEAR = 2016
 """The year in which the dates of projects.json are current."""
+MILESTONE_INTERVAL = timedelta(weeks=13)
 
 Members = Mapping[str, tuple[int, str]]
 """Id in participants.json -> (its representative's Telegram id, its short name)."""
@@ -50,14 +53,18 @@ def load_links() -> DemoLinks:
     return DemoLinks.model_validate_json(Path(__file__).with_name("links.json").read_bytes())
 
 
-def _act_as(driver: ChatDriver, store: Store, user_id: int) -> tuple[Request, int]:
-    """Return a request of a representative, and the id of their organisation."""
+def _request_of(driver: ChatDriver, store: Store, user_id: int) -> Request:
     address = telegram_address(user_id)
     facts = store.people.find_role_facts(address)
     if facts is None:
         raise LookupError(address)
     now, actor = driver.telegram.now(), load_actor(address, facts)
-    request = Request(now, store, driver.app.context, actor, driver.language, Sender(address, ""))
+    return Request(now, store, driver.app.context, actor, driver.language, Sender(address, ""))
+
+
+def _act_as(driver: ChatDriver, store: Store, user_id: int) -> tuple[Request, int]:
+    """Return a request of a representative, and the id of their organisation."""
+    request = _request_of(driver, store, user_id)
     return request, request.list_acting_ids()[0]
 
 
@@ -92,8 +99,10 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
     await driver.settle()
 
 
-async def seed_projects(driver: ChatDriver, members: Members, *, year: int) -> None:
-    """Have the leads create the projects, with dates moved to around `year`."""
+async def seed_projects(
+    driver: ChatDriver, organiser_id: int, members: Members, *, year: int
+) -> None:
+    """Have the leads create the projects, dated around `year`, and the organiser add milestones."""
     rows = json.loads(Path(__file__).with_name("projects.json").read_text(encoding="utf-8"))
 
     def moved(iso_date: str) -> date:
@@ -118,7 +127,14 @@ async def seed_projects(driver: ChatDriver, members: Members, *, year: int) -> N
                 result=texts["result"],
                 needs="\n".join(texts["needs"]) or None,
             )
-            created(lead, PROJECT, services.projects(lead).add(project))
+            project_id = services.projects(lead).add(project)
+            created(lead, PROJECT, project_id)
+            for number, text in enumerate(texts.get("milestones", ()), 1):
+                due = max(lead.today, moved(row["start"])) + number * MILESTONE_INTERVAL
+                milestone = ActionItem(
+                    text=text, due=due, organisation_id=lead_id, project_id=project_id
+                )
+                create_item(_request_of(driver, store, organiser_id), milestone)
 
     await driver.app.database.transaction(seed)
     await driver.settle()

@@ -43,7 +43,13 @@ from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier, download_report
 from tests.support.steps.meetings import fill_meeting_form, open_meeting
 from tests.support.steps.people import register_organisers
-from tests.support.steps.roadmap import HEAD, METHODIST, complete_milestone, fill_roadmap_template
+from tests.support.steps.roadmap import (
+    HEAD,
+    METHODIST,
+    complete_milestone,
+    fill_roadmap_template,
+    open_milestone,
+)
 from tests.support.word_text import text_lines
 from tests.support.world import Clock, World, make_settings
 
@@ -59,6 +65,14 @@ SECTIONS = [
     "Принятые решения",
     "Приложения",
 ]
+REFERENCE_FIGURES = (
+    "Подтверждённых связей\n24, из них действующих: 22",
+    "Связанных пар\n21",
+    "связанная группа\n19 из 20",
+    "11,1 % возможных пар",
+    "Промышленных участников\n12",
+    "от 20 % — у 11, ниже — у 1",
+)
 
 
 @pytest.fixture
@@ -97,10 +111,14 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     assert set(council.splitlines()[4:10:2]) == set(formalisation.COUNCIL)
     for expected in (formalisation.ASSOCIATION, "Ассоциация.", "Эндопротез", "20 из 20"):
         assert expected in dossier.text
-    assert not re.search("[0-9a-f]{16}|@", dossier.text)
+    for figure in REFERENCE_FIGURES:
+        assert figure in dossier.text
+    assert "Выполнено мероприятий: 13 из 17." in dossier.lines
+    assert not re.search("[0-9a-f]{16}|@|Рентген-аппараты", dossier.text)
     summary = docx.Document(BytesIO(dossier.summary))
-    gantt, links = summary.inline_shapes
-    assert min(gantt.width.mm, links.height.mm) > 190
+    *timelines, links = summary.inline_shapes
+    assert [each.width.mm > 230 for each in timelines] == [True, True]
+    assert links.height.mm > 190
     assert [each.page_width > each.page_height for each in summary.sections].count(True) == 1
 
     listed = dossier.lines[dossier.lines.index("9. Приложения") + 1 :]
@@ -120,7 +138,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
 
     report = await download_report(cluster, "01.07.2016", "31.08.2016")
     assert sum("Протокол" in name for name in report.annexes) == 2
-    assert "Матрица" in report.text
+    assert "Выполнено мероприятий: 5 из 5." in report.lines
     assert not re.search("Стратегия кластера|Совет по инвестициям|Учредительное", report.text)
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
@@ -132,7 +150,9 @@ def _read_annex(name: str, content: bytes) -> str:
     if name.endswith(".docx"):
         return "\n".join(text_lines(content))
     if name.endswith(".xlsx"):
-        return str(CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python())
+        return str(
+            CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()
+        )
     assert content == pdf_file()
     return name
 
@@ -274,9 +294,11 @@ async def create_assembly_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
     roadmap = await world.presses(users.ORGANISER, "Составить")
-    assert "До официального оформления 178 дней: 30 декабря 2016 г." in roadmap
-    assert "\n\n• № 4. Общее собрание потенциальных участников" in roadmap
-    assert "Просрочено" not in roadmap
+    assert "Сроки 3 вех уже прошли" in roadmap
+    assert "30 декабря 2016 г." in await open_milestone(world, HEAD, 14)
+    for number in (1, 2, 3):
+        await open_milestone(world, users.ORGANISER, number)
+        await world.presses(users.ORGANISER, "Отметить выполнение")
     await complete_milestone(world, HEAD, 4)
 
 
@@ -290,16 +312,20 @@ async def hold_first_round(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-20 11:00")
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
-    assert "\n• № 5. Опрос об организационно-правовой форме" in roadmap
-    assert roadmap.index("№ 5.") < roadmap.index("№ 6.")
+    assert roadmap.index("Опрос об организационно-правовой форме") < roadmap.index("Матрица")
     assert "Просрочено" not in roadmap
+
+
+def _latest_message(world: World, person: int, phrase: str) -> str:
+    """News of the road map may have come after it."""
+    texts: list[str] = [each["text"] for each in world.messages(person)]
+    return [text for text in texts if phrase in text][-1]
 
 
 async def check_first_round_result(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-22 18:01")
     await world.settle()
-    result = world.screen(members()[0].person)
-    assert "Нужен второй тур" in result
+    result = _latest_message(world, members()[0].person, "Нужен второй тур")
     for tally in ("Ассоциация: 8", "АНО: 6", "ООО: 2"):
         assert tally in result
     assert "рекомендательный" not in result, "nothing is decided yet"
@@ -317,8 +343,8 @@ async def hold_run_off(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
     await world.settle()
     head = members()[0].person
-    result = world.screen(head)
-    for line in ("Решение принято", "Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
+    result = _latest_message(world, head, "Решение принято")
+    for line in ("Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
         assert line in result
     await world.says(head, "/ballots")
     register = await world.presses(head, "Решения")
@@ -328,12 +354,12 @@ async def hold_run_off(world: World) -> None:
 
 
 async def check_september_roadmap(world: World) -> None:
-    for person, number in ((METHODIST, 5), (METHODIST, 6), (HEAD, 7)):
+    assert "№ 4 от 29 июля 2016 г." in await open_milestone(world, METHODIST, 5)
+    for person, number in ((METHODIST, 6), (HEAD, 7)):
         await complete_milestone(world, person, number)
     world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
     await world.settle()
     roadmap = await world.says(METHODIST, "/roadmap")
     assert "Просрочено: 1" in roadmap
-    assert "\n• № 9. Устав и пакет учредительных документов" in roadmap
-    assert "№ 8. Проект программы (стратегии) развития кластера · 9 сентября 2016 г." in roadmap
-    assert "просрочена" in roadmap
+    assert "Устав и пакет учредительных документов" in roadmap
+    assert re.search(r"развития кластера\W+9 сентября 2016 г\. · просрочено", roadmap)

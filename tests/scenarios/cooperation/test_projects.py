@@ -10,6 +10,7 @@ import pytest
 from bot.people.models import OrganisationStatus
 from tests.support.snapshots import cached_step
 from tests.support.steps.cooperation import (
+    add_milestone,
     create_project,
     edit_fields,
     open_project,
@@ -83,19 +84,33 @@ async def test_a_participant_is_not_deleted_and_follows_a_merge(cluster: World) 
 
 
 async def test_the_passport_has_the_participants_and_the_milestones(cluster: World) -> None:
-    await open_project(cluster, ORGANISER, TITLE)
-    await cluster.presses(ORGANISER, "Добавить веху")
-    await cluster.says(ORGANISER, "Опытная партия", "09.04.2026")
-    await cluster.presses_keys(ORGANISER, "form-send-project_milestone")
+    card = await add_milestone(cluster, TITLE, "Опытная партия", "09.04.2026")
+    assert f"Проект «{TITLE}»" in card
+    assert "Опытная партия" in await cluster.presses(ORGANISER, "Открыть проект")
     assert "Опытная партия" in await open_project(cluster, LEAD, TITLE)
-    assert "Удалить" not in await cluster.all_labels(LEAD)
+    assert not {"Удалить", "Добавить веху"} & {*await cluster.all_labels(LEAD)}
     await cluster.presses(LEAD, "Паспорт проекта")
 
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
     people, milestones = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content)).tables
     assert [row.cells[0].text for row in people.rows[1:]] == [LEAD_NAME, CERAMICS_NAME]
     assert people.cell(2, 1).text == participant(3).inn
-    assert milestones.cell(1, 0).text == "Опытная партия"
+    assert [cell.text for cell in milestones.rows[1].cells[:2]] == ["Опытная партия", LEAD_NAME]
+
+
+async def test_a_project_can_be_deleted_once_its_milestone_is(cluster: World) -> None:
+    await add_milestone(cluster, TITLE, "Опытная партия", "09.04.2026")
+    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await open_project(cluster, LEAD, TITLE)
+    await cluster.presses(LEAD, "Удалить", "Да, удалить")
+    assert TITLE not in await open_projects(cluster, PACKAGING)
+
+
+async def test_a_cancelled_milestone_keeps_its_project(cluster: World) -> None:
+    await add_milestone(cluster, TITLE, "Опытная партия", "09.04.2026")
+    await cluster.execute("UPDATE action_items SET state = 'cancelled'")
+    assert "Опытная партия" not in await open_project(cluster, LEAD, TITLE)
+    assert "Удалить" not in await cluster.all_labels(LEAD)
 
 
 async def test_a_need_on_the_card_is_listed_with_a_likely_partner(cluster: World) -> None:

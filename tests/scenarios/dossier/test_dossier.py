@@ -5,9 +5,11 @@ from __future__ import annotations
 import html
 import re
 from datetime import timedelta
+from io import BytesIO
 from pathlib import Path
 from typing import Any
 
+import docx
 import pytest
 
 from bot.admin.exports import export_dossier
@@ -18,7 +20,7 @@ from bot.dossier.callbacks import DownloadDossier
 from bot.people.models import OrganisationStatus
 from bot.people.organisations.services import set_status
 from tests.support.statements import count_statements
-from tests.support.steps import absentee, assembly, minutes, voting
+from tests.support.steps import absentee, assembly, minutes, roadmap, voting
 from tests.support.steps.dossier import Archive, download_dossier, download_report, open_dossier
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -191,6 +193,28 @@ async def test_a_report_has_only_its_periods_meetings_decisions_and_participants
     assert "Выбыло за период\n1\n" in report.text
     assert "первую" not in report.text
     assert left not in (await download_dossier(cluster)).text
+
+
+async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(cluster: World):
+    await roadmap.add_item(
+        cluster, "Устав", participant(2).short_name, "01.12.2026", "Инициирование"
+    )
+    await cluster.presses(ORGANISER, "Отметить выполнение")
+    await roadmap.add_item(cluster, "Реестр", roadmap.STAFF, "01.03.2027", "Инициирование")
+    await roadmap.add_item(cluster, "Заказать пропуска", roadmap.STAFF, "01.04.2026")
+
+    dossier = await download_dossier(cluster)
+
+    assert f"1\nУстав\n{participant(2).short_name}\n1 декабря 2026 г.\nвыполнено" in dossier.text
+    assert "2\nРеестр\nОрганизаторы\n1 марта 2027 г.\nзапланировано" in dossier.text
+    assert "пропуска" not in dossier.text
+    summary = docx.Document(BytesIO(dossier.summary))
+    [chart] = summary.inline_shapes
+    assert chart.width.mm > 240
+
+    report = await download_report(cluster, "01.01.2026", "30.06.2026")
+    assert "Выполнено мероприятий: 1 из 1." in report.lines, "reached early, within the period"
+    assert "Реестр" not in report.text
 
 
 async def test_a_reports_period_cannot_end_before_it_starts(cluster: World):

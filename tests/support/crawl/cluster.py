@@ -383,6 +383,8 @@ async def _add_cooperation(cluster: Cluster) -> None:
     await main.fill(_to_samples(project))
     await main.submit()
     await main.edit(ORGANISATION, OWN, _to_samples({"organisation_cluster_share": "73"}))
+    milestone = ("ProjectMilestone", "01.06.2026", SubmitForm)
+    await act(Role.ORGANISER, cooperation.NewProjectMilestone(1), *milestone)
     await act(Role.EMAIL_MEMBER, cooperation.ConfirmLink(1, 0))
     names = [_PARTICIPANTS[id_].short_name for id_ in (OWN, NEIGHBOUR)]
     await act(Role.EMAIL_MEMBER, cooperation.NewLink(), *names, "ProposedLink", "rnd", SubmitForm)

@@ -66,7 +66,7 @@ _SECRETS = {
     "MilestoneTitle MilestoneReport MilestoneEnclosure CommonTask": INSIDERS,
     "PrivateReport PrivateEnclosure": STAFF | OWN_PEOPLE,
     # Joint projects
-    "ProjectTitle ProjectGoal ProjectNeed": INSIDERS,
+    "ProjectTitle ProjectGoal ProjectNeed ProjectMilestone": INSIDERS,
     # Documents: a draft is for its drafter and the staff.
     "PrivateDocument PrivateWording": STAFF | OWN_PEOPLE,
     "ReviewedDocument ReviewedFile ReviewedSection ReviewComment": INSIDERS,

@@ -58,3 +58,11 @@ async def create_project(world: World, person: int, title: str, *participants: s
         await world.says(person, "\n".join(participants))
         await world.presses_keys(person, "form-complete")
     return await world.presses(person, "Создать проект")
+
+
+async def add_milestone(world: World, project: str, text: str, due: str) -> str:
+    """Give the lead of a project a milestone as the organiser, and return its card."""
+    await open_project(world, users.ORGANISER, project)
+    await world.presses(users.ORGANISER, "Добавить веху")
+    await world.says(users.ORGANISER, text, due)
+    return await world.presses_keys(users.ORGANISER, "form-send-project_milestone")

@@ -8,8 +8,9 @@ from tests.support.samples.word import Heading, pdf_file, with_change, with_comm
 from tests.support.steps import documents
 from tests.support.steps.absentee import latest_vote, reach_deadline
 from tests.support.steps.bodies import create_body
-from tests.support.steps.cooperation import show_connectedness, state_link
+from tests.support.steps.cooperation import show_connectedness, start_link_survey, state_link
 from tests.support.steps.dossier import open_dossier
+from tests.support.steps.roadmap import HEAD, OFFICIAL, complete_milestone, open_milestone
 from tests.support.steps.voting import CONFIRM
 from tests.support.users import ORGANISER
 from tests.support.world import World
@@ -37,6 +38,7 @@ async def _open_and_vote(world: World, *labels: str) -> None:
 
 async def collect_links_and_projects(world: World) -> None:
     await _move_to(world, "2016-08-01 10:00")
+    await start_link_survey(world, "19.08.2016")
     accounts = {member.id: (member.person, member.short_name) for member in members()}
     await seed_links(world, accounts)
     figures = await show_connectedness(world)
@@ -44,10 +46,10 @@ async def collect_links_and_projects(world: World) -> None:
         assert expected in figures
     (supplier_id, supplier), (customer_id, customer) = accounts["org-06"], accounts["org-17"]
     await state_link(world, supplier_id, supplier, customer, "Рентген-аппараты")
-    await world.presses(customer_id, "Подтвердить")
+    await world.presses(customer_id, "Это неверно")
 
     await _move_to(world, "2016-08-15 11:00")
-    await seed_projects(world, accounts, year=2016)
+    await seed_projects(world, ORGANISER, accounts, year=2016)
 
 
 async def review_and_adopt_strategy(world: World) -> None:
@@ -67,29 +69,37 @@ async def review_and_adopt_strategy(world: World) -> None:
     )
     await documents.add_version(world, documents.strategy_file(fee=50))
     await world.app.file_fetcher.download_pending()
-    await documents.draft_adoption(world)
+    await _adopt(world, documents.STRATEGY_TITLE, "Проект программы")
+    assert "№ 5 от 10 октября 2016 г." in await open_milestone(world, HEAD, 8)
+
+
+async def _adopt(world: World, title: str, milestone: str) -> None:
+    await documents.draft_adoption(world, title)
+    await world.presses(ORGANISER, "Веха", milestone)
     await _open_and_vote(world, "За")
 
 
 async def adopt_founding_documents(world: World) -> None:
     charter = word_file(Heading("1. Общие положения"), f"{ASSOCIATION} объединяет участников.")
-    for title, extension, content in (
-        ("Устав ассоциации", ".docx", charter),
-        ("Соглашение участников", ".pdf", pdf_file()),
+    for title, extension, content, milestone in (
+        ("Устав ассоциации", ".docx", charter, "Устав и пакет"),
+        ("Соглашение участников", ".pdf", pdf_file(), "Соглашение об участии"),
     ):
         await documents.add_document(world, content, name=title + extension)
         await world.app.file_fetcher.download_pending()
-        await documents.draft_adoption(world, title)
-        await _open_and_vote(world, "За")
+        await _adopt(world, title, milestone)
+    await complete_milestone(world, HEAD, 11)
 
 
 async def elect_council_and_fill_in_profile(world: World) -> None:
     await _move_to(world, "2016-12-01 11:00")
+    await complete_milestone(world, HEAD, 12)
     await create_body(world, "Совет кластера")
     await world.presses(ORGANISER, "Избрать состав")
     await world.says(ORGANISER, "\n".join((*COUNCIL, "ООО «НейроШаг»")))
     await world.presses(ORGANISER, "Готово", "3", "Способ", "Тайно")
     await _open_and_vote(world, "Проголосовать", *COUNCIL, CONFIRM)
+    await complete_milestone(world, OFFICIAL, 13)
 
     assert "Не указаны тип и специализация" in await open_dossier(world)
     await world.presses(ORGANISER, "Сведения о кластере", "Промышленный")

@@ -29,8 +29,7 @@ async def fill_roadmap_template(world: World, *, day: str = "05.07.2016") -> str
     """Fill in the template as the organiser and return its review, which ends in «Составить»."""
     await world.says(users.ORGANISER, "/roadmap")
     await world.presses(users.ORGANISER, "Составить по образцу")
-    await world.says(users.ORGANISER, day)
-    return await world.presses(users.ORGANISER, *RESPONSIBLE_NAMES)
+    return await world.says(users.ORGANISER, day, *RESPONSIBLE_NAMES)
 
 
 async def create_roadmap(world: World) -> str:

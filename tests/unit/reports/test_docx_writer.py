@@ -131,7 +131,7 @@ def test_a_picture_fills_its_page_without_distortion(pixels: tuple[int, int], is
     png = BytesIO()
     Image.new("1", pixels).save(png, "PNG")
     document = build_and_parse(
-        TitlePage("Кластер", "ДОСЬЕ", ()), Picture(png.getvalue(), "", "График", is_landscape)
+        TitlePage("Кластер", "ДОСЬЕ", ()), Picture(png.getvalue(), "График", is_landscape)
     )
     [picture], page = document.inline_shapes, document.sections[-1]
     width = page.page_width - page.left_margin - page.right_margin
