@@ -60,7 +60,7 @@ class Contents:
     bodies: list[Body]
     """Dissolved ones too."""
     milestones: list[ActionItem]
-    """Those that were due or reached in the period, by due date."""
+    """The cluster's that were due or reached in the period. A project's are in its passport."""
     connectedness: Connectedness
     projects: list[Project]
     minutes: list[MinutesDocument]
@@ -110,7 +110,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     milestones = [
         each
         for each in store.action_items.list_milestones()
-        if each.published_on and (each.due in period or (each.done_on or each.due) in period)
+        if each.phase and (each.due in period or (each.done_on or each.due) in period)
     ]
     figures = connectedness.load(context)
     annexes = _minutes_annexes(context, minutes, translate)

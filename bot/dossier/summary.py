@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.assembly.decisions.wording import decision_number, decision_text
+from bot.assembly.minutes.document import MinutesDocument
 from bot.assembly.views import body_name
 from bot.base.chart import Chart
 from bot.cooperation import connectedness
@@ -25,7 +26,7 @@ from bot.reports.docx_model import (
     paragraph,
 )
 from bot.reports.layout import translated_table
-from bot.roadmap.views import assignee_on_paper, phase_text, progress_on_paper
+from bot.roadmap.views import assignee_on_paper, progress_on_paper
 from bot.ui.screen import Text, Value
 
 
@@ -157,11 +158,7 @@ class Summary:
         yield paragraph(self._t("progress", done=done, total=len(milestones)), keep_with_next=True)
         rows = (
             (
-                self._plain(
-                    each.text,
-                    phase_text(each) if each.project_id else None,
-                    each.result and self._t("result", result=each.result),
-                ),
+                self._plain(each.text, each.result and self._t("result", result=each.result)),
                 assignee_on_paper(each),
                 self._plain(each.due, progress_on_paper(each, today)),
             )
@@ -204,10 +201,7 @@ class Summary:
         rows = [
             (
                 each.content.day,
-                self._plain(
-                    each.content.body or Text("body-assembly"),
-                    self._t("absentee-vote") if each.content.is_remote else each.content.title,
-                ),
+                self._name_meeting(each),
                 self._t("turnout", count=each.content.voter_count, total=len(each.content.voters)),
                 self._t("minutes", number=str(each.edition.number), annex=annex),
             )
@@ -216,6 +210,13 @@ class Summary:
         table = self._table({"date": 25, "meeting": 33, "turnout": 15, "minutes": 21}, rows)
         has_gaps = table and self.contents.has_omitted_minutes
         return table + self._note(self._t("omitted-minutes")) if has_gaps else table
+
+    def _name_meeting(self, minutes: MinutesDocument) -> str:
+        """Return its body and its title, unless the title begins with the body."""
+        content = minutes.content
+        body = self._plain(content.body or Text("body-assembly"))
+        title = self._t("absentee-vote") if content.is_remote else content.title
+        return title if title.startswith(body) else self._plain(body, title)
 
     def _decisions(self) -> list[Block]:
         contents, rows = self.contents, []

@@ -15,7 +15,7 @@ from bot.ui.screen import ShortDate, Text, Value
 
 MAX_BARS = 14
 MAX_GRID_LINES = 6
-MAX_LEAD_IN = timedelta(days=120)
+MAX_LEAD_IN = timedelta(days=45)
 """How far the axis reaches back from the second milestone, so that one old date squeezes none."""
 
 
@@ -37,9 +37,10 @@ def _draw(
     first_day = max(min(starts.values()), max(dues[:2]) - MAX_LEAD_IN).replace(day=1)
     bars: list[Bar[Value]] = []
     for number, item in shown.items():
+        is_earlier = item.due < first_day
         note = Text.of(
-            "roadmap-chart-earlier" if item.due < first_day else "roadmap-chart-note",
-            due=ShortDate(item.due, "d MMM y"),
+            "roadmap-chart-earlier" if is_earlier else "roadmap-chart-note",
+            due=ShortDate(item.due, "d MMM y" if is_earlier else "d MMM"),
             status=progress_on_paper(item, today),
         )
         left, right = (max(day, first_day).toordinal() for day in (starts[number], item.due))

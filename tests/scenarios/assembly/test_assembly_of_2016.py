@@ -113,12 +113,11 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
         assert expected in dossier.text
     for figure in REFERENCE_FIGURES:
         assert figure in dossier.text
-    assert "Выполнено мероприятий: 13 из 17." in dossier.lines
+    assert "Выполнено мероприятий: 13 из 14." in dossier.lines
     assert not re.search("[0-9a-f]{16}|@|Рентген-аппараты", dossier.text)
     summary = docx.Document(BytesIO(dossier.summary))
-    *timelines, links = summary.inline_shapes
-    assert [each.width.mm > 230 for each in timelines] == [True, True]
-    assert links.height.mm > 190
+    gantt, links = summary.inline_shapes
+    assert min(gantt.width.mm, links.height.mm) > 190
     assert [each.page_width > each.page_height for each in summary.sections].count(True) == 1
 
     listed = dossier.lines[dossier.lines.index("9. Приложения") + 1 :]
@@ -131,6 +130,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     )
     assert all(texts.values())
     assert "составляет 50 тыс." in texts["07. Стратегия кластера.docx"]
+    assert any("Опытная партия керамических головок" in text for text in texts.values())
     assert "ООО «СтериУпак»" in texts["10. Матрица связанности.xlsx"]
     assert_docx_matches_reference(
         dossier.annexes["01. Протокол № 1 от 5 июля 2016 г. (Общее собрание).docx"]

@@ -38,10 +38,10 @@ async def download_dossier(world: World, account: int = ORGANISER) -> Archive:
 
 
 async def download_report(world: World, first: str = "", last: str = "") -> Archive:
-    """Leave a day empty to accept the default."""
+    """Leave a day empty to accept the default. `last` must not precede the default period."""
     await open_dossier(world)
     await world.presses(ORGANISER, "Годовой отчёт")
-    for label, day in (("Начало периода", first), ("Конец периода", last)):
+    for label, day in (("Конец периода", last), ("Начало периода", first)):
         if day:
             await world.presses(ORGANISER, label)
             await world.says(ORGANISER, day)
