@@ -160,7 +160,7 @@ class Summary:
             (
                 self._plain(each.text, each.result and self._t("result", result=each.result)),
                 assignee_on_paper(each),
-                self._plain(each.due, progress_on_paper(each, today)),
+                self._plain(each.due, progress_on_paper(each, today), each.done_on),
             )
             for each in milestones
         )

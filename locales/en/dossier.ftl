@@ -76,9 +76,9 @@ dossier-column-owner = Responsible
 dossier-column-due = Due date and status
 dossier-progress = Milestones reached: { $done } of { $total }.
 dossier-result = Expected result: { $result }
-dossier-gantt = Timeline of the road map{ $pages ->
+dossier-gantt = Planned dates of milestones{ $pages ->
     [1] {""}
-   *[other] , milestones { $first }–{ $last }
+   *[other] {" "}{ $first }–{ $last }
 }
 dossier-gantt-alt = A Gantt chart. The table of milestones has the same facts.
 

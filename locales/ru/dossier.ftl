@@ -76,9 +76,9 @@ dossier-column-owner = Ответственный
 dossier-column-due = Срок, состояние
 dossier-progress = Выполнено мероприятий: { $done } из { $total }.
 dossier-result = Ожидаемый результат: { $result }
-dossier-gantt = График дорожной карты{ $pages ->
+dossier-gantt = Плановые сроки мероприятий{ $pages ->
     [1] {""}
-   *[other] , мероприятия { $first }–{ $last }
+   *[other] {" "}{ $first }–{ $last }
 }
 dossier-gantt-alt = Диаграмма Ганта. Те же сведения есть в таблице мероприятий.
 

@@ -206,6 +206,7 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(c
     dossier = await download_dossier(cluster)
 
     assert f"1\nУстав\n{participant(2).short_name}\n1 декабря 2026 г.\nвыполнено" in dossier.text
+    assert "выполнено\n2 марта 2026 г." in dossier.text
     assert "2\nРеестр\nОрганизаторы\n1 марта 2027 г.\nзапланировано" in dossier.text
     assert "пропуска" not in dossier.text
     summary = docx.Document(BytesIO(dossier.summary))
