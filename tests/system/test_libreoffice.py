@@ -25,9 +25,17 @@ async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_pa
     assert "ООО «СтериУпак»" in texts["10. Матрица связанности"]
     title_page, *pages, _end = texts[Path(dossier.name).stem].split("\f")
     assert "ДОСЬЕ КЛАСТЕРА" in title_page
+    chart_pages = _list_pages_with_pictures(tmp_path / f"{Path(dossier.name).stem}.pdf")
+    assert len(chart_pages) == 2
     for number, page in enumerate(pages, 2):
         first_word, *content = page.split()
-        assert (first_word, bool(content)) == (str(number), True)
+        assert first_word == str(number)
+        assert content or number in chart_pages, "no page is empty"
+
+
+def _list_pages_with_pictures(pdf: Path) -> set[int]:
+    _header, _rule, *rows = _run(require_program("pdfimages"), "-list", pdf).splitlines()
+    return {int(row.split()[0]) for row in rows}
 
 
 def _convert_to_text(folder: Path, *files: Path) -> dict[str, str]:
