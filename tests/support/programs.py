@@ -11,6 +11,7 @@ DEBIAN_PACKAGES = {
     "chromium": "chromium",
     "nginx": "nginx-light",
     "soffice": "libreoffice-writer",
+    "pdfimages": "poppler-utils",
     "pdftotext": "poppler-utils",
     "promtool": "prometheus",
 }
