@@ -22,6 +22,7 @@ from bot.admin.erasure_log import read_erased_refs
 from bot.admin.organiser_link import make_organiser_link
 from bot.admin.restore import restore_backup
 from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
+from bot.app.registry import ALL_FEATURES
 from bot.base.version import VERSION
 from bot.config.clusters import find_cluster, read_clusters
 from bot.config.data_dir import exclusive_lock
@@ -52,16 +53,6 @@ RESTORED_TEMPLATE = (
 NEW_SERVER_ADVICE = (
     '\nOn a new server, DATA_DIR must have the old file "erased", or people who were erased after '
     "the backup are back. If it is missing, copy it and restore again."
-)
-
-RESPONSE_TABLES = ("replies", "votes", "decisions")
-EXPORT_TABLES = (
-    "participants",
-    "tasks",
-    "roadmap",
-    "links",
-    "projects",
-    *RESPONSE_TABLES,
 )
 
 json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON.")
@@ -223,7 +214,7 @@ def organiser(*, as_json: bool) -> int:
 
 
 @veche.command("export")
-@click.argument("table", type=click.Choice([*EXPORT_TABLES, "dossier"]))
+@click.argument("table", type=click.Choice([*ALL_FEATURES.exports, "dossier"]))
 @click.argument("file", type=click.Path(path_type=Path, dir_okay=False))
 @json_option
 def export(*, table: str, file: Path, as_json: bool) -> int:

@@ -8,7 +8,7 @@ import pytest
 
 from bot.admin.exports import export_table
 from bot.app.registry import ALL_FEATURES
-from bot.cli.main import EXPORT_TABLES, main
+from bot.cli.main import main
 from bot.config.errors import FatalError
 from tests.support import users
 from tests.support.steps.people import admit_organisation, register_organisers
@@ -36,5 +36,6 @@ def test_unknown_table_is_a_usage_error() -> None:
     assert main(["export", "everything", "out.csv"]) == 2
 
 
-def test_command_line_offers_every_export() -> None:
-    assert set(ALL_FEATURES.exports) == {*EXPORT_TABLES}
+def test_command_line_offers_every_export(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["export", "--help"]) == 0
+    assert "|".join(ALL_FEATURES.exports) in "".join(capsys.readouterr().out.split())
