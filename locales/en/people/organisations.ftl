@@ -153,6 +153,4 @@ cluster-role-authority = Public authority
 cluster-role-association = Industry association
 history = { $at }: { $what }.{ $why }{ $by }
 organisation-none = You do not represent this organisation. Your own organisation: /organisation.
-label-inn = INN
-label-phone = Phone
 activity-by-organiser = { $at }, organiser { $name }

@@ -153,6 +153,4 @@ cluster-role-authority = Орган власти
 cluster-role-association = Отраслевое объединение
 history = { $at }: { $what }.{ $why }{ $by }
 organisation-none = Эту организацию вы не представляете. Ваша организация: /organisation.
-label-inn = ИНН
-label-phone = Телефон
 activity-by-organiser = { $at }, организатор { $name }
