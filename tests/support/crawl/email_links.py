@@ -99,7 +99,7 @@ async def _check_refusals(world: World, samples: list[Callback]) -> None:
     attempts: list[tuple[Subject, InboundEvent]] = [
         *((meeting, Command(name)) for name in app.routes if isinstance(name, str)),
         *(
-            (meeting, FormPost(name, subject, 0, {}, {}, (), saves_only=False, message_id=1))
+            (meeting, FormPost(name, subject, 0, {}, {}, (), saves_only=False))
             for name in app.forms
             for subject in (0, 1)
         ),

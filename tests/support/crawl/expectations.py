@@ -152,6 +152,10 @@ _OWNED = {
     "meeting": _MY_MEETINGS,
     "ballot": f"SELECT id FROM ballots WHERE meeting_id IN ({_MY_MEETINGS}) UNION {_NEW_BALLOT}",
     "agenda_item": f"SELECT id FROM agenda_items WHERE meeting_id IN ({_MY_MEETINGS})",
+    "given_item": f"SELECT id FROM action_items_with_assignees WHERE meeting_id IN ({_MY_MEETINGS})",
+    "common_item": "SELECT id FROM action_items WHERE is_for_everybody = 1",
+    "inbox_answer": """SELECT id FROM inbox_answers
+        WHERE item_id IN (SELECT id FROM inbox_items WHERE person_id = :me)""",
     "attended_meeting": _ATTENDED,
     "attended_ballot": f"SELECT id FROM ballots WHERE meeting_id IN ({_ATTENDED})",
 }
@@ -233,6 +237,10 @@ _ROUTE_GRANTS = {
         for route in ("form link", "form link_edit", "form link_cancel", "RemoveRecord")
         for table in ("responses", "jobs")
     },
+    # Whoever ran a meeting may withdraw what it asked for.
+    ("form action_item_cancel", "responses"): [Grant(OFFICERS, "given_item", "subject_id")],
+    # Without one organisation's report, an item for everybody is open again.
+    ("RemoveRecord", "action_items"): [Grant(MEMBERS, "common_item", "id")],
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
     # The first pressed vote fixes a ballot's words. Whose a secret vote is shows in `votes`.
     ("CastVote", "ballots"): [Grant(VOTERS)],
@@ -260,7 +268,8 @@ _ROUTE_GRANTS = {
     ("EraseMyData", "sessions"): [Grant(EVERYBODY)],  # a new one, in which to read the receipt
     ("EraseMyData", "listings"): [_SELF],
     ("EraseMyData", "meeting_guests"): [_SELF],
-    ("EraseMyData", "inbox_answers"): [Grant({Role.MAIN})],
+    ("EraseMyData", "inbox_answers"): [Grant(EVERYBODY, "inbox_answer", "id")],
+    ("EraseMyData", "changes"): [Grant(EVERYBODY, "inbox_answer", "subject_id")],
 }
 """(Route, table) -> further rights that hold on this route only."""
 
@@ -445,9 +454,9 @@ def _as_recipient(role: Role) -> Role:
 
 def _is_handed_over(secret: str, reader: Role, visit: Visit) -> bool:
     """Return whether somebody has just published the secret, or admitted its reader."""
-    steps = [step for step in (*visit.history, visit) if step.changes]
+    steps = [(v.role, v.confirmed_route or v.route) for v in (*visit.history, visit) if v.changes]
     return any(
-        (step.role in READERS[secret] and reader in _PUBLICATIONS.get((step.route, secret), ()))
-        or (reader in _ADMISSIONS.get(step.route, ()) and READERS[secret] >= INSIDERS)
-        for step in steps
+        (role in READERS[secret] and reader in _PUBLICATIONS.get((route, secret), ()))
+        or (reader in _ADMISSIONS.get(route, ()) and READERS[secret] >= INSIDERS)
+        for role, route in steps
     )
