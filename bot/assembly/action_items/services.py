@@ -21,11 +21,11 @@ _MAX_NAMED = 5
 
 def list_visible(request: Request, meeting: Meeting, agenda_item_id: int) -> list[ActionItem]:
     """Until the minutes are issued, only those who run the meeting see its action items."""
+    is_runner = runs_meeting(request, meeting)
     return [
         item
         for item in request.store.action_items.list_for_meeting(meeting.id)
-        if item.agenda_item_id == agenda_item_id
-        and (item.published_on or runs_meeting(request, meeting))
+        if item.agenda_item_id == agenda_item_id and (item.published_on or is_runner)
     ]
 
 
