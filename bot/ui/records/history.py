@@ -50,7 +50,6 @@ def history_screen(request: Request, subject: Subject) -> Screen:
         question = questions.get(change.field or "")
         return Row(title, [_describe_edit(question, change)] if question else [])
 
-    has_old_values = any(each.action is Action.EDITED and not each.is_erased for each in changes)
     erase = Button(Text("history-erase"), callbacks.EraseOldValues.of(subject)).as_destructive()
     back = Button(
         Text("form-back"), record_type.show(subject.id) if record else record_type.show_list
@@ -68,12 +67,16 @@ def history_screen(request: Request, subject: Subject) -> Screen:
         *_describe_recall(request, subject),
         Table(changes, to_row),
         buttons=[
-            erase if has_old_values and access.may_edit(request, subject) else None,
+            erase if _has_old_values(changes) and access.may_edit(request, subject) else None,
             back.as_back(),
         ],
         source=source,
         live=source if is_recalling else None,
     )
+
+
+def _has_old_values(changes: Sequence[Change]) -> bool:
+    return any(each.action is Action.EDITED and not each.is_erased for each in changes)
 
 
 def _describe_edit(question: Question, change: Change) -> Text:
@@ -169,7 +172,8 @@ def warn_of_erasure(_request: Request) -> Confirmation:
 
 def erase_old_values(request: Request, callback: callbacks.EraseOldValues) -> Screen:
     subject = callback.subject
-    request.store.changes.erase_values(subject)
-    copies.remove_corrections(request, subject)
-    request.audit(f"{subject.type} history erased", **{subject.type: subject.id})
+    if _has_old_values(request.store.changes.list_for(subject)):
+        request.store.changes.erase_values(subject)
+        copies.remove_corrections(request, subject)
+        request.audit(f"{subject.type} history erased", **{subject.type: subject.id})
     return history_screen(request, subject)
