@@ -86,11 +86,13 @@ _SECRETS = {
     "ForeignRow": {Role.SECOND_ORGANISER},
     # Links
     "AgreedLink": INSIDERS,
+    "DeclaredShare": STAFF | OWN_PEOPLE,
     "ProposedLink ContractNumber": STAFF | _LINK_SIDES,
 }
 READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in secrets.split()}
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
-READERS["%: 73"] = STAFF | OWN_PEOPLE  # the declared share
+_DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b")
+"""The field takes only a number, so this stands for the secret "DeclaredShare"."""
 
 PARTIES = {}
 """A field that names a matter between a few people -> who is not refused when they send it."""
@@ -152,7 +154,8 @@ _OWNED = {
     "meeting": _MY_MEETINGS,
     "ballot": f"SELECT id FROM ballots WHERE meeting_id IN ({_MY_MEETINGS}) UNION {_NEW_BALLOT}",
     "agenda_item": f"SELECT id FROM agenda_items WHERE meeting_id IN ({_MY_MEETINGS})",
-    "given_item": f"SELECT id FROM action_items_with_assignees WHERE meeting_id IN ({_MY_MEETINGS})",
+    "given_item": f"""SELECT id FROM action_items_with_assignees
+        WHERE meeting_id IN ({_MY_MEETINGS}) UNION SELECT max(id) + 1 FROM action_items""",
     "common_item": "SELECT id FROM action_items WHERE is_for_everybody = 1",
     "inbox_answer": """SELECT id FROM inbox_answers
         WHERE item_id IN (SELECT id FROM inbox_items WHERE person_id = :me)""",
@@ -237,8 +240,11 @@ _ROUTE_GRANTS = {
         for route in ("form link", "form link_edit", "form link_cancel", "RemoveRecord")
         for table in ("responses", "jobs")
     },
-    # Whoever ran a meeting may withdraw what it asked for.
-    ("form action_item_cancel", "responses"): [Grant(OFFICERS, "given_item", "subject_id")],
+    # Whoever runs a meeting asks for reports on its action items, and may stop asking.
+    **{
+        (f"form {name}", "responses"): [Grant(OFFICERS, "given_item", "subject_id")]
+        for name in ("minutes_issue", "action_items", "meeting_action_item", "action_item_cancel")
+    },
     # Without one organisation's report, an item for everybody is open again.
     ("RemoveRecord", "action_items"): [Grant(MEMBERS, "common_item", "id")],
     ("AnswerPoll", "jobs"): [Grant(INFORMED)],  # even the same answer refreshes the notices
@@ -394,6 +400,7 @@ class Checker:
 
     def _find_secrets(self, text: str) -> set[str]:
         names = [name for reference, name in self._file_names.items() if reference in text]
+        text = _DECLARED_SHARE.sub("DeclaredShare", text)
         folded = f"{text} {names}".replace("\N{WORD JOINER}", "").lower()
         return {secret for secret in READERS if secret.lower() in folded}
 

@@ -37,6 +37,7 @@ from tests.support.crawl.roles import (
     OBSERVING,
     ORGANISATIONS,
     OWN,
+    THIRD,
     UNREPRESENTED,
     Role,
 )
@@ -118,8 +119,13 @@ _ANSWERS_BY_QUESTION = {
     "paper_totals": "2 0 0",
 }
 
-NEEDED_ANSWERS = {"listing_name": "Иван Новиков, инженер, new@example.org"}
-"""Question -> the answer, for a question that offers "Skip" though its form needs the answer."""
+NEEDED_ANSWERS = {
+    "listing_name": "Иван Новиков, инженер, new@example.org",
+    "inbox_text": "Вопрос",
+    "comment_text": "Замечание",
+    "link_customer": users.participant(THIRD + 1).short_name,
+}
+"""Question -> the answer, where the form would refuse "Skip" or the first option."""
 
 
 class CallbackGenerator:

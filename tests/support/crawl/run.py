@@ -53,7 +53,8 @@ async def assert_crawl_finds_nothing(folder: Path, channel: Channel, *, is_impor
             sizes.record(visit)
             changed_tables.update(change.table for change in visit.changes)
             is_form = visit.route.startswith("form ")
-            is_submitted = any(change.table != "drafts" for change in visit.changes)
+            has_file = bool(visit.reply and visit.reply.file)
+            is_submitted = has_file or any(change.table != "drafts" for change in visit.changes)
             is_accepted = visit.is_accepted if channel == "chat" else is_form
             if is_accepted and (is_submitted or not is_form):
                 accepted.add(visit.route)

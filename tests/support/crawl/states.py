@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.assembly import callbacks as assembly
 from bot.documents import callbacks as documents
-from bot.documents.models import Conclusion
+from bot.documents.models import BALLOT_SUBJECT, Conclusion
 from bot.home import callbacks as home
 from bot.people import callbacks as people
 from bot.ui.callbacks import Callback
@@ -99,6 +99,14 @@ STATES = (
         sql=f"""UPDATE seats SET is_present = 0
             WHERE meeting_id = {RUNNING} AND organisation_id = {NEIGHBOUR}""",
     ),
+    *(
+        State(
+            [assembly.ShowBallotSubject(PREPARED_BALLOTS[0])],
+            sql=f"""UPDATE ballots SET subject_kind = '{BALLOT_SUBJECT}', subject_id = {version_id}
+                WHERE id = {PREPARED_BALLOTS[0]}""",
+        )
+        for version_id in (1, 3)  # a private draft, and a version in review
+    ),
     State([assembly.SignMinutes], [Role.CHAIR, assembly.ShowMinutes(ISSUED)]),
     State(
         [assembly.SignMinutes],
@@ -118,7 +126,7 @@ STATES = (
     # Documents
     State([documents.AnswerComment(1, 0, Conclusion.ACCEPTED)]),
     State([documents.ExplainAnswer(1, 0, Conclusion.REJECTED)]),
-    # Road map, messages and forms
+    # Messages and forms
     State(
         [forms.PickOption, forms.ShowOptions],
         [EditRecord(SENT_NEWS, "announcement"), Press("Организации")],
