@@ -118,5 +118,5 @@ def rewind(
     if (paste.draft.form, paste.draft.subject) != (draft.form, draft.subject):
         return event, draft
     draft = replace(paste.draft, version=draft.version + 1)
-    request.store.drafts.save_as_open(request.actor.id, draft, request.now)
+    request.store.drafts.save(request.actor.id, draft, request.now, is_open=True)
     return replace(event, text=paste.text, html=paste.html), draft
