@@ -13,9 +13,8 @@ from html import unescape
 from pathlib import Path
 from urllib.parse import unquote
 
-from bot.roadmap.planning.rules import TEMPLATE, template_due_date
-
 from bot.base.address import telegram_address
+from bot.roadmap.rules import TEMPLATE, template_due_date
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.activities import plan_dates
@@ -77,7 +76,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
         drafts = await world.rows("SELECT COUNT(*) FROM drafts")
         assert await world.rows("SELECT COUNT(*) FROM project_participants") == [(30,)]
         assert await world.rows("SELECT COUNT(budget) FROM projects") == [(8,)]
-        [(poll_due,)] = await world.rows("SELECT due FROM milestones WHERE code = 'm05'")
+        [(poll_due,)] = await world.rows("SELECT due FROM action_items WHERE code = 'm05'")
         [(poll_ends,)] = await world.rows(
             "SELECT ends_at FROM meetings WHERE is_remote = 1 AND closed_at IS NULL"
         )
@@ -86,6 +85,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
             "SELECT COUNT(*), SUM(is_active) FROM links WHERE state = 'confirmed'"
         )
         shares = await world.rows("SELECT COUNT(cluster_share) FROM organisations")
+        milestones = await world.app.database.read(lambda s: s.action_items.list_milestones())
 
     status_by_inn = {p.inn: p.status for p in demo.load_participants()}
     assert {inn for (inn,) in members} == {i for i, s in status_by_inn.items() if s == "confirmed"}
@@ -105,7 +105,8 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     }
     overdue_title, _result = load_content(Language.RU).overdue_milestone
     texts = [message["text"] for message in world.messages(2001)]
-    assert overdue_title in texts[-1], "the assignee has a reminder"
+    overdue = [m.text for m in milestones if m.phase and m.stage(START_TIME.date()) == "overdue"]
+    assert overdue == [overdue_title]
     [poll] = [text for text in texts if load_content(Language.RU).date_poll in text]
     assert poll.count("кворум будет") == 1
     expected = dict.fromkeys(demo.ORGANISERS, len(pending))

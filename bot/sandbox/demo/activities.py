@@ -2,12 +2,18 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot.base.work_calendar import WorkCalendar
+from bot.roadmap import services as roadmap
+from bot.roadmap.forms import ASSEMBLY_DATE
+from bot.roadmap.models import ActionItem, Phase
+from bot.roadmap.rules import TemplateRole
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import ChatDriver
+from bot.ui.request import Request
 
 SINCE_FIRST_ASSEMBLY = timedelta(days=18)
 SINCE_PREPARATION = timedelta(days=4)
@@ -42,6 +48,30 @@ def plan_dates(today: date, calendar: WorkCalendar) -> DemoDates:
         ballot_end=ballot_end,
         second_assembly=calendar.add_working_days(ballot_end, 2),
     )
+
+
+def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates) -> None:
+    """Apply the template, dated from the first assembly, and close its past milestones.
+
+    `owner_names` are the organisations for the template's roles. One extra milestone is overdue
+    when seeding ends.
+    """
+    ids = {each.name: each.id for each in request.store.organisations.list_all()}
+    roles = zip(TemplateRole, owner_names, strict=True)
+    answers = {f"template_{role}": str(ids[name]) for role, name in roles}
+    roadmap.apply_template(request, answers | {ASSEMBLY_DATE: dates.first_assembly.isoformat()})
+    for item in request.store.action_items.list_milestones():
+        if item.is_backdated:
+            roadmap.close(request, item)
+    text, result = load_content(request.language).overdue_milestone
+    extra = ActionItem(
+        text=text,
+        result=result,
+        due=dates.preparation,
+        phase=Phase.STRATEGY,
+        organisation_id=ids[owner_names[0]],
+    )
+    roadmap.create(request, extra)
 
 
 async def seed_announcement(driver: ChatDriver, organiser_id: int) -> None:

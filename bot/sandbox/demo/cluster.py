@@ -164,14 +164,18 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     clock.offset = offset
 
 
-def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:
-    """Add the participants as the first organiser. Most people have both Telegram and email."""
+def _as_organiser(driver: ChatDriver, store: Store) -> Request:
     address, app = telegram_address(ORGANISERS[0]), driver.app.context
     facts = store.people.find_role_facts(address)
     if facts is None:
         raise LookupError(address)
     actor, now = load_actor(address, facts), driver.telegram.now()
-    request = Request(now, store, app, actor, driver.language, Sender(address, ""))
+    return Request(now, store, app, actor, driver.language, Sender(address, ""))
+
+
+def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:
+    """Add the participants as the first organiser. Most people have both Telegram and email."""
+    request, now = _as_organiser(driver, store), driver.telegram.now()
     for participant in listed:
         status = OrganisationStatus.VOTES if participant.voting else OrganisationStatus.OBSERVES
         organisation_id = add_organisation(request, participant.details, status)
@@ -200,13 +204,15 @@ async def _seed_activities(
     clock: SandboxClock,
     dates: activities.DemoDates,
 ) -> None:
-    first_organiser_id = ORGANISERS[0]
+    organiser_id = ORGANISERS[1]  # flood control would stop the first, who ran the meetings
     today = clock.now().astimezone(driver.app.context.zone)
     user_ids = [participant.person for participant in confirmed]
     owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]
-    members = {p.id: (p.person, p.short_name) for p in confirmed}
-    await seed_strategy(driver, first_organiser_id, user_ids[1:], today=today.date())
-    await activities.seed_announcement(driver, first_organiser_id)
+    await driver.app.database.transaction(
+        lambda store: activities.seed_roadmap(_as_organiser(driver, store), owners, dates)
+    )
+    await seed_strategy(driver, organiser_id, user_ids[1:], today=today.date())
+    await activities.seed_announcement(driver, organiser_id)
     await driver.settle()
     await activities.seed_inbox(driver, confirmed[3].person)
 
