@@ -30,9 +30,9 @@ class ActionItemRepository(Repository):
     def get(self, item_id: int) -> ActionItem:
         return self._sql.get("find_action_item", ActionItem, "button-expired", id=item_id)
 
-    def find_by_code(self, code: str) -> ActionItem | None:
-        """Return the open milestone that was made from this entry of the template."""
-        return next((item for item in self.list_open() if item.code == code), None)
+    def find_id_by_code(self, code: str) -> int | None:
+        """Return the id of the open milestone that was made from this entry of the template."""
+        return next((item.id for item in self.list_open() if item.code == code), None)
 
     def list_for_meeting(self, meeting_id: int) -> list[ActionItem]:
         """Return those not cancelled, in the order of the agenda."""

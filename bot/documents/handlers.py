@@ -18,6 +18,7 @@ from bot.documents.services import documents
 from bot.documents.word.rules import Readability
 from bot.home.views import menu_button
 from bot.people.reachability import unreachable_lines
+from bot.roadmap.rules import find_document_code
 from bot.ui.confirmation import Confirmation
 from bot.ui.feature import BallotSubject, Feature, merge_features
 from bot.ui.forms.engine import HIDDEN_KEY, Answers
@@ -313,12 +314,15 @@ def publish_version(request: Request, document_version: DocumentVersion) -> Scre
 
 @routes.button(callbacks.PutVersionToBallot, permission=Permission.MANAGE, refresh=show_version)
 def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen:
-    """Open the form of a ballot on this exact version."""
-    question = services.ballot_question(request, document_version)
-    return propose(
-        request,
-        Ballot(question=question, subject_kind=BALLOT_SUBJECT, subject_id=document_version.id),
+    """Open the form of a ballot on this exact version, with the milestone that asks for it."""
+    code = find_document_code(document_version.title)
+    ballot = Ballot(
+        question=services.ballot_question(request, document_version),
+        subject_kind=BALLOT_SUBJECT,
+        subject_id=document_version.id,
+        milestone_id=request.store.action_items.find_id_by_code(code) if code else None,
     )
+    return propose(request, ballot)
 
 
 def show_ballot_version(request: Request, ballot: Ballot) -> Screen:

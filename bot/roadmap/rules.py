@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
@@ -13,6 +14,12 @@ from bot.roadmap.models import ActionItem, Phase, Stage
 
 DEFAULT_DURATION = timedelta(days=14)
 LEGAL_FORM_CODE = "m05"
+_CODES_BY_DOCUMENT_TITLE = {
+    r"(проект )?устава?\b|(draft )?charter\b": "m09",
+    r"(проект )?соглашени[ея] (об участии|участников)|(cluster )?participation agreement": "m10",
+    r"(проект )?(программ|стратеги)\w .*(развития|кластера)": "m13",
+    r"(cluster )?development (programme|strategy)": "m13",
+}
 
 
 class TemplateRole(StrEnum):
@@ -60,6 +67,12 @@ def template_due_date(entry: TemplateEntry, assembly_date: date, calendar: WorkC
     if day > assembly_date:
         return calendar.working_day_on_or_after(day)
     return calendar.working_day_on_or_before(day)
+
+
+def find_document_code(title: str) -> str | None:
+    """Return the entry of the template that asks for a document whose title starts like this."""
+    patterns = _CODES_BY_DOCUMENT_TITLE.items()
+    return next((code for start, code in patterns if re.match(start, title.casefold())), None)
 
 
 def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:

@@ -27,7 +27,8 @@ def deadline(context: Context, item: ActionItem) -> datetime:
 def _save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionItem:
     """Store an item, await the reports that it now needs, and have the change told."""
     repository = context.store.action_items
-    repository.update(replace(item, changed_by=context.actor_id or None))
+    author_id = None if item.decision_id else context.actor_id  # whoever signed it is told too
+    repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     if item.is_open and not item.is_backdated:
         responses.ask(context, item, news.list_owner_ids(context, item), deadline(context, item))

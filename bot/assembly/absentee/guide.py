@@ -64,12 +64,11 @@ def propose_legal_forms(request: Request) -> Screen:
     translate = request.app.in_default_language
     options = tuple(Option(key, translate(Text(f"guide-option-{key}"))) for key in LEGAL_FORM_KEYS)
     question = translate(Text("guide-question"))
-    milestone = request.store.action_items.find_by_code(LEGAL_FORM_CODE)
     ballot = Ballot(
         question=question,
         kind=BallotKind.CHOICE,
         options=options,
-        milestone_id=milestone.id if milestone else None,
+        milestone_id=request.store.action_items.find_id_by_code(LEGAL_FORM_CODE),
     )
     return propose(request, ballot)
 
