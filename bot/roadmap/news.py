@@ -26,7 +26,7 @@ JOB = "tell of action items"
 MILESTONES, OTHER_ITEMS = "milestones", "other items"
 """The keys of the job."""
 
-NEWS = MessageKind("roadmap news", is_bulk=True)
+NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
 ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""

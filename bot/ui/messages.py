@@ -29,6 +29,8 @@ class MessageKind:
     """
     is_bulk: bool = False
     """Whether such messages let all others go first."""
+    keeps_old_values: bool = False
+    """Whether it may quote what was edited since, and so is recalled when old values are erased."""
 
     def __post_init__(self) -> None:
         if self.DECLARED.setdefault(self.name, self) is not self:

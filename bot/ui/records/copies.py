@@ -36,6 +36,7 @@ CHANGED = MessageKind(
     "notice changed",
     before_send=lambda context, _person_id, subject: not is_cancelled(context, subject),
     is_bulk=True,
+    keeps_old_values=True,
 )
 RECALLED = MessageKind("notice recalled", is_bulk=True)
 
@@ -273,9 +274,10 @@ def _can_edit(old_body: str, new_body: str) -> bool:
 
 
 def remove_corrections(context: Context, subject: Subject) -> None:
-    """Take back the "was / now" messages about a record, which quote its earlier values."""
+    """Take back the messages that quote a record's earlier values, such as "was / now"."""
+    kinds = {name for name, kind in MessageKind.DECLARED.items() if kind.keeps_old_values}
     copies = context.store.copies.list_current(subject)
-    corrections = [copy for copy in copies if copy.kind == CHANGED.name and copy.state != "sending"]
+    corrections = [copy for copy in copies if copy.kind in kinds and copy.state != "sending"]
     _remove(context, subject, corrections, Text("record-placeholder"))
 
 
