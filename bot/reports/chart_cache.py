@@ -67,12 +67,10 @@ class ChartCache:
                 del self._drawings[next(iter(self._drawings))]
         return drawing
 
-    async def png_for_page(self, content_hash: str, *, is_wide: bool = False) -> bytes | None:
-        """Return the PNG of a recently requested chart, or None. A wide one is drawn on demand."""
+    async def png_for_page(self, content_hash: str) -> bytes | None:
+        """Return the PNG of a recently requested chart, or None."""
         with self._lock:
             drawing = self._drawings.get(content_hash)
-        if drawing and is_wide:
-            drawing = self.request(drawing.chart.as_wide())
         return await drawing.wait(HANG_TIMEOUT_SECONDS) if drawing else None
 
     async def png_for_message(self, chart: Chart[str]) -> bytes | None:

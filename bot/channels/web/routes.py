@@ -199,8 +199,7 @@ class WebRoutes:
         viewer = await self.pages.read_as(visitor, basic_viewer)
         token, headers = request.path_params["signed"], SECURITY_HEADERS
         content_hash = self.sessions.auth.verify_file_token(visitor, viewer.access, token)
-        load = partial(chart_cache.charts.png_for_page, is_wide="wide" in request.query_params)
-        if content_hash and (png := await load(content_hash)):
+        if content_hash and (png := await chart_cache.charts.png_for_page(content_hash)):
             return Response(png, media_type="image/png", headers=headers)
         return Response(status_code=HTTPStatus.NOT_FOUND, headers=headers)
 
