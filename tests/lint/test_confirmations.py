@@ -26,7 +26,6 @@ IRREVERSIBLE_FORMS = {
     "application_participant": "list an applicant for an existing organisation",
     "application_refusal": "refuse an application",
     "known_organiser": "give somebody the rights of an organiser",
-    "milestone_cancel": "cancel a milestone",
     "minutes_issue": "number, freeze and send minutes",
     "minutes_scan": "publish a signed paper, which makes results final",
     "minutes_typo": "reissue minutes",

@@ -12,16 +12,17 @@ from tests.support import users
 from tests.support.bot_process import ProcessHarness, WorldTemplate, process_harness
 from tests.support.steps import absentee, announcements, meetings
 from tests.support.steps.people import as_organiser
+from tests.support.steps.roadmap import add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World, make_settings
 
 ORGANISER = users.ORGANISER
 ORGANISERS = (users.ORGANISER, users.SECOND_ORGANISER)
 ADOPTED_NOTICE, RUN_OFF_NOTICE = "Итог голосования № 1", "Итог голосования № 2"
-ANNOUNCEMENT_NOTICE, MEETING_REMINDER, MILESTONE_REMINDER = (
+ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
     "Объявление № 1",
     f"Напоминание: {meetings.TITLE}",
-    "Сегодня, 4 марта 2026 г.",
+    "Напоминание: Каталог",
 )
 CHOICE_FIELDS = {"Вид": "Выбор варианта", "Варианты": "Бердск\nКольцово\nОмск"}
 
@@ -30,7 +31,7 @@ async def prepare_noon_jobs(folder: Path, *numbers: int) -> WorldTemplate:
     """Build a cluster of these demo organisations, two days before the jobs are due.
 
     At noon two ballots close (one is adopted, one needs a run-off), an announcement goes out, and
-    reminders are due for a meeting and for a milestone of the first organisation. The number of
+    reminders are due for a meeting and for an action item of the first organisation. The number of
     organisations must be even.
     """
     world = await World.open(make_settings(folder))
@@ -40,7 +41,7 @@ async def prepare_noon_jobs(folder: Path, *numbers: int) -> WorldTemplate:
         )
     await add_voters(world, *numbers)
     await _schedule_meeting(world, *numbers)
-    await _add_milestone(world, numbers[0])
+    await add_item(world, "Каталог", users.participant(numbers[0]).short_name, "04.03.2026")
     await _open_ballots_and_vote(world, *numbers)
     await schedule_announcement(world, "4 марта 12:00")
     await world.app.close()
@@ -73,7 +74,7 @@ def expected_notices(numbers: tuple[int, ...]) -> list[tuple[int, str]]:
         for person in people
         for fragment in (ANNOUNCEMENT_NOTICE, MEETING_REMINDER)
     ]
-    return [*results, *to_all, (people[0], MILESTONE_REMINDER)]
+    return [*results, *to_all, (people[0], ACTION_ITEM_REMINDER)]
 
 
 def delivered_copies(harness: ProcessHarness, person: int, fragment: str) -> list[str]:
@@ -88,7 +89,7 @@ def delivered_copies(harness: ProcessHarness, person: int, fragment: str) -> lis
 
 def notice_states(harness: ProcessHarness) -> list[str]:
     """Return the delivery state of each noon notice queued so far."""
-    kinds = "'absentee result', 'meeting reminder', 'milestone reminder'"
+    kinds = "'absentee result', 'meeting reminder', 'reminder'"
     rows = harness.rows(
         f"SELECT state FROM outbox WHERE kind IN ({kinds}) OR subject_type = 'announcement'"
     )
@@ -111,13 +112,6 @@ async def _schedule_meeting(world: World, *numbers: int) -> None:
     await meetings.call_meeting(world, when="4 марта 14:00")
     for person in representative_accounts(numbers):
         await world.presses(person, "Буду онлайн")
-
-
-async def _add_milestone(world: World, number: int) -> None:
-    await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "Новая веха", users.participant(number).short_name)
-    await world.says(ORGANISER, "Каталог", "Инициирование", "04.03.2026", "Каталог участников")
-    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
 
 
 async def _open_ballots_and_vote(world: World, *numbers: int) -> None:

@@ -5,13 +5,16 @@ from __future__ import annotations
 import pytest
 
 from bot.assembly import callbacks
-from bot.assembly.action_items import services
+from bot.roadmap import news, services
+from bot.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
 from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
 from bot.ui.request import Request
 from tests.support.steps.assembly import add_body, add_meeting
 from tests.support.steps.minutes import issue_minutes
 from tests.support.steps.people import as_organiser, download_personal_data
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import open_item, send_report
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.world import World
@@ -46,7 +49,8 @@ async def publish(world: World, meeting_id: int = 1) -> list[str]:
 
     def work(request: Request) -> list[str]:
         translate = request.app.renderer.translator.to_plain_text
-        paragraphs = services.publish(request, meeting_id)
+        services.publish(request, meeting_id)
+        paragraphs = news.take_for_minutes(request, meeting_id)
         return [translate(paragraphs[id_], Language.RU) for id_ in sorted(paragraphs)]
 
     return await as_organiser(world, work)
@@ -59,30 +63,32 @@ def texts(world: World, account: int) -> str:
 async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: World) -> None:
     assert "Поручения записаны: 2" in await paste(cluster, LINES)
     assert "справку" not in await cluster.says(HEAD, "/desk")
-    assert "справку" not in await press(cluster, HEAD, callbacks.ShowActionItems(1))
-    assert "справку" not in await press(cluster, HEAD, callbacks.ShowActionItem(1))
+    assert "справку" not in await press(cluster, HEAD, ShowActionItems(1))
+    assert "справку" not in await press(cluster, HEAD, ShowActionItem(1))
 
     for_head, for_other = await publish(cluster)
-    assert "Вашей организации дано поручений: 2" in for_head
+    assert "Вам даны поручения" in for_head
     assert "прислать данные" in for_other
     assert "справку" not in for_other
     assert await publish(cluster) == [for_head, for_other]  # for a reissue
 
-    await cluster.says(HEAD, "/desk")
-    await cluster.presses(HEAD, "1. Открыть поручение", "Выполнено")
+    assert "справку" in await cluster.says(HEAD, "/desk")
+    await open_item(cluster, HEAD, "подготовить справку")
+    await send_report(cluster, HEAD)
+    await wait(cluster, minutes=10)
     assert "Поручение выполнено" in cluster.screen(SECOND_ORGANISER)
-    await cluster.presses(SECOND_ORGANISER, "Открыть поручение", "Вернуть в работу")
+    await cluster.presses(SECOND_ORGANISER, "Открыть", "Вернуть в работу")
+    await wait(cluster, minutes=10)
     assert "Поручение возвращено в работу" in cluster.screen(HEAD)
 
 
-async def test_an_item_for_a_person_is_not_their_colleagues(cluster: World) -> None:
+async def test_only_the_person_is_told_of_their_item(cluster: World) -> None:
     await add_representative(cluster, 2, COLLEAGUE)
     receipt = await paste(cluster, "Заречному до 20 марта подготовить устав")
-    assert "устав · Борис Заречный (ООО «Обь-Имплант») · 20 марта" in receipt
+    assert "устав · 20 марта 2026 г. · в плане · Борис Заречный (ООО «Обь-Имплант»)" in receipt
     [paragraph] = await publish(cluster)
     assert "Вам дано поручение" in paragraph
     assert "подготовить устав" in await cluster.says(HEAD, "/desk")
-    assert "подготовить устав" not in await cluster.says(COLLEAGUE, "/desk")
     assert "Поручения" in await download_personal_data(cluster, HEAD)
 
 
@@ -90,11 +96,13 @@ async def test_an_organiser_without_an_organisation_can_be_an_assignee(cluster: 
     await paste(cluster, "Кластерову до 20 марта разослать протокол")
     await publish(cluster)
     assert "разослать протокол" in await cluster.says(SECOND_ORGANISER, "/desk")
-    await cluster.presses(SECOND_ORGANISER, "Открыть поручение", "Выполнено")
+    assert "разослать протокол" not in await cluster.says(ORGANISER, "/desk")
+    await open_item(cluster, SECOND_ORGANISER, "разослать протокол")
+    await cluster.presses(SECOND_ORGANISER, "Отметить выполнение")
     await cluster.says(SECOND_ORGANISER, "/forget")
     await cluster.presses(SECOND_ORGANISER, "Да, стереть")
-    shown = await press(cluster, ORGANISER, callbacks.ShowActionItems(1))
-    assert "(выполнено) · Организатор ·" in shown
+    shown = await press(cluster, ORGANISER, ShowActionItems(1))
+    assert "выполнено · Организаторы" in shown
 
 
 async def test_everybody_means_the_members_of_the_meetings_body(cluster: World) -> None:
@@ -125,29 +133,19 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
     before = len(cluster.messages(HEAD))
     assert "получат сообщения" in await paste(cluster, LINES)
     assert len(cluster.messages(HEAD)) == before + 1
-    assert "дано поручений: 2" in cluster.screen(HEAD)
-    await cluster.presses(ORGANISER, "подготовить справку", "Сделать вехой")
-    assert "Этап" in cluster.screen(ORGANISER)
+    assert "Вам даны поручения" in cluster.screen(HEAD)
+    await cluster.presses(ORGANISER, "подготовить справку", "Изменить", "Этап", "Инициирование")
+    await cluster.presses(ORGANISER, "Сохранить")
+    assert "Выполнено вех: 0 из 1" in await cluster.says(OTHER, "/roadmap")
 
 
 async def test_others_cannot_assign_or_complete_items(cluster: World) -> None:
     await paste(cluster, f"{participant(2).short_name} — справка — 20 марта")
     await publish(cluster)
-    await press(cluster, OTHER, callbacks.MarkActionItem(1, enabled=1))
-    assert "дано другой организации" in cluster.alert(OTHER)
-    for callback in (callbacks.NewActionItems(1), callbacks.ConvertActionItemToMilestone(1)):
+    for callback in (callbacks.NewActionItems(1), SetDone(1, 1, Place.CARD)):
         await press(cluster, OTHER, callback)
         assert "устарела" in cluster.alert(OTHER)
     assert await cluster.rows("SELECT state FROM action_items") == [("open",)]
-
-
-async def test_the_weekly_digest_lists_all_tasks_in_one_message(cluster: World) -> None:
-    await paste(cluster, LINES)
-    await publish(cluster)
-    cluster.clock.current_time = cluster.clock.current_time.replace(day=23, hour=3, minute=0)
-    await cluster.settle()
-    assert "подготовить справку о формах\nСрок прошёл" in cluster.screen(HEAD)
-    assert "прислать данные о поставках" in cluster.screen(HEAD)
 
 
 async def test_cancelling_a_published_item_tells_the_assignees_why(cluster: World) -> None:
@@ -156,6 +154,7 @@ async def test_cancelling_a_published_item_tells_the_assignees_why(cluster: Worl
     await cluster.presses(ORGANISER, "прислать данные", "Отозвать")
     await cluster.says(ORGANISER, "Данные уже собраны")
     await cluster.presses(ORGANISER, "Да, отозвать")
+    await wait(cluster, minutes=10)
     for account in (HEAD, OTHER):
         assert "Поручение отменено" in texts(cluster, account)
         assert "Данные уже собраны" in texts(cluster, account)

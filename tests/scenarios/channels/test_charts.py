@@ -1,27 +1,26 @@
-"""Charts in chats, pages and the briefing, and messages whose chart fails."""
+"""Charts in chats and pages, and messages whose chart fails."""
 
 from __future__ import annotations
 
 import asyncio
 import re
-from io import BytesIO
 from threading import Event
 from unittest.mock import Mock
 
-import docx
 import pytest
 
 from bot.channels.telegram import chart_photos
 from bot.reports import chart_cache, render_process
 from bot.sandbox.demo.driver import button_label
 from bot.sandbox.telegram.faults import Fault
+from tests.support.steps.cooperation import state_link
 from tests.support.steps.roadmap import ASSEMBLY_TIME, HEAD, METHODIST, OFFICIAL, create_roadmap
 from tests.support.users import ORGANISER
 from tests.support.web_client import WebClient, WebSite, create_session_cookie
 from tests.support.world import World
 
 READERS = (HEAD, METHODIST, OFFICIAL)
-PROGRESS = "Выполнено: 3 из 14"
+PROGRESS = "Выполнено вех: 0 из 14"
 
 
 @pytest.fixture(autouse=True)
@@ -101,31 +100,15 @@ async def test_retried_message_does_not_repeat_its_photo(world: World, roadmap):
 async def test_roadmap_is_browsed_in_one_message_below_one_photo(world: World):
     world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
-    next_page = button_label(world, "page-later")
+    next_page = button_label(world, "page-later-arrow")
     before = len(world.messages(HEAD))
     await world.says(HEAD, "/menu")
-    await world.presses(HEAD, "Дорожная карта", next_page, "№ 14.", "Дорожная карта")
+    await world.presses(HEAD, "Дорожная карта", next_page, "Официальное оформление", "Назад")
     photo, roadmap = world.messages(HEAD)[before:]
     assert "photo" in photo
     assert PROGRESS in roadmap["text"]
     await world.presses(ORGANISER, next_page)  # under a permanent message
     assert len(photo_ids(world, ORGANISER)) == 1
-
-
-@pytest.mark.parametrize("can_draw", [True, False])
-async def test_briefing_has_the_timeline_also_as_text(world: World, draw: Mock, can_draw: bool):
-    if not can_draw:
-        draw.side_effect = render_process.RenderError
-    world.clock.current_time = ASSEMBLY_TIME
-    await create_roadmap(world)
-    await world.presses(ORGANISER, "Сводка для руководства")
-    file_id = world.messages(ORGANISER)[-1]["document"]["file_id"]
-    content = await world.app.telegram_sender.download_file(f"document:{file_id}")
-    document = docx.Document(BytesIO(content))
-    assert len(document.inline_shapes) == can_draw
-    assert document.tables[-1].cell(14, 1).text == "30 дек., план"
-    assert not any("←" in cell.text for cell in document.tables[-1].column_cells(1))
-    assert "Сроки вех" in [paragraph.text for paragraph in document.paragraphs]
 
 
 async def sign_in(world: World, account: int) -> WebClient:
@@ -134,23 +117,32 @@ async def sign_in(world: World, account: int) -> WebClient:
     return site.new_client(cookie=f"{cookie['name']}={cookie['value']}")
 
 
-async def test_page_does_not_wait_for_its_chart_which_only_its_viewer_gets(
-    world: World, draw: Mock, request
+async def test_page_has_its_timeline_even_if_nothing_can_be_drawn(
+    world: World, roadmap, draw: Mock
 ):
-    world.clock.current_time = ASSEMBLY_TIME
-    await create_roadmap(world)
-    world.clock.tick(days=1)
+    draw.side_effect = render_process.RenderError
+    viewer = await sign_in(world, HEAD)
+    assert f"{PROGRESS} Просрочено: 4" in await viewer.opens("/")
+    assert '<span class="badge bad">просрочено</span>' in viewer.html
+    assert "включение в реестр 30 дек., в плане" in await viewer.opens("/roadmap")
+    assert viewer.html.count('<line class="bar ') == 14
+    assert "/chart/" not in viewer.html
+    assert not draw.called
+
+
+async def test_page_does_not_wait_for_its_map_which_only_its_viewer_gets(
+    world: World, roadmap, draw: Mock, request
+):
+    await state_link(world, HEAD, "Обской", "ЦКР", "Испытания")
+    await world.presses(METHODIST, "Подтвердить")
     release = Event()
     request.addfinalizer(release.set)
     draw.side_effect = lambda _chart: release.wait() and b"png"
     viewer, other = await sign_in(world, HEAD), await sign_in(world, ORGANISER)
-    assert "Выполнено: 3 из 14 Просрочено: 1" in await viewer.opens("/")
-    assert '<span class="badge bad">просрочена</span>' in viewer.html
-    assert "№ 14." in await viewer.opens("/roadmap")
+    await viewer.opens("/cooperation")
+    await viewer.presses("Связанность кластера")
     [path] = re.findall(r'src="(/chart/[^"]+)" alt="[^"]+" width="720" height=', viewer.html)
     release.set()
     assert (await viewer.client.get(path)).content == b"png"
-    assert (await viewer.client.get(f"{path}?wide")).content == b"png"
-    assert draw.call_args.args[0].size[0] == 1440
     assert (await other.client.get(path)).status_code == 404
     assert (await viewer.site.new_client().client.get(path)).content != b"png"

@@ -190,6 +190,6 @@ async def test_refusals_name_sections_and_tell_too_late_from_missing(world: Worl
     organiser = await telegram_user_browser(world, users.ORGANISER)
     assert "Страница недоступна" in await organiser.opens("/meetings/1/projector", status=404)
     assert "Такой страницы нет" in await organiser.opens("/meetings/9/projector", status=404)
-    assert "Такой страницы нет" in await organiser.opens("/milestones/9", status=404)
+    assert "Такой страницы нет" in await organiser.opens("/action-items/9", status=404)
     assert '<a href="/c/roadmap">Дорожная карта</a>.' in organiser.html
     assert "создайте новое: Голосования." in await post(organiser, SendNow(vote.id))

@@ -120,23 +120,25 @@ async def test_ballot_from_creation_to_results(detector: RussianTextDetector) ->
     await assert_no_russian(detector, since)
 
 
+async def add_milestone(world: World, title: str, due: str) -> None:
+    await world.says(ORGANISER, "/roadmap")
+    await world.presses(ORGANISER, "New milestone")
+    owner = users.participant(MANUFACTURER).short_name
+    await world.says(ORGANISER, title, "An organisation", owner, due)
+    await world.presses(ORGANISER, "Initiation", "Add")
+
+
 async def test_milestone_from_planning_to_completion(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
-    maker = users.participant(MANUFACTURER).short_name
-    await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "New milestone", maker)
-    await world.says(ORGANISER, "Catalogue", "Initiation", "01.08.2026", "A catalogue")
-    await world.presses(ORGANISER, "Skip", "Skip", "Add milestone")
-    await world.presses(ANNA, "Milestone 1", "Start work", "Change due date")
-    await world.says(ANNA, "1 September 2026", "No paper")
-    await world.presses(ANNA, "Send")
-    await world.presses(ORGANISER, "Approve new date")
-    assert "1 September 2026" in world.screen(ANNA)
-    await world.presses(ANNA, "Milestone 1", "Mark as done")
+    await add_milestone(world, "Catalogue", "01.08.2026")
+    await world.says(ANNA, "/roadmap")
+    await world.presses(ANNA, "Catalogue", "Report as done")
     await world.says(ANNA, "Printed")
-    await world.presses(ANNA, "Skip", "Send")
-    await world.presses(ORGANISER, "Confirm")
-    assert "was completed on 2 March 2026" in world.screen(VERA)
+    await world.presses(ANNA, "Send the report")
+    await world.presses(ORGANISER, "Mark as done")
+    world.clock.tick(days=1)
+    await world.settle()
+    assert "Milestone reached" in world.screen(VERA)
     await assert_no_russian(detector, since)
 
 
@@ -186,13 +188,10 @@ async def test_ballot_and_milestone_reminders(detector: RussianTextDetector) -> 
     world, since = detector.world, message_counts(detector.world)
     await send_vote(world)
     for title, due in (("Catalogue", "4 March 2026"), ("Site", "6 March 2026")):
-        await world.says(ORGANISER, "/roadmap")
-        await world.presses(ORGANISER, "New milestone", users.participant(MANUFACTURER).short_name)
-        await world.says(ORGANISER, title, "Initiation", due, "An outcome")
-        await world.presses(ORGANISER, "Skip", "Skip", "Add milestone")
+        await add_milestone(world, title, due)
     world.clock.tick(days=2, hours=9)
     await world.settle()
-    world.clock.tick(days=5)
+    world.clock.tick(days=5, hours=15)
     await world.settle()
-    assert "Milestone reminders: 2" in str(world.messages(ANNA))
+    assert "Milestones overdue" in str(world.messages(VERA))
     await assert_no_russian(detector, since)

@@ -1,10 +1,9 @@
-"""Organisers' tasks: missing RSVPs and overdue milestones."""
+"""Organisers' tasks: missing RSVPs."""
 
 from __future__ import annotations
 
 from tests.support import users
 from tests.support.steps.meetings import TITLE, call_meeting
-from tests.support.steps.roadmap import ASSEMBLY_TIME, create_roadmap
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
 
@@ -24,14 +23,3 @@ async def test_missing_rsvps_become_a_task_before_the_meeting(world: World) -> N
     await world.settle()
     assert TITLE in await open_tasks(world)
     assert TITLE not in await open_tasks(world, VOTER_BASE + 2)
-
-
-async def test_overdue_milestones_link_to_their_list(world: World) -> None:
-    world.clock.current_time = ASSEMBLY_TIME
-    await create_roadmap(world)
-    assert "просрочен" not in await open_tasks(world)
-    world.clock.tick(days=45)
-    await world.settle()
-    tasks = await open_tasks(world)
-    assert "просрочены 2 вехи, самая ранняя — № " in tasks
-    assert "Просрочено: 2" in await world.presses(ORGANISER, "Просроченные: 2")

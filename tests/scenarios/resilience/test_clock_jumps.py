@@ -31,10 +31,9 @@ async def cluster(world: World) -> World:
     await absentee.send_vote(world, fields={"Срок": "6 марта 18:00"})
     await world.presses(ANNA, "За")
     for title, due in (("Каталог", "04.03.2026"), ("Сайт", "06.03.2026")):
-        await world.says(ORGANISER, "/roadmap")
-        await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
-        await world.says(ORGANISER, title, "Инициирование", due, "Итог")
-        await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
+        await roadmap.add_item(
+            world, title, users.participant(MANUFACTURER).short_name, due, "Инициирование"
+        )
     await schedule_announcement(world, "03.03.2026 10:00")
     return world
 
@@ -57,8 +56,6 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     news = "\n".join(_new_texts(restarted, ANNA, before))
     assert "Напоминание" not in news, "the deadline is past"
     assert meetings.TITLE not in news, "the meeting is past"
-    assert news.count("Чего ждут от вас") == 1, "it is a Monday"
-    assert news.count("веха № 2") == 1
     assert news.count(ANNOUNCEMENT_TEXT) == 1
 
     counts = _message_counts(restarted)
@@ -71,6 +68,8 @@ async def test_after_a_week_of_downtime_only_relevant_notices_are_sent_once(
     await wait(restarted_again, days=1)  # that Monday is a holiday
     [extension] = texts(restarted_again, VERA, "Голосование продлено")
     assert "11 марта" in extension
+    [overdue] = texts(restarted_again, VERA, "Сайт")
+    assert overdue.startswith("Вехи просрочены")
     await restarted_again.app.close()
 
 
@@ -124,7 +123,7 @@ async def test_open_form_continues_after_the_clock_is_set_back(cluster: World) -
     assert "Часы переведены" in preview
     await admit_organisation(cluster, users.participant(7), person=users.COLLEAGUE)
     assert users.participant(7).short_name in await cluster.says(users.COLLEAGUE, "/organisation")
-    assert "Каталог" in await roadmap.open_milestone(cluster, ANNA, 1)
+    assert "Каталог" in await roadmap.open_item(cluster, ANNA, "Каталог")
 
 
 @pytest.mark.parametrize("hours", [6, -6])

@@ -11,6 +11,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, agenda, assembly, meetings, minutes
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.records import texts, wait
+from tests.support.steps.roadmap import add_item, open_item
 from tests.support.world import World
 
 ORGANISER, SECOND_ORGANISER, ANNA, VERA = (
@@ -24,13 +25,11 @@ ORGANISER, SECOND_ORGANISER, ANNA, VERA = (
 @pytest.fixture
 @cached_step
 async def cluster(world: World) -> World:
-    """A cluster with two milestones assigned to Anna's organisation."""
+    """A cluster with a milestone of Anna's organisation."""
     await meetings.set_up_members(world)
-    for title in ("Каталог", "Сайт"):
-        await world.says(ORGANISER, "/roadmap")
-        await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
-        await world.says(ORGANISER, title, "Инициирование", "01.08.2026", "Итог")
-        await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
+    await add_item(
+        world, "Каталог", users.participant(MANUFACTURER).short_name, "01.08.2026", "Инициирование"
+    )
     return world
 
 
@@ -44,16 +43,9 @@ async def double_tap(world: World, label: str, *people: int) -> None:
 
 
 async def fill_in_report(world: World) -> None:
-    await world.says(ANNA, "/roadmap")
-    await world.presses(ANNA, "№ 1.", "Отметить выполнение")
+    await open_item(world, ANNA, "Каталог")
+    await world.presses(ANNA, "Сообщить о выполнении")
     await world.says(ANNA, "Издан")
-    await world.presses(ANNA, "Пропустить")
-
-
-async def fill_in_postponement(world: World) -> None:
-    await world.says(ANNA, "/roadmap")
-    await world.presses(ANNA, "№ 2.", "Перенести срок")
-    await world.says(ANNA, "01.09.2026", "Нет бумаги")
 
 
 async def count_journal_entries(world: World, name: str) -> int:
@@ -64,30 +56,19 @@ def count_messages(world: World, person: int, fragment: str) -> int:
     return len(texts(world, person, fragment))
 
 
-async def test_milestone_report_reaches_the_organisers_once(cluster: World) -> None:
+async def test_report_is_saved_once(cluster: World) -> None:
     await fill_in_report(cluster)
     await double_tap(cluster, "Отправить", ANNA)
-    assert await count_journal_entries(cluster, "milestone reported done") == 1
-    assert count_messages(cluster, SECOND_ORGANISER, "сообщает: веха № 1 выполнена") == 1
+    assert await cluster.rows("SELECT html FROM reports") == [("Издан",)]
 
 
-async def test_milestone_confirmed_by_two_organisers_notifies_once(cluster: World) -> None:
-    await fill_in_report(cluster)
-    await cluster.presses(ANNA, "Отправить")
-    await double_tap(cluster, "Подтвердить", ORGANISER, SECOND_ORGANISER)
-    assert await count_journal_entries(cluster, "milestone reached") == 1
-    assert count_messages(cluster, VERA, "Веха № 1 «Каталог» выполнена") == 1
-
-
-async def test_postponement_is_requested_and_granted_once(cluster: World) -> None:
-    await fill_in_postponement(cluster)
-    await double_tap(cluster, "Отправить", ANNA)
-    assert count_messages(cluster, SECOND_ORGANISER, "Нет бумаги") == 1
-    await double_tap(cluster, "Разрешить перенос", ORGANISER, SECOND_ORGANISER)
-    assert await count_journal_entries(cluster, "milestone moved") == 1
-    assert count_messages(cluster, ANNA, "1 сентября 2026 г.") >= 1
-    alerts = cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
-    assert "уже" in alerts, "the second person is refused"
+async def test_milestone_closed_by_two_organisers_is_told_once(cluster: World) -> None:
+    for organiser in (ORGANISER, SECOND_ORGANISER):
+        await open_item(cluster, organiser, "Каталог")
+    await double_tap(cluster, "Отметить выполнение", ORGANISER, SECOND_ORGANISER)
+    await wait(cluster, days=1)
+    assert await count_journal_entries(cluster, "action_item done") == 1
+    assert count_messages(cluster, VERA, "Веха выполнена") == 1
 
 
 async def start_meeting(world: World) -> Meeting:

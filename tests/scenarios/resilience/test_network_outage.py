@@ -10,6 +10,7 @@ from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.records import texts
+from tests.support.steps.roadmap import add_item
 from tests.support.world import World
 
 ORGANISER, ANNA, VERA = users.ORGANISER, REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
@@ -91,23 +92,11 @@ async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: Wor
     await restarted.app.close()
 
 
-async def test_delayed_reminder_recalculates_the_days_left(world: World) -> None:
-    await meetings.set_up_members(world)
-    await assign_milestone(world, "Каталог", due="06.03.2026")
-    before = len(world.messages(ANNA))
-    world.clock.tick(hours=23)
-    start_outage(world)
-    await pass_hours(world, 26)
-    await end_outage(world)
-    [received] = texts(world, ANNA)[before:]
-    assert received.startswith("Через 2 дня, 6 марта 2026 г., пятница, срок вехи № 1 «Каталог»")
-
-
 async def test_unconfirmed_reminder_is_resent_as_a_repeat(
     world: World,
 ) -> None:
     await meetings.set_up_members(world)
-    await assign_milestone(world, "Каталог", due="03.03.2026")
+    await add_item(world, "Каталог", users.participant(MANUFACTURER).short_name, "03.03.2026")
     before = len(world.messages(ANNA))
     world.clock.tick(days=1)
     world.telegram.faults.add(Fault("lost", method="sendMessage", chat_id=ANNA))
@@ -115,7 +104,7 @@ async def test_unconfirmed_reminder_is_resent_as_a_repeat(
     world.clock.tick(seconds=10)
     await world.settle()
     first, repeat = texts(world, ANNA)[before:]
-    assert first.startswith("Сегодня, 3 марта 2026 г., вторник, срок вехи № 1")
+    assert first.startswith("Напоминание")
     assert repeat.startswith("Повтор")
     assert first in repeat
 
@@ -123,7 +112,6 @@ async def test_unconfirmed_reminder_is_resent_as_a_repeat(
 async def test_delayed_vote_reminder_is_dropped_after_the_vote(world: World) -> None:
     """Telegram rejects new messages to the chat for a while, but its buttons still work."""
     await meetings.set_up_members(world)
-    await assign_milestone(world, "Каталог", due="04.03.2026")
     await absentee.send_vote(world, fields={"Срок": "4 марта 14:00"})
     await pass_days(world, 1)
     world.clock.tick(hours=22)
@@ -137,31 +125,7 @@ async def test_delayed_vote_reminder_is_dropped_after_the_vote(world: World) -> 
     await world.presses(ANNA, "За")
     world.clock.tick(minutes=15)
     await world.settle()
-    received = texts_since(world, ANNA, before)
-    assert "Напоминание" not in received
-    assert "срок вехи № 1" in received
-
-
-async def assign_milestone(world: World, title: str, *, due: str) -> None:
-    """Add a milestone for Anna's organisation."""
-    await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
-    await world.says(ORGANISER, title, "Инициирование", due, "Итог")
-    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
-
-
-async def test_twelve_milestones_due_on_one_day_share_one_reminder(world: World) -> None:
-    await meetings.set_up_members(world)
-    for number in range(12):
-        await assign_milestone(world, f"Дело {number + 1}", due="03.03.2026")
-    before = len(world.messages(ANNA))
-    world.clock.tick(days=1)
-    await world.settle()
-    [received] = texts(world, ANNA)[before:]
-    assert received.startswith("Напоминаем о вехах: 12\n")
-    assert all(f"Дело {number + 1} " in received for number in range(12))
-    await world.presses(ANNA, "№ 12.", "Отметить выполнение")
-    assert "Что сделано" in world.screen(ANNA)
+    assert "Напоминание" not in texts_since(world, ANNA, before)
 
 
 async def test_questions_of_one_vote_share_one_reminder(world: World) -> None:

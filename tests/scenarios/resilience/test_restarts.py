@@ -13,6 +13,7 @@ from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.records import texts, wait
+from tests.support.steps.roadmap import add_item, start_item
 from tests.support.world import World
 
 ORGANISER, ANNA, VERA = users.ORGANISER, REPRESENTATIVES[MANUFACTURER], REPRESENTATIVES[CERAMICS]
@@ -29,15 +30,12 @@ class Flow:
     """The text that each account must receive exactly once."""
 
 
-async def _start_milestone(world: World) -> None:
-    await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
-    await world.says(ORGANISER, "Каталог", "Инициирование")
+async def _start_action_item(world: World) -> None:
+    await start_item(world, "Каталог", users.participant(MANUFACTURER).short_name, "01.08.2026")
 
 
-async def _finish_milestone(world: World) -> None:
-    await world.says(ORGANISER, "01.08.2026", "Каталог участников")
-    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
+async def _finish_action_item(world: World) -> None:
+    await world.presses(ORGANISER, "Без этапа", "Записать")
 
 
 async def _start_announcement(world: World) -> None:
@@ -90,21 +88,19 @@ async def _finish_vote(world: World) -> None:
     await world.presses(ANNA, "Подтвердить голос")
 
 
-async def _start_postponement(world: World) -> None:
-    await _start_milestone(world)
-    await _finish_milestone(world)
-    await world.says(ANNA, "/roadmap")
-    await world.presses(ANNA, "№ 1.", "Перенести срок")
-    await world.says(ANNA, "01.09.2026")
+async def _start_report(world: World) -> None:
+    await add_item(world, "Каталог", users.participant(MANUFACTURER).short_name, "01.08.2026")
+    await world.presses(ANNA, "Открыть", "Сообщить о выполнении")
 
 
-async def _finish_postponement(world: World) -> None:
-    await world.says(ANNA, "Нет бумаги")
-    await world.presses(ANNA, "Отправить")
+async def _finish_report(world: World) -> None:
+    await world.says(ANNA, "Издан")
+    await world.presses(ANNA, "Отправить отчёт")
+    await wait(world, minutes=10)
 
 
 FLOWS = {
-    "planning a milestone": Flow(_start_milestone, _finish_milestone, {ANNA: "Каталог"}),
+    "giving an action item": Flow(_start_action_item, _finish_action_item, {ANNA: "Каталог"}),
     "composing an announcement": Flow(
         _start_announcement,
         _finish_announcement,
@@ -124,9 +120,7 @@ FLOWS = {
         _start_ballot, _finish_ballot, {ANNA: "Заочное голосование", VERA: "Заочное голосование"}
     ),
     "voting in secret": Flow(_start_vote, _finish_vote, {ANNA: "Голос принят: ООО «Обь-Имплант»"}),
-    "asking for another date": Flow(
-        _start_postponement, _finish_postponement, {ORGANISER: "Нет бумаги"}
-    ),
+    "reporting": Flow(_start_report, _finish_report, {ORGANISER: "Поручение выполнено"}),
 }
 
 

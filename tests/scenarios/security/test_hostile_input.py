@@ -12,6 +12,7 @@ from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings
 from tests.support.steps.meetings import MANUFACTURER, set_up_members
+from tests.support.steps.roadmap import add_item
 from tests.support.world import World
 
 ORGANISER, MEMBER = users.ORGANISER, users.APPLICANT
@@ -19,8 +20,7 @@ ORGANISATION_NAME = users.participant(MANUFACTURER).short_name
 INVISIBLE_TEXT = "\u200b\u202e\u2066 \u2060\ufeff\u00ad"
 TOO_LONG, EMPTY = "слишком длинн", "Ответ пуст"
 NEEDS_TEXT, NEEDS_CHOICE = "Здесь нужен ответ текстом", "Выберите один из ответов на кнопках"
-NEEDS_NUMBERS, NEEDS_DAYS = "Напишите номера вех цифрами", "Напишите дни числами"
-NEEDS_FILE, FILE_LISTED = "Здесь нужен файл", "Файлы: photo.jpg"
+FILE_LISTED = "Файлы: photo.jpg"
 POLL: dict[str, Any] = {
     "poll": {
         "id": "1",
@@ -40,8 +40,6 @@ EXPECTED_REPLIES = {
     "text": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "choice": (NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE),
     "text or files": (TOO_LONG, EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
-    "numbers": (NEEDS_NUMBERS, NEEDS_NUMBERS, NEEDS_NUMBERS, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
-    "days": (NEEDS_DAYS, NEEDS_DAYS, NEEDS_DAYS, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "reason": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "formatted": ("Текст длиннее", EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
 }
@@ -52,7 +50,7 @@ async def send_hostile_inputs(world: World, person: int) -> AsyncIterator[str]:
     """Send each hostile input in turn and yield the bot's reply."""
     telegram = world.telegram
     senders: tuple[Callable[[], object], ...] = (
-        lambda: telegram.say(person, "и" * 5000),
+        lambda: telegram.say(person, "и" * 4090),
         lambda: telegram.say(person, "\u00a0 \u3000\n "),
         lambda: telegram.say(person, INVISIBLE_TEXT),
         lambda: telegram.send_file(person, "a.jpg", b"x", mime="image/jpeg", as_photo=True),
@@ -102,29 +100,15 @@ FORM_CASES = (
     ),
     FormCase(
         "a milestone",
-        ("/roadmap", "Новая веха", ORGANISATION_NAME),
-        (
-            ("text", "Выставка кластера"),
-            ("choice", "Стратегические документы"),
-            ("text", "15.08.2026"),
-            ("text", "Каталог"),
-            ("numbers", "1"),
-            ("days", "-7, 1"),
-        ),
-        "Название: Выставка кластера",
+        ("/roadmap", "Новая веха"),
+        (("text", "Выставка кластера"), ("choice", "Организаторы"), ("text", "15.08.2026")),
+        "К какому этапу",
     ),
     FormCase(
-        "a postponement",
-        ("/roadmap", "№ 1.", "Перенести срок"),
-        (("text", "15.09.2026"), ("text", "Нет данных")),
-        "Новый срок: 15 сентября 2026 г.",
-        MEMBER,
-    ),
-    FormCase(
-        "a completion report",
-        ("/roadmap", "№ 1.", "Отметить выполнение"),
-        (("text", "Каталог издан"),),
-        "Что сделано: Каталог издан",
+        "a report",
+        ("/roadmap", "Каталог", "Сообщить о выполнении"),
+        (("formatted", "Каталог издан"),),
+        "Каталог издан",
         MEMBER,
     ),
 )
@@ -137,9 +121,7 @@ async def cluster(world: World) -> World:
     await set_up_members(world)
     await meetings.call_meeting(world)
     await world.presses(MEMBER, "Буду очно")
-    await _navigate(world, ORGANISER, "/roadmap", "Новая веха", ORGANISATION_NAME)
-    await world.says(ORGANISER, "Каталог", "Инициирование", "01.08.2026", "Каталог участников")
-    await world.presses(ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
+    await add_item(world, "Каталог", ORGANISATION_NAME, "01.08.2026", "Инициирование")
     return world
 
 
@@ -177,16 +159,6 @@ SHORT_FORMS = {
         ("/meetings", meetings.TITLE, "Отменить"),
     ),
     "an announcement": ("formatted", ORGANISER, ("/announce",)),
-    "a problem": (
-        "reason",
-        MEMBER,
-        ("/roadmap", "№ 1.", "Есть проблема"),
-    ),
-    "milestone cancellation": (
-        "reason",
-        ORGANISER,
-        ("/roadmap", "№ 1.", "Отменить веху"),
-    ),
 }
 
 
@@ -206,45 +178,31 @@ async def test_hostile_input_does_not_submit_a_short_form(
 async def _snapshot(world: World) -> list[tuple[object, ...]]:
     rows = [
         await world.rows(f"SELECT * FROM {table}")
-        for table in ("meetings", "milestones", "milestone_reports", "announcements")
+        for table in ("meetings", "action_items", "reports", "announcements")
     ]
     return [row for table in rows for row in table]
 
 
-async def test_milestone_attachment_accepts_a_photo_and_rejects_bad_input(
-    cluster: World,
-) -> None:
-    await _navigate(cluster, MEMBER, "/roadmap", "№ 1.")
-    await cluster.presses(MEMBER, "Отметить выполнение")
-    prompt = await cluster.says(MEMBER, "Каталог издан")
-    for name, error in (("a.exe", "Такой файл не подходит"), ("a.pdf", "Файл пуст")):
+async def test_report_accepts_a_photo_and_rejects_bad_files(cluster: World) -> None:
+    await _navigate(cluster, MEMBER, "/roadmap", "Каталог", "Сообщить о выполнении")
+    await cluster.says(MEMBER, "Каталог издан")
+    for name, error in (("a.exe", "не принят"), ("a.pdf", "Файл пуст")):
         content = b"" if "пуст" in error else b"text"
-        reply = await cluster.sends_file(MEMBER, name, content, mime="application/pdf")
-        assert error in reply
-        assert reply.endswith(prompt)
-    for send_input in (
-        lambda: cluster.telegram._send_message(MEMBER, kind="poll", content=POLL),
-        lambda: cluster.telegram.say(MEMBER, "и" * 5000),
-        lambda: cluster.telegram.say(MEMBER, INVISIBLE_TEXT),
-    ):
-        send_input()
-        await cluster.settle()
-        assert NEEDS_FILE in cluster.screen(MEMBER)
-        cluster.clock.tick(seconds=10)
+        assert error in await cluster.sends_file(MEMBER, name, content, mime="application/pdf")
     photo = await cluster.sends_file(MEMBER, "a.jpg", b"x", mime="image/jpeg", as_photo=True)
-    assert "Документ: photo-" in photo
+    assert "Файлы: photo" in photo
 
 
 async def test_button_of_one_form_does_not_answer_another(cluster: World) -> None:
-    await _navigate(cluster, ORGANISER, "/roadmap", "Новая веха", ORGANISATION_NAME)
+    await _navigate(cluster, ORGANISER, "/roadmap", "Новая веха")
     prompt = await cluster.says(ORGANISER, "Выставка")
-    old_button = await cluster._find_button(ORGANISER, "Инициирование")
+    old_button = await cluster._find_button(ORGANISER, "Организаторы")
     cluster.clock.tick(seconds=1)
     await _navigate(cluster, ORGANISER, "/ballots", "Новое голосование")
     cluster.telegram.press(ORGANISER, *old_button)
     await cluster.settle()
     next_prompt = cluster.screen(ORGANISER)
-    assert "рок" in next_prompt, "the milestone form continues"
+    assert "До какого числа" in next_prompt, "the milestone form continues"
     for _ in range(2):
         cluster.telegram.press(ORGANISER, *old_button)
         await cluster.settle()
@@ -252,5 +210,5 @@ async def test_button_of_one_form_does_not_answer_another(cluster: World) -> Non
     review = await absentee.compose_vote(cluster)
     assert absentee.QUESTION in review
     assert prompt not in review
-    await _navigate(cluster, ORGANISER, "/roadmap", "Новая веха", ORGANISATION_NAME, "Продолжить")
+    await _navigate(cluster, ORGANISER, "/roadmap", "Новая веха", "Продолжить")
     assert cluster.screen(ORGANISER).endswith(next_prompt.rpartition("\n\n")[2])

@@ -18,6 +18,7 @@ from tests.support.steps.announcements import (
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
 from tests.support.steps.people import change_status, submit_application
 from tests.support.steps.records import texts
+from tests.support.steps.roadmap import open_item, start_item
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import add_representative
 from tests.support.world import World
@@ -69,10 +70,10 @@ async def _start_ballot(world: World) -> None:
 
 
 async def _fill_milestone(world: World) -> None:
-    await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "Новая веха", users.participant(MANUFACTURER).short_name)
-    await world.says(ORGANISER, "Каталог", "Инициирование", "01.08.2026", "Каталог участников")
-    await world.presses(ORGANISER, "Пропустить", "Пропустить")
+    await start_item(
+        world, "Каталог участников", users.participant(MANUFACTURER).short_name, "01.08.2026"
+    )
+    await world.presses(ORGANISER, "Инициирование")
 
 
 async def _start_announcement(world: World) -> None:
@@ -104,7 +105,7 @@ ORGANISER_FORMS = {
     "writing a ballot": FormCase(_start_ballot, text=absentee.QUESTION),
     "choosing the kind of a ballot": FormCase(absentee.compose_vote, button="Вид"),
     "sending a ballot": FormCase(absentee.compose_vote, button="Отправить"),
-    "planning a milestone": FormCase(_fill_milestone, button="Добавить веху"),
+    "planning a milestone": FormCase(_fill_milestone, button="Записать"),
     "writing an announcement": FormCase(_start_announcement, text=ANNOUNCEMENT_TEXT),
     "sending an announcement": FormCase(compose_announcement, button="Отправить"),
     "editing an announcement": FormCase(_start_announcement_edit, button="Сохранить"),
@@ -120,7 +121,14 @@ async def _continue_form(world: World, person: int, form: FormCase) -> str:
 
 
 async def _snapshot(world: World) -> list[object]:
-    tables = ("meetings", "ballots", "milestones", "announcements", "organisations", "applications")
+    tables = (
+        "meetings",
+        "ballots",
+        "action_items",
+        "announcements",
+        "organisations",
+        "applications",
+    )
     entries = await world.rows("SELECT entry FROM journal")
     deliveries = await world.rows("SELECT person_id, kind, key FROM outbox")
     return [entries, deliveries, *[await world.rows(f"SELECT * FROM {table}") for table in tables]]
@@ -143,28 +151,14 @@ async def test_removed_organiser_cannot_continue_a_form(world: World, form: Form
 
 async def _start_report(world: World) -> None:
     await _fill_milestone(world)
-    await world.presses(ORGANISER, "Добавить веху")
-    await world.says(ANNA, "/roadmap")
-    await world.presses(ANNA, "№ 1.", "Отметить выполнение")
-    await world.says(ANNA, "Издан")
+    await world.presses(ORGANISER, "Записать")
+    await open_item(world, ANNA, "Каталог")
+    await world.presses(ANNA, "Сообщить о выполнении")
 
 
 async def _fill_report(world: World) -> None:
     await _start_report(world)
-    await world.presses(ANNA, "Пропустить")
-
-
-async def _start_postponement(world: World) -> None:
-    await _fill_milestone(world)
-    await world.presses(ORGANISER, "Добавить веху")
-    await world.says(ANNA, "/roadmap")
-    await world.presses(ANNA, "№ 1.", "Перенести срок")
-    await world.says(ANNA, "01.09.2026")
-
-
-async def _fill_postponement(world: World) -> None:
-    await _start_postponement(world)
-    await world.says(ANNA, "Нет бумаги")
+    await world.says(ANNA, "Издан")
 
 
 async def _exclude(world: World) -> None:
@@ -173,10 +167,8 @@ async def _exclude(world: World) -> None:
 
 
 MEMBER_FORMS = {
-    "reporting a milestone": FormCase(_start_report, button="Пропустить"),
+    "reporting a milestone": FormCase(_start_report, text="Издан"),
     "sending the report": FormCase(_fill_report, button="Отправить"),
-    "asking for another date": FormCase(_start_postponement, text="Нет бумаги"),
-    "sending the request for another date": FormCase(_fill_postponement, button="Отправить"),
 }
 
 
@@ -198,12 +190,12 @@ async def test_reinstated_organiser_can_resume_the_draft(world: World) -> None:
     await meetings.set_up_members(world)
     await _fill_milestone(world)
     await remove_organiser(world, ORGANISER)
-    await world.presses(ORGANISER, "Добавить веху")
+    await world.presses(ORGANISER, "Записать")
     await add_organiser(world, ORGANISER)
     await world.says(ORGANISER, "/menu")
     assert "Каталог участников" in await world.presses(ORGANISER, "Продолжить")
-    await world.presses(ORGANISER, "Добавить веху")
-    assert await world.rows("SELECT COUNT(*) FROM milestones") == [(1,)]
+    await world.presses(ORGANISER, "Записать")
+    assert await world.rows("SELECT COUNT(*) FROM action_items") == [(1,)]
 
 
 @pytest.mark.parametrize("form", ORGANISER_FORMS.values(), ids=ORGANISER_FORMS)

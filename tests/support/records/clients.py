@@ -272,6 +272,11 @@ class PageClient(Client):
         posts = [form.fields.get("data", "") for form in self.page.forms]
         return self._show(self.page.text, posts + links)
 
+    async def find_draft(self) -> Draft | None:
+        """Return the draft that was changed last: a page does not open it for the chat."""
+        drafts = await self.read(lambda r: r.store.drafts.list_for_person(r.actor.id))
+        return max(drafts, key=lambda draft: draft.version, default=None)
+
     async def fill(self, answers: Samples) -> None:
         self._entered = answers
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from bot.assembly.action_items.models import ActionItem
 from bot.assembly.minutes import files
 from bot.assembly.minutes.services import issue_automatically
 from bot.assembly.models import Ballot, BallotKind, Meeting, Procedure
@@ -13,6 +12,8 @@ from bot.assembly.services import attendance
 from bot.assembly.services.ballots import cancel_ballot
 from bot.assembly.services.meetings import close_meeting
 from bot.assembly.services.roll import list_seats
+from bot.roadmap.models import ActionItem
+from bot.roadmap.services import create
 from bot.ui.i18n import Language
 from bot.ui.request import Request
 from tests.support import users
@@ -96,8 +97,14 @@ async def assign(world: World, meeting: Meeting, number: int, text: str, to: int
     def save(request: Request) -> None:
         item_id = request.store.agenda.list_for(meeting.id)[number - 1].id
         due = date(2026, 3, 20)
-        item = ActionItem(agenda_item_id=item_id, text=text, due=due, organisation_id=to)
-        request.store.action_items.add(item)
+        item = ActionItem(
+            agenda_item_id=item_id,
+            text=text,
+            due=due,
+            organisation_id=to,
+            is_for_everybody=to is None,
+        )
+        create(request, item, is_published=False)
 
     await as_organiser(world, save)
 

@@ -7,12 +7,17 @@ from datetime import UTC, datetime
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.records import wait
+from tests.support.steps.voters import VOTER_BASE
 from tests.support.world import World
 
 HOST, CENTRE, AUTHORITY = 1, 23, 25
 HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
 ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
 EVERYBODY, STAFF = "Все участники", "Организаторы"
+OWNER, OWNER_NAME = VOTER_BASE + 2, "Обь-Имплант"
+OTHER, OTHER_NAME = VOTER_BASE + 3, users.participant(3).short_name
+"""After `add_voters(world, 2, 3)`."""
 RESPONSIBLE_NAMES = ("АО «Обской медтехнопарк»", "ЦКР НСО (демо)", "Минэкономразвития НСО (демо)")
 
 
@@ -39,30 +44,26 @@ async def create_roadmap(world: World) -> str:
     return await world.presses(users.ORGANISER, "Составить")
 
 
-async def add_item(
-    world: World,
-    text: str,
-    owner: str,
-    due: str,
-    phase: str = "Без этапа",
-    *,
-    person: int = users.ORGANISER,
-) -> str:
-    """Add an action item or, with a phase, a milestone, and return its card.
+async def start_item(world: World, text: str, owner: str, due: str) -> str:
+    """Fill in the form of a new item as the organiser, up to the question about its phase.
 
-    Args:
-        owner: A part of an organisation's name, EVERYBODY or STAFF.
+    `owner` is a part of an organisation's name, EVERYBODY or STAFF.
     """
-    await world.says(person, "/roadmap")
-    await world.presses(person, "Новая веха или поручение")
-    await world.says(person, text)
+    await world.says(users.ORGANISER, "/roadmap")
+    await world.presses(users.ORGANISER, "Новая веха или поручение")
+    await world.says(users.ORGANISER, text)
     if owner in {EVERYBODY, STAFF}:
-        await world.presses(person, owner)
+        await world.presses(users.ORGANISER, owner)
     else:
-        await world.presses(person, "Организация")
-        await world.says(person, owner)
-    await world.says(person, due)
-    return await world.presses(person, phase, "Записать")
+        await world.presses(users.ORGANISER, "Организация")
+        await world.says(users.ORGANISER, owner)
+    return await world.says(users.ORGANISER, due)
+
+
+async def add_item(world: World, text: str, owner: str, due: str, phase: str = "Без этапа") -> str:
+    """Add an action item or, with a phase, a milestone, and return its card."""
+    await start_item(world, text, owner, due)
+    return await world.presses(users.ORGANISER, phase, "Записать")
 
 
 async def open_item(world: World, person: int, title: str) -> str:
@@ -90,3 +91,14 @@ async def complete_milestone(world: World, person: int, number: int) -> str:
     await send_report(world, person)
     await open_milestone(world, users.ORGANISER, number)
     return await world.presses(users.ORGANISER, "Отметить выполнение")
+
+
+async def list_messages_of_days(world: World, days: int, *people: int) -> list[list[str]]:
+    """Let days pass, and return the texts that each of these people got meanwhile."""
+    counts = [len(world.messages(person)) for person in people]
+    for _ in range(days):
+        await wait(world, days=1)
+    return [
+        [message["text"] for message in world.messages(person)[count:]]
+        for person, count in zip(people, counts, strict=True)
+    ]

@@ -21,6 +21,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.steps import absentee, meetings
 from tests.support.steps.assembly import cast_vote, load_ballot
+from tests.support.steps.roadmap import add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.timeouts import HANG_TIMEOUT_MS
 from tests.support.web_client import FakeMailer, WebSite, create_session_cookie, find_emailed_code
@@ -36,7 +37,7 @@ POLL_WAIT_MS = 11_000
 INVITEE, MILESTONE_OWNER = VOTER_BASE + 8, VOTER_BASE + 9
 MEMBER_PATHS = (
     *("/", "/meetings/1", "/absentee-votes/2", "/ballots/1"),
-    *("/participants/1", "/milestones/1"),
+    *("/participants/1", "/action-items/1"),
 )
 ORGANISER_PATHS = (
     *("/", "/meetings", "/meetings/1", "/meetings/1/attendance", "/agenda/1"),
@@ -58,10 +59,7 @@ async def cluster(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Wor
     await add_voters(world, 2, 3, 4, 5, 8, 9)
     await meetings.call_meeting(world)
     await absentee.send_vote(world)
-    await world.says(users.ORGANISER, "/roadmap")
-    await world.presses(users.ORGANISER, "Новая веха", users.participant(9).short_name)
-    await world.says(users.ORGANISER, "Каталог", "Инициирование", "04.03.2026", "Список")
-    await world.presses(users.ORGANISER, "Пропустить", "Пропустить", "Добавить веху")
+    await add_item(world, "Каталог", users.participant(9).short_name, "04.03.2026", "Инициирование")
     yield world
     await world.app.close()
 
@@ -230,8 +228,8 @@ async def test_milestone_can_be_reported_with_the_keyboard_only(open_page: OpenP
     await expect(page.get_by_role("link", name="К содержанию")).to_be_focused()
     await page.keyboard.press("Enter")
     await page.get_by_role("navigation").get_by_role("link", name="Дорожная карта").press("Enter")
-    await page.locator("main").get_by_role("link", name="№ 1.").press("Enter")
-    await button(page, "Отметить выполнение").press("Enter")
+    await page.locator("main").get_by_role("link", name="Каталог").press("Enter")
+    await button(page, "Сообщить о выполнении").press("Enter")
     await expect(page.locator("h1")).to_be_focused()
     await page.keyboard.press("Tab")
     await page.keyboard.type("Каталог готов")

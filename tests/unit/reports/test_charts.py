@@ -12,12 +12,12 @@ from unittest.mock import Mock
 from zoneinfo import ZoneInfo
 
 import pytest
-from bot.roadmap.milestones.rules import Milestone, Phase
-from bot.roadmap.overview.chart import roadmap_chart
 
 from bot.base.chart import Arc, Bar, Chart, Line, Node
 from bot.reports import chart_cache, render_process
 from bot.reports.chart_cache import ChartCache
+from bot.roadmap.chart import gantt_chart
+from bot.roadmap.models import ActionItem, Phase
 from bot.sandbox.telegram.api_objects import image_size
 from bot.ui.i18n import Language, Translator
 from tests.support.paths import ROOT
@@ -45,12 +45,12 @@ def test_chart_is_drawn_without_warnings_or_matplotlib_in_the_main_process():
 @pytest.mark.parametrize(("count", "title"), [(1, "Сроки вех"), (200, "Ближайшие вехи: 20 из 200")])
 def test_roadmap_of_any_size_is_drawn_with_statuses_in_words(count: int, title: str):
     milestones = [
-        Milestone(n + 1, "", AWKWARD_TITLE, "", Phase.ASSEMBLY, TODAY + timedelta(9 * n - 1), 1)
+        ActionItem(text=AWKWARD_TITLE, phase=Phase.ASSEMBLY, due=TODAY + timedelta(9 * n - 1))
         for n in range(count)
     ]
     translate = Translator(ZoneInfo("UTC")).for_language(Language.RU)
-    chart = roadmap_chart(milestones, TODAY).translate(lambda text: translate("as-is", text=text))
-    assert (chart.title, chart.bars[0].note) == (title, "4 июл., просрочена")
+    chart = gantt_chart(milestones, TODAY).translate(lambda text: translate("as-is", text=text))
+    assert (chart.title, chart.bars[0].note) == (title, "4 июл., просрочено")
     for variant in (chart, chart.as_wide()):
         assert image_size(render_process.render(variant)) == variant.size
 
@@ -64,9 +64,9 @@ def test_map_is_drawn_with_long_names_and_with_or_without_arcs(arcs: tuple[Arc, 
 
 def test_english_dates_name_the_month_and_a_long_title_is_wrapped():
     title = "Approval of the development programme and the list of joint projects"
-    milestones = [Milestone(1, "", title, "", Phase.ASSEMBLY, date(2016, 12, 4), 1)]
+    milestones = [ActionItem(text=title, phase=Phase.ASSEMBLY, due=date(2016, 12, 4))]
     translate = Translator(ZoneInfo("UTC")).for_language(Language.EN)
-    chart = roadmap_chart(milestones, TODAY).translate(lambda text: translate("as-is", text=text))
+    chart = gantt_chart(milestones, TODAY).translate(lambda text: translate("as-is", text=text))
     assert (chart.bars[0].note, chart.grid[0].label) == ("4 Dec, planned", "Jul 2016")
     assert " ".join(chart.bars[0].label_lines).endswith(title)
 

@@ -10,13 +10,11 @@ from tests.support.database import MINUTE, NOW, DatabaseHarness
 
 # Rows of an organisation or the cluster. They stay, and name a person who has no name.
 KEPT = """
-acquaintances.answered_by action_items.given_to activity.actor_id activity.person_id
-changes.author_id dissents.author_id documents.milestone_chosen_by group_chats.id
-inbox_answers.author_id invitations.made_by links.stated_by listings.listed_by meetings.chair_id
-meetings.secretary_id milestone_reports.by_person_id milestone_reports.settled_by minutes.asked_id
-minutes.issued_by minutes.scanned_by minutes.signed_by people.merged_into_id responses.answered_by
-review_comments.answered_by review_comments.author_id seats.attendee_id seats.rsvp_by
-votes.person_id
+action_items.changed_by action_items.given_to activity.actor_id activity.person_id
+changes.author_id dissents.author_id group_chats.id inbox_answers.author_id invitations.made_by
+listings.listed_by meetings.chair_id meetings.secretary_id minutes.asked_id minutes.issued_by
+minutes.scanned_by minutes.signed_by people.merged_into_id responses.answered_by
+seats.attendee_id seats.rsvp_by votes.person_id
 """
 
 

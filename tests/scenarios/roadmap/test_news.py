@@ -1,0 +1,123 @@
+"""What members hear of milestones, and the template."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.roadmap.callbacks import (
+    ApplyTemplate,
+)
+from bot.sandbox.demo.driver import button_label
+from tests.support.steps.cooperation import edit_fields
+from tests.support.steps.people import register_organisers
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import (
+    ASSEMBLY_TIME,
+    EVERYBODY,
+    HEAD,
+    METHODIST,
+    OFFICIAL,
+    OTHER,
+    OTHER_NAME,
+    OWNER,
+    OWNER_NAME,
+    add_item,
+    create_roadmap,
+    list_messages_of_days,
+    open_item,
+    open_milestone,
+)
+from tests.support.steps.voters import add_representative
+from tests.support.steps.voting import press
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+
+def headings(messages: list[str]) -> list[str]:
+    return [text.partition("\n")[0] for text in messages]
+
+
+async def test_milestones_of_one_day_share_their_messages_and_then_there_is_silence(
+    cluster: World,
+) -> None:
+    for title in ("Каталог", "Сайт", "Выставка"):
+        await add_item(cluster, title, OWNER_NAME, "19.03.2026", "Инициирование")
+
+    messages, staff = await list_messages_of_days(cluster, 120, OTHER, ORGANISER)
+
+    assert headings(messages) == ["Скоро сроки вех", "Вехи просрочены"]
+    assert all(title in text for text in messages for title in ("Каталог", "Сайт", "Выставка"))
+    assert staff == []
+    assert (
+        await cluster.rows("SELECT 1 FROM jobs WHERE kind LIKE 'tell%' AND state = 'ready'") == []
+    )
+
+
+async def test_changes_of_one_day_make_one_message_without_those_undone(cluster: World) -> None:
+    for title in ("Каталог", "Сайт", "Выставка"):
+        await add_item(cluster, title, OWNER_NAME, "20.04.2026", "Инициирование")
+    await wait(cluster, days=1)
+    await cluster.presses(ORGANISER, "Отметить выполнение", "Вернуть в работу")
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, "Отметить выполнение")
+    await open_item(cluster, ORGANISER, "Сайт")
+    for due in ("21.05.2026", "21.04.2026"):
+        await edit_fields(cluster, ORGANISER, {"Срок": due})
+
+    [news], [for_owner] = await list_messages_of_days(cluster, 3, OTHER, OWNER)
+
+    assert news == for_owner
+    assert headings(news.split("\n\n")) == ["Веха выполнена", "Срок вехи перенесён"]
+    assert "Сайт: было 20 апреля 2026 г., стало 21 апреля 2026 г." in news
+    assert "Выставка" not in news
+
+
+async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: World) -> None:
+    await add_representative(cluster, 3, ORGANISER)
+    await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", "Инициирование")
+    assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
+    await cluster.presses(ORGANISER, "Отметить выполнение")
+    echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
+    assert (echo, headings(others)) == ([], ["Веха выполнена"])
+
+
+async def test_template_marks_nothing_as_done_and_sends_each_owner_one_message(
+    world: World,
+) -> None:
+    world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
+    assert "Сроки 4 вех уже прошли" in await create_roadmap(world)
+    assert await world.rows("SELECT state, COUNT(*) FROM action_items GROUP BY state") == [
+        ("open", 14)
+    ]
+    assert "Общее собрание потенциальных" in await world.says(ORGANISER, "/desk")
+    await open_milestone(world, ORGANISER, 4)
+    assert "Выполнено: 5 июля 2016" in await world.presses(ORGANISER, "Отметить выполнение")
+
+    for messages in await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL):
+        assert headings(messages) == ["Вы отвечаете за вехи"]
+        assert "Общее собрание" not in messages[0]
+    await press(world, ORGANISER, ApplyTemplate())
+    assert "уже составлена" in world.alert(ORGANISER)
+
+
+async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
+    world.clock.current_time = ASSEMBLY_TIME
+    await create_roadmap(world)
+    await add_item(world, "Справка", EVERYBODY, "20.07.2016")
+    later = button_label(world, "page-later-arrow")
+    for person in (ORGANISER, HEAD):
+        pages = [await world.says(person, "/roadmap")]
+        while True:
+            assert len(world.messages(person)[-1]["buttons"]) <= 6
+            if later not in world.labels(person):
+                break
+            pages.append(await world.presses(person, later))
+        assert "".join(pages).count("• ") == 15
+
+
+async def test_template_works_in_an_empty_cluster(world: World) -> None:
+    await register_organisers(world)
+    assert "Вех пока нет" in await world.says(ORGANISER, "/roadmap")
+    await world.presses(ORGANISER, "Составить по образцу")
+    await world.says(ORGANISER, "20 апреля 2026")
+    assert "Выполнено вех: 0 из 14" in await world.presses(ORGANISER, "Составить")
