@@ -7,10 +7,12 @@ import math
 import os
 import secrets
 import sys
-from collections.abc import Sequence
+import time
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import timedelta
+from itertools import count
 from pathlib import Path
 
 from pydantic import SecretStr
@@ -213,7 +215,8 @@ class Sandbox:
         self._clock.offset = timedelta()
         instant = InstantClock()
         app = await self._build_app(
-            rate_limiter=RateLimiter(1000, clock=instant.clock, sleep=instant.sleep)
+            rate_limiter=RateLimiter(1000, clock=instant.clock, sleep=instant.sleep),
+            throttle_clock=count(step=60).__next__,  # scripted users are faster than people
         )
         app.telegram_sender.charts.paused_until = math.inf  # drawing would slow the first start
         await app.database.disable_fsync()
@@ -233,7 +236,11 @@ class Sandbox:
         settings = replace(store.cluster_settings.get(), requires_identifiers=is_required)
         store.cluster_settings.save(settings)
 
-    async def _build_app(self, rate_limiter: RateLimiter | None = None) -> App:
+    async def _build_app(
+        self,
+        rate_limiter: RateLimiter | None = None,
+        throttle_clock: Callable[[], float] = time.monotonic,
+    ) -> App:
         request = InProcessRequest(self._telegram)
         client = create_client(self._token, api_url="http://sandbox", request=request)
         database = await startup.open_configured_database(self._settings)
@@ -244,6 +251,7 @@ class Sandbox:
             database,
             now=self._clock.now,
             rate_limiter=rate_limiter,
+            throttle_clock=throttle_clock,
             metrics=metrics,
             mailer=self._mailboxes,
         )

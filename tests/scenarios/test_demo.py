@@ -5,17 +5,13 @@ from __future__ import annotations
 import io
 import re
 import zipfile
-from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager
 from dataclasses import astuple
 from datetime import UTC, date, datetime, timedelta
 from html import unescape
 from pathlib import Path
 from urllib.parse import unquote
 
-from bot.base.address import telegram_address
 from bot.roadmap.rules import TEMPLATE, template_due_date
-from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.activities import plan_dates
 from bot.sandbox.demo.assembly import COUNCIL
@@ -23,39 +19,17 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from bot.ui.i18n import Language
 from storage.sql import from_micros
+from tests.support.demo import open_demo
 from tests.support.samples.calendar import CALENDAR
 from tests.support.steps.bodies import open_body
 from tests.support.web_client import (
-    PUBLIC_URL,
-    FakeMailer,
     WebSite,
     parse_links,
     telegram_user_browser,
 )
-from tests.support.world import START_TIME, Clock, World, make_settings
+from tests.support.world import START_TIME, World
 
 LANGUAGE_SWITCH = re.compile(r"Русский|Language / Язык|Выберите язык|\(язык\)")
-
-
-@asynccontextmanager
-async def open_demo(
-    folder: Path, language: Language = Language.RU, now: datetime = START_TIME
-) -> AsyncIterator[World]:
-    clock = SandboxClock(real=lambda: now)
-    settings = make_settings(
-        folder,
-        organisers=tuple(map(telegram_address, demo.ORGANISERS)),
-        default_language=language,
-    ).model_copy(update=load_content(language).settings | {"public_url": PUBLIC_URL})
-    world = await World.open(settings, clock=clock, flood_clock=lambda: 0.0, mail=FakeMailer())
-    world.language = language
-    try:
-        demo.create_accounts(world)
-        await demo.seed_cluster(world, clock)
-        world.clock = Clock(clock.now())
-        yield world
-    finally:
-        await world.close()
 
 
 async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: Path):

@@ -32,7 +32,7 @@ from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.server import create_sandbox_app
 from bot.ui.i18n import Language
-from tests.scenarios.test_demo import open_demo
+from tests.support.demo import open_demo
 from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT
 from tests.support.programs import require_program

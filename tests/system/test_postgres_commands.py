@@ -35,8 +35,8 @@ from storage.files import NewFile
 from storage.people.privacy import PrivacyRepository
 from storage.readonly import list_tables
 from storage.store import Store
-from tests.scenarios.test_demo import open_demo
 from tests.support import fork_server
+from tests.support.demo import open_demo
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.stopped_cluster import appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS

@@ -1,0 +1,40 @@
+"""The sandbox's demo cluster as a `World`."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from datetime import datetime
+from itertools import count
+from pathlib import Path
+
+from bot.base.address import telegram_address
+from bot.sandbox.clock import SandboxClock
+from bot.sandbox.demo import cluster as demo
+from bot.sandbox.demo.content import load_content
+from bot.ui.i18n import Language
+from tests.support.web_client import PUBLIC_URL, FakeMailer
+from tests.support.world import START_TIME, Clock, World, make_settings
+
+
+@asynccontextmanager
+async def open_demo(
+    folder: Path, language: Language = Language.RU, now: datetime = START_TIME
+) -> AsyncIterator[World]:
+    clock = SandboxClock(real=lambda: now)
+    settings = make_settings(
+        folder,
+        organisers=tuple(map(telegram_address, demo.ORGANISERS)),
+        default_language=language,
+    ).model_copy(update=load_content(language).settings | {"public_url": PUBLIC_URL})
+    world = await World.open(
+        settings, clock=clock, flood_clock=count(step=60).__next__, mail=FakeMailer()
+    )
+    world.language = language
+    try:
+        demo.create_accounts(world)
+        await demo.seed_cluster(world, clock)
+        world.clock = Clock(clock.now())
+        yield world
+    finally:
+        await world.close()
