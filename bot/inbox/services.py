@@ -19,7 +19,7 @@ from bot.ui.records.declaration import type_of
 from bot.ui.records.editing import created
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, JobContext, Request
-from bot.ui.screen import Button, Screen, Text, screen
+from bot.ui.screen import Screen, Text, screen
 from storage.inbox import InboxRepository
 
 NOTIFY_JOB = "tell of inbox item"
@@ -118,8 +118,8 @@ def is_follow_up(request: Request, message: FreeMessage) -> bool:
     return item is not None and item.state is ItemState.OPEN
 
 
-def offer_button(request: Request, message: FreeMessage) -> Button:
-    """Hold a message, with those just before it, and return "Send to the organisers".
+def hold(request: Request, message: FreeMessage) -> InboxItem:
+    """Keep a message, after those just before it, until "Send to the organisers" is pressed.
 
     Raises:
         Refusal: If a stranger sends a file or is at their daily limit.
@@ -129,12 +129,12 @@ def offer_button(request: Request, message: FreeMessage) -> Button:
     item = _find_recent(request, message)
     if item is None or item.state is not ItemState.HELD:
         item = new_item(request, request.actor.id)
-    return views.offer(inbox(request).save(_with_content(request, item, message.content)))
+    return inbox(request).save(_with_content(request, item, message.content))
 
 
 def offer(request: Request, message: FreeMessage) -> Screen:
     """Answer a message that no feature has taken."""
-    return screen(Text("inbox-offer"), buttons=[offer_button(request, message)])
+    return screen(Text("inbox-offer"), buttons=[views.offer(hold(request, message))])
 
 
 def send(request: Request, item: InboxItem) -> InboxItem:

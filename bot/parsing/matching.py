@@ -23,7 +23,7 @@ _MAX_WORD_CHARS = 40
 _MIN_PREFIX_CHARS = 5
 """A shorter stem starts too many unrelated words: «уста» of «устав» starts «установка»."""
 _MIN_LITERAL_CHARS = 3
-_MAX_COMPARED_MATCHES = 50
+_MAX_COMPARED_MATCHES = 20
 
 _FILLER_WORD = re.compile(
     "а|без|бы|в|во|для|до|же|за|и|из|или|к|ли|на|над|насчет|не|но|ну|о|об|от|по|под|при|про|с|со|у"
@@ -67,17 +67,22 @@ class Term:
         prefix = stem(word)[:prefix_chars]
         self._prefix = prefix if len(prefix) >= _MIN_PREFIX_CHARS else None
         shared = commonprefix([*self.forms, prefix])  # noqa: RUF071 - words, not paths
-        start = shared[: max(len(shared) - 1, _MIN_LITERAL_CHARS)]  # "vote" is in "voting"
-        self._candidates = re.compile(rf"{_at_word_start(start)}[^\W_]*")
+        self._start = shared[: max(len(shared) - 1, _MIN_LITERAL_CHARS)]  # "vote" is in "voting"
+        self._candidates = re.compile(rf"{_at_word_start(self._start)}[^\W_]*")
 
     def find_all(self, text: str) -> Iterator[re.Match[str]]:
-        for match in self._candidates.finditer(text):
-            is_longer = self._prefix and match[0].startswith(self._prefix)
-            if is_longer or not self.forms.isdisjoint(list_forms(match[0][:_MAX_WORD_CHARS])):
-                yield match
+        return (match for match in self._candidates.finditer(text) if self._accepts(match[0]))
 
     def occurs_in(self, text: str) -> bool:
-        return bool(self._candidates.search(text)) and any(self.find_all(text))
+        position = text.find(self._start)  # three times as fast as the pattern
+        match = self._candidates.search(text, position) if position >= 0 else None
+        while match and not self._accepts(match[0]):
+            match = self._candidates.search(text, match.end())
+        return match is not None
+
+    def _accepts(self, word: str) -> bool:
+        is_longer = self._prefix is not None and word.startswith(self._prefix)
+        return is_longer or not self.forms.isdisjoint(list_forms(word[:_MAX_WORD_CHARS]))
 
 
 def _at_word_start(letters: str) -> str:
@@ -132,6 +137,7 @@ def find_passage(text: str, terms: Sequence[Term]) -> Passage | None:
     folded = fold_case(text)
     if len(folded) != len(text):  # as "ß" becomes "ss"
         text = folded
+    terms = [term for term in terms if term.occurs_in(folded)]
 
     def find_bounds(match: re.Match[str]) -> tuple[int, int]:
         start = max(folded.rfind("\n", 0, match.start()) + 1, match.start() - _CHARS_BEFORE_MATCH)

@@ -4,40 +4,73 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from bot.parsing.rich_text import strip_html
+from bot.base.refusal import Refusal
+from bot.inbox import services as inbox
+from bot.inbox import views as inbox_views
+from bot.inbox.models import InboxItem, ItemState
+from bot.parsing.rich_text import sanitise_html, strip_html
 from bot.search import callbacks, services, views
-from bot.search.sections import find_asked, list_sections
+from bot.search.sections import Section, find_asked, list_sections
 from bot.ui.feature import Feature, FreeMessage
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.routing import Routes
-from bot.ui.screen import Screen
+from bot.ui.screen import Screen, Text
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.SEE_MEETINGS)
 
 
 @routes.page(callbacks.ShowSearch, path="/search")
 def show_search(request: Request) -> Screen:
-    text = request.query
-    return _open_section(request, text) or replace(
-        _results(request, text), source=callbacks.ShowSearch()
+    text, sections = request.query, list_sections(request)
+    return _open_section(request, text, sections) or replace(
+        _results(request, text, sections), source=callbacks.ShowSearch()
     )
 
 
-def _open_section(request: Request, text: str) -> Screen | None:
-    callback = find_asked(request, text, list_sections(request))
+def _open_section(request: Request, text: str, sections: list[Section]) -> Screen | None:
+    callback = find_asked(request, text, sections)
     return request.app.routes[type(callback)].handler(request, callback) if callback else None
 
 
-def _results(request: Request, text: str) -> Screen:
-    sections = list_sections(request)
+def _results(request: Request, text: str, sections: list[Section]) -> Screen:
     return views.results_screen(text, services.search(request, text, sections), sections)
 
 
 def answer_text(request: Request, message: FreeMessage) -> Screen | None:
-    if message.content.file or message.email or message.forwarded_from:
+    """Open the section that a typed text asks for, or else search for it and offer to send it.
+
+    The results stay in the chat, so that several of them can be opened in turn.
+    """
+    if message.content.file or message.forwarded_from:
         return None
-    return _open_section(request, strip_html(message.content.html))
+    html, sections = sanitise_html(message.content.html).strip(), list_sections(request)
+    section = _open_section(request, strip_html(html), sections)
+    if section or not request.has_permission(Permission.SEE_MEETINGS):
+        return section
+    item = inbox.hold(request, message)
+    source = callbacks.ShowResults(item.id, len(item.html) - len(html), len(html))
+    return replace(_chat_results(request, item, source, sections), permanent=True)
+
+
+@routes.page(callbacks.ShowResults, permission=Permission.USE_OWN_DATA)
+def show_results(
+    request: Request, inbox_item: InboxItem, callback: callbacks.ShowResults
+) -> Screen:
+    if inbox_item.email_ids:  # it may be forged, and so not the user's own words
+        raise Refusal("button-expired")
+    shown = _chat_results(request, inbox_item, callback, list_sections(request))
+    return replace(shown, edit_in_place=True)
+
+
+def _chat_results(
+    request: Request, item: InboxItem, source: callbacks.ShowResults, sections: list[Section]
+) -> Screen:
+    text = strip_html(item.html[source.index : source.index + source.count])
+    shown = replace(_results(request, text, sections), source=source)
+    if item.state is ItemState.HELD:
+        return shown.append(Text("inbox-offer")).append_buttons(inbox_views.offer(item))
+    return shown
 
 
 FEATURE = routes.feature(hooks=Feature(message_handlers=(answer_text,)))

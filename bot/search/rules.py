@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from itertools import chain
+from itertools import chain, compress
 
 from bot.parsing.matching import Term, correct_typo, list_forms, list_keywords
 from bot.parsing.text_folding import fold_case, fold_words
@@ -20,50 +21,66 @@ class Results:
     """The words that were looked for, with typos corrected."""
     hits: Sequence[Hit]
     """Those with the most words first, and among them the latest."""
+    corrections: Sequence[str]
+    """The words that were taken in place of typed ones that are nowhere."""
 
 
 def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) -> Results:
-    """Find the entries that have any keyword of a text, or only the one that it cites by number.
+    """Find the entries that have any keyword of a text, or only those that it cites by number.
 
     The name of an entry's kind, its number and its year count as words, but find it by themselves
     only if nothing else was typed.
     """
-    texts = [fold_case(f"{entry.title}\n{entry.text}") for entry in entries]
-    words = list_keywords(text)
-    terms: list[Term] = []
-    in_texts: list[list[bool]] = []
-    for word in words:
-        term, named = Term(word), _list_named_kinds(word, kind_names)
-        found = list(map(term.occurs_in, texts))
-        may_be_typo = len(words) <= _MAX_TERMS_WITH_TYPOS and not (named or any(found))
+    typed = list_keywords(text)
+    texts = [fold_case(f"{entry.title}\n{entry.text}") for entry in entries] if typed else []
+    positions: dict[str, list[int]] = {}
+    for word in typed:
+        found = _find_positions(word, texts)
+        is_known = found or _list_named_kinds(word, kind_names)
+        may_be_typo = not is_known and len(typed) <= _MAX_TERMS_WITH_TYPOS
         if may_be_typo and (corrected := correct_typo(word, texts)):
-            term = Term(corrected)
-            found = list(map(term.occurs_in, texts))
-        terms.append(term)
-        in_texts.append(found)
-
-    kinds = {term.word: _list_named_kinds(term.word, kind_names) for term in terms}
-    numbers = {word for word in kinds if word.isdecimal()}
-    naming = {kind: {word for word in kinds if kind in kinds[word]} for kind in Kind}
-    hits, cited = [], []
-    for entry, *has_terms in zip(entries, *in_texts, strict=True):
-        if not (any(has_terms) or naming[entry.kind] or numbers):
-            continue
-        in_text = {term.word for term, has in zip(terms, has_terms, strict=True) if has}
-        own_numbers = numbers & {str(entry.number), entry.day[:4]}
-        matched = in_text | own_numbers | naming[entry.kind]
-        is_complete = len(matched) == len(kinds)
-        if in_text or is_complete:
-            hits.append(Hit(entry, len(matched)))
-        is_numbered = naming[entry.kind] and str(entry.number) in numbers
-        if is_complete and is_numbered and own_numbers == numbers:
-            cited.append(hits[-1])
+            positions[corrected] = _find_positions(corrected, texts)
+        else:
+            positions[word] = found
+    terms = [Term(word) for word in positions]
 
     def rank(hit: Hit) -> tuple[int, str, int]:
-        title = "" if hit.entry.day else fold_case(hit.entry.title)
-        return hit.word_count, hit.entry.day, sum(term.occurs_in(title) for term in terms)
+        if hit.entry.day:
+            return hit.word_count, hit.entry.day, 0
+        return hit.word_count, "", sum(term.occurs_in(fold_case(hit.entry.title)) for term in terms)
 
-    return Results(terms, sorted(cited or hits, key=rank, reverse=True))
+    hits = _list_hits(entries, positions, kind_names) if typed else []
+    corrections = [word for word in positions if word not in typed]
+    return Results(terms, sorted(hits, key=rank, reverse=True), corrections)
+
+
+def _find_positions(word: str, texts: Sequence[str]) -> list[int]:
+    return list(compress(range(len(texts)), map(Term(word).occurs_in, texts)))
+
+
+def _list_hits(
+    entries: Sequence[Entry], positions: Mapping[str, list[int]], kind_names: Mapping[Kind, str]
+) -> list[Hit]:
+    """`positions` says, for each word, which entries have it in their texts."""
+    in_texts: dict[int, set[str]] = defaultdict(set)
+    naming: dict[Kind, set[str]] = defaultdict(set)
+    for word, found in positions.items():
+        for position in found:
+            in_texts[position].add(word)
+        for kind in _list_named_kinds(word, kind_names):
+            naming[kind].add(word)
+    numbers = {word for word in positions if word.isdecimal()}
+    hits, cited = [], []
+    for position, entry in enumerate(entries):
+        own_numbers = numbers and numbers & {str(entry.number), entry.day[:4]}
+        word_count = len(naming[entry.kind].union(own_numbers, in_texts.get(position, ())))
+        is_complete = word_count == len(positions)
+        if position in in_texts or is_complete:
+            hits.append(Hit(entry, word_count))
+        is_numbered = is_complete and naming[entry.kind] and str(entry.number) in numbers
+        if is_numbered and own_numbers == numbers:
+            cited.append(hits[-1])
+    return cited or hits
 
 
 def _list_named_kinds(word: str, kind_names: Mapping[Kind, str]) -> set[Kind]:

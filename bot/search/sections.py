@@ -7,11 +7,14 @@ from dataclasses import dataclass
 
 from bot.assembly import callbacks as assembly
 from bot.assembly.meetings.services import list_upcoming
+from bot.assembly.policies import may_see
+from bot.cooperation import callbacks as cooperation
 from bot.home.callbacks import ShowMenu
 from bot.parsing.text_folding import fold_words
 from bot.search import rules
 from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.screen import Text
 
@@ -21,6 +24,9 @@ _PAGES_OUTSIDE_MENU: dict[str, Callback] = {
     "minutes-all": assembly.ShowAllMinutes(),
     "decisions": assembly.ShowDecisions(),
     "polls": assembly.ShowPolls(),
+    "projects": cooperation.ShowProjects(),
+    "needs": cooperation.ShowNeeds(),
+    "connectedness-title": cooperation.ShowConnectedness(),
     "menu-button": ShowMenu(),
 }
 
@@ -58,8 +64,11 @@ def list_sections(request: Request) -> list[Section]:
 
 def _list_coming_meetings(request: Request) -> Iterator[Section]:
     """Yield each meeting and its agenda, the nearest first."""
+    if not request.has_permission(Permission.SEE_MEETINGS):
+        return
     names, agenda_names = list_names(request, _NEXT_MEETING), list_names(request, _AGENDA)
-    for position, meeting in enumerate(list_upcoming(request)):
+    visible = (meeting for meeting in list_upcoming(request) if may_see(request, meeting))
+    for position, meeting in enumerate(visible):
         card = assembly.ShowMeeting(meeting.id) if position else assembly.ShowNextMeeting()
         yield Section("", card, names, meeting.title)
         yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")

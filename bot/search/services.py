@@ -8,26 +8,36 @@ from bot.people.organisations.rules import CLUSTER_ROLES
 from bot.search import rules
 from bot.search.models import Entry, Kind
 from bot.search.sections import Section, list_names
+from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from storage.search import SearchRepository
 
 
 def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Results:
-    """Search as a member or an organiser. The id of a section's entry is its index."""
-    repository, zone = request.store.use(SearchRepository), request.app.zone
-    is_staff = request.actor.is_organiser
-    own_ids = [organisation.id for organisation in request.list_own_organisations()]
-    assembly = request.app.renderer.translator.for_language(request.language)("body-assembly")
-    body_names = {body.id: body.name or assembly for body in request.store.bodies.list_all()}
+    """Search what the user may open. The id of a section's entry is its index."""
     entries = [
         *(Entry(Kind.SECTION, at, each.label, each.names) for at, each in enumerate(sections)),
-        *_list_participants(request),
-        *repository.list_of_assembly(zone, body_names, is_staff=is_staff),
-        *repository.list_announcements(zone, own_ids, is_staff=is_staff),
-        *repository.list_projects(),
+        *_list_records(request),
     ]
     kind_names = {kind: list_names(request, f"search-kind-{kind}") for kind in Kind}
     return rules.search(text, entries, kind_names)
+
+
+def _list_records(request: Request) -> Iterator[Entry]:
+    """A guest has only their own meetings, and anybody else outside the cluster has nothing."""
+    repository, zone = request.store.use(SearchRepository), request.app.zone
+    is_staff, is_insider = request.actor.is_organiser, request.has_permission(Permission.READ)
+    assembly = request.app.renderer.translator.for_language(request.language)("body-assembly")
+    body_names = {body.id: body.name or assembly for body in request.store.bodies.list_all()}
+    if request.has_permission(Permission.SEE_MEETINGS):
+        guest_id = None if is_insider else request.actor.id
+        yield from repository.list_of_meetings(zone, body_names, guest_id, is_staff=is_staff)
+    if is_insider:
+        own_ids = [organisation.id for organisation in request.list_own_organisations()]
+        yield from _list_participants(request)
+        yield from repository.list_shared(zone)
+        yield from repository.list_announcements(zone, own_ids, is_staff=is_staff)
+        yield from repository.list_documents(request.list_acting_ids(), is_staff=is_staff)
 
 
 def _list_participants(request: Request) -> Iterator[Entry]:
@@ -48,6 +58,7 @@ def _list_participants(request: Request) -> Iterator[Entry]:
             roles.get(details.cluster_role or ""),
             details.full_name,
             details.address,
+            details.partner_contact,
             details.inn,
             details.ogrn,
         )

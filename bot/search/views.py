@@ -10,9 +10,12 @@ from textwrap import shorten
 from bot.announcements.callbacks import ShowAnnouncement
 from bot.assembly import callbacks as assembly
 from bot.cooperation.callbacks import ShowProject
+from bot.documents.callbacks import ShowDocument
 from bot.home.views import menu_button
 from bot.parsing.matching import Term, find_passage
+from bot.parsing.text_folding import fold_case
 from bot.people.callbacks import ShowOrganisation
+from bot.roadmap.callbacks import ShowActionItem
 from bot.search.models import Entry, Kind
 from bot.search.rules import Results
 from bot.search.sections import Section
@@ -25,7 +28,9 @@ CHAT_PAGE_ROWS = 4
 _CARDS: dict[Kind, Callable[[int], Callback]] = {
     Kind.PARTICIPANT: ShowOrganisation,
     Kind.DECISION: assembly.ShowDecision,
+    Kind.DOCUMENT: ShowDocument,
     Kind.PROJECT: ShowProject,
+    Kind.ACTION_ITEM: ShowActionItem,
     Kind.MEETING: assembly.ShowMeeting,
     Kind.MINUTES: assembly.ShowMinutes,
     Kind.BALLOT: assembly.ShowBallot,
@@ -56,10 +61,12 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
         for kind in Kind
         if (group := [entry for entry in entries if entry.kind is kind])
     ]
+    corrections = ", ".join(results.corrections)
     counts = Counter(entry.kind for entry in best)
     totals = tuple(_count("search-group", kind, counts[kind]) for kind in Kind if counts[kind])
     return screen(
         heading,
+        Text.of("search-corrected", words=corrections) if corrections else None,
         Text("search-partial") if most < len(results.terms) else None,
         Text.of("lines", lines=totals) if len(totals) > 1 and best[CHAT_PAGE_ROWS:] else None,
         *tables,
@@ -80,8 +87,8 @@ def _row(entry: Entry, terms: Sequence[Term]) -> Row:
     """A passage is quoted unless the title shows every word that it has."""
     day = date.fromisoformat(entry.day) if entry.day else None
     title, link = _shorten(entry.title or entry.text), _CARDS[entry.kind](entry.id)
-    unseen = [term for term in terms if not find_passage(title, [term])]
-    passage = find_passage(f"{entry.title}\n{entry.text}", unseen)
+    unseen = [term for term in terms if not term.occurs_in(fold_case(title))]
+    passage = find_passage(f"{entry.title}\n{entry.text}", unseen) if unseen else None
     quote = Text("search-passage", vars(passage)) if passage else None
     if entry.kind is Kind.MINUTES:
         minutes = Text.of("search-minutes", number=str(entry.number), day=day)

@@ -97,7 +97,7 @@ def load_viewer(
         draft,
         {file: request.store.files.get_name(file) for file in files},
         request.app.forms[draft.form].form.title if draft else None,
-        request.has_permission(Permission.READ),
+        may_search=request.has_permission(Permission.SEE_MEETINGS),
     )
 
 

@@ -301,6 +301,7 @@ class Dispatcher:
             edit_in_place=response.edit_in_place,
             refused=response.is_refusal,
             field_errors=response.field_errors,
+            keeps_previous_buttons=response.send_as_new and (response.permanent or not permanent),
             takes_text=response.text_input is not None,
         )
 

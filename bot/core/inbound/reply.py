@@ -54,6 +54,8 @@ class Reply:
     """Why fields of a posted form were rejected, by question key."""
     refused: bool = False
     """The input was rejected, and the reply starts with the reason."""
+    keeps_previous_buttons: bool = False
+    """Whether this is a side note that leaves the previous screen usable."""
     takes_text: bool = False
     """Whether the screen has a `TextInput`."""
 
@@ -61,11 +63,6 @@ class Reply:
     def live_callback(self) -> str:
         """The encoded callback that renders this live card again; "" for other screens."""
         return self.rendered.live
-
-    @property
-    def keeps_previous_buttons(self) -> bool:
-        """Whether this is a side note that leaves the previous screen usable."""
-        return self.send_as_new and not self.permanent
 
     def can_replace_message(self, press: ButtonPress) -> bool:
         """Return whether the reply can be shown by editing the message that was pressed.

@@ -147,7 +147,8 @@ async def test_directory_tasks_and_menus(detector: RussianTextDetector) -> None:
     for command in ("/participants", "/desk", "/menu", "/help", "/results", "/organisation"):
         await world.says(ORGANISER, command)
         await world.says(ANNA, command)
-    await world.says(ORGANISER, f"/participants {users.participant(MANUFACTURER).short_name}")
+    await world.says(ORGANISER, users.participant(MANUFACTURER).short_name)
+    await world.presses(ORGANISER, users.participant(MANUFACTURER).short_name)
     assert "INN" in world.screen(ORGANISER)
     await assert_no_russian(detector, since)
 
