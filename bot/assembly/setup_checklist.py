@@ -30,11 +30,10 @@ def show_checklist(request: Request) -> Screen:
     listings = store.listings.list_of_participants()
     joined = len({each.organisation_id for each in listings if each.has_signed_in})
     have_most_joined = 2 * joined > total
-    meetings = store.meetings.list_all(is_remote=False)
-    has_meeting = bool(meetings)
-    if have_most_joined and (has_meeting or store.meetings.list_all(is_remote=True)):
+    has_meeting = store.meetings.has_any(is_remote=False)
+    if have_most_joined and (has_meeting or store.meetings.has_any(is_remote=True)):
         raise Refusal("checklist-done")
-    if joined and any(meeting.closed_at for meeting in meetings):
+    if joined and store.meetings.has_any(is_remote=False, must_be_closed=True):
         raise Refusal("checklist-done")
 
     joining = Text.of("checklist-joined", joined=joined, total=total)

@@ -44,7 +44,7 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     if item.subject and (choices := _choices_for(context, item, item.subject, organisations)):
         return choices
     subjects = [Subject.from_key(item.filed_as)] if item.filed_as else []
-    subjects += [each.subject for each in context.store.responses.list_awaited_from(item.person_id)]
+    subjects += [each.subject for each in responses.list_owed_by(context, item.person_id)]
     return [
         choice
         for subject in dict.fromkeys(subjects)

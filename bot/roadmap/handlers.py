@@ -26,6 +26,7 @@ from bot.ui.records.cards import card
 from bot.ui.records.declaration import RecordType
 from bot.ui.records.filing import Filing, Reply
 from bot.ui.records.models import Audience
+from bot.ui.records.responses import OVERDUE_TASK_TTL
 from bot.ui.request import Context, Request
 from bot.ui.routing import Routes
 from bot.ui.screen import Button, Facts, Heading, Markup, Row, Screen, Table, Text, screen
@@ -321,7 +322,8 @@ def list_tasks(request: Request) -> list[Task]:
         is_own = item.is_for_staff and (
             item.person_id in {None, request.actor.id} or item.stage(request.today) is Stage.OVERDUE
         )
-        if item.is_reported or item.is_backdated or item.has_owner_left:
+        is_forgotten = services.deadline(request, item) < request.now - OVERDUE_TASK_TTL
+        if item.is_reported or item.is_backdated or item.has_owner_left or is_forgotten:
             unattended = "task-owner-left" if item.has_owner_left else "task-unattended"
             key = "task-reported" if item.is_reported else unattended
             tasks.append(Task(None, Text.of(key, text=item.text), button))

@@ -44,6 +44,10 @@ class MeetingRepository(Repository):
         """Return those of one kind, the latest start first."""
         return self._sql.list_of("list_meetings", meeting_from_row, is_remote=int(is_remote))
 
+    def has_any(self, *, is_remote: bool, must_be_closed: bool = False) -> bool:
+        params = {"is_remote": int(is_remote), "must_be_closed": int(must_be_closed)}
+        return bool(self._sql.value("has_any_meeting", **params))
+
     def list_unclosed(self) -> list[Meeting]:
         """Return the meetings that are neither closed nor cancelled, the earliest first."""
         return self._sql.list_of("list_unclosed_meetings", meeting_from_row)

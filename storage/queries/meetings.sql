@@ -22,6 +22,10 @@ SELECT * FROM meetings WHERE id = :id;
 -- Of one kind, the latest start first.
 SELECT * FROM meetings WHERE is_remote = :is_remote ORDER BY starts_at DESC, id DESC;
 
+-- name: has_any_meeting$
+-- Of one kind.
+SELECT EXISTS (SELECT 1 FROM meetings WHERE is_remote = :is_remote AND (:must_be_closed = 0 OR closed_at IS NOT NULL));
+
 -- name: list_meeting_ids_of_guest
 -- Past ones too.
 SELECT meeting_id FROM meeting_guests WHERE person_id = :person_id ORDER BY 1;

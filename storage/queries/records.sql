@@ -175,13 +175,13 @@ WHERE s.subject_type = :type AND s.subject_id = :id ORDER BY s.organisation_id;
 -- name: list_missing_responses
 -- Those of the organisations in the JSON array :ids, most urgent first.
 SELECT * FROM responses
-WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND answered_at IS NULL
+WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND answered_at IS NULL AND due_at >= :since
 ORDER BY due_at, subject_type, subject_id, organisation_id;
 
 -- name: list_responses_awaited_from
 -- The missing ones of the participants for which a person is listed, most urgent first.
 SELECT s.* FROM listings r
-JOIN responses s ON s.organisation_id = r.organisation_id AND s.answered_at IS NULL
+JOIN responses s ON s.organisation_id = r.organisation_id AND s.answered_at IS NULL AND s.due_at >= :since
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
     AND (SELECT o.status FROM organisations o WHERE o.id = r.organisation_id) <> 'former'
 ORDER BY s.due_at, s.subject_type, s.subject_id;
@@ -197,7 +197,7 @@ SELECT EXISTS (
 -- For each record, the longest overdue first.
 SELECT s.subject_type, s.subject_id, count(*) AS missing
 FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status IN ('votes', 'observes')
-WHERE s.answered_at IS NULL AND s.due_at <= :now
+WHERE s.answered_at IS NULL AND s.due_at BETWEEN :since AND :now
 GROUP BY s.subject_type, s.subject_id ORDER BY min(s.due_at), s.subject_type, s.subject_id;
 
 -- name: mark_response_given!

@@ -7,7 +7,7 @@ from collections.abc import Collection
 from datetime import datetime
 
 from bot.ui.records.models import Contact, Response, Subject
-from storage.sql import Repository
+from storage.sql import EPOCH, Repository
 
 
 class ResponseRepository(Repository):
@@ -36,23 +36,25 @@ class ResponseRepository(Repository):
     def list_for(self, subject: Subject) -> list[Response]:
         return self._sql.list_of("list_responses", Response, **subject._asdict())
 
-    def list_missing(self, organisation_ids: Collection[int]) -> list[Response]:
-        """Return what these organisations have yet to answer, most urgent first."""
+    def list_missing(self, organisation_ids: Collection[int], since: datetime) -> list[Response]:
+        """Return what these organisations owe with deadlines from `since`, most urgent first."""
         ids = json.dumps([*organisation_ids])
-        return self._sql.list_of("list_missing_responses", Response, ids=ids)
+        return self._sql.list_of("list_missing_responses", Response, ids=ids, since=since)
 
-    def list_awaited_from(self, person_id: int) -> list[Response]:
-        """Return what the organisations for which a person is listed have yet to answer."""
-        return self._sql.list_of("list_responses_awaited_from", Response, person_id=person_id)
+    def list_awaited_from(self, person_id: int, since: datetime = EPOCH) -> list[Response]:
+        """As `list_missing`, for the organisations for which a person is listed."""
+        return self._sql.list_of(
+            "list_responses_awaited_from", Response, person_id=person_id, since=since
+        )
 
     def is_entered_for(self, person_id: int, subject: Subject) -> bool:
         return bool(
             self._sql.value("is_response_entered", **subject._asdict(), person_id=person_id)
         )
 
-    def count_overdue(self, now: datetime) -> dict[Subject, int]:
-        """Return how many responses are missing after the deadline, for each such record."""
-        rows = self._sql.all("count_overdue_responses", now=now)
+    def count_overdue(self, since: datetime, now: datetime) -> dict[Subject, int]:
+        """Return how many responses are missing, for each record that was due in this period."""
+        rows = self._sql.all("count_overdue_responses", since=since, now=now)
         return {Subject(row["subject_type"], row["subject_id"]): row["missing"] for row in rows}
 
     def mark_answered(

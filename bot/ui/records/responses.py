@@ -6,7 +6,7 @@ A request is reminded of at most twice, and then becomes a task for staff.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
-from datetime import datetime
+from datetime import datetime, timedelta
 
 from bot.base.refusal import Refusal
 from bot.parsing.rich_text import html_to_text_with_urls
@@ -35,6 +35,8 @@ from bot.ui.screen import (
 FIRST_REMINDER_WORKING_DAYS = 3
 REMIND_JOB = "remind"
 MAX_CALLS_ON_CARD = 12
+OVERDUE_TASK_TTL = timedelta(days=60)
+"""Later a request is nobody's task. Its card still takes answers and has the call list."""
 
 
 def is_awaited_from(context: Context, person_id: int, record: Record) -> bool:
@@ -258,7 +260,7 @@ def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Ta
 
 def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int, list[Task]]:
     """Map each of these organisations to the requests that it has yet to answer, by deadline."""
-    awaited = context.store.responses.list_missing(ids)
+    awaited = context.store.responses.list_missing(ids, context.now - OVERDUE_TASK_TTL)
     by_subject = _to_tasks(context, awaited)
     tasks: dict[int, list[Task]] = {organisation_id: [] for organisation_id in ids}
     for response in awaited:
@@ -266,14 +268,17 @@ def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int,
     return tasks
 
 
+def list_owed_by(context: Context, person_id: int) -> list[Response]:
+    """Return what a person's organisations have yet to answer, unless it is long overdue."""
+    return context.store.responses.list_awaited_from(person_id, context.now - OVERDUE_TASK_TTL)
+
+
 def list_tasks(request: Request) -> list[Task]:
     """Return what the user's organisations have yet to answer and, for staff, whom to call."""
-    tasks = [
-        *_to_tasks(request, request.store.responses.list_awaited_from(request.actor.id)).values()
-    ]
-    overdue = (
-        request.store.responses.count_overdue(request.now) if request.actor.is_organiser else {}
-    )
+    tasks = [*_to_tasks(request, list_owed_by(request, request.actor.id)).values()]
+    if not request.actor.is_organiser:
+        return tasks
+    overdue = request.store.responses.count_overdue(request.now - OVERDUE_TASK_TTL, request.now)
     return tasks + [
         Task(
             None,
