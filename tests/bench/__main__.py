@@ -21,6 +21,7 @@ from tests.bench import (
     recovery,
     startup,
     votes,
+    years,
 )
 from tests.bench.effort import FULL, QUICK, Effort
 from tests.bench.results import Result, format_row, format_table, write_report
@@ -33,6 +34,7 @@ BENCHMARKS = {
     "vote.growth": votes.measure_growth,
     "postgres.vote": votes.measure_postgres,
     "checkin.growth": check_in.measure,
+    "years.growth": years.measure,
     "broadcast.wall": broadcasts.measure_duration,
     "broadcast.interactive_p99": broadcasts.measure_reply_latency,
     "crowd.start": broadcasts.measure_crowd_start,
