@@ -15,6 +15,7 @@ from bot.ui.screen import Text
 from storage.database import DatabaseUnavailableError
 from tests.support import users
 from tests.support.steps import announcements, assembly, meetings, minutes
+from tests.support.steps.cooperation import create_project
 from tests.support.steps.people import (
     admit_organisation,
     register_organisers,
@@ -166,18 +167,18 @@ async def test_search_result_has_no_invisible_characters(world: World) -> None:
     assert "\N{WORD JOINER}" not in vera.html
 
 
-async def test_failed_report_falls_back_to_text_on_the_page(
+async def test_page_says_so_if_a_file_cannot_be_made(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     vera = await organiser_browser(world)
-    await vera.opens("/c/menu")
-    await vera.presses("Дорожная карта", "Сводка для руководства")
-    [report_url] = re.findall(r'href="(/paper/[^"]+)"', vera.html)
+    await admit_organisation(world, users.participant(2))
+    await create_project(world, users.APPLICANT, "Стенд")
+    await vera.opens("/projects/1")
+    report_url = next(link.action for link in vera.links if link.action.startswith("/files/"))
     assert (await vera.client.get(report_url)).content.startswith(b"PK")
     monkeypatch.setattr(render_process, "MAX_ATTEMPTS", 0)
     page_text = await vera.opens(report_url)
     assert "Файл сделать не получилось." in page_text
-    assert "с правом голоса — 0" in page_text
 
 
 async def test_personal_data_file_is_generated_on_download(world: World) -> None:
