@@ -307,15 +307,15 @@ class MinutesDocument:
 
     def _signatures(self) -> Iterator[Block]:
         """Minutes that await a signature say nothing of it, since they may be signed on paper."""
-        edition, content = self.edition, self.content
+        edition, content, status = self.edition, self.content, self._signature_status()
         if edition is None or edition.needs_signature:
             for role, person in (("chair", content.chair), ("secretary", content.secretary)):
                 if person or not content.signer_name:
                     yield self._signature_line(role, person)
             if content.signer_name:
                 yield self._signature_line("signer", Participant(None, content.signer_name))
-            yield paragraph(style=Style.GAP)
-        if status := self._signature_status():
+            yield paragraph(style=Style.GAP, keep_with_next=bool(status))
+        if status:
             yield paragraph(status)
 
     def _signature_line(self, role: str, person: Participant | None) -> Paragraph:
