@@ -170,7 +170,8 @@ def _column_width(table: Table, column: int) -> int:
     if table.is_grid and column:
         return GRID_COLUMN_CHARS
     cells = (table.header[column], *(row[column] for row in table.rows))
-    longest = max(len(DATETIME_FORMAT if isinstance(cell, date) else cell or "") for cell in cells)
+    texts = (DATETIME_FORMAT if isinstance(cell, date) else cell or "" for cell in cells)
+    longest = max(len(line) for text in texts for line in text.split("\n"))
     return min(max(longest + 2, MIN_COLUMN_CHARS), MAX_COLUMN_CHARS)
 
 
