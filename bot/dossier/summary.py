@@ -128,7 +128,7 @@ class Summary:
                     self._plain(status, role, details.specialisation),
                 )
             )
-        return self._table({"organisation": 43, "numbers": 25, "role": 26}, rows)
+        return self._table({"organisation": 40, "numbers": 25, "role": 29}, rows)
 
     def _bodies(self) -> Iterator[Block]:
         contents = self.contents
@@ -160,11 +160,15 @@ class Summary:
             (
                 self._plain(each.text, each.result and self._t("result", result=each.result)),
                 assignee_on_paper(each),
-                self._plain(each.due, progress_on_paper(each, today), each.done_on),
+                self._plain(
+                    each.due,
+                    progress_on_paper(each, today),
+                    None if each.done_on == each.due else each.done_on,
+                ),
             )
             for each in milestones
         )
-        yield from self._table({"milestone": 44, "owner": 25, "due": 25}, rows)
+        yield from self._table({"milestone": 40, "owner": 29, "due": 25}, rows)
         yield from map(self._picture, timeline.draw_pages(milestones, today))
 
     def _links(self) -> Iterator[Block]:

@@ -7,9 +7,9 @@ resolution-corrected = { $text } (Editorial correction: { $correction })
 
 decisions = Decisions
 decisions-none = No decisions yet. They appear here when the result of a ballot is final.
-decision-number = no. { $number } of { $on }
+decision-number = No. { $number } of { $on }
 decision-title = Decision { $number }
-decision-button = Decision no. { $number }
+decision-button = Decision No. { $number }
 decision-source = { $number }, { $body }
 decision-body = Taken by
 decision-legal-force = Legal force
