@@ -38,8 +38,9 @@ def _list_phases(context: Context) -> dict[int, str]:
 def _list_people(context: Context) -> dict[int, str]:
     """Return {person id: name} of the staff and of those who act for a participant, by name."""
     acting = [each for each in context.store.listings.list_of_participants() if not each.is_contact]
-    people = (*acting, *context.store.organisers.list_all())
-    names = {each.person_id: each.name for each in people if each.name}
+    names = {each.person_id: each.name for each in acting if each.name}
+    staff = context.store.organisers.list_all()
+    names |= {each.person_id: each.name for each in staff if each.name}
     return dict(sorted(names.items(), key=lambda pair: pair[1]))
 
 

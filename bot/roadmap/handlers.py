@@ -29,7 +29,7 @@ from bot.ui.records.models import Audience
 from bot.ui.records.responses import OVERDUE_TASK_TTL
 from bot.ui.request import Context, Request
 from bot.ui.routing import Routes
-from bot.ui.screen import Button, Facts, Heading, Markup, Row, Screen, Table, Text, screen
+from bot.ui.screen import Button, Facts, Heading, Markup, Row, Screen, Table, Text, Value, screen
 
 MAX_NEXT_MILESTONES = 3
 CLOSED_ITEMS_SHOWN_FOR = timedelta(days=60)
@@ -211,13 +211,16 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
         and policies.may_read_report(request, item, report, own_ids)
     ]
     decision = repository.find_citation(item.decision_id) if item.decision_id else None
-    facts = {
+    facts: dict[str, Value] = {
         "action-state": views.status(item, request.today),
         "action-who": views.assignee_text(item),
         "label-action_due": item.due,
         "action-done-on": item.done_on,
-        "action-decision": decision
-        and Text.of("decision-number", number=str(decision.number), on=decision.decided_on),
+        "action-decision": Text.of(
+            "decision-number", number=str(decision.number), on=decision.decided_on
+        )
+        if decision
+        else None,
         "label-action_phase": views.phase_text(item),
         "label-action_result": item.result,
     }
