@@ -33,7 +33,7 @@ from bot.ui.screen import Button, Facts, Heading, Markup, Row, Screen, Table, Te
 
 MAX_NEXT_MILESTONES = 3
 CLOSED_ITEMS_SHOWN_FOR = timedelta(days=60)
-"""After its due date. From then on its meeting and the search lead to it. A done milestone stays."""
+"""After its due date. Then its meeting and the search lead to it. A done milestone stays."""
 
 
 def _list_editable(request: Request, item: ActionItem) -> Collection[str]:
