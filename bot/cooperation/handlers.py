@@ -311,8 +311,13 @@ def show_needs(request: Request) -> Screen:
 @routes.page(callbacks.ShowProjects, path="/projects")
 def show_projects(request: Request) -> Screen:
     projects = services.projects(request).list_all()
-    columns = ("project-column", "label-project_priority", "label-project_stage")
-    columns += ("label-project_lead", "label-project_participants")
+    columns = (
+        "project-column",
+        "label-project_priority",
+        "label-project_stage",
+        "label-project_lead",
+        "label-project_participants",
+    )
     new = Button(Text("project-new"), callbacks.NewProject()).as_primary()
     return screen(
         Heading(Text("projects")),

@@ -7,8 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 
-from bot.assembly.minutes.document import MinutesDocument
-from bot.assembly.minutes.files import list_valid_minutes
+from bot.assembly.minutes.files import IssuedMinutes, list_valid_minutes
 from bot.assembly.models import Body, Decision
 from bot.cooperation import connectedness, exports
 from bot.cooperation.models import Project
@@ -63,7 +62,7 @@ class Contents:
     """The cluster's that were due or reached in the period. A project's are in its passport."""
     connectedness: Connectedness
     projects: list[Project]
-    minutes: list[MinutesDocument]
+    minutes: list[IssuedMinutes]
     """Those of the period. They are the first annexes, in this order."""
     has_omitted_minutes: bool
     """Whether an absentee vote that adopted nothing leaves a gap in their numbers."""
@@ -145,7 +144,7 @@ def _list_participants(
     context: Context,
     period: Period,
     organisations: dict[int, Organisation],
-    minutes: Sequence[MinutesDocument],
+    minutes: Sequence[IssuedMinutes],
 ) -> list[Organisation]:
     if period == ALL_TIME:
         return [each for each in organisations.values() if each.is_participant]
@@ -173,7 +172,7 @@ def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexF
 
 
 def _minutes_annexes(
-    context: Context, minutes: Sequence[MinutesDocument], translate: Translate
+    context: Context, minutes: Sequence[IssuedMinutes], translate: Translate
 ) -> list[Annex]:
     scans = _load_files(context, [ref for each in minutes for ref in each.edition.scan.split()])
     annexes = []

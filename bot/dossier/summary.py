@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.assembly.decisions.wording import decision_number, decision_text
-from bot.assembly.minutes.document import MinutesDocument
+from bot.assembly.minutes.files import IssuedMinutes
 from bot.assembly.views import body_name
 from bot.base.chart import Chart
 from bot.cooperation import connectedness
@@ -215,7 +215,7 @@ class Summary:
         has_gaps = table and self.contents.has_omitted_minutes
         return table + self._note(self._t("omitted-minutes")) if has_gaps else table
 
-    def _name_meeting(self, minutes: MinutesDocument) -> str:
+    def _name_meeting(self, minutes: IssuedMinutes) -> str:
         """Return its body and its title, unless the title begins with the body."""
         content = minutes.content
         body = self._plain(content.body or Text("body-assembly"))
@@ -228,7 +228,7 @@ class Summary:
         for each in contents.decisions.values():
             if each.decided_on in contents.period:
                 repeal = contents.decisions.get(each.repealed_by_id or 0)
-                mark = repeal and self._t("repealed", number=decision_number(repeal))
+                mark = self._t("repealed", number=decision_number(repeal)) if repeal else None
                 source = self._plain(decision_number(each), bodies[each.body_id])
                 rows.append((source, self._plain(mark, decision_text(each))))
         widths = {"dossier-column-source": 35, "dossier-column-decision": 65}

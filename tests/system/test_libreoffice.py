@@ -39,7 +39,7 @@ def _list_pages_with_pictures(pdf: Path) -> set[int]:
 
 
 def _convert_to_text(folder: Path, *files: Path) -> dict[str, str]:
-    """Convert files to PDF in `folder` and return their text by file stem; \\f ends a page."""
+    r"""Convert files to PDF in `folder` and return their text by file stem; \f ends a page."""
     profile = f"-env:UserInstallation=file://{folder}/profile"
     options = ("--headless", "--convert-to", "pdf", "--outdir", folder)
     _run(require_program("soffice"), profile, *options, *files)

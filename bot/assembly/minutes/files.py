@@ -39,14 +39,19 @@ def extract_file(context: Context, edition: Edition, item_id: int, language: Lan
     raise Refusal("minutes-lack-item")
 
 
-def list_valid_minutes(context: Context, language: Language) -> list[MinutesDocument]:
+class IssuedMinutes(MinutesDocument):
+    edition: Edition
+    """Only a draft has none."""
+
+
+def list_valid_minutes(context: Context, language: Language) -> list[IssuedMinutes]:
     """Return each meeting's latest edition that awaits no signature, the earliest meeting first."""
     translator, zone = context.app.renderer.translator, context.app.zone
     dissents, documents = context.store.dissents.list_all(), []
     for edition, content in context.store.minutes.list_valid():
         ballot_ids = {result.ballot.id for result in content.results}
         late = [d for d in dissents if d.ballot_id in ballot_ids and d not in content.dissents]
-        documents.append(MinutesDocument(content, edition, late, translator, language, zone))
+        documents.append(IssuedMinutes(content, edition, late, translator, language, zone))
     return documents
 
 
