@@ -1,7 +1,6 @@
 # Generated reports: words that they share, and the comparison of versions.
 
 doc-language = en-GB
-doc-day = { $day }
 
 doc-column-number = No.
 doc-column-organisation = Organisation

@@ -1,7 +1,6 @@
 # Generated reports: words that they share, and the comparison of versions.
 
 doc-language = ru-RU
-doc-day = { $day }
 
 doc-column-number = №
 doc-column-organisation = Организация
