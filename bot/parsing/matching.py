@@ -24,6 +24,8 @@ _MIN_PREFIX_CHARS = 5
 """A shorter stem starts too many unrelated words: «уста» of «устав» starts «установка»."""
 _MIN_LITERAL_CHARS = 3
 _MAX_COMPARED_MATCHES = 20
+_PART = re.compile(r"(?s:.{1,4000}).*\n?")
+"""Whole lines of a few thousand characters together."""
 
 _FILLER_WORD = re.compile(
     "а|без|бы|в|во|для|до|же|за|и|из|или|к|ли|на|над|насчет|не|но|ну|о|об|от|по|под|при|про|с|со|у"
@@ -133,11 +135,17 @@ class Passage:
 
 
 def find_passage(text: str, terms: Sequence[Term]) -> Passage | None:
-    """Return the first place in an unfolded text that has the most terms close together."""
+    """Return an early place in an unfolded text with the first term, and most others close by."""
+    for part in _PART.finditer(text):  # a long document need not be folded to its end
+        if passage := _find_passage_in_part(part[0], terms):
+            return passage
+    return None
+
+
+def _find_passage_in_part(text: str, terms: Sequence[Term]) -> Passage | None:
     folded = fold_case(text)
     if len(folded) != len(text):  # as "ß" becomes "ss"
         text = folded
-    terms = [term for term in terms if term.occurs_in(folded)]
 
     def find_bounds(match: re.Match[str]) -> tuple[int, int]:
         start = max(folded.rfind("\n", 0, match.start()) + 1, match.start() - _CHARS_BEFORE_MATCH)
@@ -150,7 +158,7 @@ def find_passage(text: str, terms: Sequence[Term]) -> Passage | None:
         return sum(term.occurs_in(nearby) for term in terms), -match.start()
 
     limit = _MAX_COMPARED_MATCHES if len(terms) > 1 else 1
-    matches = [match for term in terms for match in islice(term.find_all(folded), limit)]
+    matches = list(islice(terms[0].find_all(folded), limit))
     if not matches:
         return None
     best = max(matches, key=count_terms)

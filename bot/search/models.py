@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -40,3 +41,5 @@ class Hit(NamedTuple):
     entry: Entry
     word_count: int
     """How many of the typed words it has."""
+    words_in_text: Collection[str]
+    """Those of them that are in its title or text."""

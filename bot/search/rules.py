@@ -18,7 +18,7 @@ _MAX_TERMS_WITH_TYPOS = 3
 @dataclass(frozen=True)
 class Results:
     terms: Sequence[Term]
-    """The words that were looked for, with typos corrected."""
+    """The words that were looked for, with typos corrected, the rarest first."""
     hits: Sequence[Hit]
     """Those with the most words first, and among them the latest."""
     corrections: Sequence[str]
@@ -42,7 +42,7 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
             positions[corrected] = _find_positions(corrected, texts)
         else:
             positions[word] = found
-    terms = [Term(word) for word in positions]
+    terms = [Term(word) for word in sorted(positions, key=lambda word: len(positions[word]))]
 
     def rank(hit: Hit) -> tuple[int, str, int]:
         if hit.entry.day:
@@ -73,10 +73,11 @@ def _list_hits(
     hits, cited = [], []
     for position, entry in enumerate(entries):
         own_numbers = numbers and numbers & {str(entry.number), entry.day[:4]}
-        word_count = len(naming[entry.kind].union(own_numbers, in_texts.get(position, ())))
+        in_text = in_texts.get(position, ())
+        word_count = len(naming[entry.kind].union(own_numbers, in_text))
         is_complete = word_count == len(positions)
-        if position in in_texts or is_complete:
-            hits.append(Hit(entry, word_count))
+        if in_text or is_complete:
+            hits.append(Hit(entry, word_count, in_text))
         is_numbered = is_complete and naming[entry.kind] and str(entry.number) in numbers
         if is_numbered and own_numbers == numbers:
             cited.append(hits[-1])

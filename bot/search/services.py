@@ -17,7 +17,7 @@ def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Re
     """Search what the user may open. The id of a section's entry is its index."""
     entries = [
         *(Entry(Kind.SECTION, at, each.label, each.names) for at, each in enumerate(sections)),
-        *_list_records(request),
+        *(_list_records(request) if text else ()),
     ]
     kind_names = {kind: list_names(request, f"search-kind-{kind}") for kind in Kind}
     return rules.search(text, entries, kind_names)

@@ -16,7 +16,7 @@ from bot.parsing.matching import Term, find_passage
 from bot.parsing.text_folding import fold_case
 from bot.people.callbacks import ShowOrganisation
 from bot.roadmap.callbacks import ShowActionItem
-from bot.search.models import Entry, Kind
+from bot.search.models import Entry, Hit, Kind
 from bot.search.rules import Results
 from bot.search.sections import Section
 from bot.ui.callbacks import Callback
@@ -47,22 +47,22 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
             heading, Text("search-none" if text else "search-hint"), buttons=[menu_button()]
         )
 
-    def to_row(entry: Entry) -> Row:
-        if entry.kind is Kind.SECTION:
-            return Row(entry.title, link=sections[entry.id].callback)
-        return _row(entry, results.terms)
+    def to_row(hit: Hit) -> Row:
+        if hit.entry.kind is Kind.SECTION:
+            return Row(hit.entry.title, link=sections[hit.entry.id].callback)
+        return _row(hit.entry, [term for term in results.terms if term.word in hit.words_in_text])
 
     most = results.hits[0].word_count
-    best = [hit.entry for hit in results.hits if hit.word_count == most]
-    others = [hit.entry for hit in results.hits[len(best) :]]
+    best = [hit for hit in results.hits if hit.word_count == most]
+    others = [hit for hit in results.hits[len(best) :] if hit.entry.kind is not Kind.SECTION]
     tables = [
         Table(group, to_row, caption=_count(key, kind, len(group)), chat_page_rows=CHAT_PAGE_ROWS)
-        for key, entries in (("search-group", best), ("search-group-partial", others))
+        for key, hits in (("search-group", best), ("search-group-partial", others))
         for kind in Kind
-        if (group := [entry for entry in entries if entry.kind is kind])
+        if (group := [hit for hit in hits if hit.entry.kind is kind])
     ]
     corrections = ", ".join(results.corrections)
-    counts = Counter(entry.kind for entry in best)
+    counts = Counter(hit.entry.kind for hit in best)
     totals = tuple(_count("search-group", kind, counts[kind]) for kind in Kind if counts[kind])
     return screen(
         heading,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import sys
 import time
 from pathlib import Path
@@ -59,17 +60,20 @@ def _list_paths(world: World) -> list[str]:
 
 async def _find_slowest(old: World, demo: World, member: int, samples: int) -> tuple[float, float]:
     """Return the times of both clusters' slowest pages, and name the slowest ones on stderr."""
-    times: dict[str, list[float]] = {}
+    pages: list[tuple[str, str, list[WebClient]]] = []
     for role, account in (("member", member), ("organiser", ORGANISERS[0])):
         browsers = [await telegram_user_browser(world, account) for world in (old, demo)]
         for path in _list_paths(old):
             response = await browsers[0].client.get(path)
             if response.status_code in {httpx.codes.FORBIDDEN, httpx.codes.NOT_FOUND}:
                 assert role == "member" or path not in CARDS, path
-                continue
-            await _time_page(browsers[1], path)  # the first request also fills caches
-            pairs = [[await _time_page(each, path) for each in browsers] for _ in range(samples)]
-            times[f"{role} {path}"] = list(map(min, zip(*pairs, strict=True)))
+            else:
+                pages.append((f"{role} {path}", path, browsers))
+    times = {name: [math.inf, math.inf] for name, _, _ in pages}
+    for _ in range(samples):  # in rounds, so that a busy moment does not spoil all of one page
+        for name, path, browsers in pages:
+            pair = [await _time_page(each, path) for each in browsers]
+            times[name] = list(map(min, times[name], pair))
     for name, (with_years, without) in sorted(times.items(), key=lambda item: item[1])[-10:]:
         print(f"{with_years:.0f} ms, {without:.0f} ms in the demo: {name}", file=sys.stderr)
     with_years, without = map(max, zip(*times.values(), strict=True))

@@ -204,7 +204,7 @@ async def _seed_activities(
     clock: SandboxClock,
     dates: activities.DemoDates,
 ) -> None:
-    organiser_id = ORGANISERS[1]  # flood control would stop the first, who ran the meetings
+    organiser_id = ORGANISERS[1]
     today = clock.now().astimezone(driver.app.context.zone)
     user_ids = [participant.person for participant in confirmed]
     owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]

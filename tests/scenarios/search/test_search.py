@@ -238,3 +238,9 @@ async def test_odd_text_finds_nothing(cluster: World, text: str) -> None:
 async def test_a_corrected_typo_is_named(cluster: World) -> None:
     assert "вы имели в виду «томограф" in await cluster.says(MEMBER, "тамограф")
     assert "вы имели в виду" not in await cluster.says(MEMBER, "томографы")
+
+
+async def test_a_long_document_is_quoted_at_the_rarest_word(cluster: World) -> None:
+    filler = ["Томограф стоит в общем центре."] * 400
+    await documents.add_document(cluster, word_file(*filler, "Гелий для томографа покупает центр."))
+    assert "Гелий для томографа покупает центр." in await cluster.says(ORGANISER, "томограф гелий")
