@@ -72,13 +72,13 @@ def _malformed_phone_refusal(number: str, *, extension_suffix: str, region: str 
     plus = "+" if number.startswith("+") else ""
     digits = fix_lookalike_digits(_PLUS_EIGHT.sub("+7", number))
     try:
-        suggestion = _to_e164(plus + digits, region=region) + extension_suffix
+        shown = format_phone(_to_e164(plus + digits, region=region))
     except Refusal as refusal:
         has_invalid_chars = re.search(
             "[^0-9]", re.sub(_PHONE_SEPARATOR, "", number.removeprefix("+"))
         )
         return Refusal("answers-phone-odd") if has_invalid_chars else refusal
-    shown = format_phone(suggestion.removesuffix(extension_suffix))
+    suggestion = shown + extension_suffix
     return Refusal("answers-number-fix", suggestion=suggestion, field="phone", number=shown)
 
 

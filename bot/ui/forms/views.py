@@ -9,6 +9,7 @@ from bot.parsing.rich_text import html_to_text_with_urls
 from bot.ui.forms import callbacks, engine
 from bot.ui.forms.engine import Draft, Form, Question, Widget
 from bot.ui.forms.questions import YES
+from bot.ui.phones import spell_out_extension
 from bot.ui.screen import Button, Facts, Heading, Linkified, Screen, Text, screen
 
 MAX_FIELD_BUTTONS = 8
@@ -110,7 +111,7 @@ def _question_buttons(
     suggestions = suggestion_labels(question, draft)
     correction = refusal.suggestion if refusal else None
     if correction and len(correction.encode()) <= callbacks.MAX_ANSWER_BYTES:
-        label = Text.of("form-accept-suggestion", value=question.display(correction))
+        label = Text.of("form-accept-suggestion", value=spell_out_extension(correction))
         suggestions.insert(0, (correction, label))
     suggested = [_answer_button(draft, label, value) for value, label in suggestions]
     choices = _choice_buttons(draft, question)
