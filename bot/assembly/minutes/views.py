@@ -345,10 +345,15 @@ def signed_notice(edition: Edition, content: Content) -> Screen:
 
 
 def scan_notice(edition: Edition, content: Content) -> Screen:
+    """A chat gets the files, and an email leads to them by the button."""
+    scan = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
     return screen(
         Heading(Text.of("minutes-signed", title=title(edition, content.day))),
         _subject_line(content),
         Text.of("minutes-scan-by", name=edition.scanner_name),
         Attachments(edition.scan),
-        buttons=[open_button(edition.meeting_id, "record-open")],
+        buttons=[
+            Button(Text("minutes-get-scan"), scan),
+            open_button(edition.meeting_id, "record-open"),
+        ],
     )

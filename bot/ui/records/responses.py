@@ -413,7 +413,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
                 to_row,
                 ("call-list-organisation", "call-list-contact"),
                 caption=Text(f"call-list-{name}"),
-                chat_page_rows=4,
+                chat_page_rows=3,
             )
             for name, rows in groups.items()
         ),

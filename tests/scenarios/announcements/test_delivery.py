@@ -152,5 +152,6 @@ async def test_a_reply_to_the_news_of_a_recall_arrives_too(cluster: World) -> No
     await announce(cluster)
     await delete(cluster)
     cluster.telegram.say(ANNA, "А что там было?", reply_to=cluster.messages(ANNA)[-1]["message_id"])
+    await cluster.settle()
     await wait(cluster, minutes=5)
     assert texts(cluster, SECOND_ORGANISER, "А что там было?")

@@ -95,6 +95,7 @@ async def test_formatting_is_kept_and_typed_tags_are_text(cluster: World) -> Non
 
 async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
     assert "лишних: 1." in await compose_announcement(cluster, "ж" * 3801)
+    await wait(cluster)  # or it would be the rest of the same paste
     await cluster.says(ORGANISER, "ж" * 3800)
     await attach(cluster, *(f"{'приложение ' * 5}{n}.pdf" for n in range(10)))
     await cluster.presses(ORGANISER, "С отметкой", "Отправить")

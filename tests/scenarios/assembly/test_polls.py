@@ -171,7 +171,8 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     assert "кворум будет" in card
     assert "Ответили: 1 из 2" in card
     assert card.count("Ответили") == 1
-    assert "Орган: Совет" in await cluster.says(THIRD, "опрос")
+    await cluster.says(THIRD, "опрос")
+    assert "Орган: Совет" in await cluster.presses(THIRD, "Какой день")
     assert "ср, 11 марта" not in cluster.labels(THIRD)
     [(alert, _)] = await dispatch_callbacks(cluster, THIRD, ["pollans:1:0:1:1"])
     assert "не нужен" in alert
@@ -187,7 +188,7 @@ async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
     await cluster.says(ORGANISER, "опрос")
-    assert "внесено" not in await cluster.presses(ORGANISER, "Внести ответ")
+    assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", "Внести ответ")
     assert FIRST_NAME not in cluster.labels(ORGANISER)
 
 
@@ -207,7 +208,8 @@ async def test_answer_follows_a_merge(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
     await open_organisation(cluster, FIRST_NAME, "Это дубль", SECOND_NAME, "Да, объединить")
-    card = await cluster.says(SECOND, "опрос")
+    await cluster.says(SECOND, "опрос")
+    card = await cluster.presses(SECOND, "Где встретимся")
     assert f"В зале — 1\n{SECOND_NAME}" in card
     assert "Ответили: 1 из 3" in card
 

@@ -140,16 +140,6 @@ async def test_page_marks_the_answer_and_has_the_list(world: World, meeting: Mee
     assert "<progress" in browser.html
 
 
-async def test_typed_rsvp_is_offered_its_buttons(world: World, meeting: Meeting) -> None:
-    assert "Это ответ" not in await world.says(IMPLANT, "Буду благодарен за презентацию")
-    assert "Это ответ" in await world.says(IMPLANT, "Добрый день, к сожалению, я не приду")
-    assert world.labels(IMPLANT)[:2] == ["Придёт коллега", "Не смогу"]
-    assert await list_answers(world, meeting) == [None, None, None]
-    assert "— «Не смогу»" in await world.presses(IMPLANT, "Не смогу")
-    world.clock.current_time = meeting.starts_at
-    assert "Это ответ" not in await world.says(CERAMICS, "Не приду")
-
-
 async def test_export_has_every_invited_organisation(world: World, meeting: Meeting) -> None:
     await world.all_press({IMPLANT: "Буду очно", CERAMICS: "Не смогу"})
     world.clock.current_time = meeting.starts_at

@@ -233,7 +233,7 @@ async def test_a_secret_code_is_masked_in_every_kind_of_input(secret: World) -> 
     events = [
         TextMessage(text, html="<b>A1B2</b>-C3D4-E5F6", replied_to=RepliedTo(1, text)),
         FileMessage("photo:1", "", 1, caption=text, replied_to=RepliedTo(1, text)),
-        FormPost("inbox_item", 0, 0, {"text": text}, {}, (), saves_only=False, message_id=1),
+        FormPost("inbox_item", 0, 0, {"text": text}, {}, (), saves_only=False),
     ]
     masked = await secret.app.database.read(lambda store: [*map(CodeMask(store).event, events)])
     assert "C3D4" not in repr(masked)

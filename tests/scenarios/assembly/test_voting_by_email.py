@@ -93,8 +93,9 @@ async def test_somebody_listed_during_a_ballot_gets_it_only_with_the_welcome(clu
 
     await press(cluster, ORGANISER, WelcomeEverybody())
 
-    emails = map(email_text, cluster.mail.emails_to("kim@example.org"))
-    assert sum(absentee.QUESTION in text for text in emails) == 1
+    welcome, notice = map(email_text, cluster.mail.emails_to("kim@example.org"))
+    assert "Ждём вашего ответа" in welcome
+    assert absentee.QUESTION in notice
 
 
 async def test_the_page_of_an_emailed_button_offers_it_once(cluster, browser):

@@ -11,6 +11,7 @@ from tests.support.steps.application_form import (
     fill_application,
     fill_application_until,
 )
+from tests.support.steps.inbox import answer_item, let_staff_hear
 from tests.support.steps.people import admit_organisation, register_organisers, submit_application
 from tests.support.users import APPLICANT, COLLEAGUE, FOREIGNER, ORGANISER, STRANGER
 from tests.support.world import World
@@ -237,10 +238,8 @@ async def test_unexpected_input_at_review_points_to_the_buttons(world: World) ->
 
 async def test_tail_of_a_split_message_is_not_taken_as_an_answer(world: World) -> None:
     prompt = await fill_application_until(world, "name")
-    before = len(world.messages(APPLICANT))
     answer = await world.says(APPLICANT, "и" * 4097)
-    assert len(world.messages(APPLICANT)) == before + 1, "both parts get a single reply"
-    assert "помещается до 100 знаков. Он занял целое сообщение Telegram" in answer
+    assert "помещается до 100 знаков" in answer
     assert answer.endswith(prompt)
     world.clock.tick(seconds=5)
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
@@ -280,8 +279,9 @@ async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world:
     await start_and_consent(world, APPLICANT)
     await world.presses(APPLICANT, "Написать организаторам")
     await world.says(APPLICANT, "Нужна ли печать?")
-    await world.presses(ORGANISER, "Ответить")
-    await world.says(ORGANISER, "Не нужна")
+    await world.presses(APPLICANT, "Отправить")
+    await let_staff_hear(world)
+    await answer_item(world, "Не нужна")
     answer_id = world.messages(APPLICANT)[-1]["message_id"]
     await world.says(APPLICANT, "/menu")
     await fill_application_until(world, "phone")

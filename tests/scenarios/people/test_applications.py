@@ -9,6 +9,7 @@ import pytest
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.application_form import chat_transcript, fill_application
+from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.people import (
     admit_organisation,
     list_by_email,
@@ -244,11 +245,12 @@ async def test_question_to_the_applicant_is_answered_through_the_inbox(cluster: 
     await submit_application(cluster, MAKER)
     await cluster.presses(ORGANISER, "Написать заявителю")
     await cluster.says(ORGANISER, "Где ваш участок?")
+    await cluster.presses(ORGANISER, "Отправить")
     question = cluster.messages(APPLICANT)[-1]
     assert "Где ваш участок?" in question["text"]
     cluster.telegram.say(APPLICANT, "В Бердске", reply_to=question["message_id"])
     await cluster.settle()
-    assert "В Бердске" in cluster.screen(SECOND_ORGANISER)
+    assert "В Бердске" in await let_staff_hear(cluster, SECOND_ORGANISER)
     assert "Заявка № 1" in cluster.screen(SECOND_ORGANISER)
 
 
@@ -338,6 +340,8 @@ async def test_markup_in_a_name_is_escaped_everywhere(cluster: World) -> None:
     assert f"Заявка № 1: {name}" in cluster.screen(ORGANISER)
     await cluster.presses(ORGANISER, "Написать заявителю")
     await cluster.says(ORGANISER, name)
-    assert cluster.screen(APPLICANT).count(name) == 2
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, "Отправить")
+    assert name in cluster.screen(APPLICANT)
+    await cluster.says(ORGANISER, "/menu")
+    await cluster.presses(ORGANISER, "Заявки", name, "Принять")
     assert f"Вы представляете организацию {name}" in cluster.screen(APPLICANT)

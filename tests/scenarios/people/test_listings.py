@@ -516,7 +516,9 @@ async def test_somebody_listed_during_a_ballot_hears_of_it_once(
     await send_vote(cluster)
     await add_person(cluster, LAD, "Ким Олег, kim@example.org")
     await cluster.presses(ORGANISER, "Отправить приветствие")
-    assert sum(QUESTION in email for email in emails_to(cluster, "kim@example.org")) == 1
+    welcome, notice = emails_to(cluster, "kim@example.org")
+    assert "Ждём вашего ответа" in welcome
+    assert QUESTION in notice
 
 
 async def test_a_ballots_preview_names_who_has_only_a_contact_to_reach(cluster: EmailWorld) -> None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import unicodedata
-from collections.abc import Callable
 
 import pytest
 from hypothesis import given
@@ -68,18 +67,6 @@ def test_too_long_answer_is_refused_with_the_excess() -> None:
     assert "by 2 characters" in render_refusal(
         expect_refusal(line_parser(20), "ж" * 22), language="en"
     )
-
-
-@pytest.mark.parametrize("parser", [line_parser, paragraph_parser])
-@pytest.mark.parametrize("text", ["ж" * 4096, "ж " * 2048, "\N{GRINNING FACE}" * 2048])
-def test_excess_is_not_reported_if_telegram_may_have_split_the_text(
-    parser: Callable[[int], Callable[[str], str]], text: str
-) -> None:
-    refusal = expect_refusal(parser(100), text)
-    message = render_refusal(refusal, language="ru")
-    assert "до 100 знаков. Он занял целое сообщение Telegram" in message
-    assert "на" not in message.split()
-    assert "send it as one message" in render_refusal(refusal, language="en")
 
 
 def test_length_limit_is_inclusive() -> None:

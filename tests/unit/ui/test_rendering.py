@@ -55,7 +55,7 @@ def links(*titles: str) -> Table[str]:
 
 def test_headings_and_facts_are_escaped_and_missing_facts_left_out() -> None:
     card = screen(Heading("A <b>"), Facts({"inbox-about": "B & C", "inbox-written-at": None}))
-    assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>From:</b> B &amp; C"
+    assert render(card).html == "<b>A &lt;b&gt;</b>\n\n<b>About:</b> B &amp; C"
 
 
 def test_pages_run_through_all_tables_and_stop_at_the_last() -> None:
@@ -126,7 +126,7 @@ def test_status_and_progress_are_plain_text_in_a_chat_and_survive_storage() -> N
     progress = Progress(Text.of("as-is", text="3 of 4"), 3, 4)
     facts = Facts({"inbox-about": Status("A & B", "bad")})
     rendered = render(screen(progress, facts, buttons=[button("Yes").as_option(is_chosen=True)]))
-    assert rendered.html == "3 of 4\n\n<b>From:</b> A &amp; B"
+    assert rendered.html == "3 of 4\n\n<b>About:</b> A &amp; B"
     assert labels(rendered) == ["✓ Yes"]
     assert RenderedScreen.from_json(rendered.to_json()) == rendered.as_permanent()
 
