@@ -179,15 +179,19 @@ def open_writing(request: Request, topic: Topic, topic_number: int) -> Answers:
     return {HIDDEN_KEY: forms.FILES} if services.is_stranger(request) else {}
 
 
-def show_home(request: Request) -> Screen:
-    return request.app.show_home(request, None)
+def show_topic(request: Request, topic: Topic, topic_number: int) -> Screen:
+    """Return the card of what the user would write about, or else their home screen."""
+    link = views.find_subject_link(request, _find_topic(request, topic, topic_number))
+    if link is None:
+        return request.app.show_home(request, None)
+    return request.app.routes[type(link.show)].read_only_handler(request, link.show)
 
 
 @routes.form(
     callbacks.WriteToOrganisers,
     forms.ITEM_FORM,
     permission=_ANYBODY,
-    refresh=show_home,
+    refresh=show_topic,
     initial=open_writing,
 )
 def submit_message(request: Request, topic: Topic, topic_number: int, answers: Answers) -> Screen:

@@ -136,6 +136,11 @@ class WebClient:
             return await self.opens(form.action)
         return self._load(await self.client.post(form.action, data={**form.fields, **values}))
 
+    async def posts(self, **values: str) -> str:
+        """Submit the form of the page's buttons with a `data` or a `command` of any kind."""
+        form = next(form for form in self.forms if form.action == "/press")
+        return await self.submits(form, **values)
+
     async def searches(self, text: str) -> str:
         """Submit a text in the header's search box."""
         [form] = [form for form in self.forms if "q" in form.inputs]

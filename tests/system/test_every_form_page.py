@@ -120,7 +120,7 @@ async def test_every_form_is_completed_on_its_page(tmp_path: Path) -> None:
                     opened.add(name)
                     with cluster.rolled_back():
                         await page.opens("/help")
-                        await page.submits(page.forms[0], data=cluster.to_event(visit.request).data)
+                        await page.posts(data=cluster.to_event(visit.request).data)
                         assert page.url.startswith(f"/forms/{name}")
                         if await complete(page):
                             completed.add(name)

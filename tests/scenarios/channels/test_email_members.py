@@ -15,7 +15,6 @@ from bot.channels.web.urls import to_callback_data
 from bot.core.link_tokens import remove_link_tokens
 from bot.people.models import ListingRole
 from tests.support.imap_server import ImapInbox, serve_imap
-from tests.support.samples.word import with_comment
 from tests.support.steps import absentee, documents, meetings
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.cooperation import start_link_survey
@@ -27,8 +26,8 @@ from tests.support.steps.emails import (
     make_reply,
     open_email_world,
 )
+from tests.support.steps.inbox import answer_item, let_staff_hear
 from tests.support.steps.people import list_by_email
-from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
@@ -114,22 +113,17 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await send_announcement(cluster)
     await check_buttons_of_latest_email(cluster)
     await send_to_bot(cluster, inbox, make_reply(latest(cluster), "Можно ли прийти вдвоём?"))
-    await check_buttons_of_latest_email(cluster)
-    await cluster.presses(ORGANISER, "Ответить")
-    await cluster.says(ORGANISER, "Можно, места есть.")
+    await let_staff_hear(cluster)
+    await answer_item(cluster, "Можно, места есть.")
     await check_buttons_of_latest_email(cluster)
     await meetings.call_meeting(cluster)
     await check_buttons_of_latest_email(cluster)
     await absentee.send_vote(cluster)
     await check_buttons_of_latest_email(cluster)
+    await send_to_bot(cluster, inbox, make_reply(latest(cluster), "За"))
+    await check_buttons_of_latest_email(cluster)
     await start_link_survey(cluster, "19.03.2026")
     await check_buttons_of_latest_email(cluster)
     await documents.add_document(cluster, documents.strategy_file())
     await documents.open_review(cluster)
-    await check_buttons_of_latest_email(cluster)
-    reply = make_reply(latest(cluster), "В целом поддерживаем")
-    returned = with_comment(documents.strategy_file(), "удваивает", "Нереально")
-    reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")
-    await send_to_bot(cluster, inbox, reply)
-    assert "Нереально" in email_text(latest(cluster))
     await check_buttons_of_latest_email(cluster)

@@ -1,4 +1,4 @@
-"""RSVPs and votes typed in an email reply are not recorded."""
+"""Email replies record nothing by themselves: they reach the inbox, where staff file them."""
 
 from __future__ import annotations
 
@@ -22,7 +22,8 @@ from tests.support.steps.emails import (
     make_reply,
     open_email_world,
 )
-from tests.support.web_client import WebSite
+from tests.support.steps.inbox import let_staff_hear, open_inbox
+from tests.support.web_client import WebSite, telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
 
@@ -62,27 +63,32 @@ async def test_typed_vote_in_a_deleted_ballot_reaches_the_organisers(
     assert poller
     await poller.poll_once()
     await cluster.settle()
-    assert "Пришлите проект" in cluster.screen(users.ORGANISER)
+    assert "Пришлите проект" in await let_staff_hear(cluster)
 
 
-async def test_typed_rsvp_or_vote_is_answered_with_action_links(
+async def test_typed_rsvp_is_filed_by_staff_and_a_typed_vote_is_answered_with_a_link(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await meetings.set_up_members(cluster)
     await link_email(cluster, MAKER)
     await meetings.call_meeting(cluster)
     response = await reply_to_latest(cluster, inbox, "Буду очно\n\nС уважением,\nАнна")
-    assert f"Ответ на приглашение ещё не записан. {meetings.TITLE}" in response
-    assert "\nБуду очно: https://cluster.example/e/" in response
+    assert "Отправлено организаторам" in response
+    assert await cluster.rows("SELECT COUNT(answered_at) FROM responses") == [(0,)]
+    assert meetings.TITLE in await let_staff_hear(cluster)
+    await cluster.presses(users.ORGANISER, "Буду очно")
+    assert await cluster.rows("SELECT COUNT(answered_at) FROM responses") == [(1,)]
+
     await absentee.send_vote(cluster)
     response = await reply_to_latest(cluster, inbox, "За.\n\nАнна Демидова")
-    assert "Голос не принят" in response
-    assert absentee.QUESTION in response
-    assert "\nЗа: https://cluster.example/e/" in response
-    assert "передано организаторам" in response
+    assert "Это не голос" in response
+    assert "\nК голосованию: https://cluster.example/e/" in response
+    assert "Отправлено организаторам" in response
+    assert absentee.QUESTION in await let_staff_hear(cluster)
+    assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
 
 
-async def test_word_file_in_a_reply_to_a_review_notice_gets_its_preview(
+async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_comments(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await meetings.set_up_members(cluster)
@@ -99,9 +105,12 @@ async def test_word_file_in_a_reply_to_a_review_notice_gets_its_preview(
     await build_mailbox_poller(cluster.app, cluster.clock.now).poll_once()
     await cluster.settle()
 
-    preview = email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
-    assert "К словам «удваивает»: Нереально" in preview
-    assert "В целом поддерживаем" in preview
+    await let_staff_hear(cluster)
+    await cluster.presses(users.ORGANISER, "Замечание")
+    browser = await telegram_user_browser(cluster, MAKER)
+    review = await browser.opens("/reviews/1")
+    assert "Нереально" in review
+    assert "В целом поддерживаем" in review
 
 
 async def test_word_file_in_another_email_reaches_the_organisers_during_a_review(
@@ -118,4 +127,6 @@ async def test_word_file_in_another_email_reaches_the_organisers_during_a_review
     await build_mailbox_poller(cluster.app, cluster.clock.now).poll_once()
     await cluster.settle()
 
-    assert "передано организаторам" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    assert "Отправлено организаторам" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    await let_staff_hear(cluster)
+    assert "Наши новые реквизиты" in await open_inbox(cluster)

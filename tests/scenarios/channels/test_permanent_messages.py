@@ -93,6 +93,7 @@ async def test_prompt_does_not_overwrite_the_message_it_refers_to(world: World) 
     await world.presses(OLGA, "Написать заявителю")
     assert card in chat_transcript(world, OLGA)
     await world.says(OLGA, "Где ваш участок?")
+    await world.presses(OLGA, "Отправить")
     question = world.screen(users.APPLICANT)
     await world.presses(users.APPLICANT, "Написать организаторам")
     assert "Где ваш участок?" in question

@@ -95,7 +95,8 @@ async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
 
 async def test_attached_file_can_be_downloaded(world: World) -> None:
     vera = await organiser_browser(world)
-    await vera.writes("/announce")
+    await vera.opens("/announcements")
+    await vera.presses("Новое объявление")
     await vera.attaches("Повестка.pdf", content=b"%PDF-1.7 agenda", announcement_text="К собранию")
     assert "К собранию" in await vera.presses("Отправить")
     response = await vera.client.get(vera.button("Повестка.pdf").action)
@@ -105,7 +106,8 @@ async def test_attached_file_can_be_downloaded(world: World) -> None:
 
 async def test_form_with_an_error_keeps_the_attached_files(world: World) -> None:
     vera = await organiser_browser(world)
-    await vera.writes("/announce")
+    await vera.opens("/announcements")
+    await vera.presses("Новое объявление")
     await vera.attaches("Схема.pdf", "Договор.pdf")
     assert vera.errors.keys() == {"announcement_text"}
     await vera.attaches("Смета.pdf", announcement_text="Субботник в 10:00")

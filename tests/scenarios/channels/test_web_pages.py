@@ -46,7 +46,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 
 async def post(browser: WebClient, callback: Callback) -> str:
     data = CallbackCodec([type(callback)]).encode(callback)
-    return await browser.submits(browser.forms[0], data=data)
+    return await browser.posts(data=data)
 
 
 def replace_directory(world: World, page: Screen) -> AbstractContextManager[object]:
@@ -106,7 +106,7 @@ async def test_each_confirmation_has_its_own_address_within_the_session(world: W
     await anna.opens("/")
     question = await post(anna, AskToEraseMyData())
     first_tab = anna.url
-    await anna.submits(anna.forms[0], command="mydata")
+    await anna.posts(command="mydata")
     assert anna.url != first_tab
     assert await anna.opens(first_tab) == question
     stranger = await anna.site.new_client().logs_in("vera@x.example")

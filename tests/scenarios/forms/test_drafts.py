@@ -238,7 +238,7 @@ async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
     late_reply = await world.presses(users.ORGANISER, "Отклонить заявку")
     assert "заявка уже принята" in late_reply
     assert "Состояние: принята" in late_reply
-    assert "Что сделать с этим текстом?" in await world.says(users.ORGANISER, "а всё же")
+    assert "никому не отправлено" in await world.says(users.ORGANISER, "а всё же")
     assert "отклонена" not in world.screen(APPLICANT)
 
 
@@ -249,7 +249,7 @@ async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
     await world.presses(users.ORGANISER, "Написать заявителю")
     assert "Заявка № 1" in await world.presses(users.ORGANISER, "Отмена")
     await start_and_consent(world, users.STRANGER)
-    assert "Что сделать с этим текстом?" in await world.says(users.ORGANISER, "без причины")
+    assert "никому не отправлено" in await world.says(users.ORGANISER, "без причины")
 
 
 async def test_saved_draft_can_be_deleted(world: World) -> None:

@@ -192,18 +192,19 @@ async def test_chat_review_offers_to_attach_files(world: World) -> None:
 
 
 @pytest.mark.parametrize(
-    ("path", "label"), [("/meetings", "Созвать собрание"), ("/c/help", "Написать организаторам")]
+    ("path", "label"), [("/meetings", "Созвать собрание"), ("/announcements", "Новое объявление")]
 )
 async def test_opening_a_page_leaves_the_chat_question_waiting(
     world: World, path: str, label: str
 ) -> None:
     await meetings.set_up_members(world)
-    await world.says(users.ORGANISER, "/help")
-    await world.presses(users.ORGANISER, "Написать организаторам")
+    await world.says(users.ORGANISER, "/announce")
     await open_form(world, path, label)
     world.clock.tick(seconds=5)
-    assert "передано" in await world.says(users.ORGANISER, "Кто закажет зал?")
-    assert "Что сделать с этим текстом?" in await world.says(users.ORGANISER, "Я обедаю")
+    assert "Кто закажет зал?" in await world.says(users.ORGANISER, "Кто закажет зал?")
+    await world.presses(users.ORGANISER, "Отправить")
+    assert await world.rows("SELECT COUNT(*) FROM announcements") == [(1,)]
+    assert "никому не отправлено" in await world.says(users.ORGANISER, "Я обедаю")
 
 
 async def test_a_phone_extension_is_shown_in_words_and_survives_saving(world: World) -> None:

@@ -62,7 +62,7 @@ async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: 
     assert first_lines(world, ANNA) == [ANNOUNCEMENT_TEXT], "nothing is sent without approval"
     for organiser in (ORGANISER, SECOND_ORGANISER):
         assert "База восстановлена из копии" in world.screen(organiser)
-        assert "объявления: 2" in world.screen(organiser)
+        assert "Объявление: 2" in world.screen(organiser)
 
     assert "Решено не отправлять" in await world.presses(ORGANISER, "Не отправлять")
     world.clock.tick(hours=1)
@@ -92,7 +92,7 @@ async def test_messages_queued_in_the_backup_are_held(cluster: World) -> None:
     assert first_lines(cluster, BORIS) == [ANNOUNCEMENT_TEXT]
     world = await restart_from_backup(cluster, backup)
     await world.says(ORGANISER, "/desk")
-    assert "объявления: 1" in await world.presses(ORGANISER, "Сообщения из копии базы")
+    assert "Объявление: 1" in await world.presses(ORGANISER, "Сообщения из копии базы")
     assert first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT]
     await world.presses(ORGANISER, "Отправить")
     assert first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT, REPEAT_MARK]

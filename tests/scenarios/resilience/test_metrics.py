@@ -56,7 +56,7 @@ def value(metrics: Metrics, name: str, cluster: str = "default", **labels: str) 
 async def test_updates_and_errors_are_counted_by_channel(cluster: World, metrics: Metrics) -> None:
     browser = await telegram_user_browser(cluster, users.ORGANISER)
     await browser.opens("/")
-    await browser.writes("/help")
+    await browser.posts(command="help")
     assert value(metrics, "veche_updates_total", channel="web") == 1
     assert value(metrics, "veche_update_duration_seconds_count", channel="web") == 1
 

@@ -42,10 +42,6 @@ async def send_file_for_review(world: World) -> None:
     await world.app.file_fetcher.download_pending()
 
 
-async def run_command(browser: WebClient, command: str) -> str:
-    return await browser.submits(browser.forms[0], command=command)
-
-
 @pytest.mark.parametrize(
     "loss",
     ["UPDATE listings SET ended_at = :now", "UPDATE organisations SET status = 'former'"],
@@ -61,7 +57,7 @@ async def test_downloads_end_with_the_access(
         await anna.presses("Редакция 1")
     link = anna.button("Смета.docx").action
     assert (await anna.client.get(link)).content == SECRET
-    await run_command(anna, "mydata")
+    await anna.posts(command="mydata")
     saved_reply = anna.url
     assert saved_reply.startswith("/now/")
 

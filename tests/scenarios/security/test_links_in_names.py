@@ -29,5 +29,6 @@ async def test_links_in_an_organisers_question_stay_clickable(world: World) -> N
     await submit_application(world, users.participant(2))
     await world.presses(users.ORGANISER, "Написать заявителю")
     await world.says(users.ORGANISER, "Заполнили https://example.org/form?")
+    await world.presses(users.ORGANISER, "Отправить")
     question = world.messages(users.APPLICANT)[-1]
     assert "url" in {entity["type"] for entity in question["entities"]}
