@@ -27,8 +27,8 @@ search-kind-announcement = Announcements
 ## A text opens a section at once if the section has all its keywords.
 
 search-words-meeting-next =
-    when where time date place venue address upcoming general assembly one start begin held go come get link zoom
-    connect join attend online remotely else quorum check here
+    when where is it time date place venue address upcoming assembly one start begin held go come get link
+    zoom connect join attend online remotely else quorum check here
 search-words-label-meeting_agenda = materials papers slides presentations discuss
 search-words-minutes-all = last latest
 search-words-decisions = decided resolutions adopted register

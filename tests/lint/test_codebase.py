@@ -197,9 +197,9 @@ def test_init_files_are_empty():
 
 def test_rules_import_only_pure_modules_and_the_standard_library():
     pure = re.compile(
-        r"bot\.(address|legal_forms|refusal|text_folding|work_calendar"
-        r"|(people|assembly)\.models|assembly\.counting\.\w+"
-        r"|\w+\.\w+\.(models|rules|cluster_roles|names))"
+        r"bot\.(base\.(address|refusal|work_calendar)|parsing\.(legal_forms|matching|text_folding)"
+        r"|(people|assembly|cooperation|documents|dossier|roadmap|search)\.models|\w+\.rules"
+        r"|assembly\.counting\.\w+|\w+\.\w+\.(models|rules|cluster_roles|names))"
     )
     paths = [
         path
@@ -207,7 +207,7 @@ def test_rules_import_only_pure_modules_and_the_standard_library():
         if pure.fullmatch(".".join(path.relative_to(ROOT).with_suffix("").parts))
     ]
     assert paths
-    libraries = {*sys.stdlib_module_names, "holidays"}  # which only computes dates
+    libraries = {*sys.stdlib_module_names, "holidays", "Stemmer"}  # which only compute
     for path in paths:
         for node in ast.walk(parse_module(path)):
             for name in imported_modules(node):

@@ -12,7 +12,6 @@ from tests.lint.test_codebase import DOMAINS, parse_module, python_files, relati
 from tests.support.paths import ROOT
 
 IRREVERSIBLE_CALLBACKS = {
-    "clx": "end a link",
     "fx": "discard a draft",
     "fz": "delete a draft",
 }

@@ -1,7 +1,6 @@
 # My tasks.
 
 task-heading = My tasks
-task-week = Tasks for you and your organisation in the next two weeks
 task-empty = You have no tasks right now.
 task-more = And { $count } more: /desk
 task-delete = Delete

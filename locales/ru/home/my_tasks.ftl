@@ -1,7 +1,6 @@
 # My tasks.
 
 task-heading = Ждёт вас
-task-week = Чего ждут от вас и вашей организации в ближайшие две недели
 task-empty = Сейчас от вас ничего не нужно.
 task-more = И ещё { $count }: /desk
 task-delete = Удалить

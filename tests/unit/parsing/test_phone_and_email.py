@@ -86,7 +86,7 @@ def test_toll_free_number_is_shown_in_national_format() -> None:
 )
 def test_phone_typo_gets_a_suggestion(text: str, suggestion: str) -> None:
     refusal = expect_refusal(parse_phone, text)
-    assert refusal.suggestion == suggestion
+    assert parse_phone(refusal.suggestion) == suggestion
     assert phone_as_text(suggestion).partition(",")[0] in render_refusal(refusal, language="ru")
 
 
