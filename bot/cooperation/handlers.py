@@ -21,6 +21,7 @@ from bot.ui.acting import Acting, ActingFor
 from bot.ui.confirmation import Confirmation
 from bot.ui.feature import Feature
 from bot.ui.forms.engine import HIDDEN_KEY, Answers
+from bot.ui.forms.services import open_form_with_defaults
 from bot.ui.permissions import Permission
 from bot.ui.records.callbacks import EditRecord, GetGeneratedFile
 from bot.ui.records.cards import card
@@ -184,7 +185,8 @@ def download_matrix(request: Request) -> Screen:
 def start_link_survey(request: Request) -> Screen:
     translate = request.app.in_default_language
     text, result = translate(Text("link-survey-text")), translate(Text("link-survey-result"))
-    return item_forms.open_for_everybody(request, text, result)
+    answers = item_forms.answers_for_everybody(text, result)
+    return open_form_with_defaults(request, item_forms.ITEM_FORM, answers=answers)
 
 
 # Links

@@ -13,9 +13,8 @@ from bot.roadmap.rules import TemplateRole
 from bot.ui.forms import questions
 from bot.ui.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
 from bot.ui.forms.questions import in_user_language
-from bot.ui.forms.services import open_form_with_defaults
-from bot.ui.request import Context, Request
-from bot.ui.screen import Screen, Text
+from bot.ui.request import Context
+from bot.ui.screen import Text
 
 MAX_TEXT_CHARS = 500
 MAX_RESULT_CHARS = 1000
@@ -100,10 +99,9 @@ TEMPLATE_FORM = Form(
 )
 
 
-def open_for_everybody(request: Request, text: str, result: str = "") -> Screen:
-    """Open the form with a ready-made action item for all participants. It asks for the date."""
-    answers = {TEXT: text, RESULT: result, ASSIGNEE: "everybody", PHASE: str(_PHASES.index(None))}
-    return open_form_with_defaults(request, ITEM_FORM, answers=answers)
+def answers_for_everybody(text: str, result: str) -> Answers:
+    """Return the answers of an action item for all participants, but for its date."""
+    return {TEXT: text, RESULT: result, ASSIGNEE: "everybody", PHASE: str(_PHASES.index(None))}
 
 
 def _assignee_kind(item: ActionItem) -> str:

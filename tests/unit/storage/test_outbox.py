@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from bot.ui.messages import ERROR_NOTICE
 from collections.abc import AsyncIterator, Callable
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -11,6 +10,7 @@ from typing import Any
 import pytest
 
 from bot.base.address import telegram_address
+from bot.ui.messages import ERROR_NOTICE
 from bot.ui.records.models import Addressee
 from bot.ui.request import Notification
 from bot.ui.screen import screen
