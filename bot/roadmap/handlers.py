@@ -10,7 +10,7 @@ from functools import partial
 from bot.base.refusal import Refusal
 from bot.home.views import menu_button
 from bot.reports import spreadsheet_writer
-from bot.roadmap import callbacks, forms, news, policies, rules, services, views
+from bot.roadmap import callbacks, forms, lifecycle, news, policies, rules, services, views
 from bot.roadmap.callbacks import Place
 from bot.roadmap.chart import gantt_chart
 from bot.roadmap.models import ActionItem, Report, Stage, State
@@ -274,9 +274,9 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     if not action_item.published_on:
         raise Refusal("button-expired")
     if enabled:
-        services.close(request, action_item)
+        lifecycle.close(request, action_item)
     else:
-        services.reopen(request, action_item)
+        lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
     is_announced = item.state is State.DONE and item.is_milestone and not item.is_backdated
     return show_place(request, item, place).prepend(
@@ -325,14 +325,14 @@ def list_tasks(request: Request) -> list[Task]:
         is_own = item.is_for_staff and (
             item.person_id in {None, request.actor.id} or item.stage(request.today) is Stage.OVERDUE
         )
-        is_forgotten = services.deadline(request, item) < request.now - OVERDUE_TASK_TTL
+        is_forgotten = lifecycle.deadline(request, item) < request.now - OVERDUE_TASK_TTL
         if item.is_reported or item.is_backdated or item.has_owner_left or is_forgotten:
             unattended = "task-owner-left" if item.has_owner_left else "task-unattended"
             key = "task-reported" if item.is_reported else unattended
             tasks.append(Task(None, Text.of(key, text=item.text), button))
         elif is_own:
             text = Text.of("as-is", text=item.text)
-            tasks.append(Task(services.deadline(request, item), text, button))
+            tasks.append(Task(lifecycle.deadline(request, item), text, button))
     return tasks
 
 

@@ -17,8 +17,7 @@ from bot.roadmap.models import ActionItem, Stage
 from bot.roadmap.rules import Event
 from bot.ui.forms.questions import list_participants
 from bot.ui.messages import MessageKind
-from bot.ui.records.editing import CORRECTION_WINDOW
-from bot.ui.records.models import Action, Audience, Subject
+from bot.ui.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Screen, Text, screen
 

@@ -1,12 +1,12 @@
-"""Adding, changing, closing and reporting on action items. Reminders are the platform's."""
+"""Adding, changing and reporting on action items. Reminders are the platform's."""
 
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime, time
+from datetime import date
 
 from bot.base.refusal import Refusal
-from bot.roadmap import forms, news, rules
+from bot.roadmap import forms, lifecycle, news, rules
 from bot.roadmap.models import ActionItem, Report, Stage, State
 from bot.ui.acting import ActingFor
 from bot.ui.forms.engine import Answers
@@ -16,27 +16,6 @@ from bot.ui.records.filing import Reply
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, Request
 from bot.ui.screen import Screen, Text
-
-END_OF_DAY = time(23, 59)
-
-
-def deadline(context: Context, item: ActionItem) -> datetime:
-    return datetime.combine(item.due, END_OF_DAY, context.app.zone)
-
-
-def _save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionItem:
-    """Store an item, await the reports that it now needs, and have the change told."""
-    repository = context.store.action_items
-    author_id = None if item.decision_id else context.actor_id  # whoever signed it is told too
-    repository.update(replace(item, changed_by=author_id or None))
-    item = repository.get(item.id)
-    if item.is_open and not item.is_backdated:
-        responses.ask(context, item, news.list_owner_ids(context, item), deadline(context, item))
-    else:
-        responses.stop_asking(context, item)
-    if item.published_on:
-        news.schedule(context, item, is_new=is_new)
-    return repository.get(item.id)
 
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
@@ -48,7 +27,9 @@ def create(request: Request, item: ActionItem, *, is_published: bool = True) -> 
     if is_published:
         stage = item.stage(request.today)
         item = replace(item, published_on=request.today, told_stage=stage, told_due=item.due)
-    item = _save(request, replace(item, id=request.store.action_items.add(item)), is_new=True)
+    item = lifecycle.save(
+        request, replace(item, id=request.store.action_items.add(item)), is_new=True
+    )
     return editing.created(request, type_of(request, item), item.id)
 
 
@@ -71,13 +52,6 @@ def apply_template(request: Request, answers: Answers) -> None:
         create(request, milestone)
 
 
-def publish(context: Context, meeting_id: int) -> None:
-    """Make a meeting's new action items visible, and ask for their reports."""
-    for item in context.store.action_items.list_for_meeting(meeting_id):
-        if not item.published_on:
-            _save(context, replace(item, published_on=context.today), is_new=True)
-
-
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     new = forms.from_answers(request, answers, old)
     has_same_owner = (
@@ -91,7 +65,7 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
         new = replace(new, is_reported=False)
         if new.told_stage is Stage.REPORTED:
             new = replace(new, told_stage=new.stage(request.today))
-    _save(request, new)
+    lifecycle.save(request, new)
 
 
 def is_relied_on(context: Context, item: ActionItem) -> bool:
@@ -106,26 +80,7 @@ def delete(request: Request, item: ActionItem) -> None:
 
 
 def cancel(request: Request, item: ActionItem, _reason: str) -> None:
-    _save(request, replace(item, state=State.CANCELLED, done_on=None))
-
-
-def close(context: Context, item: ActionItem, decision_id: int | None = None) -> None:
-    """Mark an item as done, unless it is done or cancelled already."""
-    if item.is_open:
-        day = item.due if item.is_backdated and not decision_id else context.today
-        _save(context, replace(item, state=State.DONE, done_on=day, decision_id=decision_id))
-        context.audit("action_item done", action_item=item.id, decision=decision_id)
-
-
-def reopen(context: Context, item: ActionItem) -> None:
-    """Await the missing reports again or, if none is missing, all of them. Reports stay."""
-    if item.is_open and not item.is_reported:
-        return
-    context.store.changes.undo_cancellation(Subject.of(item))
-    item = _save(context, replace(item, state=State.OPEN, done_on=None, decision_id=None))
-    if item.is_reported:
-        context.store.responses.clear(Subject.of(item), news.list_owner_ids(context, item))
-    context.audit("action_item reopened", action_item=item.id)
+    lifecycle.save(request, replace(item, state=State.CANCELLED, done_on=None))
 
 
 # Reports
@@ -156,7 +111,7 @@ def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply:
         item = replace(item, told_stage=Stage.REPORTED, told_due=item.due, is_assignee_told=True)
         repository.update(item)
         if not item.is_milestone:
-            close(request, item)
+            lifecycle.close(request, item)
     return editing.created(request, type_of(request, report), report.id)
 
 
@@ -200,4 +155,4 @@ def delete_report(request: Request, report: Report) -> None:
         item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
         if item.told_stage in {Stage.REPORTED, Stage.DONE}:
             item = replace(item, told_stage=item.stage(request.today))
-        _save(request, item)
+        lifecycle.save(request, item)

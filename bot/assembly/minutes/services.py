@@ -16,7 +16,7 @@ from bot.assembly.models import Meeting
 from bot.assembly.services import ballots
 from bot.assembly.services.meetings import close_meeting
 from bot.base.refusal import Refusal
-from bot.roadmap import services as action_items
+from bot.roadmap import lifecycle as action_items
 from bot.roadmap.news import take_for_minutes
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind

@@ -12,7 +12,7 @@ from bot.assembly.models import Ballot, Meeting, Outcome
 from bot.assembly.services import integrity
 from bot.assembly.services.roll import build_roll
 from bot.base.refusal import Refusal
-from bot.roadmap.services import close as close_milestone
+from bot.roadmap.lifecycle import close as close_milestone
 from bot.ui.request import Context
 
 RESULT_JOB = "absentee result"

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from bot.base.work_calendar import WorkCalendar
+from bot.roadmap import lifecycle
 from bot.roadmap import services as roadmap
 from bot.roadmap.forms import ASSEMBLY_DATE
 from bot.roadmap.models import ActionItem, Phase
@@ -62,7 +63,7 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
     roadmap.apply_template(request, answers | {ASSEMBLY_DATE: dates.first_assembly.isoformat()})
     for item in request.store.action_items.list_milestones():
         if item.is_backdated:
-            roadmap.close(request, item)
+            lifecycle.close(request, item)
     text, result = load_content(request.language).overdue_milestone
     extra = ActionItem(
         text=text,

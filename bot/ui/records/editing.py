@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import timedelta
 from hashlib import sha256
 from typing import Any
 
@@ -19,12 +18,10 @@ from bot.ui.forms.services import open_form_with_defaults, save_and_show_step
 from bot.ui.policies import authorise_callback
 from bot.ui.records import access, callbacks, copies, history, responses
 from bot.ui.records.declaration import RecordType, type_of
-from bot.ui.records.models import Action, Record, Subject
+from bot.ui.records.models import CORRECTION_WINDOW, Action, Record, Subject
 from bot.ui.request import Context, JobContext, Notification, Request
 from bot.ui.screen import Button, Heading, Screen, Text, screen
 
-CORRECTION_WINDOW = timedelta(minutes=10)
-"""Corrections that follow each other within this time make one message."""
 MAX_REASON_CHARS = 500
 TELL_KEY, REASON_KEY = "record_tell", "record_reason"
 TELL_CHANGES_JOB = "tell changes"

@@ -5,9 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple, Protocol
+
+CORRECTION_WINDOW = timedelta(minutes=10)
+"""Corrections that follow each other within this time make one message."""
 
 
 class Record(Protocol):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.assembly import callbacks
-from bot.roadmap import news, services
+from bot.roadmap import lifecycle, news
 from bot.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
 from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
@@ -49,7 +49,7 @@ async def publish(world: World, meeting_id: int = 1) -> list[str]:
 
     def work(request: Request) -> list[str]:
         translate = request.app.renderer.translator.to_plain_text
-        services.publish(request, meeting_id)
+        lifecycle.publish(request, meeting_id)
         paragraphs = news.take_for_minutes(request, meeting_id)
         return [translate(paragraphs[id_], Language.RU) for id_ in sorted(paragraphs)]
 
