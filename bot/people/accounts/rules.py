@@ -24,7 +24,7 @@ WEBSITE_LINK_PATH = "/login/link/"
 SESSION_TTL = timedelta(days=30)
 SESSION_TTL_BEFORE_CONSENT = timedelta(days=1)
 
-CONSENT_VERSION = "2027-02"
+CONSENT_VERSION = "2027-03"
 """Any change to the consent text in `locales/` needs a new version (152-FZ, art. 9)."""
 
 CODE_BYTES = 16

@@ -11,7 +11,7 @@ consent-text =
 
     <b>2. The one purpose:</b> coordinating the cluster’s participant organisations in the bot, on the website and by email. Cluster: { $cluster }.
 
-    <b>3. Data:</b> name, position, business phone, email address, Telegram account number and language; the number, date, term and scan of a power of attorney; my applications, replies and votes. Passport details, date of birth and health data are not needed: do not send them.
+    <b>3. Data:</b> name, position, business phone, email address, Telegram account number and language; the number, date, term and scan of a power of attorney; my applications, replies, votes, messages (including voice and video) and files. Passport details, date of birth and health data are not needed: do not send them.
 
     <b>4. Source.</b> I give the data myself, or the organisers or my organisation’s main representative put me on the list. This consent also covers what they have entered or will enter.
 
