@@ -75,7 +75,6 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
     is_staff, reason = request.actor.is_organiser, announcement.cancel_reason
     is_readable = is_staff or not reason
     lines = tuple(views.list_remarks(announcement)) if not reason else ()
-    as_text = responses.as_text_button(request, announcement)
     acknowledge = views.acknowledge_button(announcement, Place.CARD)
     return card(
         request,
@@ -87,7 +86,7 @@ def show_announcement(request: Request, announcement: Announcement) -> Screen:
         heading=views.number(announcement),
         buttons=[
             acknowledge if _is_awaited(request, announcement) else None,
-            None if reason else as_text if is_staff else views.ask_button(announcement),
+            None if reason or is_staff else views.ask_button(announcement),
         ],
     )
 

@@ -9,7 +9,7 @@ from bot.ui.records import access, callbacks
 from bot.ui.records.declaration import type_of
 from bot.ui.records.files import file_table
 from bot.ui.records.models import Record
-from bot.ui.records.responses import with_progress
+from bot.ui.records.responses import as_text_button, with_progress
 from bot.ui.request import Request
 from bot.ui.screen import Block, Button, Heading, Screen, Text, Value, screen
 
@@ -26,7 +26,8 @@ def card(
     """Return a card with these blocks and buttons, under the record's title or `heading`.
 
     It gets the record's files, the way back, and for those who may use them the progress of
-    delivery, Edit, History, and Delete or Cancel. While it shows progress it is a live card.
+    delivery, Edit, "Copy as text", History, and Delete or Cancel. While it shows progress it is a
+    live card.
 
     Args:
         has_file_table: False if one of its sections lists the files instead.
@@ -56,6 +57,7 @@ def card(
         edit if is_editable else None,
         *result.buttons,
         *buttons,
+        as_text_button(request, record),
         history if access.may_see_history(request, record) else None,
         remove.as_destructive()
         if may_remove and (record_type.cancel or not is_relied_on)

@@ -413,14 +413,13 @@ def call_list_screen(request: Request, record: Record) -> Screen:
                 to_row,
                 ("call-list-organisation", "call-list-contact"),
                 caption=Text(f"call-list-{name}"),
-                chat_page_rows=3,
+                chat_page_rows=4,
             )
             for name, rows in groups.items()
         ),
         None if any(groups.values()) else Text("call-list-empty"),
         buttons=[
             remind_button.as_primary() if may_remind else None,
-            as_text_button(request, record),
             Button(Text("form-back"), record_type.show(record.id)).as_back(),
         ],
         source=callbacks.ShowCallList.of(record),
