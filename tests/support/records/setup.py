@@ -5,6 +5,7 @@ from __future__ import annotations
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.assembly import add_body
+from tests.support.steps.roadmap import STAFF, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
 
@@ -15,11 +16,13 @@ MEMBERS = tuple(VOTER_BASE + number for number in _ORGANISATIONS)
 
 @cached_step
 async def set_up_cluster(world: World) -> None:
-    """Register two organisers, three organisations and two group chats."""
+    """Register two organisers, three organisations, two group chats, bodies and milestones."""
     await add_voters(world, *_ORGANISATIONS)
     await link_groups(world, "Правление", "Технологи")
     for name in ("Совет", "Рабочая группа"):
         await add_body(world, name, range(1, len(_ORGANISATIONS) + 1))
+    for title in ("Устав", "Соглашение"):
+        await add_item(world, title, STAFF, "01.12.2026", "Инициирование")
 
 
 async def link_groups(world: World, *titles: str) -> None:
