@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import field
 from enum import StrEnum
 
 from bot.ui.callbacks import Callback
@@ -30,7 +31,8 @@ class NewAnnouncement(Callback, tag="nw"):
 class Acknowledge(Callback, tag="nk"):
     announcement_id: int
     acting_for: int
-    place: Place
+    place: Place = field(compare=False)
+    """Not compared, so that the link in an email finds the same action on the card."""
 
 
 class UndoAcknowledgement(Callback, tag="nu"):

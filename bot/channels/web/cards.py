@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
@@ -12,11 +12,13 @@ from bot.channels.web.navigation import (
 from bot.core.inbound.events import IncomingUpdate
 from bot.core.inbound.router import Router
 from bot.home.callbacks import ShowDashboard
+from bot.ui import acting
+from bot.ui.callbacks import CallbackCodec
 from bot.ui.feature import Command
 from bot.ui.i18n import Language
 from bot.ui.permissions import Permission
 from bot.ui.policies import decode_and_authorise
-from bot.ui.rendered import RenderedScreen
+from bot.ui.rendered import RenderedButton, RenderedScreen
 from bot.ui.rendering import Viewport
 from bot.ui.request import Request
 from bot.ui.screen import ButtonKind, LazyFile, Screen, TextFile, TextInput
@@ -114,12 +116,33 @@ def without_actions(rendered: RenderedScreen, targets: Collection[str]) -> Rende
     return replace(rendered, actions=tuple(remaining))
 
 
-def without_offered(card: Card, data: str) -> Card:
+def find_linked_button(
+    codec: CallbackCodec, buttons: Sequence[RenderedButton], data: str
+) -> RenderedButton | None:
+    """Return the button of a page that does what a notice's button with this data does.
+
+    A notice suits all its recipients, so its button may leave open the organisation that the
+    page's button names. If the page has one for each of several organisations, none is returned.
+    """
+    linked = codec.find(data)
+    if linked is None:
+        return None
+    unresolved = {acting.FIELD: 0} if getattr(linked, acting.FIELD, None) == 0 else {}
+    matches = {
+        offered: button
+        for button in buttons
+        if isinstance(offered := codec.find(button.data), type(linked))
+        and replace(offered, **unresolved) == linked
+    }
+    return next(iter(matches.values())) if len(matches) == 1 else matches.get(linked)
+
+
+def without_offered(card: Card, offered: RenderedButton) -> Card:
     """Remove the button that is offered above the card, unless it is one of several options."""
     remaining = (
         button
         for button in card.rendered.actions
-        if button.kind == ButtonKind.OPTION or button.data.lstrip("=") != data.lstrip("=")
+        if button.kind == ButtonKind.OPTION or button.data != offered.data
     )
     return replace(card, rendered=replace(card.rendered, actions=tuple(remaining)))
 

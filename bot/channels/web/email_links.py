@@ -21,7 +21,14 @@ from starlette.routing import Route
 from bot.base.refusal import Refusal
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
-from bot.channels.web.cards import Card, load_card, load_screen, without_actions, without_offered
+from bot.channels.web.cards import (
+    Card,
+    find_linked_button,
+    load_card,
+    load_screen,
+    without_actions,
+    without_offered,
+)
 from bot.channels.web.files import download_response
 from bot.channels.web.login import EmailLogin
 from bot.channels.web.redirects import to_status
@@ -210,15 +217,16 @@ class EmailLinkPages:
         )
         buttons = [button for part in parts for button in part.rendered.all_buttons]
         is_pending = bool(wanted) and not is_plain_link(wanted)
+        unpressed = find_linked_button(self._codec, buttons, wanted) if is_pending else None
         return self.actions.pages.render_template(
             "email_link.html",
             language,
-            parts=[without_offered(part, wanted) for part in parts] if is_pending else parts,
+            parts=[without_offered(part, unpressed) for part in parts] if unpressed else parts,
             status=status,
             shown_targets=card.targets if card else (),
             prefix=prefix,
             form_action=prefix + (self._ordinary_path(wanted) if wanted or not card else card.path),
-            unpressed=next((each for each in buttons if is_pending and each.data == wanted), None),
+            unpressed=unpressed,
             needs_code=not card or (bool(wanted) and not self._is_open(link, wanted)),
             has_code_buttons=any(
                 each.data and not self._is_open(link, each.data) for each in buttons

@@ -13,7 +13,6 @@ from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import find_unfinished_draft
 from bot.ui.i18n import Language
 from bot.ui.permissions import MEMBER_ROLES, Permission, Role
-from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Request
 from bot.ui.screen import Text
 
@@ -99,13 +98,6 @@ def load_viewer(
         request.app.forms[draft.form].form.title if draft else None,
         may_search=request.has_permission(Permission.SEE_MEETINGS),
     )
-
-
-def find_button_label(rendered: RenderedScreen, callback_data: str) -> str:
-    """Return the label of the button with this data, ignoring a leading "="; "" if absent."""
-    target = callback_data.lstrip("=")
-    labels = (each.label for each in rendered.all_buttons if each.data.lstrip("=") == target)
-    return next(labels, "") if target else ""
 
 
 def is_waiting_applicant(request: Request) -> bool:

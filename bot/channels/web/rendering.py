@@ -16,7 +16,7 @@ from starlette.responses import HTMLResponse, Response
 
 from bot.base.chart import Chart
 from bot.channels.web import navigation, urls
-from bot.channels.web.cards import Card, without_actions, without_offered
+from bot.channels.web.cards import Card, find_linked_button, without_actions, without_offered
 from bot.channels.web.files import is_inline_image, recording_type
 from bot.channels.web.markup import name_sections, to_page_html
 from bot.channels.web.navigation import Viewer
@@ -76,14 +76,14 @@ class PageRenderer:
         viewer = await self.read_as(
             visitor, lambda request: navigation.load_viewer(request, source, files, parent)
         )
-        is_action = not self.dispatcher.is_read_only_callback(data)
-        label = navigation.find_button_label(card.rendered, data) if is_action else ""
+        buttons = () if self.dispatcher.is_read_only_callback(data) else card.rendered.all_buttons
+        unpressed = find_linked_button(self.app_context.renderer.codec, buttons, data)
         return self.render_in_layout(
             visitor,
             viewer,
             "screen.html",
-            card=without_offered(card, data) if label else card,
-            unpressed_label=label,
+            card=without_offered(card, unpressed) if unpressed else card,
+            unpressed_label=unpressed.label if unpressed else "",
             unpressed_data=data,
             **self._text_field_variables(card),
         )

@@ -83,7 +83,7 @@ IDS = st.integers(0, 999_999)
 
 @given(st.builds(Acknowledge, IDS, IDS, st.sampled_from(Place)))
 def test_a_button_is_restored_from_the_subject_of_its_form(callback: Acknowledge) -> None:
-    assert unpack_callback(Acknowledge, pack_callback(callback)) == callback
+    assert vars(unpack_callback(Acknowledge, pack_callback(callback))) == vars(callback)
 
 
 def test_a_forged_subject_is_not_a_button() -> None:
