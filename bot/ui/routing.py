@@ -282,10 +282,10 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         permission=record_type.edit_permission,
         refresh=lambda request, record_id: access.show_card(request, Subject(name, record_id)),
         subject=lambda record_id: {name: record_id},
+        authorise=partial(editing.get_uncancelled, record_type),
     )
     edit = form_route(
         editing.edit_form(record_type),
-        authorise=partial(editing.get_uncancelled, record_type),
         submit=partial(editing.save_edit, record_type),
         initial=partial(editing.initial_answers, record_type),
         checks={q.key: partial(editing.ask_again, record_type, q.key) for q in questions},

@@ -39,7 +39,7 @@ record-cancel-sure = <b>Withdraw “{ $title }”?</b>
 record-cancel-yes = Yes, withdraw
 record-reason = Reason: { $reason }
 record-cancelled = Withdrawn.
-record-is-cancelled = This has been withdrawn and can no longer be changed.
+record-is-cancelled = This has been cancelled or withdrawn and can no longer be changed.
 
 record-placeholder = This message has been recalled.
 record-placeholder-replaced = This message has been replaced with a corrected one.

@@ -39,7 +39,7 @@ record-cancel-sure = <b>Отозвать «{ $title }»?</b>
 record-cancel-yes = Да, отозвать
 record-reason = Причина: { $reason }
 record-cancelled = Отозвано.
-record-is-cancelled = Запись отозвана, менять её больше нельзя.
+record-is-cancelled = Это уже отменено или отозвано, изменить ничего нельзя.
 
 record-placeholder = Сообщение отозвано.
 record-placeholder-replaced = Сообщение заменено исправленным.

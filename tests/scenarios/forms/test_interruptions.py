@@ -86,4 +86,4 @@ async def test_answer_about_a_cancelled_meeting_shows_the_cancellation(world: Wo
     await world.presses(APPLICANT, "Буду очно")
     await meetings.open_meeting(world, ORGANISER, "Изменить", "Место")
     await meetings.cancel_meeting(world, users.SECOND_ORGANISER)
-    assert "менять её больше нельзя" in await world.says(ORGANISER, "Академгородок")
+    assert "отменено или отозвано" in await world.says(ORGANISER, "Академгородок")

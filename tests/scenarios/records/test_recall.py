@@ -287,6 +287,6 @@ async def test_what_was_acknowledged_is_cancelled_with_a_reason(cluster: World) 
         assert "Ошиблась датой" in await open_card(cluster, person=person)
         assert (texts(cluster, person, ANNOUNCEMENT_TEXT), file_names(cluster, person)) == ([], [])
     await cluster.presses(SECOND_ORGANISER, "Сохранить")
-    assert "менять её больше нельзя" in cluster.alert(SECOND_ORGANISER)
+    assert "отменено или отозвано" in cluster.alert(SECOND_ORGANISER)
     assert ANNOUNCEMENT_TEXT in await open_card(cluster), "staff keep the text"
     assert await cluster.all_labels(ORGANISER) == ["История", "Назад"]

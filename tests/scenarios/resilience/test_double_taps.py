@@ -144,6 +144,7 @@ async def test_second_organiser_sees_that_the_meeting_is_already_cancelled(clust
     assert await count_journal_entries(cluster, "meeting cancelled") == 1
     assert count_messages(cluster, ANNA, f"Собрание отменено: {meetings.TITLE}") == 1
     assert "отменено" in cluster.screen(SECOND_ORGANISER) + cluster.alert(SECOND_ORGANISER)
+    assert "Да, отменить" not in cluster.labels(SECOND_ORGANISER)
 
 
 async def test_absentee_vote_is_sent_once_by_two_organisers(cluster: World) -> None:
