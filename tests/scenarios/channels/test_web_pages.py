@@ -88,15 +88,16 @@ async def test_receipt_is_shown_once_on_the_page_where_it_was_pressed(world: Wor
     assert "Ответ записан" not in await anna.reloads()
 
 
-async def test_changed_section_returns_to_its_page_and_keeps_the_search(world: World) -> None:
+async def test_changed_section_returns_to_its_page_and_keeps_the_query(world: World) -> None:
     world.clock.tick(days=14)
     olga = await telegram_user_browser(world, users.ORGANISER)
     await olga.opens("/meetings/1")
     await post(olga, SetPresence(1, 2, Presence.IN_PERSON))
-    url = "/meetings/1?in=attendance&q=%D0%BE%D0%B1%D1%8C-"
+    url = "/meetings/1?in=attendance&page=1"
     await olga.opens(url)
-    assert olga.text.count("Нет ответа") == 1
+    assert olga.text.count("Нет ответа") == 2
     await post(olga, SetPresence(1, 1, Presence.ONLINE))
+    assert olga.text.count("Нет ответа") == 1
     assert olga.url == f"{url}#attendance"
     assert "✓ онлайн" in olga.text
 
@@ -191,5 +192,4 @@ async def test_refusals_name_sections_and_tell_too_late_from_missing(world: Worl
     assert "Страница недоступна" in await organiser.opens("/meetings/1/projector", status=404)
     assert "Такой страницы нет" in await organiser.opens("/meetings/9/projector", status=404)
     assert "Такой страницы нет" in await organiser.opens("/action-items/9", status=404)
-    assert '<a href="/c/roadmap">Дорожная карта</a>.' in organiser.html
     assert "создайте новое: Голосования." in await post(organiser, SendNow(vote.id))

@@ -35,3 +35,8 @@ def test_user_text_cannot_inject_html() -> None:
     page = to_page_html('Имя: <script>x</script>\nКто: <img src=x onerror="x">', translate=str)
     assert "<script" not in page
     assert "<img" not in page
+
+
+def test_command_of_a_section_is_a_link_with_its_name() -> None:
+    page = to_page_html("См. /roadmap.", translate={"menu-roadmap": "Дорожная карта"}.get)
+    assert page == 'См. <a href="/c/roadmap">Дорожная карта</a>.'
