@@ -148,7 +148,8 @@ _OWNED = {
     "listing": f"SELECT id FROM listings WHERE organisation_id IN ({_MY_ORGANISATION})",
     "project": f"SELECT id FROM projects WHERE lead_id IN ({_MY_ORGANISATION})",
     "document": _MY_DOCUMENTS,
-    "review": f"SELECT review_id FROM titled_document_versions WHERE document_id IN ({_MY_DOCUMENTS})",
+    "review": f"""SELECT review_id FROM titled_document_versions
+        WHERE document_id IN ({_MY_DOCUMENTS})""",
     "inviter": f"SELECT {UNREPRESENTED}",  # the crawl gives everybody its invitation link
     "invited_listing": f"SELECT {ABSENT_LISTING} UNION SELECT max(id) + 1 FROM listings",
     "meeting": _MY_MEETINGS,

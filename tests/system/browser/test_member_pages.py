@@ -138,11 +138,12 @@ async def test_turnout_refreshes_except_while_the_user_is_typing(
     turnout = page.locator("main .card").first
     before = await turnout.text_content() or ""
     await cast_vote(cluster, await load_ballot(cluster, 1), MILESTONE_OWNER, "for")
-    await page.locator("#search").fill("Обь")
+    search = page.get_by_role("searchbox")
+    await search.fill("Обь")
     await page.clock.run_for(POLL_WAIT_MS)
     assert await turnout.text_content() == before
-    await page.locator("#search").fill("")
-    await page.locator("#search").blur()
+    await search.fill("")
+    await search.blur()
     await page.clock.run_for(POLL_WAIT_MS)
     await expect(turnout).not_to_have_text(before)
 
@@ -264,7 +265,7 @@ async def test_refused_text_stays_in_its_field(
         page, text = await context.new_page(), "слово " * 10_000
         await page.goto(f"{site_url}/c/help")
         await button(page, "Написать организаторам").first.click()
-        await page.locator("#text").fill(text)
-        await page.locator("#text").press("Control+Enter")
+        await page.locator("#inbox_text").fill(text)
+        await page.locator("#inbox_text").press("Control+Enter")
         await expect(page.locator("main > p.alert")).to_contain_text("Сократите текст")
-        await expect(page.locator("#text")).to_have_value(text)
+        await expect(page.locator("#inbox_text")).to_have_value(text)
