@@ -250,6 +250,7 @@ class Routes:
                 on_subject(refresh),
                 checks=checks or {},
                 subject=lambda subject: object_ids(unpack(subject)),
+                authorise=on_subject(_check_acting) if acting else None,
                 initial=on_subject(initial) if initial else None,
                 submit_label=submit_label,
                 warning=preview
@@ -332,6 +333,11 @@ def _call(
         return request.app.features.policies[name].load(request, values[f"{name}_id"])
 
     return function(request, *map(argument, _parameter_names(function)))
+
+
+def _check_acting(_request: Request, acting_for: ActingFor) -> ActingFor:
+    """Filling in the parameter raises Refusal if the user may not act for the organisation."""
+    return acting_for
 
 
 def _resolve_acting(request: Request, callback: Callback) -> ActingFor | None:
