@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import traceback
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import cached_property, partial
@@ -40,6 +40,8 @@ from tests.support.steps.invitations import extract_invitation_code
 
 _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
+_WORDS_PER_SEARCH = 3
+"""Typos are not corrected in a longer text."""
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
 _TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}
@@ -105,6 +107,17 @@ class ChatCrawler:
                     yield from self._attempt(role, button)
                 for name, role in product(self._drafts, CRAWLED_ROLES):
                     yield from self._forge_form(name, role)
+
+    def crawl_searches(self, readers: Mapping[str, set[Role]]) -> Iterator[Visit]:
+        """Search, as every role, for the words that it may not see.
+
+        A word is typed without its last letter, so that only a result or a correction shows it.
+        """
+        for role in CRAWLED_ROLES:
+            words = [word[:-1] for word in readers if word.isalpha() and role not in readers[word]]
+            for start in range(0, len(words), _WORDS_PER_SEARCH):
+                text = " ".join(words[start : start + _WORDS_PER_SEARCH])
+                yield self.try_action(role, text, "search")
 
     @contextmanager
     def enter(self, state: State) -> Iterator[list[Callback]]:

@@ -36,7 +36,9 @@ async def crawl(cluster: Cluster, channel: Channel, growth: GrowthCheck) -> Asyn
             yield visit
     else:
         crawler = ChatCrawler(cluster, growth)
-        for visit in chain(crawler.crawl(), crawler.crawl_states()):
+        for visit in chain(
+            crawler.crawl(), crawler.crawl_states(), crawler.crawl_searches(READERS)
+        ):
             yield visit
 
 
