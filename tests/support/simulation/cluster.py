@@ -183,7 +183,7 @@ class Cluster:
             return reply
         if isinstance(answers, Mapping) and answers:
             version = self.find_button(reply, StepCallback).version
-            post = FormPost(form.form_name, form.form_subject, version, answers, {}, (), False, 0)
+            post = FormPost(form.form_name, form.form_subject, version, answers, {}, (), False)
             reply = self.send(user, post)
         elif answers:
             reply = (self.say if isinstance(answers, str) else self.send)(user, answers)
