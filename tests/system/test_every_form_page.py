@@ -120,7 +120,8 @@ async def test_every_form_is_completed_on_its_page(tmp_path: Path) -> None:
                     opened.add(name)
                     with cluster.rolled_back():
                         await page.opens("/help")
-                        await page.posts(data=cluster.to_event(visit.request).data)
+                        press = next(form for form in page.forms if form.action == "/press")
+                        await page.submits(press, data=cluster.to_event(visit.request).data)
                         assert page.url.startswith(f"/forms/{name}")
                         if await complete(page):
                             completed.add(name)
