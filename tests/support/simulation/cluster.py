@@ -192,7 +192,7 @@ class Cluster:
             assert submit, f"{form.form_name} asks for more: {reply.rendered.html}"
             reply = self.press(user, submit)
         if self._find_form(reply):
-            self.press(user, DeleteDraft(form.form_subject, form.form_name))
+            self.press(user, DeleteDraft(self.find_button(reply, StepCallback).version))
         return reply
 
     def _find_form(self, reply: Reply) -> ResumeForm | None:
