@@ -25,6 +25,7 @@ from bot.app.registry import ALL_FEATURES
 from bot.assembly.models import BallotKind
 from bot.base.refusal import Refusal
 from bot.channels.telegram.decode import decode_update, parse_update
+from bot.parsing.matching import Term
 from bot.parsing.rich_text import RichText
 from bot.parsing.text import utf16_length
 from bot.ui.callbacks import CallbackCodec, UnknownCallbackError
@@ -57,6 +58,7 @@ OTHER_ARGUMENTS = {
         ),
     ],
     "Sequence[int]": [(1, 2)],
+    "Sequence[Term]": [[Term("отчет"), Term("1")]],
     "date": [NOW.date()],
     "datetime": [NOW],
     "ZoneInfo": [ZONE],
@@ -89,7 +91,7 @@ def answer_question(question: Question, text: str) -> None:
 
 
 def discover_parsers() -> Iterator[tuple[str, Callable[[str], object]]]:
-    """Yield all questions, functions named like parsers, and text functions of `ui.parsing`."""
+    """Yield all questions, functions named like parsers, and text functions of `bot.parsing`."""
     for form in (route.form for route in ALL_FEATURES.forms):
         for question in form.questions:
             yield f"{form.name}.{question.key}", partial(answer_question, question)
@@ -131,8 +133,8 @@ def test_any_button_data_is_decoded_or_unknown(fields: list[str]) -> None:
             CODEC.decode(":".join([callback.TAG, *fields]))
 
 
-@given(TEXTS, st.sampled_from(["message", "edited_message"]), st.data())
-def test_any_telegram_message_is_decoded(text: str, kind: str, data: st.DataObject) -> None:
+@given(TEXTS, st.data())
+def test_any_telegram_message_is_decoded(text: str, data: st.DataObject) -> None:
     spans = st.lists(st.integers(0, len(text)), min_size=2, max_size=2).map(sorted)
     marks = data.draw(st.lists(st.tuples(st.sampled_from(MessageEntity.ALL_TYPES), spans)))
     user = {"id": 1, "is_bot": False, "first_name": text or "A"}
@@ -154,4 +156,7 @@ def test_any_telegram_message_is_decoded(text: str, kind: str, data: st.DataObje
         {"document": file, "caption": text, "caption_entities": entities},
         {"contact": {"phone_number": text, "first_name": text}},
     ):
-        assert decode_update(parse_update({"update_id": 1, kind: envelope | content}))
+        assert decode_update(parse_update({"update_id": 1, "message": envelope | content}))
+        edit = envelope | content | {"edit_date": 2}
+        decoded = decode_update(parse_update({"update_id": 1, "edited_message": edit}))
+        assert bool(decoded) == bool(content.get("text") or content.get("caption"))
