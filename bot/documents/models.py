@@ -103,7 +103,6 @@ class AdoptedDocument:
     """Of the file; "" while there is no local copy."""
     ballot_id: int
     decision_id: int
-    decision_year: int
     decision_number: int
     decided_on: date
     is_in_force: bool

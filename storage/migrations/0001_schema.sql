@@ -1149,7 +1149,7 @@ CREATE INDEX review_comments_unread ON review_comments (id) WHERE is_read = 0;
 -- Adoption is not stored apart: it is a decision on a version.
 CREATE VIEW document_adoptions AS
 SELECT v.id AS version_id, v.document_id, v.edition, b.id AS ballot_id, n.id AS decision_id,
-    n.year AS decision_year, n.number AS decision_number, n.decided_on, n.repealed_by_id
+    n.number AS decision_number, n.decided_on, n.repealed_by_id
 FROM document_versions v
 JOIN ballots b ON b.subject_kind = 'document' AND b.subject_id = v.id AND b.verdict = 'adopted'
 JOIN decisions n ON n.ballot_id = b.id
