@@ -42,7 +42,7 @@ def _day_question(key: str) -> Question:
     def parse(text: str, context: ParseContext) -> str:
         day = parse_document_date(text, context.today)
         if key == FIRST_DAY and day > context.today:
-            raise Refusal("dossier-report-starts-later")
+            raise Refusal("date-day-ahead")
         if key == LAST_DAY and day.isoformat() < context.answers.get(FIRST_DAY, ""):
             raise Refusal("dossier-report-ends-early")
         return day.isoformat()

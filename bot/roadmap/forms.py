@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
@@ -22,6 +23,7 @@ MAX_REPORT_CHARS = 3000
 
 TEXT, DUE, RESULT, PHASE = "action_text", "action_due", "action_result", "action_phase"
 ASSIGNEE, ORGANISATION, PERSON = "action_for", "action_organisation", "action_person"
+DONE_ON = "action_done_on"
 REPORT_TEXT, REPORT_FILES = "report_text", "report_files"
 ASSEMBLY_DATE = "template_date"
 
@@ -45,10 +47,17 @@ def _list_people(context: Context) -> dict[int, str]:
 
 def _parse_any_date(text: str, context: ParseContext) -> str:
     """Accept a past date too, if it has a year. One without means its next occurrence."""
-    try:
-        return parse_document_date(text, context.today).isoformat()
-    except Refusal:
-        return questions.parse_future_date_answer(text, context)
+    with suppress(Refusal):
+        if (day := parse_document_date(text, context.today)) < context.today:
+            return day.isoformat()
+    return questions.parse_future_date_answer(text, context)
+
+
+def _parse_done_on(text: str, context: ParseContext) -> str:
+    day = parse_document_date(text, context.today)
+    if day > context.today:
+        raise Refusal("date-day-ahead")
+    return day.isoformat()
 
 
 def _any_date_question(key: str) -> Question:
@@ -56,7 +65,7 @@ def _any_date_question(key: str) -> Question:
 
 
 # A new owner or date is always told, but by `bot.roadmap.news`, which joins several items.
-DUE_QUESTION = replace(questions.future_date_question(DUE), tell=Tell.NEVER)
+DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
 _QUESTIONS = (
     questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS)),
     questions.choice_question(
@@ -80,7 +89,15 @@ _QUESTIONS = (
     ),
 )
 
-ITEM_FORM = Form("action_item", (*_QUESTIONS, questions.pick(PHASE, options=_list_phases)))
+ITEM_FORM = Form(
+    "action_item",
+    (
+        *_QUESTIONS,
+        questions.pick(PHASE, options=_list_phases),
+        Question(DONE_ON, _parse_done_on, widget=Widget.DATE, display=date.fromisoformat),
+    ),
+)
+"""Its last question is only for editing an item that is done."""
 MEETING_ITEM_FORM = Form("meeting_action_item", _QUESTIONS)
 PROJECT_MILESTONE_FORM = Form("project_milestone", _QUESTIONS)
 REPORT_FORM = Form(
@@ -123,6 +140,8 @@ def to_answers(item: ActionItem) -> Answers:
         DUE: item.due.isoformat(),
         RESULT: item.result or "",
     }
+    if item.done_on:
+        answers[DONE_ON] = item.done_on.isoformat()
     has_phase = item.published_on and not item.project_id
     return answers | {PHASE: str(_PHASES.index(item.phase))} if has_phase else answers
 
@@ -140,6 +159,7 @@ def from_answers(context: Context, answers: Answers, old: ActionItem | None = No
         old or ActionItem(text=text, due=due),
         text=text,
         due=due,
+        done_on=date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None,
         result=answers.get(RESULT) or None,
         phase=_PHASES[int(answers.get(PHASE, 0))],
         person_id=person_id,

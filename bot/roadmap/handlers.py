@@ -16,7 +16,7 @@ from bot.roadmap.chart import gantt_chart
 from bot.roadmap.models import ActionItem, Report, Stage, State
 from bot.ui.acting import Acting, ActingFor
 from bot.ui.feature import Feature, Task
-from bot.ui.forms.engine import Answers, ParseContext
+from bot.ui.forms.engine import HIDDEN_KEY, Answers, ParseContext
 from bot.ui.forms.fields import as_typed
 from bot.ui.forms.questions import list_participants
 from bot.ui.i18n import Language
@@ -170,7 +170,12 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     return show_roadmap(request).prepend(Text.of("roadmap-template-applied", past=past))
 
 
-@routes.form(callbacks.NewRoadmapItem, forms.ITEM_FORM, refresh=show_roadmap)
+@routes.form(
+    callbacks.NewRoadmapItem,
+    forms.ITEM_FORM,
+    refresh=show_roadmap,
+    initial=lambda _request: {HIDDEN_KEY: forms.DONE_ON},
+)
 def submit_item(request: Request, answers: Answers) -> Screen:
     return services.create(request, forms.from_answers(request, answers))
 
@@ -215,7 +220,7 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
         "action-state": views.status(item, request.today),
         "action-who": views.assignee_text(item),
         "label-action_due": item.due,
-        "action-done-on": item.done_on,
+        "label-action_done_on": item.done_on,
         "action-decision": Text.of(
             "decision-number", number=str(decision.number), on=decision.decided_on
         )
@@ -274,14 +279,15 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     if not action_item.published_on:
         raise Refusal("button-expired")
     if enabled:
-        lifecycle.close(request, action_item)
+        services.mark_done(request, action_item)
     else:
         lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
     is_announced = item.state is State.DONE and item.is_milestone and not item.is_backdated
-    return show_place(request, item, place).prepend(
-        Text("action-will-be-announced" if is_announced else "record-saved")
-    )
+    receipt = Text("action-will-be-announced" if is_announced else "record-saved")
+    is_late = item.done_on is not None and item.due < item.done_on
+    hint = [Text.of("action-done-late", day=item.done_on)] if is_late else []
+    return show_place(request, item, place).prepend(receipt, *hint)
 
 
 # Reports
@@ -349,7 +355,7 @@ def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.T
         )
         for item in context.store.action_items.list_milestones()
     )
-    headers = tuple(translate(Text(key)) for key in (*views.COLUMNS, "action-done-on"))
+    headers = tuple(translate(Text(key)) for key in (*views.COLUMNS, "label-action_done_on"))
     title = translate(Text("table-roadmap"))
     return spreadsheet_writer.Table(title, headers, rows, context.local_now)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime, time
+from datetime import date, datetime, time
 
 from bot.roadmap import news
 from bot.roadmap.models import ActionItem, State
@@ -40,10 +40,12 @@ def publish(context: Context, meeting_id: int) -> None:
             save(context, replace(item, published_on=context.today), is_new=True)
 
 
-def close(context: Context, item: ActionItem, decision_id: int | None = None) -> None:
-    """Mark an item as done, unless it is done or cancelled already."""
+def close(
+    context: Context, item: ActionItem, decision_id: int | None = None, *, day: date | None = None
+) -> None:
+    """Mark an item as done on `day` or else today, unless it is done or cancelled already."""
     if item.is_open:
-        day = item.due if item.is_backdated and not decision_id else context.today
+        day = day or context.today
         save(context, replace(item, state=State.DONE, done_on=day, decision_id=decision_id))
         context.audit("action_item done", action_item=item.id, decision=decision_id)
 

@@ -95,8 +95,12 @@ class ActionItem:
 
     @property
     def is_backdated(self) -> bool:
-        """Whether it is a milestone from before the road map, of which nobody is asked or told."""
-        return bool(self.is_milestone and self.published_on and self.due < self.published_on)
+        """Whether it was entered after its date, as history of which nobody is asked or told.
+
+        A meeting's action item is still owed if the minutes came later than its date.
+        """
+        is_past = self.published_on is not None and self.due < self.published_on
+        return is_past and (self.is_milestone or not self.agenda_item_id)
 
     def stage(self, today: date) -> Stage:
         if not self.is_open:

@@ -13,7 +13,7 @@ from bot.base.work_calendar import WorkCalendar
 from bot.roadmap.models import ActionItem, Phase, Stage
 
 DEFAULT_DURATION = timedelta(days=14)
-LEGAL_FORM_CODE = "m05"
+ASSEMBLY_CODE, LEGAL_FORM_CODE = "m04", "m05"
 _CODES_BY_DOCUMENT_TITLE = {
     r"(проект )?устава?\b|(draft )?charter\b": "m09",
     r"(проект )?соглашени[ея] (об участии|участников)|(cluster )?participation agreement": "m10",
@@ -41,10 +41,10 @@ class TemplateEntry:
 
 
 TEMPLATE = (
-    TemplateEntry("m01", Phase.INITIATION, -574, TemplateRole.AUTHORITY),
+    TemplateEntry("m01", Phase.INITIATION, -32, TemplateRole.AUTHORITY),
     TemplateEntry("m02", Phase.INITIATION, -18, TemplateRole.HOST),
     TemplateEntry("m03", Phase.INITIATION, -4, TemplateRole.CENTRE),
-    TemplateEntry("m04", Phase.ASSEMBLY, 0, TemplateRole.HOST),
+    TemplateEntry(ASSEMBLY_CODE, Phase.ASSEMBLY, 0, TemplateRole.HOST),
     TemplateEntry(LEGAL_FORM_CODE, Phase.LEGAL_FORM, 24, TemplateRole.CENTRE),
     TemplateEntry("m06", Phase.STRATEGY, 45, TemplateRole.CENTRE),
     TemplateEntry("m07", Phase.STRATEGY, 52, TemplateRole.HOST),

@@ -65,7 +65,19 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
         new = replace(new, is_reported=False)
         if new.told_stage is Stage.REPORTED:
             new = replace(new, told_stage=new.stage(request.today))
+    is_moved_to_past = new.due != old.due and new.stage(request.today) is Stage.OVERDUE
+    if is_moved_to_past and new.told_stage in {Stage.PLANNED, Stage.SOON}:
+        new = replace(new, told_stage=Stage.OVERDUE)  # a correction of the record is no news
     lifecycle.save(request, new)
+
+
+def mark_done(request: Request, item: ActionItem) -> None:
+    """Close an item today, or on its date if staff gave that date for something in the past."""
+    changes = request.store.changes.list_for(Subject.of(item))
+    is_estimate = item.code not in {None, rules.ASSEMBLY_CODE} and not any(
+        change.field == forms.DUE for change in changes
+    )
+    lifecycle.close(request, item, day=item.due if item.is_backdated and not is_estimate else None)
 
 
 def is_relied_on(context: Context, item: ActionItem) -> bool:

@@ -106,7 +106,7 @@ def editable_table(
         ]
         other = Button(Text("action-other-owner"), EditRecord.of(item))
         cells = (
-            Choice(item.due, (), date_button=save) if item.is_open else item.due,
+            item.due if item.state is State.CANCELLED else Choice(item.due, (), date_button=save),
             Choice(status(item, today), state_buttons(item, callbacks.Place.TABLE)),
             Choice(assignee_text(item), [*owners, other] if item.is_open else ()),
             phase_text(item),

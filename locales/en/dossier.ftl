@@ -33,7 +33,6 @@ question-report_first_day = <b>The first day of the period.</b> For example: 1 J
 label-report_first_day = First day
 question-report_last_day = <b>The last day of the period.</b> For example: 31 December 2026.
 label-report_last_day = Last day
-dossier-report-starts-later = That day is still to come. Enter today’s date or an earlier one.
 dossier-report-ends-early = The period ends before it begins. Correct one of the dates.
 
 ## The summary

@@ -153,6 +153,7 @@ date-passed = { $offer ->
         [none] That time has already passed: { $at }. Enter a day and time in the future.
        *[other] That time has already passed: { $at }. If you meant { $offer }, confirm; if not, enter the day and time again.
     }
+date-day-ahead = That day is still to come. Enter today’s date or an earlier one.
 date-day-passed = { $offer ->
         [none] That day has already passed: { $date }. Enter today or a later day.
        *[other] That day has already passed: { $date }. If you meant { $offer }, confirm; if not, enter the day again.

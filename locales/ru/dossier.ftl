@@ -33,7 +33,6 @@ question-report_first_day = <b>Первый день периода.</b> Нап�
 label-report_first_day = Начало периода
 question-report_last_day = <b>Последний день периода.</b> Например: 31.12.2026.
 label-report_last_day = Конец периода
-dossier-report-starts-later = Этот день ещё не наступил. Укажите сегодняшнюю или прошедшую дату.
 dossier-report-ends-early = Конец периода раньше его начала. Исправьте одну из дат.
 
 ## The summary

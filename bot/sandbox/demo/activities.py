@@ -63,7 +63,7 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
     roadmap.apply_template(request, answers | {ASSEMBLY_DATE: dates.first_assembly.isoformat()})
     for item in request.store.action_items.list_milestones():
         if item.is_backdated:
-            lifecycle.close(request, item)
+            lifecycle.close(request, item, day=item.due)
     text, result = load_content(request.language).overdue_milestone
     extra = ActionItem(
         text=text,

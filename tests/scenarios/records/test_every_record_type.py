@@ -40,7 +40,10 @@ from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.world import World
 
-FIXED_FIELDS = {"document_file": "It becomes version 1, whose own form replaces it."}
+FIXED_FIELDS = {
+    "document_file": "It becomes version 1, whose own form replaces it.",
+    "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
+}
 """Question key -> the product's rule by which no state of the record lets it be edited."""
 REPLACING_FIELDS = {"listing_email", "listing_holder"}
 """Another address ends a listing and opens a new one: see people/test_listings.py."""

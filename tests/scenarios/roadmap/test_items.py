@@ -243,13 +243,14 @@ async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> N
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/roadmap")
     assert "5 мая 2026" in await page.submits(page.button("Сохранить"), date="2026-05-05")
-    for day in ("2020-01-01", "soon"):
+    for day in ("0202-01-01", "soon"):
         await page.submits(page.button("Сохранить"), date=day)
     await page.presses(OTHER_NAME)
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
     ]
     assert "Выполнено вех: 1 из 1" in await page.presses("Отметить выполнение")
+    assert "15 января 2026" in await page.submits(page.button("Сохранить"), date="2026-01-15")
     assert "Выполнено вех: 0 из 1" in await page.presses("Вернуть в работу")
     assert "Было: 20 апреля" in await page.presses("Каталог", "История")
 

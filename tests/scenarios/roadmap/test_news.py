@@ -121,3 +121,39 @@ async def test_template_works_in_an_empty_cluster(world: World) -> None:
     await world.presses(ORGANISER, "Составить по образцу")
     await world.says(ORGANISER, "20 апреля 2026")
     assert "Выполнено вех: 0 из 14" in await world.presses(ORGANISER, "Составить")
+
+
+async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: World) -> None:
+    await add_item(cluster, "Выставка", OWNER_NAME, "20.04.2026", "Инициирование")
+    await list_messages_of_days(cluster, 4)
+    counts = [len(cluster.messages(person)) for person in (OWNER, OTHER)]
+    assert "просрочено" in await edit_fields(cluster, ORGANISER, {"Срок": "04.03.2026"})
+    await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
+    await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", "Инициирование")
+    assert "Выполнено: 15 января" in await cluster.presses(ORGANISER, "Отметить выполнение")
+
+    await list_messages_of_days(cluster, 50)
+
+    assert [len(cluster.messages(person)) for person in (OWNER, OTHER)] == counts
+
+
+async def test_day_of_completion_is_corrected(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", "Инициирование")
+    await wait(cluster, days=7)
+    assert "(9 марта 2026 г.) можно" in await cluster.presses(ORGANISER, "Отметить выполнение")
+    await cluster.presses(ORGANISER, "Изменить", "Выполнено")
+    assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
+    await cluster.says(ORGANISER, "02.03.2026")
+    assert "Выполнено: 2 марта" in await cluster.presses(ORGANISER, "Сохранить")
+
+
+async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completion(
+    world: World,
+) -> None:
+    world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
+    await create_roadmap(world)
+    assert "3 июня 2016" in await open_milestone(world, ORGANISER, 1)
+    await edit_fields(world, ORGANISER, {"Срок": "09.12.2014"})
+    assert "Выполнено: 9 декабря 2014" in await world.presses(ORGANISER, "Отметить выполнение")
+    await open_milestone(world, ORGANISER, 2)
+    assert "Выполнено: 6 июля 2016" in await world.presses(ORGANISER, "Отметить выполнение")
