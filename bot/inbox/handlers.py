@@ -110,11 +110,11 @@ def _show_changed(request: Request, item: InboxItem) -> Screen:
 
 @routes.button(callbacks.SetItemClosed, refresh=show_item)
 def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
-    """The sender is not told. Reopening allows an item to be filed again."""
+    """The sender is not told. Reopening takes an item's filing back."""
     if enabled:
         services.set_state(request, inbox_item, ItemState.CLOSED)
     else:
-        services.set_state(request, replace(inbox_item, filed_as=""), ItemState.OPEN)
+        services.set_state(request, filing.take_back(request, inbox_item), ItemState.OPEN)
     return _show_changed(request, inbox_item)
 
 
@@ -124,8 +124,8 @@ def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceK
     if choice != inbox_item.filed_as:
         if choice not in offered:
             raise Refusal("inbox-cannot-file")
-        filing.file(request, inbox_item, offered[choice])
-        services.set_state(request, replace(inbox_item, filed_as=choice), ItemState.CLOSED)
+        filed = filing.file(request, inbox_item, offered[choice])
+        services.set_state(request, filed, ItemState.CLOSED)
     return _show_changed(request, inbox_item)
 
 

@@ -51,7 +51,9 @@ class InboxItem:
     is_unverified: bool = False
     """The email may be forged, so nothing from it is shown to its supposed sender."""
     filed_as: str = ""
-    """The `FilingChoice.key` under which it was last filed."""
+    """The `FilingChoice.key` under which it is filed; "" if it is not."""
+    filing_undo: str = ""
+    """JSON with which `filing.take_back` undoes that."""
 
     @property
     def subject(self) -> Subject | None:

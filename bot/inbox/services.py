@@ -284,7 +284,8 @@ def save_edit(request: Request, item: InboxItem, content: RichText) -> None:
 
 
 def delete(request: Request, item: InboxItem) -> None:
-    """Delete an item with its answers. Those that were sent stay with the recipient."""
+    """Delete an item with its filing and its answers. Those sent stay with the recipient."""
+    filing.take_back(request, item)
     answers = inbox(request).list_answers(item.id)
     inbox(request).delete(item.id)
     for each in answers:

@@ -11,8 +11,10 @@ from bot.inbox.filing import VOTING_TYPES, FilingChoice
 from bot.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.parsing.rich_text import strip_html
 from bot.ui.callbacks import Callback
+from bot.ui.chat_layout import wrap_buttons
 from bot.ui.records.declaration import type_of
 from bot.ui.records.models import Subject
+from bot.ui.rendered import RenderedButton
 from bot.ui.request import Context
 from bot.ui.screen import (
     Attachments,
@@ -35,7 +37,7 @@ from bot.ui.screen import (
 MAX_TITLE_CHARS = 80
 MAX_QUOTE_CHARS = 300
 MAX_NOTICE_CHARS = 3000
-MAX_NOTICE_CHOICES = 4
+MAX_CHOICE_ROWS = 4
 
 
 @dataclass(frozen=True)
@@ -52,7 +54,12 @@ def find_subject_link(context: Context, subject: Subject | None) -> SubjectLink 
         record = record_type.load(context, subject.id)
         if record is None:
             return None
-        text = Text.of("inbox-subject", kind=record_type.label, title=record_type.title(record))
+        text = Text.of(
+            "inbox-subject",
+            type=subject.type,
+            kind=record_type.label,
+            title=record_type.title(record),
+        )
         return SubjectLink(text, record_type.show(subject.id))
     if subject.type == "application":  # it is no `RecordType`, and its package is above this one
         types = {path: each for each, path in context.app.renderer.codec.paths.items()}
@@ -132,7 +139,8 @@ def answer_table(answers: Sequence[InboxAnswer]) -> Table[InboxAnswer]:
 
 def action_buttons(item: InboxItem) -> list[Button]:
     is_open = item.state is ItemState.OPEN
-    label = Text("inbox-close" if is_open else "inbox-reopen")
+    reopen = Text("inbox-unfile" if item.filed_as else "inbox-reopen")
+    label = Text("inbox-close") if is_open else reopen
     return [
         Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)),
         Button(label, callbacks.SetItemClosed(item.id, int(is_open))),
@@ -144,15 +152,22 @@ def describe_choice(context: Context, choice: FilingChoice) -> Text:
     return Text.of("inbox-choice", option=choice.label, title=record_title)
 
 
+def _fit_as_buttons(context: Context, choices: Sequence[FilingChoice]) -> bool:
+    """Return whether the options' own labels tell them apart, and leave room for the actions."""
+    labels = [context.app.in_default_language(choice.label) for choice in choices]
+    rows = [*wrap_buttons([RenderedButton(label, "") for label in labels])]
+    return len(set(labels)) == len(labels) and 0 < len(rows) <= MAX_CHOICE_ROWS
+
+
 def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoice]) -> Screen:
-    """Return buttons if there is one request and one organisation, and otherwise a list."""
-    requests = {Subject.of(choice.record) for choice in choices}
+    """Return buttons for one organisation's single request or few options, and otherwise a list."""
+    requests = dict.fromkeys(Subject.of(choice.record) for choice in choices)
     has_one_organisation = len({choice.organisation for choice in choices}) == 1
-    if len(requests) == 1 and has_one_organisation:
-        link = find_subject_link(context, *requests)
-        name = choices[0].organisation.name
+    if has_one_organisation and (len(requests) == 1 or _fit_as_buttons(context, choices)):
+        links = (find_subject_link(context, each) for each in requests)
+        titles = tuple(link.title for link in links if link)
         return screen(
-            Text.of("inbox-file-as-one", name=name, subject=link.title if link else None),
+            Text.of("inbox-file-as-one", name=choices[0].organisation.name, subjects=titles),
             buttons=[
                 Button(each.label, callbacks.FileItem(item.id, each.key)).as_option(
                     is_chosen=each.key == item.filed_as
@@ -164,7 +179,8 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
     def to_row(choice: FilingChoice) -> Row:
         name = None if has_one_organisation else choice.organisation.name
         link = callbacks.FileItem(item.id, choice.key)
-        return Row(describe_choice(context, choice), [name], link=link)
+        filed = Status(Text("inbox-filed-as"), "good") if choice.key == item.filed_as else None
+        return Row(describe_choice(context, choice), [name, filed], link=link)
 
     table = Table(choices, to_row, caption=Text("inbox-file-as"), chat_page_rows=3)
     return screen(table if choices else None)
@@ -175,7 +191,8 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     words = strip_html(item.html)
     is_long = len(words) > MAX_NOTICE_CHARS
     start = Text.of("inbox-continued", text=shorten(words, MAX_NOTICE_CHARS))
-    filing = filing_part(context, item, choices if len(choices) <= MAX_NOTICE_CHOICES else ())
+    fits = len(choices) <= MAX_CHOICE_ROWS or _fit_as_buttons(context, choices)
+    filing = filing_part(context, item, choices if fits else ())
     show = callbacks.ShowInboxItem(item.id)
     return screen(
         Heading(item_heading(item)),

@@ -305,7 +305,8 @@ def submit_report(
 ) -> Screen:
     files = tuple(answers[forms.REPORT_FILES].split())
     reply = Reply(answers[forms.REPORT_TEXT], files, request.now)
-    shown = services.add_report(request, action_item, acting_for, reply)
+    report = services.add_report(request, action_item, acting_for, reply)
+    shown = editing.created(request, REPORT, report.id)
     return shown.prepend(Text("report-to-confirm" if action_item.is_milestone else "report-saved"))
 
 

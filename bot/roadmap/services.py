@@ -105,8 +105,8 @@ def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
     return news.list_owner_ids(context, action_item)
 
 
-def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply) -> Screen:
-    """Save a report and return its card. The last one awaited closes an item, but no milestone."""
+def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply) -> Report:
+    """Save a report and return it. The last one awaited closes an item, but no milestone."""
     repository = request.store.action_items
     report = Report(
         action_item_id=item.id,
@@ -124,7 +124,7 @@ def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply:
         repository.update(item)
         if not item.is_milestone:
             lifecycle.close(request, item)
-    return editing.created(request, type_of(request, report), report.id)
+    return report
 
 
 def list_filing_options(context: Context, item: ActionItem) -> dict[int, Text]:
@@ -135,7 +135,7 @@ def list_filing_options(context: Context, item: ActionItem) -> dict[int, Text]:
 
 def file_reply(
     request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply, _option: int
-) -> None:
+) -> Subject:
     """Store an item of the inbox as its sender's report."""
     if acting_for.organisation_id not in list_reporting_ids(request, item):
         raise Refusal("action-not-theirs")
@@ -143,7 +143,9 @@ def file_reply(
         is_own = report.organisation_id == acting_for.organisation_id and not report.is_entered
         if is_own and report.at > reply.sent_at:
             raise Refusal("filing-answered-since")
-    add_report(request, item, acting_for, reply)
+    report = add_report(request, item, acting_for, reply)
+    editing.created(request, type_of(request, report), report.id)
+    return Subject.of(report)
 
 
 def save_report(request: Request, report: Report, answers: Answers) -> None:

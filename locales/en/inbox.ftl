@@ -58,7 +58,10 @@ inbox-only-files = { $kind ->
        *[many] Files
     }
 inbox-staff-wrote = Message from the organisers
-inbox-subject = { $kind } “{ $title }”
+inbox-subject = { $type ->
+        [review] { $title }
+       *[other] { $kind } “{ $title }”
+    }
 inbox-subject-application = Application to join
 inbox-about = About
 inbox-written-at = Sent
@@ -75,9 +78,11 @@ inbox-state-open = waiting
 inbox-state-closed = closed
 inbox-close = Close
 inbox-reopen = Reopen
+inbox-unfile = Undo the filing
 inbox-file-as = File as an answer
-inbox-file-as-one = <b>File as an answer:</b> { $name } — { $subject }
-inbox-choice = { $option }: { $title }
+inbox-file-as-one = <b>File as an answer:</b> { $name }
+    { $subjects }
+inbox-choice = { $option } — { $title }
 inbox-filed-as = Filed as
 inbox-cannot-file = Not filed: the organisation has answered by itself since, or answers are no longer taken.
 inbox-answer = Reply

@@ -73,6 +73,8 @@ history-erase-yes = Yes, erase
 
 response-task = Your answer is awaited: “{ $title }”
 response-entered = The organisers entered an answer for your organisation ({ $name }): “{ $title }”.
+response-answer = Answer
+response-own-restored = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your earlier answer stands.
 response-entry-undone = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your answer is awaited.
 reminder-title = Reminder: { $title }
 reminder-due = Your organisation has not answered yet. Deadline: { $at }.

@@ -58,7 +58,10 @@ inbox-only-files = { $kind ->
        *[many] Файлы
     }
 inbox-staff-wrote = Сообщение от организаторов
-inbox-subject = { $kind } «{ $title }»
+inbox-subject = { $type ->
+        [review] { $title }
+       *[other] { $kind } «{ $title }»
+    }
 inbox-subject-application = Заявка на вступление
 inbox-about = О чём
 inbox-written-at = Отправлено
@@ -75,9 +78,11 @@ inbox-state-open = ждёт
 inbox-state-closed = закрыто
 inbox-close = Закрыть
 inbox-reopen = Вернуть во входящие
+inbox-unfile = Отменить запись
 inbox-file-as = Записать как ответ
-inbox-file-as-one = <b>Записать как ответ:</b> { $name } — { $subject }
-inbox-choice = { $option }: { $title }
+inbox-file-as-one = <b>Записать как ответ:</b> { $name }
+    { $subjects }
+inbox-choice = { $option } — { $title }
 inbox-filed-as = Записано
 inbox-cannot-file = Не записано: организация с тех пор ответила сама, или ответы уже не принимаются.
 inbox-answer = Ответить

@@ -73,6 +73,8 @@ history-erase-yes = Да, стереть
 
 response-task = Ждём вашего ответа: «{ $title }»
 response-entered = Организаторы внесли ответ за вашу организацию ({ $name }): «{ $title }».
+response-answer = Ответ
+response-own-restored = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Действует ваш прежний ответ.
 response-entry-undone = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Ждём вашего ответа.
 reminder-title = Напоминание: { $title }
 reminder-due = Ваша организация ещё не ответила. Срок: { $at }.

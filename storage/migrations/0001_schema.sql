@@ -413,6 +413,7 @@ CREATE TABLE responses (
     CHECK ((answered_at IS NULL) = (answered_by IS NULL))
 );
 CREATE INDEX responses_missing ON responses (organisation_id) WHERE answered_at IS NULL;
+CREATE INDEX responses_given ON responses (organisation_id, due_at) WHERE answered_at IS NOT NULL;
 CREATE INDEX responses_missing_by_deadline ON responses (due_at) WHERE answered_at IS NULL;
 CREATE INDEX responses_by_person ON responses (answered_by) WHERE answered_by IS NOT NULL;
 
@@ -1206,7 +1207,8 @@ CREATE TABLE inbox_items (
     email_ids TEXT NOT NULL DEFAULT '',
     email_subject TEXT NOT NULL DEFAULT '',
     is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
-    filed_as TEXT NOT NULL DEFAULT ''
+    filed_as TEXT NOT NULL DEFAULT '',
+    filing_undo TEXT NOT NULL DEFAULT ''
 );
 CREATE INDEX inbox_items_by_person ON inbox_items (person_id, changed_at);
 CREATE INDEX inbox_items_by_state ON inbox_items (state, id);

@@ -178,6 +178,12 @@ SELECT * FROM responses
 WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND answered_at IS NULL AND due_at >= :since
 ORDER BY due_at, subject_type, subject_id, organisation_id;
 
+-- name: list_given_responses
+-- Those of the organisations in the JSON array :ids, by deadline.
+SELECT * FROM responses
+WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND answered_at IS NOT NULL AND due_at >= :since
+ORDER BY due_at, subject_type, subject_id, organisation_id;
+
 -- name: list_responses_awaited_from
 -- The missing ones of the participants for which a person is listed, most urgent first.
 SELECT s.* FROM listings r

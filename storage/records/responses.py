@@ -41,6 +41,11 @@ class ResponseRepository(Repository):
         ids = json.dumps([*organisation_ids])
         return self._sql.list_of("list_missing_responses", Response, ids=ids, since=since)
 
+    def list_given(self, organisation_ids: Collection[int], since: datetime) -> list[Response]:
+        """As `list_missing`, for what they have answered."""
+        ids = json.dumps([*organisation_ids])
+        return self._sql.list_of("list_given_responses", Response, ids=ids, since=since)
+
     def list_awaited_from(self, person_id: int, since: datetime = EPOCH) -> list[Response]:
         """As `list_missing`, for the organisations for which a person is listed."""
         return self._sql.list_of(

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Collection
+from dataclasses import replace
+
 from bot.assembly import callbacks
 from bot.assembly.attendance import rules, services
 from bot.assembly.attendance.seats import filter_own, get_seat, rsvp_version
@@ -10,6 +13,7 @@ from bot.assembly.services.roll import list_seats
 from bot.ui.acting import ActingFor
 from bot.ui.records import responses
 from bot.ui.records.filing import Filing, Reply
+from bot.ui.records.models import Response
 from bot.ui.request import Context, Request
 from bot.ui.screen import Text
 
@@ -53,4 +57,17 @@ def _file_rsvp(
         services.save_rsvp(request, meeting, acting_for, answer, rsvp_version(seat))
 
 
-FILING = Filing(_list_options, _file_rsvp)
+def _list_chosen(context: Context, meeting: Meeting, organisation_id: int) -> list[int]:
+    seats = (s for s in list_seats(context, meeting) if s.organisation_id == organisation_id)
+    return [list(Rsvp).index(seat.rsvp) for seat in seats if seat.rsvp]
+
+
+def _restore(
+    request: Request, meeting: Meeting, earlier: Response, options: Collection[int]
+) -> None:
+    seat = get_seat(request, meeting, earlier.organisation_id)
+    answer = next((list(Rsvp)[option] for option in options), None)
+    request.store.seats.save(meeting.id, [replace(seat, rsvp=answer, rsvp_by=earlier.answered_by)])
+
+
+FILING = Filing(_list_options, _file_rsvp, _list_chosen, _restore)

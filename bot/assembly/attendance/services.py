@@ -16,6 +16,7 @@ from bot.ui.acting import ActingFor
 from bot.ui.records import responses
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, Request
+from bot.ui.screen import Text
 from storage.assembly.attendance import AttendanceRepository
 
 
@@ -49,7 +50,7 @@ def save_rsvp(
     if answered != seat:
         request.store.seats.save(meeting.id, [answered])
         request.audit("rsvp", meeting=meeting.id, organisation=seat.organisation_id, answer=answer)
-    responses.mark_answered(request, meeting, acting_for)
+    responses.mark_answered(request, meeting, acting_for, Text(f"rsvp-{answer}"))
 
 
 def check_is_open(context: Context, meeting: Meeting) -> None:

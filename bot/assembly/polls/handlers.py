@@ -58,7 +58,12 @@ POLL = RecordType(
     notice=views.notice,
     needed_by=lambda poll: poll.closes_at,
     entry_button=views.entry_button,
-    filing=Filing(services.list_filing_options, services.file_answer),
+    filing=Filing(
+        services.list_filing_options,
+        services.file_answer,
+        services.list_marks,
+        services.restore_marks,
+    ),
 )
 
 routes = Routes(Permission.READ)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
 
@@ -14,7 +14,7 @@ from bot.ui.acting import ActingFor
 from bot.ui.messages import MessageKind
 from bot.ui.records import responses
 from bot.ui.records.filing import Reply
-from bot.ui.records.models import Audience, Subject
+from bot.ui.records.models import Audience, Response, Subject
 from bot.ui.request import Context, Request
 from bot.ui.screen import Text
 from storage.assembly.polls import PollRepository
@@ -100,9 +100,17 @@ def list_answerable(request: Request, poll: Poll, answers: Sequence[PollAnswer])
 
 
 def answer(
-    request: Request, poll: Poll, acting_for: ActingFor, key: int, *, is_ticked: bool
+    request: Request,
+    poll: Poll,
+    acting_for: ActingFor,
+    key: int,
+    *,
+    is_ticked: bool,
+    is_filed: bool = False,
 ) -> None:
     """Mark or unmark an option. An organisation with no mark left is awaited again.
+
+    It is told what staff entered, except for several options that they tick one by one.
 
     Raises:
         Refusal: If the option is gone, or staff would replace the organisation's own answer.
@@ -114,7 +122,11 @@ def answer(
     marks = rules.updated_marks(poll, old, key, is_ticked=is_ticked)
     polls(request).save_answers(poll.id, {organisation_id: marks})
     if marks:
-        responses.mark_answered(request, poll, acting_for)
+        is_whole = is_filed or not rules.takes_several(poll)
+        if is_whole and marks != old:
+            request.store.responses.clear_entered(Subject.of(poll), organisation_id)
+        text = views.marks_text(poll, marks) if is_whole else None
+        responses.mark_answered(request, poll, acting_for, text)
     elif acting_for.is_entered:
         responses.undo_entry(request, poll, organisation_id)
     else:
@@ -131,7 +143,18 @@ def file_answer(
 ) -> None:
     """Where several options can be marked, the earlier marks stay."""
     responses.make_way_for_reply(request, poll, acting_for, reply.sent_at)
-    answer(request, poll, acting_for, key, is_ticked=True)
+    answer(request, poll, acting_for, key, is_ticked=True, is_filed=True)
+
+
+def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
+    answers = polls(context).list_answers(poll.id)
+    return [key for each in answers if each.organisation_id == organisation_id for key in each.keys]
+
+
+def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
+    marks = frozenset(keys).intersection(rules.list_keys(poll))
+    polls(request).save_answers(poll.id, {earlier.organisation_id: marks})
+    _schedule_refresh(request, poll, len(polls(request).list_answers(poll.id)))
 
 
 def _schedule_refresh(context: Context, poll: Poll, asked_count: int) -> None:

@@ -189,17 +189,17 @@ def split_responses(context: Context, review: Review) -> tuple[list[str], list[s
     )
 
 
-def _mark_answered(request: Request, review: Review, acting_for: ActingFor) -> bool:
+def _mark_answered(request: Request, review: Review, acting_for: ActingFor, answer: Text) -> bool:
     """The organisation may have joined since, or the review may be closed."""
     ids, subject = [acting_for.organisation_id], Subject.of(review)
     request.store.responses.add_all(subject, ids, due_at(request, review))
-    return responses.mark_answered(request, review, acting_for)
+    return responses.mark_answered(request, review, acting_for, answer)
 
 
 def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor) -> None:
     if acting_for.organisation_id in review.commenter_ids:
         raise Refusal("review-has-comments", name=acting_for.name)
-    _mark_answered(request, review, acting_for)
+    _mark_answered(request, review, acting_for, Text("review-no-comments"))
 
 
 # Comments
@@ -224,7 +224,8 @@ def add_comment(
         is_read=not files,
     )
     comment_id = repository(request).add_comment(comment)
-    if not _mark_answered(request, review, acting_for) and acting_for.is_entered:
+    is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
+    if not is_first and acting_for.is_entered:
         text = Text.of("response-entered", name=acting_for.name, title=version_title(review))
         tell(request, review, organisation_id, text, key=f"entered:{comment_id}", at=request.now)
     return comment_id
@@ -280,13 +281,15 @@ def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:
             return {}
         return {AS_COMMENT: Text("record-name-comment"), AS_NO_COMMENTS: Text("review-no-comments")}
 
-    def file(request: Request, record: R, acting_for: ActingFor, reply: Reply, number: int) -> None:
+    def file(
+        request: Request, record: R, acting_for: ActingFor, reply: Reply, number: int
+    ) -> Subject | None:
         review = find_review(request, record)
         if review is None or number not in options(request, record):
             raise Refusal("review-is-closed")
         if number == AS_NO_COMMENTS:
             confirm_no_comments(request, review, acting_for)
-            return
+            return None
         response = find_response(request, review, acting_for.organisation_id)
         own_at = response.answered_at if response and not response.is_entered else None
         has_comments = acting_for.organisation_id in review.commenter_ids
@@ -294,5 +297,10 @@ def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:
             raise Refusal("filing-answered-since")
         comment_id = add_comment(request, review, acting_for, reply.html, " ".join(reply.files))
         editing.created(request, request.app.features.record_types["comment"], comment_id)
+        return Subject("comment", comment_id)
 
-    return Filing(options, file)
+    def list_chosen(context: Context, record: R, organisation_id: int) -> list[int]:
+        review = find_review(context, record)
+        return [AS_COMMENT] if review and organisation_id in review.commenter_ids else []
+
+    return Filing(options, file, list_chosen, find_request=find_review)

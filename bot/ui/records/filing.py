@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING, Generic, TypeVar
 
+from bot.ui.records.models import Record, Response, Subject
 from bot.ui.screen import Text
 
 if TYPE_CHECKING:
@@ -33,8 +34,15 @@ class Filing(Generic[R]):
 
     options: Callable[[Context, R], Mapping[int, Text]]
     """Returns {number: button label}; nothing once the record takes no more answers."""
-    file: Callable[[Request, R, ActingFor, Reply, int], None]
+    file: Callable[[Request, R, ActingFor, Reply, int], Subject | None]
     """Stores the reply as the option with this number, marked as entered by staff.
 
+    Returns the record that the reply was copied into, if any.
     Raises Refusal rather than replace an answer that the organisation itself gave later.
     """
+    list_chosen: Callable[[Context, R, int], Collection[int]] = lambda *_: ()
+    """Returns the options that make up the present answer of the organisation with this id."""
+    restore: Callable[[Request, R, Response, Collection[int]], None] | None = None
+    """Puts back the options of an earlier response. Set if a new answer replaces the old one."""
+    find_request: Callable[[Context, R], Record | None] = lambda _context, record: record
+    """Returns the record that holds the responses, such as the review of a document."""

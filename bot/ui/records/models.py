@@ -170,6 +170,8 @@ class Response:
     """Whether staff entered it for the organisation."""
     reminded_at: datetime | None
     """When the last reminder that staff asked for went, or will go."""
+    answered_by: int | None = None
+    """The id of the person who gave or entered it."""
 
     @property
     def subject(self) -> Subject:

@@ -49,9 +49,14 @@ def _is_still_entered(context: Context, person_id: int, subject: Subject) -> boo
     return context.store.responses.is_entered_for(person_id, subject)
 
 
+def _is_not_entered(context: Context, person_id: int, subject: Subject) -> bool:
+    return not _is_still_entered(context, person_id, subject)
+
+
 REMINDER = MessageKind("reminder", before_send=is_awaited_from, is_bulk=True)
 ENTERED = MessageKind("response entered", before_send=_is_still_entered)
 ENTRY_UNDONE = MessageKind("entry undone", before_send=is_awaited_from)
+OWN_RESTORED = MessageKind("own response restored", before_send=_is_not_entered)
 
 
 def ask(
@@ -75,10 +80,13 @@ def list_for(context: Context, record: Record) -> list[Response]:
     return context.store.responses.list_for(Subject.of(record))
 
 
-def mark_answered(request: Request, record: Record, acting_for: ActingFor) -> bool:
+def mark_answered(
+    request: Request, record: Record, acting_for: ActingFor, answer: Text | None = None
+) -> bool:
     """Note an organisation's response and return True, or False if nothing changes.
 
-    Its own response replaces one that staff entered, never the reverse. It is told of an entry.
+    Its own response replaces one that staff entered, never the reverse. It is told of an entry,
+    with the `answer` if the request has more than one.
     """
     subject, organisation_id = Subject.of(record), acting_for.organisation_id
     if not request.store.responses.mark_answered(
@@ -93,7 +101,11 @@ def mark_answered(request: Request, record: Record, acting_for: ActingFor) -> bo
         text = Text.of("response-entered", name=acting_for.name, title=record_type.title(record))
         request.notify_all(
             request.store.copies.list_addressees(Audience([organisation_id])),
-            screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))]),
+            screen(
+                text,
+                Facts({"response-answer": answer}) if answer else None,
+                buttons=[Button(Text("record-open"), record_type.show(record.id))],
+            ),
             kind=ENTERED,
             key=entry_hash,
             about=record,
@@ -118,8 +130,14 @@ def make_way_for_reply(
     request.store.responses.clear(Subject.of(record), [acting_for.organisation_id])
 
 
-def undo_entry(request: Request, record: Record, organisation_id: int) -> None:
-    """Await a response again if staff entered it, and tell those who had heard of the entry."""
+def undo_entry(
+    request: Request, record: Record, organisation_id: int, *, is_awaited: bool = True
+) -> None:
+    """Clear a response if staff entered it, and tell those who had heard of the entry.
+
+    Args:
+        is_awaited: False if the caller puts back the response that the entry had replaced.
+    """
     subject, repository = Subject.of(record), request.store.copies
     if not request.store.responses.clear_entered(subject, organisation_id):
         return
@@ -132,7 +150,8 @@ def undo_entry(request: Request, record: Record, organisation_id: int) -> None:
         if copy.kind == ENTERED.name and (copy.may_have_arrived or copy.state == "sending")
     }
     record_type = type_of(request, record)
-    text = Text.of("response-entry-undone", title=record_type.title(record))
+    key = "response-entry-undone" if is_awaited else "response-own-restored"
+    text = Text.of(key, title=record_type.title(record))
     request.notify_all(
         (
             each
@@ -140,7 +159,7 @@ def undo_entry(request: Request, record: Record, organisation_id: int) -> None:
             if each.person_id in told_ids
         ),
         screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))]),
-        kind=ENTRY_UNDONE,
+        kind=ENTRY_UNDONE if is_awaited else OWN_RESTORED,
         key=entry_hash,
         about=record,
         not_before=request.app.calendar.next_sending_time(request.now),
@@ -271,6 +290,11 @@ def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int,
 def list_owed_by(context: Context, person_id: int) -> list[Response]:
     """Return what a person's organisations have yet to answer, unless it is long overdue."""
     return context.store.responses.list_awaited_from(person_id, context.now - OVERDUE_TASK_TTL)
+
+
+def list_given_by(context: Context, organisation_ids: Collection[int]) -> list[Response]:
+    """Return these organisations' responses, unless the deadline is long past."""
+    return context.store.responses.list_given(organisation_ids, context.now - OVERDUE_TASK_TTL)
 
 
 def list_tasks(request: Request) -> list[Task]:

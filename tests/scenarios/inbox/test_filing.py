@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.steps import absentee
+from tests.support.steps import absentee, documents
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.polls import send_poll
-from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, texts, wait
+from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, pdf, texts, wait
 from tests.support.world import World
 
+UNDO = "Отменить запись"
 RSVPS = "SELECT rsvp FROM seats WHERE rsvp IS NOT NULL"
 RESPONSES = "SELECT subject_type, is_entered FROM responses WHERE answered_at IS NOT NULL"
 
@@ -74,8 +75,9 @@ async def test_item_without_a_subject_offers_what_its_sender_owes(cluster: World
     await cluster.settle()
     await cluster.presses(ANNA, SEND)
     notice = await let_staff_hear(cluster)
-    assert "В парке: Где встретимся?" in notice
-    await cluster.presses(ORGANISER, "Прочитано: Собрание")
+    assert "Где встретимся?" in notice
+    assert "В парке" in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, "Прочитано")
     assert await cluster.rows(RESPONSES) == [("announcement", 1)]
 
 
@@ -86,9 +88,11 @@ async def test_sender_with_two_organisations_is_filed_for_the_chosen_one(cluster
     assert BORISS_ORGANISATION in await let_staff_hear(cluster)
     first, second = [label for label in cluster.labels(ORGANISER) if "Прочитано" in label]
     await cluster.presses(ORGANISER, second)
-    assert len(await cluster.rows(RESPONSES)) == 1
+    answered = "SELECT organisation_id FROM responses WHERE answered_at IS NOT NULL"
+    [wrong] = await cluster.rows(answered)
     await cluster.presses(ORGANISER, first)
-    assert len(await cluster.rows(RESPONSES)) == 2
+    [right] = await cluster.rows(answered)
+    assert right != wrong
 
 
 async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World) -> None:
@@ -102,3 +106,74 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     await cluster.presses(ANNA, "К голосованию")
     assert "За" in cluster.labels(ANNA)
     assert not texts(cluster, ANNA, "Голос учтён")
+
+
+async def send_voice(world: World) -> None:
+    await wait(world)
+    world.telegram.send_voice(ANNA)
+    await world.settle()
+    await world.presses(ANNA, SEND)
+    await let_staff_hear(world)
+
+
+async def test_filing_elsewhere_or_undoing_takes_the_answer_back(cluster: World) -> None:
+    await call_meeting(cluster)
+    await send_poll(cluster)
+    await send_voice(cluster)
+    assert {"В парке", "Не смогу"} <= {*cluster.labels(ORGANISER)}
+    assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
+    await cluster.presses(ORGANISER, "В парке")
+    assert "Ответ: В парке" in cluster.screen(ANNA)
+    await cluster.presses(ORGANISER, "Не смогу")
+    assert "Ответ: Не смогу" in cluster.screen(ANNA)
+    assert await cluster.rows(RESPONSES) == [("meeting", 1)]
+    await cluster.presses(ORGANISER, UNDO)
+    assert (await cluster.rows(RESPONSES), await cluster.rows(RSVPS)) == ([], [])
+    assert "Ждём вашего ответа" in cluster.screen(ANNA)
+    assert {"В парке", "Не смогу"} <= {*cluster.labels(ORGANISER)}
+    await cluster.presses(ANNA, "Открыть")
+    await cluster.says(ANNA, "опросы")
+    await cluster.presses(ANNA, "Где встретимся")
+    assert "В парке" in cluster.labels(ANNA), "it is not ticked"
+
+
+async def test_earlier_own_answer_is_replaced_and_returns_when_that_is_undone(
+    cluster: World,
+) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(ANNA, "Буду")
+    await send_voice(cluster)
+    await cluster.presses(ORGANISER, "Не смогу")
+    assert await cluster.rows(RSVPS) != [("coming",)]
+    await cluster.presses(ORGANISER, UNDO)
+    assert await cluster.rows(RSVPS) == [("coming",)]
+    assert await cluster.rows(RESPONSES) == [("meeting", 0)]
+    assert "Действует ваш прежний ответ" in cluster.screen(ANNA)
+
+
+async def test_undoing_leaves_a_later_answer_of_their_own(cluster: World) -> None:
+    await call_meeting(cluster)
+    await send_voice(cluster)
+    await cluster.presses(ORGANISER, "Не смогу")
+    await cluster.presses(ANNA, "Буду")
+    await cluster.presses(ORGANISER, UNDO)
+    assert await cluster.rows(RSVPS) == [("coming",)]
+    assert await cluster.rows(RESPONSES) == [("meeting", 0)]
+
+
+async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: World) -> None:
+    await documents.add_document(cluster, documents.strategy_file(100))
+    await documents.open_review(cluster)
+    await wait(cluster)
+    await reply_to_newest(cluster, ANNA, "Замечания в файле")
+    file = pdf("Договор.pdf")
+    await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
+    assert "О чём: Обсуждение: Стратегия" in await let_staff_hear(cluster)
+    await cluster.presses(ORGANISER, "Замечаний нет", UNDO)
+    assert await cluster.rows(RESPONSES) == []
+    await cluster.presses(ORGANISER, "Замечание", UNDO, "Замечание")
+    assert len(await cluster.rows("SELECT 1 FROM review_comments")) == 1
+    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    assert await cluster.rows("SELECT 1 FROM review_comments") == []
+    assert await cluster.rows(RESPONSES) == []
+    assert (file.name,) not in await cluster.rows("SELECT name FROM files")
