@@ -185,7 +185,7 @@ def download_matrix(request: Request) -> Screen:
 def start_link_survey(request: Request) -> Screen:
     translate = request.app.in_default_language
     text, result = translate(Text("link-survey-text")), translate(Text("link-survey-result"))
-    answers = item_forms.answers_for_everybody(text, result)
+    answers = item_forms.answers_for_everybody(text, result, services.SURVEY_CODE)
     return open_form_with_defaults(request, item_forms.ITEM_FORM, answers=answers)
 
 
@@ -250,6 +250,7 @@ def show_link(request: Request, link: Link) -> Screen:
 @routes.form(callbacks.NewLink, forms.LINK_FORM, refresh=show_cooperation)
 def submit_link(request: Request, answers: Answers) -> Screen:
     link = forms.link_from_answers(answers)
+    services.answer_survey(request, link)
     same = rules.find_duplicate(link, services.links(request).list_current())
     if same and is_insider(request, same):
         return show_link(request, same).prepend(Text("link-exists"))
@@ -404,5 +405,9 @@ def leave_project(request: Request, project: Project, acting_for: ActingFor) -> 
 FEATURE = routes.feature(
     LINK,
     PROJECT,
-    hooks=Feature(participant_card=(add_links_button,), exports={"links": exports.links_table}),
+    hooks=Feature(
+        participant_card=(add_links_button,),
+        action_item_buttons={services.SURVEY_CODE: views.NEW_LINK},
+        exports={"links": exports.links_table},
+    ),
 )

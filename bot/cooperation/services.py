@@ -10,6 +10,7 @@ from bot.cooperation import forms, rules, views
 from bot.cooperation.models import Link, LinkState, Need, Project
 from bot.people.models import Organisation
 from bot.people.organisations.rules import split_needs
+from bot.roadmap.services import mark_reported
 from bot.ui.acting import ActingFor
 from bot.ui.forms.engine import Answers
 from bot.ui.messages import MessageKind
@@ -24,6 +25,8 @@ LINK_QUOTA = 10
 """How often in a day a member may state or answer links between the same two organisations."""
 PROJECT_QUOTA = 10
 """How often in a day a member may create a project or add participants to one."""
+SURVEY_CODE = "link survey"
+"""The code of the action item that asks everybody for their links."""
 
 PARTICIPANT_LEFT = MessageKind("project participant left")
 
@@ -44,6 +47,15 @@ def add_link(request: Request, link: Link) -> int:
     link_id = links(request).add(link)
     _ask_for_confirmation(request, replace(link, id=link_id))
     return link_id
+
+
+def answer_survey(request: Request, link: Link) -> None:
+    """Count a stated link as the answer of its author's side to any open survey."""
+    own_ids = {*request.list_acting_ids()} & {*link.side_ids}
+    surveys = [each for each in request.store.action_items.list_open() if each.code == SURVEY_CODE]
+    for own in request.store.organisations.get_many(own_ids).values():
+        for survey in surveys:
+            mark_reported(request, survey, ActingFor(own.id, own.name, is_entered=False))
 
 
 def save_link(request: Request, old: Link, answers: Answers) -> None:

@@ -12,7 +12,7 @@ from bot.parsing.text import line_parser, paragraph_parser
 from bot.roadmap.models import ActionItem, Phase
 from bot.roadmap.rules import TemplateRole
 from bot.ui.forms import questions
-from bot.ui.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
+from bot.ui.forms.engine import PRESET_KEY, Answers, Form, ParseContext, Question, Tell, Widget
 from bot.ui.forms.questions import in_user_language
 from bot.ui.request import Context
 from bot.ui.screen import Text
@@ -116,9 +116,10 @@ TEMPLATE_FORM = Form(
 )
 
 
-def answers_for_everybody(text: str, result: str) -> Answers:
+def answers_for_everybody(text: str, result: str, code: str) -> Answers:
     """Return the answers of an action item for all participants, but for its date."""
-    return {TEXT: text, RESULT: result, ASSIGNEE: "everybody", PHASE: str(_PHASES.index(None))}
+    no_phase = str(_PHASES.index(None))
+    return {TEXT: text, RESULT: result, ASSIGNEE: "everybody", PHASE: no_phase, PRESET_KEY: code}
 
 
 def _assignee_kind(item: ActionItem) -> str:
@@ -156,7 +157,7 @@ def from_answers(context: Context, answers: Answers, old: ActionItem | None = No
     elif person_id:
         organisation_id = next(iter(context.store.organisations.list_acting_ids(person_id)), None)
     return replace(
-        old or ActionItem(text=text, due=due),
+        old or ActionItem(text=text, due=due, code=answers.get(PRESET_KEY)),
         text=text,
         due=due,
         done_on=date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None,

@@ -112,7 +112,7 @@ def show_roadmap(request: Request) -> Screen:
         build_table = partial(views.editable_table, today=today, participants=participants)
     new = Button(Text("roadmap-new"), callbacks.NewRoadmapItem())
     template = Button(Text("roadmap-template"), callbacks.ApplyTemplate())
-    has_template = any(item.code for item in standing)
+    has_template = any(map(rules.is_from_template, standing))
     return screen(
         Heading(Text("menu-roadmap")),
         views.progress_facts(standing, today) if standing else Text("roadmap-empty"),
@@ -151,7 +151,7 @@ def show_progress(request: Request) -> Screen:
 
 
 def _check_has_no_template(request: Request) -> Answers:
-    if any(item.code for item in request.store.action_items.list_milestones()):
+    if any(map(rules.is_from_template, request.store.action_items.list_milestones())):
         raise Refusal("roadmap-has-template")
     return {}
 
@@ -166,7 +166,7 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     _check_has_no_template(request)
     services.apply_template(request, answers)
     milestones = request.store.action_items.list_milestones()
-    past = sum(bool(item.code) and item.is_backdated for item in milestones)
+    past = sum(rules.is_from_template(item) and item.is_backdated for item in milestones)
     return show_roadmap(request).prepend(Text.of("roadmap-template-applied", past=past))
 
 
@@ -229,7 +229,7 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
         "label-action_phase": views.phase_text(item),
         "label-action_result": item.result,
     }
-    buttons = [_report_button(request, item)]
+    buttons = _report_buttons(request, item)
     if is_staff and item.published_on:
         buttons += views.state_buttons(item, Place.CARD)
     if decision:
@@ -249,17 +249,17 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     )
 
 
-def _report_button(request: Request, item: ActionItem) -> Button | None:
+def _report_buttons(request: Request, item: ActionItem) -> list[Button]:
     if not item.is_open or item.is_reported:
-        return None
+        return []
     owner_ids, button = news.list_owner_ids(request, item), views.report_button(item)
     if {*owner_ids} & {*request.list_acting_ids()}:
-        return button.as_primary()
+        action = request.app.features.action_item_buttons.get(item.code or "")
+        return [action, button] if action else [button.as_primary()]
     if owner_ids and request.actor.is_organiser:
-        return replace(
-            views.report_button(item, item.organisation_id or 0), label=Text("report-enter")
-        )
-    return None
+        entry = views.report_button(item, item.organisation_id or 0)
+        return [replace(entry, label=Text("report-enter"))]
+    return []
 
 
 def _report_table(request: Request, reports: Sequence[Report]) -> Table[Report]:

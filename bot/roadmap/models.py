@@ -54,7 +54,7 @@ class ActionItem:
     project_id: int | None = None
     agenda_item_id: int | None = None
     code: str | None = None
-    """The entry of the template from which it was made."""
+    """The entry of the template from which it was made, or another domain's name for it."""
     state: State = State.OPEN
     done_on: date | None = None
     decision_id: int | None = None

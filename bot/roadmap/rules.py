@@ -69,6 +69,10 @@ def template_due_date(entry: TemplateEntry, assembly_date: date, calendar: WorkC
     return calendar.working_day_on_or_before(day)
 
 
+def is_from_template(item: ActionItem) -> bool:
+    return any(entry.code == item.code for entry in TEMPLATE)
+
+
 def find_document_code(title: str) -> str | None:
     """Return the entry of the template that asks for a document whose title starts like this."""
     patterns = _CODES_BY_DOCUMENT_TITLE.items()

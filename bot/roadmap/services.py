@@ -106,8 +106,7 @@ def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
 
 
 def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply) -> Report:
-    """Save a report and return it. The last one awaited closes an item, but no milestone."""
-    repository = request.store.action_items
+    """Save a report and return it."""
     report = Report(
         action_item_id=item.id,
         organisation_id=acting_for.organisation_id,
@@ -116,7 +115,14 @@ def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply:
         is_entered=acting_for.is_entered,
         at=reply.sent_at,
     )
-    report = replace(report, id=repository.add_report(report))
+    report = replace(report, id=request.store.action_items.add_report(report))
+    mark_reported(request, item, acting_for)
+    return report
+
+
+def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> None:
+    """Note that an organisation has done its part. The last closes an item, but no milestone."""
+    repository = request.store.action_items
     responses.mark_answered(request, item, acting_for)
     item = repository.get(item.id)
     if item.is_reported:
@@ -124,7 +130,6 @@ def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply:
         repository.update(item)
         if not item.is_milestone:
             lifecycle.close(request, item)
-    return report
 
 
 def list_filing_options(context: Context, item: ActionItem) -> dict[int, Text]:

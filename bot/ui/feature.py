@@ -324,6 +324,9 @@ class Feature:
     participant_card: tuple[SubjectHandler, ...] = ()
     """Give blocks and buttons for another participant's public card, given its id."""
 
+    action_item_buttons: Mapping[str, Button] = field(default_factory=dict)
+    """Lead an action item's owner to where it is done, by `ActionItem.code`."""
+
     exports: Mapping[str, ExportBuilder] = field(default_factory=dict)
     """Spreadsheet exports, by name. The title of each is the locale message `table-<name>`."""
 

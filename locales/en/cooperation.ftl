@@ -114,7 +114,7 @@ connectedness-matrix-corner = Rows are suppliers, columns are customers.
 connectedness-matrix-count = Active links (planned)
 link-survey = Ask everyone for links
 link-survey-text = State your links with other participants: whom you supply, and from whom you buy
-link-survey-result = Links are stated under “Cooperation”, and the share of output on your organisation’s profile
+link-survey-result = Your links are stated, and the share of output is on your organisation’s profile. If you have no new links, just report it as done.
 
 ## Needs
 

@@ -1005,7 +1005,7 @@ CREATE INDEX project_participants_by_organisation ON project_participants (organ
 -- =============================================================================
 
 -- Action items for an organisation, a person (given_to), everybody or else the staff. A milestone has a phase or a project.
---   code: the entry of the template from which it was made.
+--   code: the entry of the template from which it was made, or another domain's name for it.
 --   published_on: NULL until the minutes of its meeting are issued.
 --   is_assignee_told, told_stage, told_due: what people last heard of it.
 CREATE TABLE action_items (

@@ -18,6 +18,7 @@ from tests.support.steps.cooperation import (
     state_link,
 )
 from tests.support.steps.people import add_colleague, change_status, open_organisation
+from tests.support.steps.roadmap import list_messages_of_days, open_item, send_report
 from tests.support.steps.spreadsheets import latest_document, read_xlsx
 from tests.support.steps.voters import add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, participant
@@ -220,6 +221,21 @@ async def test_survey_is_an_action_item_for_everybody(cluster: World) -> None:
     await start_link_survey(cluster, "19.03.2026")
     for person in (SUPPLIER, CUSTOMER, THIRD):
         assert "Указать связи с участниками" in await cluster.says(person, "/desk")
+
+
+async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
+    await start_link_survey(cluster, "12.03.2026")
+    await cluster.presses(SUPPLIER, "Открыть", "Указать связь")
+    await cluster.says(SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, SUBJECT)
+    await cluster.presses(SUPPLIER, "Поставка", "Указать связь")
+    assert "уже указана" in await propose(cluster, CUSTOMER)
+
+    messages = await list_messages_of_days(cluster, 11, SUPPLIER, CUSTOMER, THIRD)
+
+    assert ["Напоминание: Указать" in str(each) for each in messages] == [False, False, True]
+    await open_item(cluster, THIRD, "Указать связи")
+    await send_report(cluster, THIRD, "Связей нет")
+    assert await cluster.rows("SELECT state FROM action_items") == [("done",)]
 
 
 async def test_empty_cluster_offers_nothing_that_would_be_refused(world: World) -> None:
