@@ -407,6 +407,7 @@ FEATURE = routes.feature(
     PROJECT,
     hooks=Feature(
         participant_card=(add_links_button,),
+        on_merged=(services.end_doubled_links,),
         action_item_buttons={services.SURVEY_CODE: views.NEW_LINK},
         exports={"links": exports.links_table},
     ),

@@ -130,6 +130,16 @@ def end_link(request: Request, link: Link, _reason: str) -> None:
     links(request).update(replace(link, state=LinkState.ENDED))
 
 
+def end_doubled_links(context: Context, organisation_id: int) -> None:
+    """Of the links that a merge has made equal, keep one: confirmed and active, if any is."""
+    own = [link for link in links(context).list_current() if organisation_id in link.side_ids]
+    own.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
+    for index, link in enumerate(own):
+        if rules.find_duplicate(link, own[:index]):
+            links(context).update(replace(link, state=LinkState.ENDED))
+            responses.stop_asking(context, link)
+
+
 # Projects and needs
 
 

@@ -318,6 +318,9 @@ class Feature:
     on_listed: tuple[Callable[[Context], None], ...] = ()
     """Called when somebody is listed for an organisation or welcomed, or their role changes."""
 
+    on_merged: tuple[Callable[[Context, int], None], ...] = ()
+    """Called with the id of the organisation into which another has just been merged."""
+
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
     """What ballots can decide in other domains, by `Ballot.subject_kind`."""
 

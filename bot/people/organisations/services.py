@@ -118,6 +118,8 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
         role = ListingRole.REPRESENTATIVE if listing.is_main and has_main else listing.role
         listings.move_listing(request, replace(listing, role=role), survivor.id, listing.person_id)
     store.organisations.merge(duplicate.id, survivor.id, request.now)
+    for hook in request.app.features.on_merged:
+        hook(request, survivor.id)
     update_details(request, survivor, rules.fill_missing(survivor.details, duplicate.details))
     activity.record(
         request, Act.ORGANISATIONS_MERGED, organisation_id=duplicate.id, other_id=survivor.id

@@ -167,6 +167,21 @@ async def test_merging_the_two_sides_ends_their_link_and_its_request(cluster: Wo
     assert "прекращена" in (await open_link(cluster, CUSTOMER)).text
 
 
+@pytest.mark.parametrize("is_copy_confirmed", [False, True])
+async def test_merging_keeps_one_of_two_equal_links(cluster: World, is_copy_confirmed: bool):
+    await state_link(cluster, THIRD, THIRD_NAME, CUSTOMER_NAME, SUBJECT.lower())
+    if is_copy_confirmed:
+        await cluster.presses(CUSTOMER, "Подтвердить")
+    await add_link(cluster)
+
+    await open_organisation(cluster, SUPPLIER_NAME, "Это дубль", THIRD_NAME, "Да, объединить")
+
+    figures = await show_connectedness(cluster)
+    assert "Подтверждённых связей: 1" in figures
+    assert "Не подтверждены" not in figures
+    assert "упаковка" not in await cluster.says(CUSTOMER, "/desk")
+
+
 async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluster: World) -> None:
     await add_link(cluster)
     await edit_fields(cluster, CUSTOMER, {"Договор": "Д-17"})
