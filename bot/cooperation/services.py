@@ -15,6 +15,7 @@ from bot.ui.acting import ActingFor
 from bot.ui.forms.engine import Answers
 from bot.ui.messages import MessageKind
 from bot.ui.records import copies, responses
+from bot.ui.records.declaration import type_of
 from bot.ui.records.models import Action, Audience, Subject
 from bot.ui.request import Context, Request
 from storage.cooperation import LinkRepository, ProjectRepository
@@ -59,12 +60,16 @@ def answer_survey(request: Request, link: Link) -> None:
 
 
 def save_link(request: Request, old: Link, answers: Answers) -> None:
+    """A side that must confirm it anew gets the notice again, as a new side does from the edit."""
     new, own_ids = forms.link_from_answers(answers, old.id), request.list_acting_ids()
     new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
     links(request).update(new)
     if (new.state, new.asked_id) != (old.state, old.asked_id):
         request.store.responses.delete_all(Subject.of(old))
         _ask_for_confirmation(request, new)
+        if new.state is LinkState.PROPOSED and new.asked_id in old.side_ids:
+            stored = type_of(request, new).get(request, new.id)  # with the names of its sides
+            copies.send_notice(request, stored, except_ids=copies.list_guest_ids(request, stored))
 
 
 def _ask_for_confirmation(request: Request, link: Link) -> None:

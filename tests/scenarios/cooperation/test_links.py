@@ -88,9 +88,12 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
     await add_link(cluster)
     await cluster.presses(CUSTOMER, "Это неверно")
     assert cluster.screen(SUPPLIER).startswith("Связь не подтвердили")
+    await open_section(cluster, SUPPLIER)
     assert not (await open_link(cluster, ORGANISER)).find(callbacks.ConfirmLink)
 
     await edit_fields(cluster, CUSTOMER, {"Предмет": "Картонные коробки"})
+    assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения: Картонные коробки")
+    assert "Подтвердить" in cluster.labels(SUPPLIER)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
     assert "Картонные коробки" in await cluster.says(SUPPLIER, "/desk")
     await (await open_link(cluster, SUPPLIER)).press(callbacks.ConfirmLink)
