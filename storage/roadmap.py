@@ -18,6 +18,7 @@ class ActionItemRepository(Repository):
         flags = {
             "is_for_everybody": int(item.is_for_everybody),
             "is_assignee_told": int(item.is_assignee_told),
+            "has_owner_left_project": int(item.has_owner_left_project),
         }
         self._sql.change("update_action_item", **asdict(item) | flags)
 

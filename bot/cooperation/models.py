@@ -106,6 +106,11 @@ class Project:
         return {id_: name for id_, name in self.ticked.items() if id_ != self.lead_id}
 
     @property
+    def member_ids(self) -> set[int]:
+        """The lead and the participants."""
+        return {self.lead_id, *self.ticked}
+
+    @property
     def is_open(self) -> bool:
         return self.stage is not Stage.CLOSED
 

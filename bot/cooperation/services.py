@@ -10,6 +10,7 @@ from bot.cooperation import forms, rules, views
 from bot.cooperation.models import Link, LinkState, Need, Project
 from bot.people.models import Organisation
 from bot.people.organisations.rules import split_needs
+from bot.roadmap import lifecycle
 from bot.roadmap.services import mark_reported
 from bot.ui.acting import ActingFor
 from bot.ui.forms.engine import Answers
@@ -163,14 +164,23 @@ def save_project(request: Request, old: Project, answers: Answers) -> None:
     new = forms.project_from_answers(answers, old.id)
     if new.participants.keys() - old.participants.keys():
         request.use_daily_quota("project", str(request.actor.id), PROJECT_QUOTA)
+    _update_project(request, old, new)
+
+
+def _update_project(request: Request, old: Project, new: Project) -> None:
+    """The milestones of those who leave go to staff, and come back with them."""
     projects(request).update(new)
+    for item in request.store.action_items.list_for_project(old.id):
+        if item.is_open and item.organisation_id in old.member_ids ^ new.member_ids:
+            has_left = item.organisation_id not in new.member_ids
+            lifecycle.save(request, replace(item, has_owner_left_project=has_left))
 
 
 def leave_project(request: Request, project: Project, acting_for: ActingFor) -> Project:
     """Take a participant off a project, tell the lead, and return the project as stored."""
     staying = {k: v for k, v in project.ticked.items() if k != acting_for.organisation_id}
     changed = replace(project, ticked=staying)
-    projects(request).update(changed)
+    _update_project(request, project, changed)
     request.store.changes.add(
         Subject.of(project),
         Action.EDITED,

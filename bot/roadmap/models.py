@@ -52,6 +52,7 @@ class ActionItem:
     """Each member of the meeting's body, or else each participant, reports for itself."""
     phase: Phase | None = None
     project_id: int | None = None
+    has_owner_left_project: bool = False
     agenda_item_id: int | None = None
     code: str | None = None
     """The entry of the template from which it was made, or another domain's name for it."""
@@ -80,6 +81,7 @@ class ActionItem:
     is_reported: bool = False
     """Whether all who were asked have reported."""
     has_owner_left: bool = False
+    """Whether its organisation has left the cluster or the project."""
 
     @property
     def is_milestone(self) -> bool:

@@ -62,7 +62,7 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
         new = replace(new, is_assignee_told=False)
     if new.is_open and not has_same_owner:
         request.store.responses.delete_all(Subject.of(old))
-        new = replace(new, is_reported=False)
+        new = replace(new, is_reported=False, has_owner_left_project=False)
         if new.told_stage is Stage.REPORTED:
             new = replace(new, told_stage=new.stage(request.today))
     is_moved_to_past = new.due != old.due and new.stage(request.today) is Stage.OVERDUE

@@ -1006,6 +1006,7 @@ CREATE INDEX project_participants_by_organisation ON project_participants (organ
 
 -- Action items for an organisation, a person (given_to), everybody or else the staff. A milestone has a phase or a project.
 --   code: the entry of the template from which it was made, or another domain's name for it.
+--   has_owner_left_project: its organisation was in the project and no longer is. One that never was can own it too.
 --   published_on: NULL until the minutes of its meeting are issued.
 --   is_assignee_told, told_stage, told_due: what people last heard of it.
 CREATE TABLE action_items (
@@ -1018,6 +1019,7 @@ CREATE TABLE action_items (
     is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
     phase TEXT,
     project_id BIGINT REFERENCES projects (id),
+    has_owner_left_project BIGINT NOT NULL DEFAULT 0 CHECK (has_owner_left_project IN (0, 1)),
     agenda_item_id BIGINT REFERENCES agenda_items (id) ON DELETE SET NULL,
     code TEXT,
     state TEXT NOT NULL DEFAULT 'open',
@@ -1045,7 +1047,7 @@ CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
     WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
         AND r.role <> 'contact' AND r.ended_at IS NULL
 ) END AS person_id,
-CASE WHEN o.status = 'former' THEN 1 ELSE 0 END AS has_owner_left,
+CASE WHEN o.status = 'former' THEN 1 ELSE a.has_owner_left_project END AS has_owner_left,
 COALESCE((
     SELECT min(CASE WHEN s.answered_at IS NULL THEN 0 ELSE 1 END)
     FROM responses s JOIN organisations asked ON asked.id = s.organisation_id AND asked.status <> 'former'

@@ -8,7 +8,7 @@ VALUES (:text, :due, :agenda_item_id, :project_id, :code) RETURNING id;
 UPDATE action_items SET text = :text, due = :due, result = :result, organisation_id = :organisation_id, given_to = :person_id,
     is_for_everybody = :is_for_everybody, phase = :phase, state = :state, done_on = :done_on, decision_id = :decision_id,
     published_on = :published_on, is_assignee_told = :is_assignee_told, told_stage = :told_stage, told_due = :told_due,
-    changed_by = :changed_by
+    changed_by = :changed_by, has_owner_left_project = :has_owner_left_project
 WHERE id = :id;
 
 -- name: delete_action_item!

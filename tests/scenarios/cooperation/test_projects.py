@@ -18,6 +18,7 @@ from tests.support.steps.cooperation import (
     open_section,
 )
 from tests.support.steps.people import change_status, open_organisation
+from tests.support.steps.roadmap import open_item
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, participant
 from tests.support.world import World
@@ -47,6 +48,22 @@ async def test_a_participant_is_told_once_and_can_leave(cluster: World) -> None:
 
     assert f"{CERAMICS_NAME} больше не участвует" in cluster.screen(LEAD)
     assert CERAMICS_NAME not in await open_project(cluster, PACKAGING, TITLE)
+
+
+async def test_milestone_of_a_participant_that_leaves_goes_to_staff(cluster: World) -> None:
+    await add_milestone(cluster, TITLE, "Отлить раму", "09.04.2026")
+    await edit_fields(cluster, ORGANISER, {"Организация": CERAMICS_NAME})
+    assert "Отлить раму" in await cluster.says(CERAMICS, "/desk")
+    await open_project(cluster, CERAMICS, TITLE)
+
+    await cluster.presses(CERAMICS, "Выйти из проекта", "Выйти из проекта")
+
+    assert "Отлить раму" not in await cluster.says(CERAMICS, "/desk")
+    assert "нового ответственного: Отлить раму" in await cluster.says(ORGANISER, "/desk")
+    await open_item(cluster, ORGANISER, "Отлить раму")
+    await edit_fields(cluster, ORGANISER, {"Организация": PACKAGING_NAME})
+    assert "Отлить раму" not in await cluster.says(ORGANISER, "/desk")
+    assert "Отлить раму" in await cluster.says(PACKAGING, "/desk"), "it need not be in the project"
 
 
 async def test_only_staff_set_the_priority_which_orders_the_list(cluster: World) -> None:
