@@ -295,7 +295,7 @@ def show_needs(request: Request) -> Screen:
 
     edit_key = "needs-edit" if len(acting_ids) == 1 else "needs-edit-of"
     edit_buttons = [
-        Button(Text.of(edit_key, name=each.name), EditRecord.of(each))
+        Button(Text.of(edit_key, name=each.name), EditRecord.at(each, "organisation_needs"))
         for each in own
         if each.id in acting_ids
     ]

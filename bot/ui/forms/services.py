@@ -25,11 +25,17 @@ _TRANSITIONS = {
 
 
 def open_form_with_defaults(
-    request: Request, form: Form, subject: int = 0, answers: Mapping[str, str] | None = None
+    request: Request,
+    form: Form,
+    subject: int = 0,
+    answers: Mapping[str, str] | None = None,
+    *,
+    step: str = "",
 ) -> Screen:
     """Start a form that was declared with `Routes.form`, or offer the user's draft of it.
 
     `answers` are those that the user has already given; they replace any such draft.
+    `step` is the key of the question to start at, even if it has an answer.
 
     Raises:
         Refusal: If the user may not fill in the form, or a required picker has no options.
@@ -53,6 +59,8 @@ def open_form_with_defaults(
     may_be_preset = first.is_picker and not first.optional
     if form.has_single_question and not (may_be_preset or answers):  # its review has no way to it
         draft = replace(draft, step=first.key)
+    if step:
+        draft = engine.jump_to_question(form, draft, step)
     draft = replace(draft, version=_initial_version(request))
     return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
 

@@ -27,7 +27,21 @@ class RecordCallback(Callback):
 
 
 class EditRecord(RecordCallback, tag="edit"):
-    pass
+    record_type: Annotated[str, 40]
+    """The type's name, and after a dot the key of the question to start at, if any."""
+
+    @classmethod
+    def at(cls, record: Record, question_key: str) -> Self:
+        subject = Subject.of(record)
+        return cls(subject.id, f"{subject.type}.{question_key}")
+
+    @property
+    def subject(self) -> Subject:
+        return Subject(self.record_type.partition(".")[0], self.record_id)
+
+    @property
+    def question_key(self) -> str:
+        return self.record_type.partition(".")[2]
 
 
 class RemoveRecord(RecordCallback, tag="del"):

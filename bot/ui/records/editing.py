@@ -71,8 +71,8 @@ def get_uncancelled(record_type: RecordType[Any], request: Request, record_id: i
 
 def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
     get_uncancelled(type_of(request, callback.subject), request, callback.record_id)
-    form = request.app.forms[f"{callback.record_type}_edit"].form
-    return open_form_with_defaults(request, form, callback.record_id)
+    form = request.app.forms[f"{callback.subject.type}_edit"].form
+    return open_form_with_defaults(request, form, callback.record_id, step=callback.question_key)
 
 
 def initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> Answers:

@@ -133,8 +133,9 @@ async def test_a_cancelled_milestone_keeps_its_project(cluster: World) -> None:
 async def test_a_need_on_the_card_is_listed_with_a_likely_partner(cluster: World) -> None:
     await cluster.says(PACKAGING, "/organisation")
     await edit_fields(cluster, PACKAGING, {"Контакт для партнёров": "Олег, 000-11-22"})
-    await open_section(cluster, CERAMICS, "Потребности")
-    await edit_fields(cluster, CERAMICS, {"Потребности": NEED})
+    await open_section(cluster, CERAMICS, "Потребности", "Изменить наши потребности")
+    await cluster.says(CERAMICS, NEED)
+    await cluster.presses(CERAMICS, "Сохранить")
 
     needs = await open_section(cluster, CERAMICS, "Потребности")
     first = needs.split("• ")[1]
