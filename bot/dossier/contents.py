@@ -14,7 +14,7 @@ from bot.cooperation.models import Project
 from bot.cooperation.rules import Connectedness
 from bot.dossier import rules
 from bot.dossier.models import ALL_TIME, ClusterProfile, Period
-from bot.people.models import Organisation, OrganisationStatus
+from bot.people.models import Organisation
 from bot.reports.models import Translate
 from bot.reports.spreadsheet_writer import render_xlsx
 from bot.roadmap.models import ActionItem
@@ -55,7 +55,7 @@ class Contents:
     organisations: dict[int, Organisation]
     """Present and former ones, by id, in the order of their names."""
     participants: list[Organisation]
-    """Those of the period, each with its status at the end of it."""
+    """Today's, like the links and bodies. A report adds those of its period that have left."""
     bodies: list[Body]
     """Dissolved ones too."""
     milestones: list[ActionItem]
@@ -148,17 +148,11 @@ def _list_participants(
 ) -> list[Organisation]:
     if period == ALL_TIME:
         return [each for each in organisations.values() if each.is_participant]
-    # A meeting can be recorded after the event, and its participants entered only then.
-    statuses = {
-        seat.organisation_id: OrganisationStatus.VOTES
-        if seat.votes
-        else OrganisationStatus.OBSERVES
-        for each in minutes
-        for seat in each.content.attendance
-    }
     changes = context.store.use(DossierRepository).list_status_changes()
-    statuses |= rules.list_statuses(changes, period, context.app.zone)
-    return [replace(o, status=statuses[o.id]) for o in organisations.values() if o.id in statuses]
+    ids = rules.list_present_ids(changes, period, context.app.zone)
+    # A meeting can be recorded after the event, and its participants entered only then.
+    ids |= {seat.organisation_id for each in minutes for seat in each.content.attendance}
+    return [each for each in organisations.values() if each.is_participant or each.id in ids]
 
 
 def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexFile]:

@@ -51,11 +51,16 @@ def download_dossier(request: Request) -> Screen:
     return _archive_screen(request, ALL_TIME)
 
 
+def suggest_period(request: Request) -> Answers:
+    """A cluster's record starts with its first participant or its first decision."""
+    changes = request.store.use(DossierRepository).list_status_changes()
+    days = [change.at.astimezone(request.app.zone).date() for change in changes]
+    days += [decision.decided_on for decision in request.store.decisions.list_all()]
+    return forms.from_period(rules.default_period(request.today, min(days, default=request.today)))
+
+
 @routes.form(
-    callbacks.NewAnnualReport,
-    forms.REPORT_FORM,
-    refresh=show_dossier,
-    initial=lambda request: forms.from_period(rules.default_period(request.today)),
+    callbacks.NewAnnualReport, forms.REPORT_FORM, refresh=show_dossier, initial=suggest_period
 )
 def submit_report(request: Request, answers: Answers) -> Screen:
     return _archive_screen(request, forms.to_period(answers))

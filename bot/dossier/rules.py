@@ -18,27 +18,24 @@ _UNSAFE_CHARS = re.compile(r'[\x00-\x1f\x7f<>:"/\\|?*]+')
 _EXTENSION = re.compile(r"\.[A-Za-z0-9]{1,5}$")
 
 
-def default_period(today: date) -> Period:
-    """Return last year until the end of June, and this year afterwards."""
-    return Period.of_year(today.year - 1 if today.month <= LAST_MONTH_OF_REPORTING else today.year)
+def default_period(today: date, first_day: date) -> Period:
+    """Return last year until the end of June, if the cluster's `first_day` is not later."""
+    is_last_year = today.month <= LAST_MONTH_OF_REPORTING and first_day.year < today.year
+    return Period.of_year(today.year - 1 if is_last_year else today.year)
 
 
-def list_statuses(
-    changes: Iterable[StatusChange], period: Period, zone: tzinfo
-) -> dict[int, OrganisationStatus]:
-    """Return {organisation id: its status at the period's end} for all that took part in it.
-
-    `changes` are oldest first. An organisation that left during the period is FORMER.
-    """
-    statuses = {}
+def list_present_ids(changes: Iterable[StatusChange], period: Period, zone: tzinfo) -> set[int]:
+    """Return who took part on any day of a period. `changes` are oldest first."""
+    ids: set[int] = set()
     for change in changes:
         day = change.at.astimezone(zone).date()
         if day > period.last:
             break
-        statuses[change.organisation_id] = change.status
         if change.status is OrganisationStatus.FORMER and day < period.first:
-            del statuses[change.organisation_id]
-    return statuses
+            ids.discard(change.organisation_id)
+        else:
+            ids.add(change.organisation_id)
+    return ids
 
 
 def file_name(title: str, original_name: str, note: str = "") -> str:

@@ -43,7 +43,7 @@ dossier-report-annual = Annual report
 dossier-report-year = for { $year }
 dossier-report = Activity report
 dossier-report-days = from { $first } to { $last }
-dossier-report-as-of = This report was made on { $day }. The members of bodies, the progress of milestones, links and projects are shown as of that date.
+dossier-report-as-of = This report was made on { $day }. The participants, the members of bodies, the progress of milestones, links and projects are shown as of that date.
 
 dossier-general = General information
 dossier-column-fact = Item
@@ -51,7 +51,7 @@ dossier-column-value = Value
 dossier-name = Name
 dossier-voter-count = Voting participants
 dossier-observer-count = Observers
-dossier-former-count = Left during the period
+dossier-former-count = Left since the period began
 
 dossier-participants = Participants
 dossier-column-organisation = Name and address

@@ -43,7 +43,7 @@ dossier-report-annual = Годовой отчёт
 dossier-report-year = за { $year } год
 dossier-report = Отчёт о деятельности
 dossier-report-days = с { $first } по { $last }
-dossier-report-as-of = Отчёт составлен { $day }. Состав органов, выполнение мероприятий, связи и проекты показаны на эту дату.
+dossier-report-as-of = Отчёт составлен { $day }. Участники, состав органов, выполнение мероприятий, связи и проекты показаны на эту дату.
 
 dossier-general = Общие сведения
 dossier-column-fact = Показатель
@@ -51,7 +51,7 @@ dossier-column-value = Значение
 dossier-name = Наименование
 dossier-voter-count = Участников с правом голоса
 dossier-observer-count = Наблюдателей
-dossier-former-count = Выбыло за период
+dossier-former-count = Выбыло с начала периода
 
 dossier-participants = Участники кластера
 dossier-column-organisation = Наименование, адрес

@@ -21,6 +21,7 @@ from bot.people.models import OrganisationStatus
 from bot.people.organisations.services import set_status
 from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
+from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier, download_report, open_dossier
 from tests.support.steps.people import as_organiser, register_organisers
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -75,7 +76,7 @@ async def test_an_empty_cluster_has_a_dossier_and_a_report_without_empty_section
     assert [*dossier.files] == ["Досье кластера по состоянию на 2 марта 2026 г.docx"]
     assert dossier.lines[1:3] == ["ДОСЬЕ КЛАСТЕРА", "по состоянию на 2 марта 2026 г."]
     assert re.findall(r"^\d\. .+", dossier.text, re.MULTILINE) == ["1. Общие сведения"]
-    assert [*report.files] == ["Годовой отчёт за 2025 год.docx"]
+    assert [*report.files] == ["Годовой отчёт за 2026 год.docx"]
 
 
 async def test_participants_are_a_table_without_anybodys_contacts(cluster: World):
@@ -172,7 +173,9 @@ async def test_a_scan_accompanies_its_minutes_and_a_lost_one_is_named(
         export_dossier(cluster.settings, tmp_path / "dossier.xlsx")
 
 
-async def test_a_report_has_only_its_periods_meetings_decisions_and_participants(cluster: World):
+async def test_a_report_has_its_periods_decisions_and_also_the_participants_that_left(
+    cluster: World,
+):
     await decide(cluster, "Утвердить первую смету")
     cluster.clock.tick(days=365)
     await decide(cluster, "Утвердить вторую смету")
@@ -185,14 +188,29 @@ async def test_a_report_has_only_its_periods_meetings_decisions_and_participants
     report = await download_report(cluster)
     assert report.lines[1:3] == ["ГОДОВОЙ ОТЧЁТ", "за 2026 год"]
     assert [*report.annexes] == ["1. Протокол № 1 от 2 марта 2026 г. (Общее собрание).docx"]
-    assert [word in report.text for word in ("первую", left)] == [True, True]
-    assert not re.search(f"вторую|{joined}|Выбыл", report.text)
+    assert [word in report.text for word in ("первую", left, joined)] == [True] * 3
+    assert "вторую" not in report.text
 
     report = await download_report(cluster, "01.01.2027", "31.03.2027")
     assert report.name == "Отчёт о деятельности с 1 января 2027 г. по 31 марта 2027 г.docx"
-    assert "Выбыло за период\n1\n" in report.text
+    assert "Выбыло с начала периода\n1\n" in report.text
     assert "первую" not in report.text
     assert left not in (await download_dossier(cluster)).text
+
+
+async def test_a_report_on_a_time_before_the_list_was_entered_has_participants(cluster: World):
+    assert "за 2026 год" in (await download_report(cluster)).lines
+    await open_dossier(cluster)
+    await cluster.presses(ORGANISER, "Годовой отчёт", "Начало периода")
+    await cluster.says(ORGANISER, "01.01.2025")
+    await cluster.presses(ORGANISER, "Конец периода")
+    await cluster.says(ORGANISER, "31.12.2025")
+    await cluster.presses(ORGANISER, "Составить отчёт")
+
+    report = Archive(last_file(cluster, ORGANISER))
+
+    assert "за 2025 год" in report.lines
+    assert "Участников с правом голоса\n2\n" in report.text
 
 
 async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(cluster: World):
@@ -219,10 +237,11 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(c
 
 
 async def test_a_reports_period_cannot_end_before_it_starts(cluster: World):
+    cluster.clock.tick(days=365)
     await open_dossier(cluster)
     await cluster.presses(ORGANISER, "Годовой отчёт", "Начало периода")
     assert "ещё не наступил" in await cluster.says(ORGANISER, "01.01.2030")
-    assert "Последний день периода" in await cluster.says(ORGANISER, "01.01.2026")
+    assert "Последний день периода" in await cluster.says(ORGANISER, "01.01.2027")
     assert "раньше его начала" in await cluster.says(ORGANISER, "31.12.2025")
 
 

@@ -16,10 +16,12 @@ VOTES, OBSERVES, FORMER = OrganisationStatus
 
 @pytest.mark.parametrize(("today", "year"), [(date(2027, 6, 30), 2026), (date(2027, 7, 1), 2027)])
 def test_a_report_is_on_last_year_until_the_summer(today: date, year: int):
-    assert rules.default_period(today) == Period(date(year, 1, 1), date(year, 12, 31))
+    period = rules.default_period(today, first_day=date(2026, 12, 31))
+    assert period == Period(date(year, 1, 1), date(year, 12, 31))
+    assert rules.default_period(today, first_day=date(2027, 1, 1)) == Period.of_year(2027)
 
 
-def test_statuses_are_those_at_the_end_of_the_period():
+def test_those_who_left_before_a_period_or_joined_after_it_were_not_present():
     history = [
         *((number, "2024-05-01", VOTES) for number in (1, 2, 3, 4)),
         (1, "2025-12-31 10:00", FORMER),
@@ -32,8 +34,8 @@ def test_statuses_are_those_at_the_end_of_the_period():
         StatusChange(number, datetime.fromisoformat(at).replace(tzinfo=UTC), status)
         for number, at, status in history
     ]
-    statuses = rules.list_statuses(changes, Period.of_year(2026), ZoneInfo("Asia/Novosibirsk"))
-    assert statuses == {2: FORMER, 3: OBSERVES, 4: VOTES}
+    ids = rules.list_present_ids(changes, Period.of_year(2026), ZoneInfo("Asia/Novosibirsk"))
+    assert ids == {2, 3, 4}
 
 
 @pytest.mark.parametrize(
