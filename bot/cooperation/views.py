@@ -63,14 +63,16 @@ def confirmation_text(link: Link) -> Text:
 
 def link_facts(link: Link, *, with_contract: bool) -> Facts:
     is_ended = link.state is LinkState.ENDED
-    status = "ended" if is_ended else _active_or_planned(link)
+    status = Text(f"link-status-{'ended' if is_ended else _active_or_planned(link)}")
+    if not (is_ended or link.is_confirmed):
+        status = Text.of("link-stated-as", state=Text(f"link-status-{link.state}"), status=status)
     return Facts(
         {
             "label-link_supplier": link.supplier_name,
             "label-link_customer": link.customer_name,
             "label-link_subject": link.subject,
             "label-link_kind": Text(f"link-kind-{link.kind}"),
-            "label-link_status": Text(f"link-status-{status}"),
+            "label-link_status": status,
             "label-link_contract": link.contract if with_contract else None,
             "link-confirmation": None if is_ended else confirmation_text(link),
         }

@@ -36,6 +36,7 @@ link-status-planned = planned
 link-status-proposed = awaiting confirmation
 link-status-disputed = disputed
 link-status-ended = ended
+link-stated-as = { $state } (stated as { $status })
 label-link_contract = Contract
 question-link_contract = <b>The number and date of the contract.</b> Only the two sides and the organisers will see them.
 link-same-sides = The supplier and the customer are the same. Choose another customer.

@@ -53,7 +53,7 @@ async def open_link(world: World, person: int) -> ChatClient:
 
 
 async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World) -> None:
-    await propose(cluster)
+    assert "Состояние: ждёт подтверждения (заявлено: действует)" in await propose(cluster)
     assert "Подтвердить" not in cluster.labels(SUPPLIER)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster, THIRD)
     assert "Связей пока нет" in await cluster.presses(THIRD, SUPPLIER_NAME)
