@@ -28,6 +28,7 @@ def show_dossier(request: Request) -> Screen:
     gaps = {
         "dossier-lacks-profile": int(profile.cluster_type is None),
         "dossier-lacks-inn": sum(needs_inn and not each.details.inn for each in participants),
+        "dossier-lacks-role": sum(o.votes and not o.details.cluster_role for o in participants),
         "dossier-lacks-minutes": len(store.minutes.list_unfinished_meetings()),
     }
     lines = tuple(Text.of(key, count=count) for key, count in gaps.items() if count)

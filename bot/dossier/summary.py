@@ -90,7 +90,7 @@ class Summary:
 
     def _table(self, widths: Mapping[str, int], rows: Iterable[Sequence[Value]]) -> list[Block]:
         """Return a table with numbered rows, or nothing; `widths` are by `dossier-column-<key>`."""
-        columns = {"doc-column-number": 6} | {f"dossier-column-{k}": w for k, w in widths.items()}
+        columns = {"doc-column-number": 8} | {f"dossier-column-{k}": w for k, w in widths.items()}
         cells = [(str(number), *map(self._plain, row)) for number, row in enumerate(rows, 1)]
         return [translated_table(columns, cells, self.contents.translate)] if cells else []
 
@@ -177,7 +177,8 @@ class Summary:
         if chart is None:
             return
         shares = connectedness.share_facts(figures).values
-        yield self._facts({**connectedness.figures_facts(figures).values, **shares})
+        industrial = {"connectedness-industrial": len(figures.industrial)}  # without its note
+        yield self._facts({**connectedness.figures_facts(figures).values, **industrial, **shares})
         yield from self._note(self.contents.translate("connectedness-basis"))
         rows = (
             (

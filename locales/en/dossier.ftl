@@ -7,6 +7,7 @@ dossier-lacks =
     { $lines }
 dossier-lacks-profile = • The cluster’s type and specialisation.
 dossier-lacks-inn = • Participants without a taxpayer number: { $count }.
+dossier-lacks-role = • Participants without a role in the cluster: { $count }. They are not counted as industrial.
 dossier-lacks-minutes = • Meetings without signed minutes: { $count }. Their decisions are not included yet.
 dossier-download = Download the dossier
 dossier-edit-profile = Cluster details

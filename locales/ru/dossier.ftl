@@ -7,6 +7,7 @@ dossier-lacks =
     { $lines }
 dossier-lacks-profile = • Не указаны тип и специализация кластера.
 dossier-lacks-inn = • Участников без ИНН: { $count }.
+dossier-lacks-role = • Участников без роли в кластере: { $count }. В число промышленных они не войдут.
 dossier-lacks-minutes = • Заседаний без подписанного протокола: { $count }. Их решения в досье пока не попадут.
 dossier-download = Скачать досье
 dossier-edit-profile = Сведения о кластере

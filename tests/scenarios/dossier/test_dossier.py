@@ -21,6 +21,7 @@ from bot.people.models import OrganisationStatus
 from bot.people.organisations.services import set_status
 from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
+from tests.support.steps.cooperation import state_link
 from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier, download_report, open_dossier
 from tests.support.steps.people import as_organiser, register_organisers
@@ -87,6 +88,17 @@ async def test_participants_are_a_table_without_anybodys_contacts(cluster: World
     people = await cluster.rows("SELECT phone FROM listings UNION SELECT name FROM people")
     assert not any(value and value in dossier.text for (value,) in people)
     assert "@" not in dossier.text
+
+
+async def test_missing_roles_are_told_to_staff_and_not_to_the_ministry(cluster: World):
+    await state_link(cluster, ORGANISER, *(participant(n).short_name for n in (2, 3)), "Корпуса")
+    await cluster.execute("UPDATE organisations SET cluster_role = NULL")
+    assert "Участников без роли в кластере: 2" in await open_dossier(cluster)
+
+    text = (await download_dossier(cluster)).text
+
+    assert "Корпуса" in text
+    assert "без роли" not in text
 
 
 async def test_members_can_neither_see_nor_download_it(cluster: World):
