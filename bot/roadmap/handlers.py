@@ -64,6 +64,7 @@ ACTION_ITEM = RecordType(
     is_relied_on=services.is_relied_on,
     cancel=services.cancel,
     audience=lambda context, item: Audience(news.list_owner_ids(context, item)),
+    answered_label="reports",
     entry_button=views.entry_button,
     filing=Filing(services.list_filing_options, services.file_reply),
 )

@@ -71,20 +71,29 @@ history-erase-sure = Erase the old values?
 history-erase-body = The history will keep only who changed which field, and when.
 history-erase-yes = Yes, erase
 
-response-task = Your answer is awaited: “{ $title }”
+response-task = { $type ->
+        [action_item] Do and report: “{ $title }”
+       *[other] Your answer is awaited: “{ $title }”
+    }
 response-entered = The organisers entered an answer for your organisation ({ $name }): “{ $title }”.
 response-answer = Answer
 response-own-restored = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your earlier answer stands.
 response-entry-undone = The organisers took back the answer that they had entered for your organisation: “{ $title }”. Your answer is awaited.
 reminder-title = Reminder: { $title }
-reminder-due = Your organisation has not answered yet. Deadline: { $at }.
+reminder-due = { $type ->
+        [action_item] Your organisation has not reported it as done yet.
+       *[other] Your organisation has not answered yet.
+    } Deadline: { $at }.
 reminder-button = Remind them
 reminder-sent = The reminder has been sent.
 reminder-later = Quiet hours are in effect. The reminder goes out on { $at }.
 reminder-not-now = They were already reminded today, or everybody has answered. You can remind once a day.
 call-list-button = Call list
 call-list-title = Call list: { $title }
-call-list-task = “{ $title }”: past the deadline, not answered: { $count }
+call-list-task = “{ $title }”: past the deadline, { $type ->
+        [action_item] not reported
+       *[other] not answered
+    }: { $count }
 call-list-unreached = Not delivered
 call-list-waiting = Still being sent
 call-list-silent = Received, but not answered

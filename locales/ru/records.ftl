@@ -71,20 +71,29 @@ history-erase-sure = Стереть старые значения?
 history-erase-body = В истории останутся только сведения о том, кто, когда и какое поле менял.
 history-erase-yes = Да, стереть
 
-response-task = Ждём вашего ответа: «{ $title }»
+response-task = { $type ->
+        [action_item] Выполнить и сообщить: «{ $title }»
+       *[other] Ждём вашего ответа: «{ $title }»
+    }
 response-entered = Организаторы внесли ответ за вашу организацию ({ $name }): «{ $title }».
 response-answer = Ответ
 response-own-restored = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Действует ваш прежний ответ.
 response-entry-undone = Организаторы отменили ответ, внесённый за вашу организацию: «{ $title }». Ждём вашего ответа.
 reminder-title = Напоминание: { $title }
-reminder-due = Ваша организация ещё не ответила. Срок: { $at }.
+reminder-due = { $type ->
+        [action_item] Ваша организация ещё не сообщила о выполнении.
+       *[other] Ваша организация ещё не ответила.
+    } Срок: { $at }.
 reminder-button = Напомнить
 reminder-sent = Напоминание отправлено.
 reminder-later = Сейчас тихие часы. Напоминание уйдёт { $at }.
 reminder-not-now = Сегодня уже напоминали, или все ответили. Напоминать можно раз в день.
 call-list-button = Кому позвонить
 call-list-title = Кому позвонить: { $title }
-call-list-task = «{ $title }»: срок прошёл, не ответили: { $count }
+call-list-task = «{ $title }»: срок прошёл, { $type ->
+        [action_item] нет отчёта
+       *[other] не ответили
+    }: { $count }
 call-list-unreached = Не доставлено
 call-list-waiting = Ещё отправляется
 call-list-silent = Получили, но не ответили

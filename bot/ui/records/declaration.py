@@ -92,6 +92,8 @@ class RecordType(Generic[R]):
     """Replaces the general message of a recall, which does not name the record, once cancelled."""
     recall_notice: Callable[[Context, R], Screen] | None = None
     """Replaces it once deleted, or for those who left the audience. It must quote no typed text."""
+    answered_label: str = "record-answered"
+    """The locale key of the card's label for how many have responded."""
     entry_button: Callable[[R, Response], Button | None] = lambda _record, _response: None
     """The button of the call list with which staff enter or correct an organisation's response."""
 

@@ -215,7 +215,7 @@ def _send_reminders(
     answers = (b for b in notice.buttons if b.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION})
     reminder = screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
-        Text.of("reminder-due", at=missing[0].due_at),
+        Text.of("reminder-due", type=subject.type, at=missing[0].due_at),
         buttons=[*answers, Button(Text("record-open"), record_type.show(subject.id))],
     )
     guest_ids, for_guest = (
@@ -270,7 +270,7 @@ def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Ta
     return {
         subject: Task(
             due_at,
-            Text.of("response-task", title=_title(context, subject)),
+            Text.of("response-task", type=subject.type, title=_title(context, subject)),
             Button(Text("record-open"), type_of(context, subject).show(subject.id)),
         )
         for subject, due_at in {each.subject: each.due_at for each in awaited}.items()
@@ -306,7 +306,9 @@ def list_tasks(request: Request) -> list[Task]:
     return tasks + [
         Task(
             None,
-            Text.of("call-list-task", title=_title(request, subject), count=count),
+            Text.of(
+                "call-list-task", type=subject.type, title=_title(request, subject), count=count
+            ),
             _call_button(subject),
         )
         for subject, count in overdue.items()
@@ -345,7 +347,9 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     arrived = sum(each.has_arrived for each in delivered)
     facts = {
         "record-delivered": progress(arrived, len(delivered)) if has_notice else None,
-        "record-answered": progress(answered, len(responses)) if responses else None,
+        type_of(request, record).answered_label: progress(answered, len(responses))
+        if responses
+        else None,
     }
     is_worth_a_look = arrived < len(delivered) or any(
         response.is_entered or not response.answered_at for response in responses

@@ -372,7 +372,7 @@ async def test_old_buttons_say_that_the_record_was_deleted_and_reach_nothing_els
             assert ("Удалено" if isinstance(button, ShowHistory) else IS_DELETED) in shown, button
             # A page falls back to the start page, where the successor may await an answer.
             successor = (
-                "Ждём вашего ответа: «.*?»|Идёт голосование .*? Идёт, срок"
+                "(Ждём вашего ответа|Выполнить и сообщить): «.*?»|Идёт голосование .*? Идёт, срок"
                 f"|{SAMPLE_WORD} FirstMeetingTitle Когда: .*? О собрании"
             )
             assert SAMPLE_WORD not in re.sub(successor, "", shown), button

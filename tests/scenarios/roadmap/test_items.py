@@ -47,8 +47,8 @@ async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -
     await send_report(cluster, OWNER, "Выручка 5 млн")
 
     assert "Прислать данные" not in await cluster.says(OWNER, "/desk")
-    assert "Прислать данные" in await cluster.says(OTHER, "/desk")
-    assert "Ответили: 1 из 3" in await open_item(cluster, ORGANISER, "Прислать данные")
+    assert "Выполнить и сообщить: «Прислать данные»" in await cluster.says(OTHER, "/desk")
+    assert "Отчёты: 1 из 3" in await open_item(cluster, ORGANISER, "Прислать данные")
     assert "Выручка" not in await open_item(cluster, OTHER, "Прислать данные")
     assert "Выручка" not in await press(cluster, OTHER, ShowReport(1))
     for person in (OTHER, THIRD):
@@ -65,8 +65,9 @@ async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluste
     owner, other, staff = await list_messages_of_days(cluster, 60, OWNER, OTHER, ORGANISER)
 
     assert [text.partition("\n")[0] for text in owner] == ["Напоминание: Справка"] * 2
+    assert "ещё не сообщила о выполнении. Срок: " in owner[0]
     assert other == staff == []
-    assert "Справка" in await cluster.says(ORGANISER, "/desk")
+    assert "«Справка»: срок прошёл, нет отчёта: 1" in await cluster.says(ORGANISER, "/desk")
     assert OWNER_NAME in await cluster.presses(ORGANISER, "Кому позвонить")
 
 
