@@ -104,13 +104,24 @@ def _collect(
         elif event is Event.DONE and item.told_stage is Stage.REPORTED:
             events = dict.fromkeys(context.store.organisers.list_ids(), event)
         elif event and item.is_assignee_told:
-            events = dict.fromkeys(_list_assignee_ids(context, item), event)
+            events = _for_assignees(context, item, event)
         if item.is_open and not (item.is_assignee_told or item.is_backdated or item.is_reported):
             events |= dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED)
         for person_id, own_event in events.items():
             if person_id != item.changed_by or own_event in {Event.SOON, Event.OVERDUE}:
                 news[person_id].append((own_event, item))
     return news
+
+
+def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int, Event]:
+    """Those who have reported on an item for everybody hear only of its cancellation."""
+    if not item.is_for_everybody or event is Event.CANCELLED:
+        return dict.fromkeys(_list_assignee_ids(context, item), event)
+    responses = context.store.responses.list_for(Subject.of(item))
+    reported_ids = {each.organisation_id for each in responses if each.answered_at}
+    owing_ids = [id_ for id_ in list_owner_ids(context, item) if id_ not in reported_ids]
+    own_event = Event.CLOSED if event is Event.DONE else event
+    return dict.fromkeys(_list_people_ids(context, owing_ids), own_event)
 
 
 def _build_message(context: Context, news: News) -> Screen:

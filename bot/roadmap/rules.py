@@ -104,6 +104,8 @@ class Event(StrEnum):
 
     ASSIGNED = "assigned"
     DONE = "done"
+    CLOSED = "closed"
+    """DONE, as told to those who never reported on an action item for everybody."""
     REOPENED = "reopened"
     CANCELLED = "cancelled"
     MOVED = "moved"

@@ -122,6 +122,7 @@ news-line = { $event ->
         [assigned] { $text } — by { $due }
         [moved] { $text }: was { $old }, now { $due }
         [done] { $text } — { $who }
+        [closed] { $text }
         [cancelled] { $text }
        *[other] { $text } — { $who }, due { $due }
     }
@@ -160,6 +161,10 @@ news-action-assigned = { $count ->
 news-action-done = { $count ->
         [1] Action item done
        *[other] Action items done
+    }
+news-action-closed = { $count ->
+        [1] Action item closed: no report is needed any more
+       *[other] Action items closed: no reports are needed any more
     }
 news-action-reopened = { $count ->
         [1] Action item reopened

@@ -122,6 +122,7 @@ news-line = { $event ->
         [assigned] { $text } — до { $due }
         [moved] { $text }: было { $old }, стало { $due }
         [done] { $text } — { $who }
+        [closed] { $text }
         [cancelled] { $text }
        *[other] { $text } — { $who }, срок { $due }
     }
@@ -160,6 +161,10 @@ news-action-assigned = { $count ->
 news-action-done = { $count ->
         [1] Поручение выполнено
        *[other] Поручения выполнены
+    }
+news-action-closed = { $count ->
+        [1] Поручение закрыто, отчёт больше не нужен
+       *[other] Поручения закрыты, отчёты больше не нужны
     }
 news-action-reopened = { $count ->
         [1] Поручение возвращено в работу

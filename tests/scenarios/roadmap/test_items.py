@@ -58,6 +58,19 @@ async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -
     assert await cluster.rows(STATES) == [("done",)]
 
 
+async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(cluster: World) -> None:
+    await add_item(cluster, "Прислать данные", EVERYBODY, "20.04.2026")
+    await cluster.presses(OWNER, "Открыть")
+    await send_report(cluster, OWNER)
+    for label, heading in (
+        ("Отметить выполнение", "Поручение закрыто, отчёт больше не нужен"),
+        ("Вернуть в работу", "Поручение возвращено в работу"),
+    ):
+        await cluster.presses(ORGANISER, label)
+        reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
+        assert (reported, silent.partition("\n")[0]) == ([], heading)
+
+
 async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     assert "Вам дано поручение" in cluster.screen(OWNER)
