@@ -7,8 +7,8 @@ roadmap-milestones = Milestones
 roadmap-action-items = Action items
 roadmap-done = Milestones reached
 roadmap-overdue = Overdue
-roadmap-all = The whole roadmap
-table-roadmap = Roadmap
+roadmap-all = The whole road map
+table-roadmap = Road map
 
 roadmap-chart = Milestone timeline
 roadmap-chart-part = The nearest { $shown } of { $total } milestones
@@ -19,7 +19,7 @@ roadmap-chart-today = today, { $day }
 
 ## One item
 
-record-name-action_item = Roadmap item
+record-name-action_item = Road map item
 action-what = What to do
 action-state = Status
 action-who = Responsible
@@ -179,12 +179,12 @@ news-action-moved = { $count ->
        *[other] Action items moved
     }
 news-reassigned = <b>Somebody else is now responsible for this, and no report is needed from you:</b> { $text }
-news-deleted = Your roadmap item that was due on { $due } has been deleted. Nothing needs to be done.
+news-deleted = Your road map item that was due on { $due } has been deleted. Nothing needs to be done.
 
 ## The template
 
-form-name-roadmap_template = roadmap from the template
-form-send-roadmap_template = Create the roadmap
+form-name-roadmap_template = road map from the template
+form-send-roadmap_template = Create the road map
 label-template_date = Assembly date
 question-template_date = <b>The date of the general assembly,</b> from which the due dates are counted. If it is past, give the year too: 5 July 2016.
 field-template_date = <b>The date of the general assembly</b> The due dates are counted from it. It may be in the past.
@@ -196,9 +196,9 @@ label-template_authority = Public authority
 question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b> Usually a public authority.
 roadmap-has-template = The template has already been applied. You can add milestones one by one.
 roadmap-template-applied = { $past ->
-        [0] The roadmap is ready.
-        [one] The roadmap is ready. One milestone’s date has passed: mark it as done or set a new date.
-       *[other] The roadmap is ready. The dates of { $past } milestones have passed: mark those that are done, and set new dates for the rest.
+        [0] The road map is ready.
+        [one] The road map is ready. One milestone’s date has passed: mark it as done or set a new date.
+       *[other] The road map is ready. The dates of { $past } milestones have passed: mark those that are done, and set new dates for the rest.
     }
 template-m01 = Decision to create the cluster
 template-m02 = Initiative group and rationale

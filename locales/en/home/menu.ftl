@@ -28,7 +28,7 @@ menu-participants = Participants
 menu-meetings = Meetings
 menu-tasks = My tasks
 menu-ballots = Ballots
-menu-roadmap = Roadmap
+menu-roadmap = Road map
 
 role-stranger = consent not provided
 role-person = no organisation yet
@@ -54,7 +54,7 @@ command-meetings = cluster meetings
 command-poll = ask participants a quick question
 command-desk = my tasks
 command-ballots = ballots and decisions
-command-roadmap = cluster roadmap
+command-roadmap = cluster road map
 
 menu-preferences = Settings
 dashboard = Overview
