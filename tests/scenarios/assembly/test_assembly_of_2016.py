@@ -39,6 +39,7 @@ from tests.support.samples.minutes_of_2016 import (
 )
 from tests.support.samples.word import pdf_file
 from tests.support.steps import formalisation_of_2016 as formalisation
+from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier, download_report
 from tests.support.steps.meetings import fill_meeting_form, open_meeting
@@ -296,9 +297,10 @@ async def create_assembly_roadmap(world: World) -> None:
     roadmap = await world.presses(users.ORGANISER, "Составить")
     assert "Сроки 3 вех уже прошли" in roadmap
     assert "30 декабря 2016 г." in await open_milestone(world, HEAD, 14)
-    for number in (1, 2, 3):
+    for number, day in ((1, "09.12.2014"), (2, "17.06.2016"), (3, "01.07.2016")):
         await open_milestone(world, users.ORGANISER, number)
         await world.presses(users.ORGANISER, "Отметить выполнение")
+        await edit_fields(world, users.ORGANISER, {"Срок": day, "Выполнено": day})
     await complete_milestone(world, HEAD, 4)
 
 
