@@ -122,6 +122,8 @@ class Review:
     drafter: str | None
     file: str
     """The reference of the version's file."""
+    has_earlier: bool
+    """Whether members may read an earlier version, to compare this one with."""
     note: str
     due: date
     """The last local day for comments."""

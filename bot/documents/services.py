@@ -125,6 +125,9 @@ def remove_version(request: Request, version: DocumentVersion, reason: str | Non
         documents(request).update_version(replace(version, file="", cancel_reason=reason))
     else:
         documents(request).delete_version(version.id)
+    for later in documents(request).list_versions(version.document_id):
+        if later.edition > version.edition:
+            _update_review_copies(request, later)
 
 
 def find_changes(request: Request, version: DocumentVersion) -> tuple[Comparison, int] | None:

@@ -92,7 +92,10 @@ DELETE FROM document_reviews WHERE id = :id;
 
 -- name: find_review^
 -- With its version's title, drafter and file.
-SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file
+SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file,
+    CASE WHEN EXISTS (
+        SELECT 1 FROM titled_document_versions e WHERE e.document_id = v.document_id AND e.edition < v.edition AND e.is_public = 1
+    ) THEN 1 ELSE 0 END AS has_earlier
 FROM document_reviews r JOIN titled_document_versions v ON v.id = r.version_id WHERE r.id = :id;
 
 -- name: list_review_commenters

@@ -58,7 +58,7 @@ def notice(_context: Context, review: Review) -> Screen:
         sender_facts(review),
         buttons=[
             *(answers if review.is_open else ()),
-            changes if review.edition > 1 else None,
+            changes if review.has_earlier else None,
             Button(Text("record-open"), callbacks.ShowReview(review.id)),
         ],
     )

@@ -24,6 +24,7 @@ from tests.support.steps.documents import (
     last_file,
     open_document,
     open_review,
+    open_version,
     press_old,
     return_file,
     show_review,
@@ -366,3 +367,17 @@ async def test_a_review_works_on_the_web_page(world: World):
     await wait(world, days=21)
     assert "Замечаний без ответа: 1" in world.screen(FIRST)
     assert "на обсуждении" in await open_document(world, SECOND, "Устав")
+
+
+async def test_changes_are_not_offered_once_the_earlier_version_is_recalled(cluster: World):
+    await write_comment(cluster, FIRST, "Не тот файл")
+    await add_version(cluster, sent_file(200))
+    await open_review(cluster)
+    await wait(cluster)
+    assert "Что изменилось" in cluster.labels(SECOND)
+    await open_version(cluster, ORGANISER, 1)
+    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.says(ORGANISER, "Не тот файл")
+    await cluster.presses(ORGANISER, "Да, отозвать")
+    await wait(cluster)
+    assert "Что изменилось" not in str([each["buttons"] for each in cluster.messages(SECOND)])
