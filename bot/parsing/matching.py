@@ -24,6 +24,7 @@ _MIN_PREFIX_CHARS = 5
 """A shorter stem starts too many unrelated words: «уста» of «устав» starts «установка»."""
 _MIN_LITERAL_CHARS = 3
 _MAX_COMPARED_MATCHES = 20
+_GROUPED_NUMBER = re.compile(r"\b\d{1,3}(?:\s\d{3})+\b")
 _PART = re.compile(r"(?s:.{1,4000}).*\n?")
 """Whole lines of a few thousand characters together."""
 
@@ -70,7 +71,12 @@ class Term:
         self._prefix = prefix if len(prefix) >= _MIN_PREFIX_CHARS else None
         shared = commonprefix([*self.forms, prefix])  # noqa: RUF071 - words, not paths
         self._start = shared[: max(len(shared) - 1, _MIN_LITERAL_CHARS)]  # "vote" is in "voting"
-        self._candidates = re.compile(rf"{_at_word_start(self._start)}[^\W_]*")
+        rest = r"[^\W_]*"
+        if word.isdecimal() and len(word) > _MIN_LITERAL_CHARS:  # "120000" may be "120 000"
+            self._start = word[: len(word) % 3 or 3]
+            groups = re.findall("...", word[len(self._start) :])
+            rest = "".join(rf"[^\S\n]?{group}" for group in groups) + rest
+        self._candidates = re.compile(_at_word_start(self._start) + rest)
 
     def find_all(self, text: str) -> Iterator[re.Match[str]]:
         return (match for match in self._candidates.finditer(text) if self._accepts(match[0]))
@@ -83,6 +89,7 @@ class Term:
         return match is not None
 
     def _accepts(self, word: str) -> bool:
+        word = "".join(word.split())
         is_longer = self._prefix is not None and word.startswith(self._prefix)
         return is_longer or not self.forms.isdisjoint(list_forms(word[:_MAX_WORD_CHARS]))
 
@@ -99,6 +106,7 @@ def list_keywords(text: str) -> list[str]:
     """
     if re.fullmatch(r"[\d\s-]{10,}", text):
         text = re.sub(r"\D", "", text)
+    text = _GROUPED_NUMBER.sub(lambda match: "".join(match[0].split()), text)
     words = (word[:_MAX_WORD_CHARS] for word in fold_words(text))
     by_stem = {stem(word): word for word in words if not _FILLER_WORD.fullmatch(word)}
     return list(by_stem.values())[:MAX_TERMS]

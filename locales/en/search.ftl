@@ -31,6 +31,7 @@ search-words-meeting-next =
     zoom connect join attend online remotely else quorum check here
 search-words-label-meeting_agenda = materials papers slides presentations discuss
 search-words-minutes-all = last latest
+search-words-search-kind-decision = decided
 search-words-decisions = decided resolutions adopted register
 search-words-menu-button = start main hi hello hey good morning afternoon evening
 search-words-menu-tasks = todo action items what i we need have should to do

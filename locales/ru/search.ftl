@@ -32,6 +32,7 @@ search-words-meeting-next =
     подключиться онлайн удалённо дистанционно придёт кворум отметиться отметьте приехал пришёл пришла здесь тут
 search-words-label-meeting_agenda = повестка дня материалы презентации обсуждать
 search-words-minutes-all = последний прошлый
+search-words-search-kind-decision = решили решено
 search-words-decisions = решили решено принятые реестр
 search-words-menu-button = начать старт главное привет здравствуйте добрый доброе день утро вечер
 search-words-menu-tasks = задания поручения дела что мне нам от меня нас нужно надо делать сделать требуется ждут
