@@ -206,14 +206,14 @@ def submit_message(request: Request, topic: Topic, topic_number: int, answers: A
 def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
     """Ask whether to send a held item, or say that it has been sent."""
     if inbox_item.state is ItemState.HELD:
-        return screen(Text("inbox-offer"), buttons=[views.offer(inbox_item)])
+        return services.with_offer(request, screen(), inbox_item)
     return views.receipt(request, inbox_item).append_buttons(menu_button())
 
 
 @routes.button(callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer)
 def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
-        inbox_item = services.send(request, inbox_item)
+        return services.send_held(request, inbox_item).append_buttons(menu_button())
     return show_offer(request, inbox_item)
 
 

@@ -59,6 +59,11 @@ class InboxItem:
     def subject(self) -> Subject | None:
         return Subject(self.subject_type, self.subject_id or 0) if self.subject_type else None
 
+    @property
+    def answered_item_id(self) -> int | None:
+        """If an organiser typed this right after answering an item, that item."""
+        return self.subject_id if self.subject_type == "inbox_item" else None
+
 
 @dataclass(frozen=True)
 class InboxAnswer:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 from html import escape
 
 from bot.base.address import EMAIL
@@ -10,7 +11,8 @@ from bot.base.refusal import Refusal
 from bot.inbox import filing, views
 from bot.inbox.models import JOIN_WINDOW, MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
 from bot.parsing.rich_text import RichText, sanitise_html, strip_html
-from bot.ui.feature import FreeMessage, SourceEmail
+from bot.parsing.text_folding import fold_words
+from bot.ui.feature import FreeMessage, Quote, SourceEmail
 from bot.ui.forms.questions import MAX_FILES
 from bot.ui.messages import MessageKind
 from bot.ui.permissions import Role
@@ -29,6 +31,7 @@ STRANGER_DAILY_ITEMS = 5
 """Also for the emails that only claim to be from a member, which are counted apart."""
 STRANGER_DAILY_HELD_MESSAGES = 50
 MAX_JOINED_MESSAGES = 20
+_CONSENT_BY_WORD = {"да": True, "yes": True, "нет": False, "no": False}
 
 
 def inbox(context: Context) -> InboxRepository:
@@ -89,18 +92,27 @@ def _with_content(request: Request, item: InboxItem, content: RichText) -> Inbox
     )
 
 
-def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return the user's last item if the message joins it; if that is full, an unsaved sequel.
+def _is_just_before(request: Request, at: datetime, message: FreeMessage) -> bool:
+    """Return whether a message comes within JOIN_WINDOW, with no button or command in between."""
+    pressed_at = None if message.email else request.last_action_at
+    is_interrupted = request.sender.session or (pressed_at and pressed_at > at)
+    return request.now - at <= JOIN_WINDOW and not is_interrupted
 
-    It must have come the same way within JOIN_WINDOW, with no button or command in between.
-    """
+
+def _find_previous(request: Request, message: FreeMessage) -> InboxItem | None:
+    """Return the user's unclosed item that came the same way just before a message."""
     item, email = inbox(request).find_latest(request.actor.id), message.email
-    if item is None or item.state is ItemState.CLOSED or request.sender.session:
-        return None
-    pressed_at = None if email else request.last_action_at
-    if request.now - item.changed_at > JOIN_WINDOW or (pressed_at and pressed_at > item.changed_at):
+    if item is None or item.state is ItemState.CLOSED:
         return None
     if bool(item.email_ids) != bool(email) or (email and email.is_unverified != item.is_unverified):
+        return None
+    return item if _is_just_before(request, item.changed_at, message) else None
+
+
+def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
+    """Return the item that a message joins; if that is full, an unsaved sequel."""
+    item = _find_previous(request, message)
+    if item is None:
         return None
     has_room = (
         item.message_count < MAX_JOINED_MESSAGES
@@ -112,29 +124,81 @@ def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
     return replace(new_item(request, item.person_id, item.subject), state=item.state)
 
 
+def _find_held_files(request: Request, message: FreeMessage) -> InboxItem | None:
+    """Return the files or recordings that the user has just been offered to send."""
+    item = _find_previous(request, message)
+    return item if item and item.state is ItemState.HELD and item.files else None
+
+
+def _find_recent_answer(request: Request, message: FreeMessage) -> InboxAnswer | None:
+    """Return the answer that the user wrote or received just before a chat message."""
+    sent = None if message.email else inbox(request).find_latest_answer(request.actor.id)
+    return sent if sent and _is_just_before(request, sent.sent_at, message) else None
+
+
+def _quote_received_answer(request: Request, message: FreeMessage) -> Quote | None:
+    """What is typed right after the organisers' answer is a reply to it."""
+    sent = _find_recent_answer(request, message)
+    if sent is None or sent.recipient_id != request.actor.id:
+        return None
+    return Quote(strip_html(sent.html), Subject.of(sent))
+
+
+def _read_consent(message: FreeMessage) -> bool | None:
+    """Return True for a plain "yes", False for a plain "no", and otherwise None."""
+    words = " ".join(fold_words(strip_html(message.content.html)))
+    return None if message.content.file else _CONSENT_BY_WORD.get(words)
+
+
 def is_follow_up(request: Request, message: FreeMessage) -> bool:
-    """Return whether a message continues what the user has just sent to the organisers."""
-    item = _find_recent(request, message)
-    return item is not None and item.state is ItemState.OPEN
+    """Return whether a message continues a conversation, or answers the offer to send a file."""
+    item = _find_previous(request, message)
+    if item and item.state is ItemState.OPEN:
+        return True
+    if _read_consent(message) is not None and _find_held_files(request, message):
+        return True
+    return _quote_received_answer(request, message) is not None
 
 
 def hold(request: Request, message: FreeMessage) -> InboxItem:
-    """Keep a message, after those just before it, until "Send to the organisers" is pressed.
+    """Keep a message, after those just before it, until its sender agrees to send it.
+
+    An organiser's message right after her answer is kept for the same recipient. Each such text
+    is kept apart, so that a button never sends what she searched for later.
 
     Raises:
         Refusal: If a stranger sends a file or is at their daily limit.
     """
     if is_stranger(request):
         _use_quota(request, "held message", STRANGER_DAILY_HELD_MESSAGES)
+    sent = _find_recent_answer(request, message) if request.actor.is_organiser else None
+    subject = Subject("inbox_item", sent.item_id) if sent else None
     item = _find_recent(request, message)
-    if item is None or item.state is not ItemState.HELD:
-        item = new_item(request, request.actor.id)
+    is_apart = subject and not (item and item.files and message.content.file)
+    if item is None or item.state is not ItemState.HELD or item.subject != subject or is_apart:
+        item = new_item(request, request.actor.id, subject)
     return inbox(request).save(_with_content(request, item, message.content))
+
+
+def with_offer(request: Request, shown: Screen, held: InboxItem) -> Screen:
+    """Add to a screen the question whether to send a held item, and its button."""
+    answered = inbox(request).find(held.answered_item_id) if held.answered_item_id else None
+    question = views.offer(held, answered, is_staff=request.actor.is_organiser)
+    return shown.append(*question.blocks).append_buttons(*question.buttons)
 
 
 def offer(request: Request, message: FreeMessage) -> Screen:
     """Answer a message that no feature has taken."""
-    return screen(Text("inbox-offer"), buttons=[views.offer(hold(request, message))])
+    return with_offer(request, screen(), hold(request, message))
+
+
+def send_held(request: Request, held: InboxItem) -> Screen:
+    """Send a held item to whom its offer named, and return the receipt."""
+    if held.answered_item_id and request.actor.is_organiser:
+        answered = access.load(request, Subject("inbox_item", held.answered_item_id))
+        inbox(request).delete(held.id)
+        return answer(request, answered, RichText(held.html, held.files))
+    return views.receipt(request, send(request, held))
 
 
 def send(request: Request, item: InboxItem) -> InboxItem:
@@ -181,15 +245,36 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
 
     An organiser's reply to an item is its answer instead. An email gets its receipt through the
     outbox, so that a reply to the receipt finds the subject; the result is then None.
+    A reply to the offer, or right after it if it has files, takes the held item along.
     """
-    quote = message.quote
-    subject = quote.subject if quote else None
-    earlier = _find_item(request, subject)
+    quote, previous = message.quote, _find_previous(request, message)
+    if not quote and not (previous and previous.state is ItemState.OPEN):
+        quote = _quote_received_answer(request, message)
+    earlier = _find_item(request, quote.subject if quote else None)
     if earlier and request.actor.is_organiser and earlier.person_id != request.actor.id:
         return _answer_by_reply(request, earlier, message)
+    is_offer = earlier is not None and earlier.state is ItemState.HELD
+    held = earlier if is_offer else _find_held_files(request, message)
+    if held and (is_offer or not quote):
+        quote, consent = None, _read_consent(message)
+        if consent is not None:
+            return send_held(request, held) if consent else screen(Text("inbox-not-sent"))
+        if held.answered_item_id:
+            return offer(request, message)
+    return _take(request, message, quote, held if held and not held.answered_item_id else None)
+
+
+def _take(
+    request: Request, message: FreeMessage, quote: Quote | None, held: InboxItem | None
+) -> Screen | None:
+    subject = quote.subject if quote else None
+    earlier = _find_item(request, subject)
     is_described = not earlier and views.find_subject_link(request, subject) is not None
     if not is_described:
         subject = earlier.subject if earlier else None
+    if held:
+        subject_type, subject_id = subject or (None, None)
+        send(request, replace(held, subject_type=subject_type, subject_id=subject_id))
     item = _find_recent(request, message)
     if item is None or item.state is ItemState.HELD or subject not in {None, item.subject}:
         item = new_item(request, request.actor.id, subject)
@@ -200,7 +285,7 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
         _receive_email(request, item, message.content, message.email)
         return None
     saved = send(request, _with_content(request, item, message.content))
-    return views.receipt(request, saved, is_addition=bool(item.id))
+    return views.receipt(request, saved, is_addition=bool(item.id) and not held)
 
 
 def _find_item(context: Context, subject: Subject | None) -> InboxItem | None:
@@ -223,6 +308,8 @@ def _receive_email(
     if left_out:
         note = request.app.in_default_language(Text.of("email-files-refused", names=names))
         content = replace(content, html=f"{content.html}\n\n{escape(note, quote=False)}")
+    if item.email_ids and email.subject not in f"Re: {item.email_subject}":
+        content = replace(content, html=f"{escape(email.subject, quote=False)}\n{content.html}")
     emailed = replace(
         _with_content(request, item, content),
         email_ids=f"{item.email_ids} {email.message_id or '-'}".strip(),

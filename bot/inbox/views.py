@@ -36,6 +36,7 @@ from bot.ui.screen import (
 
 MAX_TITLE_CHARS = 80
 MAX_QUOTE_CHARS = 300
+MAX_OFFER_CHARS = 1000
 MAX_NOTICE_CHARS = 3000
 MAX_CHOICE_ROWS = 4
 
@@ -204,9 +205,31 @@ def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoi
     )
 
 
-def offer(item: InboxItem) -> Button:
-    label = Text.of("inbox-send", count=item.message_count)
-    return Button(label, callbacks.SendToOrganisers(item.id)).as_fallback()
+def offer(held: InboxItem, answered: InboxItem | None, *, is_staff: bool) -> Screen:
+    """Ask whether to send a held item, and quote it if it has several messages.
+
+    Args:
+        answered: The item to whose sender it would go, if not to the organisers.
+    """
+    if answered:
+        question, label = (
+            Text.of("inbox-offer-answer", to=sender(answered)),
+            Text("inbox-send-answer"),
+        )
+    elif is_staff:
+        question, label = Text("inbox-offer-staff"), Text("inbox-send-staff")
+    else:
+        question, label = Text("inbox-offer"), Text.of("inbox-send", count=held.message_count)
+    paragraphs = filter(None, strip_html(held.html).split("\n\n"))
+    words = "\n".join(shorten(each, MAX_TITLE_CHARS) for each in paragraphs)
+    content = Text.of(
+        "inbox-offer-content", text=shorten(words, MAX_OFFER_CHARS), files=len(held.files.split())
+    )
+    return screen(
+        question,
+        content if words and held.message_count > 1 else None,
+        buttons=[Button(label, callbacks.SendToOrganisers(held.id)).as_fallback()],
+    )
 
 
 def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> Screen:

@@ -6,16 +6,15 @@ from dataclasses import replace
 
 from bot.base.refusal import Refusal
 from bot.inbox import services as inbox
-from bot.inbox import views as inbox_views
 from bot.inbox.models import InboxItem, ItemState
 from bot.parsing.rich_text import sanitise_html, strip_html
-from bot.search import callbacks, services, views
+from bot.search import callbacks, rules, services, views
 from bot.search.sections import Section, find_asked, list_sections
 from bot.ui.feature import Feature, FreeMessage
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
 from bot.ui.routing import Routes
-from bot.ui.screen import Screen, Text
+from bot.ui.screen import Screen
 
 routes = Routes(Permission.SEE_MEETINGS)
 
@@ -40,15 +39,19 @@ def _results(request: Request, text: str, sections: list[Section]) -> Screen:
 def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     """Open the section that a typed text asks for, or else search for it and offer to send it.
 
-    The results stay in the chat, so that several of them can be opened in turn.
+    The results stay in the chat, so that several of them can be opened in turn. A text that may
+    be a statement gets the offer under its section too.
     """
     if message.content.file or message.forwarded_from:
         return None
     html, sections = sanitise_html(message.content.html).strip(), list_sections(request)
     section = _open_section(request, strip_html(html), sections)
-    if section or not request.has_permission(Permission.SEE_MEETINGS):
+    is_only_asked = section and not rules.may_be_statement(strip_html(html))
+    if is_only_asked or not request.has_permission(Permission.SEE_MEETINGS):
         return section
     item = inbox.hold(request, message)
+    if section:
+        return inbox.with_offer(request, section, item)
     source = callbacks.ShowResults(item.id, len(item.html) - len(html), len(html))
     return replace(_chat_results(request, item, source, sections), permanent=True)
 
@@ -69,7 +72,7 @@ def _chat_results(
     text = strip_html(item.html[source.index : source.index + source.count])
     shown = replace(_results(request, text, sections), source=source)
     if item.state is ItemState.HELD:
-        return shown.append(Text("inbox-offer")).append_buttons(inbox_views.offer(item))
+        return inbox.with_offer(request, shown, item)
     return shown
 
 

@@ -13,6 +13,8 @@ from bot.search.models import Entry, Hit, Kind
 
 _MAX_TERMS_WITH_TYPOS = 3
 """In a longer text, a word that is found nowhere is more likely just not the subject."""
+_STATEMENT_WORDS = frozenset({"не", "нет", "я", "меня", "мы", "нас", "not", "no", "t", "i", "we"})
+"""Negations and the first person; "t" is that of "won't"."""
 
 
 @dataclass(frozen=True)
@@ -105,3 +107,8 @@ def asks_for(text: str, names: str, details: str = "") -> bool:
     keywords = list_keywords(text) or words
     is_covered = _count_known(keywords, f"{names} {details}") == len(keywords)
     return is_covered and _count_known(words, names) > 0
+
+
+def may_be_statement(text: str) -> bool:
+    """Return whether a text may tell the organisers something, as «меня не будет» does."""
+    return not (text.endswith("?") or _STATEMENT_WORDS.isdisjoint(fold_words(text)))

@@ -12,6 +12,12 @@ question-inbox_files = <b>Files</b>
 label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
 inbox-offer = This message has not gone to anybody yet. Send it to the organisers?
+inbox-offer-content = { $files ->
+        [0] All that you wrote in a row will go:
+       *[other] The attachments ({ $files }) and all that you wrote in a row will go:
+    }
+    <blockquote>{ $text }</blockquote>
+inbox-not-sent = All right, it is not sent.
 inbox-send = { $count ->
         [1] Send to the organisers
        *[other] Send to the organisers ({ $count })
@@ -95,5 +101,9 @@ question-inbox_answer_text = <b>What do you want to write for the organisers?</b
 label-inbox_answer_text = Text
 question-inbox_answer_files = <b>Files</b>
 label-inbox_answer_files = Files
+inbox-offer-staff = This message has not gone to anybody. To write to a person, reply to their message.
+inbox-send-staff = Save to the inbox
+inbox-offer-answer = This message has not gone to anybody yet. Send it after your answer, to { $to }?
+inbox-send-answer = Send after the answer
 inbox-answer-sent = Sent.
 inbox-unverified-answer = Your answer was not sent: the sender of the email is not verified. Open the message in the inbox and press “Reply”.

@@ -12,6 +12,12 @@ question-inbox_files = <b>Файлы</b>
 label-inbox_files = Файлы
 inbox-empty-message = Напишите текст или приложите файл.
 inbox-offer = Это сообщение пока никому не отправлено. Отправить его организаторам?
+inbox-offer-content = { $files ->
+        [0] Уйдёт всё, что вы написали подряд:
+       *[other] Уйдут вложения ({ $files }) и всё, что вы написали подряд:
+    }
+    <blockquote>{ $text }</blockquote>
+inbox-not-sent = Хорошо, не отправляем.
 inbox-send = { $count ->
         [1] Отправить организаторам
        *[other] Отправить организаторам ({ $count })
@@ -95,5 +101,9 @@ question-inbox_answer_text = <b>Что написать от имени орга
 label-inbox_answer_text = Текст
 question-inbox_answer_files = <b>Файлы</b>
 label-inbox_answer_files = Файлы
+inbox-offer-staff = Это сообщение никому не отправлено. Чтобы написать человеку, ответьте на его сообщение.
+inbox-send-staff = Сохранить во «Входящие»
+inbox-offer-answer = Это сообщение пока никому не отправлено. Отправить его вслед за вашим ответом? Получит { $to }.
+inbox-send-answer = Отправить вслед за ответом
 inbox-answer-sent = Отправлено.
 inbox-unverified-answer = Ваш ответ не отправлен: отправитель письма не подтверждён. Откройте сообщение во «Входящих» и нажмите «Ответить».

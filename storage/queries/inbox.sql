@@ -5,11 +5,12 @@ VALUES (:person_id, :organisation, :state, :written_at, :changed_at, :subject_ty
 RETURNING id;
 
 -- name: update_inbox_item!
--- Overwrite all but the sender and the subject.
+-- Overwrite all but the sender.
 UPDATE inbox_items
 SET state = :state, html = :html, files = :files, message_count = :message_count, written_at = :written_at,
     changed_at = :changed_at, quoted = :quoted, email_ids = :email_ids, email_subject = :email_subject,
-    is_unverified = :is_unverified, filed_as = :filed_as, filing_undo = :filing_undo
+    is_unverified = :is_unverified, filed_as = :filed_as, filing_undo = :filing_undo,
+    subject_type = :subject_type, subject_id = :subject_id
 WHERE id = :id;
 
 -- name: find_inbox_item^
@@ -72,6 +73,11 @@ DELETE FROM inbox_answers WHERE id = :id;
 SELECT a.*, i.person_id AS recipient_id, p.name AS author_name
 FROM inbox_answers a JOIN inbox_items i ON i.id = a.item_id JOIN people p ON p.id = a.author_id
 WHERE a.id = :id;
+
+-- name: find_latest_inbox_answer_id$
+-- The last one that a person wrote or received.
+SELECT max(id) FROM inbox_answers
+WHERE author_id = :person_id OR item_id IN (SELECT id FROM inbox_items WHERE person_id = :person_id);
 
 -- name: list_inbox_answers
 -- Oldest first.

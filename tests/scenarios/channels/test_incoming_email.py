@@ -542,3 +542,16 @@ async def test_strangers_attachment_is_left_out_and_both_sides_are_told(
     assert "Скан.pdf. Они остались в почтовом ящике" in notice
     assert "только от участников" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     assert await cluster.rows("SELECT 1 FROM files") == []
+
+
+async def test_joined_emails_keep_both_subjects(cluster: EmailWorld, inbox: ImapInbox) -> None:
+    await set_up_audience(cluster)
+    await link_email(cluster, ANNA)
+    for subject in ("Счёт за март", "Акт сверки"):
+        email = make_email(f"Пришлите, пожалуйста ({len(subject)}).")
+        email.replace_header("Subject", subject)
+        await inbox.deliver(email)
+        await poll_inbox(cluster)
+    notice = await let_staff_hear(cluster)
+    assert "Счёт за март" in notice
+    assert "Акт сверки" in notice

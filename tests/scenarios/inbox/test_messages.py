@@ -311,6 +311,7 @@ async def test_nobody_else_reads_or_sends_a_members_message(cluster: World) -> N
     await write_to_organisers(cluster, ANNA, QUESTION)
     await let_staff_hear(cluster)
     await answer_item(cluster, "Можно вдвоём.")
+    cluster.clock.tick(minutes=3)
     await cluster.says(ANNA, "Черновик")
     boris = await ChatClient.connect(cluster, BORIS)
     for button in (
@@ -331,3 +332,58 @@ async def test_member_writes_on_the_website(cluster: World) -> None:
     response = await browser.client.post(form.action, data={**form.fields, "inbox_text": QUESTION})
     assert SENT in response.text
     assert QUESTION in await let_staff_hear(cluster)
+
+
+@pytest.mark.parametrize(
+    ("way", "text"),
+    [("typed", "да"), ("to offer", "Да!"), ("to offer", "Срочно"), ("to notice", "См. выше")],
+)
+async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, text: str) -> None:
+    await announce(cluster)
+    ids = {"to notice": cluster.messages(ANNA)[-1]["message_id"]}
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    ids["to offer"] = cluster.messages(ANNA)[-1]["message_id"]
+    cluster.clock.tick(minutes=10 if way == "to offer" else 1)
+    cluster.telegram.say(ANNA, text, reply_to=ids.get(way))
+    await cluster.settle()
+    assert cluster.screen(ANNA) == SENT
+    notice = await let_staff_hear(cluster)
+    assert ("О чём: Объявление" in notice) is (way == "to notice")
+    assert (text in notice) is (text in {"Срочно", "См. выше"})
+    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
+    assert len(texts(cluster, ORGANISER, "Пишет")) == 1
+
+
+async def test_no_to_the_offer_sends_nothing(cluster: World) -> None:
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    assert "не отправляем" in await reply_to_newest(cluster, ANNA, "Нет")
+    assert "Новых сообщений нет" in await open_inbox(cluster)
+
+
+async def test_earlier_searches_never_go_unseen(cluster: World) -> None:
+    await announce(cluster)
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    offer = await cluster.says(ANNA, "долги соседа", "Пришлите счёт")
+    assert "долги соседа\nПришлите счёт" in offer
+    cluster.telegram.say(ANNA, QUESTION, reply_to=notice_id)
+    await cluster.settle()
+    assert "долги" not in await let_staff_hear(cluster)
+
+
+async def test_both_sides_can_go_on_right_after_an_answer(cluster: World) -> None:
+    await write_to_organisers(cluster, ANNA, QUESTION)
+    await let_staff_hear(cluster)
+    await reply_to_newest(cluster, ORGANISER, "Можно.")
+    offer = await cluster.says(ORGANISER, "долги соседа", "И пропуск закажем")
+    assert "Получит Борис Заречный" in offer
+    assert "пропуск" not in cluster.screen(ANNA)
+    await cluster.presses(ORGANISER, "Отправить вслед")
+    assert cluster.screen(ANNA).startswith("Ответ организаторов\n\nИ пропуск закажем")
+    assert not texts(cluster, ANNA, "долги")
+
+    assert await cluster.says(ANNA, "Спасибо, а акт?") == SENT
+    assert "Спасибо, а акт?" in await let_staff_hear(cluster)
+    assert "ответьте на его сообщение" in await cluster.says(ORGANISER, "Акт завтра")
+    assert SEND not in cluster.labels(ORGANISER)

@@ -244,3 +244,27 @@ async def test_a_long_document_is_quoted_at_the_rarest_word(cluster: World) -> N
     filler = ["Томограф стоит в общем центре."] * 400
     await documents.add_document(cluster, word_file(*filler, "Гелий для томографа покупает центр."))
     assert "Гелий для томографа покупает центр." in await cluster.says(ORGANISER, "томограф гелий")
+
+
+@pytest.mark.parametrize("text", ["Меня не будет на собрании", "I will be at the meeting"])
+async def test_a_statement_that_opens_the_meeting_can_be_sent(cluster: World, text: str) -> None:
+    await cluster.says(MEMBER, "когда собрание?")
+    assert SEND not in cluster.labels(MEMBER)
+    assert PLACE in await cluster.says(MEMBER, text)
+    assert len(cluster.messages(MEMBER)[-1]["buttons"]) <= 6
+    await cluster.presses(MEMBER, SEND)
+    assert text in await let_staff_hear(cluster)
+    assert "Не смогу" in cluster.labels(ORGANISER)
+
+
+async def test_a_sum_is_found_with_or_without_spaces(cluster: World) -> None:
+    for text in ("Взнос 120 000 рублей", "Аренда 120000 рублей", "Зал на 120 мест"):
+        await send_announcement(cluster, text)
+    for text in ("120000", "120 000"):
+        assert "Объявления: 2" in await cluster.says(MEMBER, text)
+
+
+async def test_asking_what_was_decided_finds_decisions(cluster: World) -> None:
+    results = await cluster.says(MEMBER, "что решили по томографу")
+    assert "Решения: 5" in results
+    assert "Всех слов сразу" not in results
