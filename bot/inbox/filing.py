@@ -110,7 +110,7 @@ def file(request: Request, item: InboxItem, choice: FilingChoice) -> InboxItem:
     item = take_back(request, item)
     record = access.load(request, Subject.of(choice.record))  # taking back may have changed it
     filing, organisation_id = _filing_of(request, record), choice.organisation.organisation_id
-    asked = Subject.of(filing.find_request(request, record))
+    asked = Subject.of(filing.find_request(request, record) or record)
     before = _read_answer(request, access.load(request, asked), organisation_id)
     reply = Reply(item.html, tuple(item.files.split()), item.written_at)
     copy = filing.file(request, record, choice.organisation, reply, choice.option)

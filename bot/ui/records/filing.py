@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Generic, TypeVar
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from bot.ui.records.models import Record, Response, Subject
 from bot.ui.screen import Text
@@ -44,5 +44,5 @@ class Filing(Generic[R]):
     """Returns the options that make up the present answer of the organisation with this id."""
     restore: Callable[[Request, R, Response, Collection[int]], None] | None = None
     """Puts back the options of an earlier response. Set if a new answer replaces the old one."""
-    find_request: Callable[[Context, R], Record | None] = lambda _context, record: record
+    find_request: Callable[[Context, Any], Record | None] = lambda _context, record: record
     """Returns the record that holds the responses, such as the review of a document."""
