@@ -9,6 +9,7 @@ from bot.base.refusal import Refusal
 from bot.home.views import menu_button
 from bot.inbox import callbacks, filing, forms, services, views
 from bot.inbox.callbacks import Topic
+from bot.inbox.choices import list_choices
 from bot.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.inbox.services import inbox
@@ -88,7 +89,7 @@ def show_inbox(request: Request) -> Screen:
 @routes.page(callbacks.ShowInboxItem, path="/inbox/{}")
 def show_item(request: Request, inbox_item: InboxItem) -> Screen:
     item, link = inbox_item, views.find_subject_link(request, inbox_item.subject)
-    choices = filing.list_choices(request, item)
+    choices = list_choices(request, item)
     filed = [views.describe_choice(request, each) for each in choices if each.key == item.filed_as]
     filing_part = views.filing_part(request, item, choices)
     shown = card(
@@ -120,7 +121,7 @@ def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
 
 @routes.button(callbacks.FileItem, refresh=show_item)
 def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceKey) -> Screen:
-    offered = {each.key: each for each in filing.list_choices(request, inbox_item)}
+    offered = {each.key: each for each in list_choices(request, inbox_item)}
     if choice != inbox_item.filed_as:
         if choice not in offered:
             raise Refusal("inbox-cannot-file")

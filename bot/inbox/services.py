@@ -9,6 +9,7 @@ from html import escape
 from bot.base.address import EMAIL
 from bot.base.refusal import Refusal
 from bot.inbox import filing, views
+from bot.inbox.choices import list_choices
 from bot.inbox.models import JOIN_WINDOW, MAX_TEXT_CHARS, InboxAnswer, InboxItem, ItemState
 from bot.parsing.rich_text import RichText, sanitise_html, strip_html
 from bot.parsing.text_folding import fold_words
@@ -40,7 +41,7 @@ def inbox(context: Context) -> InboxRepository:
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
     item: InboxItem = access.load(context, subject)
-    choices = filing.list_choices(context, item)
+    choices = list_choices(context, item)
     return item.state is ItemState.OPEN and views.staff_notice(context, item, choices)
 
 
@@ -231,7 +232,7 @@ def notify_staff(job: JobContext) -> None:
     if item and item.state is ItemState.OPEN:
         job.notify_all(
             job.store.organisers.list_all(),
-            views.staff_notice(job, item, filing.list_choices(job, item)),
+            views.staff_notice(job, item, list_choices(job, item)),
             kind=NEW_ITEM,
             about=item,
             mentions_id=item.person_id,

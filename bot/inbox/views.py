@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.inbox import callbacks
 from bot.inbox.callbacks import Topic
-from bot.inbox.filing import VOTING_TYPES, FilingChoice
+from bot.inbox.choices import VOTING_TYPES, FilingChoice
 from bot.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.parsing.rich_text import strip_html
 from bot.ui.callbacks import Callback
