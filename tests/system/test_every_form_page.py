@@ -50,11 +50,11 @@ EXACT_ANSWERS = {
 """For the fields that are checked against the meeting."""
 EDITED_FIELDS = {
     *("text", "meeting_place", "body_name", "project_goal"),
-    *("organisation_offers", "listing_name"),
+    *("organisation_offers", "listing_name", "inbox_text", "comment_text"),
 }
 """Filled in even if not refused, because a prefilled form is reviewed only after a change.
 
-A listing needs a name or an email, so neither field is required.
+A listing needs a name or an email, and a message a text or a file, so neither field is required.
 """
 OPTION = re.compile(r'type="(?:radio|checkbox)" name="(\w+)" value="(\w+)"')
 CHAT_WORDING = re.compile("одним сообщением|нажмите|пришлите", re.IGNORECASE)
@@ -78,6 +78,8 @@ async def complete(page: WebClient) -> bool:
         keys = page.errors or (EDITED_FIELDS & inputs.keys())
         choices = dict(reversed(OPTION.findall(page.html)))
         values = {key: choices.get(key, answer) for key in keys if key in inputs}
+        if "link_customer" in values:  # the first option is already the supplier
+            values["link_customer"] = dict(OPTION.findall(page.html))["link_customer"]
         values |= {key: text for key, text in EXACT_ANSWERS.items() if key in inputs}
         if any(f"{key}-file" in inputs for key in page.errors):
             await (

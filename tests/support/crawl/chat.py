@@ -41,6 +41,8 @@ from tests.support.steps.invitations import extract_invitation_code
 _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
 _WORDS_PER_SEARCH = 3
+_CLOSE_INBOX = "UPDATE inbox_items SET state = 'closed' WHERE state = 'open'"
+"""A text typed just after a message to the organisers would continue it, and not be searched."""
 """Typos are not corrected in a longer text."""
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
@@ -117,7 +119,10 @@ class ChatCrawler:
             words = [word[:-1] for word in readers if word.isalpha() and role not in readers[word]]
             for start in range(0, len(words), _WORDS_PER_SEARCH):
                 text = " ".join(words[start : start + _WORDS_PER_SEARCH])
-                yield self.try_action(role, text, "search")
+                with self._rolled_back():
+                    self._cluster.copy.execute(_CLOSE_INBOX)
+                    visit = self._send(role, text, "search")
+                yield visit
 
     @contextmanager
     def enter(self, state: State) -> Iterator[list[Callback]]:
