@@ -49,6 +49,7 @@ UNCHECKED = {
         "cancel_reason",
         "is_pressed",
         "left_out_ids",
+        "milestone_id",
     },
     "ballot_rolls": set(),
     "votes": set(),
