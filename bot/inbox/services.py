@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 from html import escape
 
 from bot.base.address import EMAIL
@@ -32,7 +32,12 @@ STRANGER_DAILY_ITEMS = 5
 """Also for the emails that only claim to be from a member, which are counted apart."""
 STRANGER_DAILY_HELD_MESSAGES = 50
 MAX_JOINED_MESSAGES = 20
-_CONSENT_BY_WORD = {"да": True, "yes": True, "нет": False, "no": False}
+OFFER_WINDOW = timedelta(minutes=15)
+"""For how long a typed "yes" answers the offer to send a message."""
+_SEND_WORDS = frozenset({"отправить", "отправь", "отправьте", "send"})
+_YES_WORDS = _SEND_WORDS | {"да", "yes"}
+_NO_WORDS = frozenset({"нет", "no"})
+_FILLER_WORDS = frozenset({"пожалуйста", "организаторам", "please", "it"})
 
 
 def inbox(context: Context) -> InboxRepository:
@@ -93,21 +98,25 @@ def _with_content(request: Request, item: InboxItem, content: RichText) -> Inbox
     )
 
 
-def _is_just_before(request: Request, at: datetime, message: FreeMessage) -> bool:
-    """Return whether a message comes within JOIN_WINDOW, with no button or command in between."""
+def _is_just_before(
+    request: Request, at: datetime, message: FreeMessage, window: timedelta = JOIN_WINDOW
+) -> bool:
+    """Return whether a message comes within the window, with no button or command in between."""
     pressed_at = None if message.email else request.last_action_at
     is_interrupted = request.sender.session or (pressed_at and pressed_at > at)
-    return request.now - at <= JOIN_WINDOW and not is_interrupted
+    return request.now - at <= window and not is_interrupted
 
 
-def _find_previous(request: Request, message: FreeMessage) -> InboxItem | None:
+def _find_previous(
+    request: Request, message: FreeMessage, window: timedelta = JOIN_WINDOW
+) -> InboxItem | None:
     """Return the user's unclosed item that came the same way just before a message."""
     item, email = inbox(request).find_latest(request.actor.id), message.email
     if item is None or item.state is ItemState.CLOSED:
         return None
     if bool(item.email_ids) != bool(email) or (email and email.is_unverified != item.is_unverified):
         return None
-    return item if _is_just_before(request, item.changed_at, message) else None
+    return item if _is_just_before(request, item.changed_at, message, window) else None
 
 
 def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
@@ -125,10 +134,17 @@ def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
     return replace(new_item(request, item.person_id, item.subject), state=item.state)
 
 
-def _find_held_files(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return the files or recordings that the user has just been offered to send."""
-    item = _find_previous(request, message)
-    return item if item and item.state is ItemState.HELD and item.files else None
+def _find_offered(request: Request, message: FreeMessage) -> InboxItem | None:
+    """Return the held item that a message takes along, or says to send or not to send.
+
+    A held text may have been only a search, so it goes for the word "send" and for nothing less.
+    """
+    window = JOIN_WINDOW if _read_consent(message) is None else OFFER_WINDOW
+    item = _find_previous(request, message, window)
+    if item is None or item.state is not ItemState.HELD:
+        return None
+    is_told_to_send = _read_consent(message) and _read_words(message) & _SEND_WORDS
+    return item if item.files or is_told_to_send else None
 
 
 def _find_recent_answer(request: Request, message: FreeMessage) -> InboxAnswer | None:
@@ -145,18 +161,26 @@ def _quote_received_answer(request: Request, message: FreeMessage) -> Quote | No
     return Quote(strip_html(sent.html), Subject.of(sent))
 
 
+def _read_words(message: FreeMessage) -> set[str]:
+    return {*fold_words(strip_html(message.content.html))} - _FILLER_WORDS
+
+
 def _read_consent(message: FreeMessage) -> bool | None:
-    """Return True for a plain "yes", False for a plain "no", and otherwise None."""
-    words = " ".join(fold_words(strip_html(message.content.html)))
-    return None if message.content.file else _CONSENT_BY_WORD.get(words)
+    """Return True for a plain "yes" or "send it", False for a plain "no", and otherwise None."""
+    words = _read_words(message)
+    if message.content.file or not words:
+        return None
+    if words <= _YES_WORDS:
+        return True
+    return False if words <= _NO_WORDS else None
 
 
 def is_follow_up(request: Request, message: FreeMessage) -> bool:
-    """Return whether a message continues a conversation, or answers the offer to send a file."""
+    """Return whether a message continues a conversation, or answers the offer to send one."""
     item = _find_previous(request, message)
     if item and item.state is ItemState.OPEN:
         return True
-    if _read_consent(message) is not None and _find_held_files(request, message):
+    if _read_consent(message) is not None and _find_offered(request, message):
         return True
     return _quote_received_answer(request, message) is not None
 
@@ -255,7 +279,7 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
     if earlier and request.actor.is_organiser and earlier.person_id != request.actor.id:
         return _answer_by_reply(request, earlier, message)
     is_offer = earlier is not None and earlier.state is ItemState.HELD
-    held = earlier if is_offer else _find_held_files(request, message)
+    held = earlier if is_offer else _find_offered(request, message)
     if held and (is_offer or not quote):
         quote, consent = None, _read_consent(message)
         if consent is not None:

@@ -11,10 +11,10 @@ label-inbox_text = Text
 question-inbox_files = <b>Files</b>
 label-inbox_files = Files
 inbox-empty-message = Write a text or attach a file.
-inbox-offer = This message has not gone to anybody yet. Send it to the organisers?
+inbox-offer = This message has not gone to anybody yet.
 inbox-offer-content = { $files ->
-        [0] All that you wrote in a row will go:
-       *[other] The attachments ({ $files }) and all that you wrote in a row will go:
+        [0] It holds all that you wrote in a row:
+       *[other] It holds the attachments ({ $files }) and all that you wrote in a row:
     }
     <blockquote>{ $text }</blockquote>
 inbox-not-sent = All right, it is not sent.

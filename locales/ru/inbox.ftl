@@ -11,10 +11,10 @@ label-inbox_text = Текст
 question-inbox_files = <b>Файлы</b>
 label-inbox_files = Файлы
 inbox-empty-message = Напишите текст или приложите файл.
-inbox-offer = Это сообщение пока никому не отправлено. Отправить его организаторам?
+inbox-offer = Это сообщение пока никому не отправлено.
 inbox-offer-content = { $files ->
-        [0] Уйдёт всё, что вы написали подряд:
-       *[other] Уйдут вложения ({ $files }) и всё, что вы написали подряд:
+        [0] В нём всё, что вы написали подряд:
+       *[other] В нём вложения ({ $files }) и всё, что вы написали подряд:
     }
     <blockquote>{ $text }</blockquote>
 inbox-not-sent = Хорошо, не отправляем.

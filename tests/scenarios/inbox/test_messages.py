@@ -336,7 +336,13 @@ async def test_member_writes_on_the_website(cluster: World) -> None:
 
 @pytest.mark.parametrize(
     ("way", "text"),
-    [("typed", "да"), ("to offer", "Да!"), ("to offer", "Срочно"), ("to notice", "См. выше")],
+    [
+        ("typed", "да"),
+        ("typed", "Да, отправьте"),
+        ("to offer", "Да!"),
+        ("to offer", "Срочно"),
+        ("to notice", "См. выше"),
+    ],
 )
 async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, text: str) -> None:
     await announce(cluster)
@@ -344,7 +350,7 @@ async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, t
     cluster.telegram.send_voice(ANNA)
     await cluster.settle()
     ids["to offer"] = cluster.messages(ANNA)[-1]["message_id"]
-    cluster.clock.tick(minutes=10 if way == "to offer" else 1)
+    cluster.clock.tick(minutes=1 if way == "to notice" else 10)
     cluster.telegram.say(ANNA, text, reply_to=ids.get(way))
     await cluster.settle()
     assert cluster.screen(ANNA) == SENT
@@ -353,6 +359,16 @@ async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, t
     assert (text in notice) is (text in {"Срочно", "См. выше"})
     assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
     assert len(texts(cluster, ORGANISER, "Пишет")) == 1
+
+
+async def test_held_text_goes_for_the_word_send_but_not_for_a_yes(cluster: World) -> None:
+    await cluster.says(ANNA, "долги соседа", "когда собрание", "да")
+    assert "Новых сообщений нет" in await open_inbox(cluster)
+    await wait(cluster)
+    assert await cluster.says(ANNA, QUESTION, "Да, отправьте, пожалуйста") == SENT
+    notice = await let_staff_hear(cluster)
+    assert QUESTION in notice
+    assert "отправьте" not in notice
 
 
 async def test_no_to_the_offer_sends_nothing(cluster: World) -> None:
