@@ -53,11 +53,12 @@ def card(
         Text(f"{record_type.cancel_wording}-cancel" if is_relied_on else "record-delete"),
         callbacks.RemoveRecord.of(record),
     )
+    has_call_list = bool(result.buttons)  # it offers "Copy as text", which leaves room for Cancel
     all_buttons = [
         edit if is_editable else None,
         *result.buttons,
         *buttons,
-        as_text_button(request, record),
+        None if has_call_list else as_text_button(request, record),
         history if access.may_see_history(request, record) else None,
         remove.as_destructive()
         if may_remove and (record_type.cancel or not is_relied_on)

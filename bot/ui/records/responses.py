@@ -448,6 +448,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
         None if any(groups.values()) else Text("call-list-empty"),
         buttons=[
             remind_button.as_primary() if may_remind else None,
+            as_text_button(request, record),
             Button(Text("form-back"), record_type.show(record.id)).as_back(),
         ],
         source=callbacks.ShowCallList.of(record),

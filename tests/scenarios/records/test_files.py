@@ -67,9 +67,11 @@ async def test_whoever_may_read_the_record_gets_its_files(cluster: World) -> Non
     assert file_names(cluster, SECOND_ORGANISER) == ["payroll.pdf"]
 
 
-async def test_staff_copy_a_notice_as_text(cluster: World) -> None:
-    await announce(cluster)
-    await open_card(cluster, "Скопировать как текст", person=SECOND_ORGANISER)
+@pytest.mark.parametrize("is_awaited", [False, True])
+async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> None:
+    await (announce(cluster, "С отметкой") if is_awaited else announce(cluster, *ONLY_ANNA))
+    way = ["Кому позвонить"] if is_awaited else []
+    await open_card(cluster, *way, "Скопировать как текст", person=SECOND_ORGANISER)
     assert ANNOUNCEMENT_TEXT in cluster.screen(SECOND_ORGANISER)
     [(alert, _)] = await dispatch_callbacks(cluster, ANNA, [AS_TEXT])
     assert alert
