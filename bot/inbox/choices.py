@@ -45,7 +45,7 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     ]
     if item.subject and (choices := _choices_for(context, item, item.subject, organisations)):
         return choices
-    subjects = [Subject.from_key(item.filed_as)] if item.filed_as else []
+    subjects = [Subject.from_key(key) for key in item.filed_keys]
     subjects += [each.subject for each in responses.list_owed_by(context, item.person_id)]
     for given in responses.list_given_by(context, [each.organisation_id for each in organisations]):
         filing = type_of(context, given.subject).filing

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
+from typing import Any, NamedTuple
 
 from bot.inbox.choices import FilingChoice
 from bot.inbox.models import InboxItem
@@ -33,44 +34,72 @@ def _read_answer(context: Context, record: Record, organisation_id: int) -> dict
     return {"chosen": chosen}
 
 
+class _Undo(NamedTuple):
+    """What a filing did. The request and the copy are `Subject`s, which JSON turns into lists."""
+
+    asked: Sequence[Any]
+    organisation_id: int
+    copy: Sequence[Any] | None
+    """The comment or report that was made of the item."""
+    before: dict[str, Any]
+    after: dict[str, Any]
+
+
 def file(request: Request, item: InboxItem, choice: FilingChoice) -> InboxItem:
-    """File an item in place of its earlier filing, and return it unsaved.
+    """File an item, in place of its earlier answer to the same request, and return it unsaved.
 
     Raises:
         Refusal: If the request does not take this answer.
     """
-    item = take_back(request, item)
+    filing, organisation_id = (
+        _filing_of(request, choice.record),
+        choice.organisation.organisation_id,
+    )
+    asked = Subject.of(filing.find_request(request, choice.record) or choice.record)
+    item = _take_back_where(request, item, lambda undo: Subject(*undo.asked) == asked)
     record = access.load(request, Subject.of(choice.record))  # taking back may have changed it
-    filing, organisation_id = _filing_of(request, record), choice.organisation.organisation_id
-    asked = Subject.of(filing.find_request(request, record) or record)
     before = _read_answer(request, access.load(request, asked), organisation_id)
     reply = Reply(item.html, tuple(item.files.split()), item.written_at)
     copy = filing.file(request, record, choice.organisation, reply, choice.option)
     after = _read_answer(request, access.load(request, asked), organisation_id)
-    undo = [asked, organisation_id, copy, before, after]
-    return replace(item, filed_as=choice.key, filing_undo=json.dumps(undo))
+    undo = _Undo(asked, organisation_id, copy, before, after)
+    return replace(item, filings=json.dumps(json.loads(item.filings) | {choice.key: undo}))
 
 
 def take_back(request: Request, item: InboxItem) -> InboxItem:
-    """Undo an item's filing, if it has one, and return the item unsaved.
+    """Undo all of an item's filings, and return the item unsaved."""
+    return _take_back_where(request, item, lambda _undo: True)
 
-    A comment or report that was made of it is deleted. The organisation's earlier answer returns,
-    unless somebody has answered since or the request takes no more answers.
-    """
-    if not item.filing_undo:
-        return item
-    asked, organisation_id, copy, before, after = json.loads(item.filing_undo)
-    record = _find(request, Subject(*asked))
+
+def delete_copies(request: Request, item: InboxItem) -> None:
+    """Undo the filings that made a comment or report of an item's words and files."""
+    _take_back_where(request, item, lambda undo: undo.copy is not None)
+
+
+def _take_back_where(
+    request: Request, item: InboxItem, is_meant: Callable[[_Undo], bool]
+) -> InboxItem:
+    kept = {}
+    for key, fields in json.loads(item.filings).items():
+        if is_meant(undo := _Undo(*fields)):
+            _undo(request, undo)
+        else:
+            kept[key] = undo
+    return replace(item, filings=json.dumps(kept))
+
+
+def _undo(request: Request, undo: _Undo) -> None:
+    """Delete a filing's copy and restore the earlier answer, unless it is too late for that."""
+    record = _find(request, Subject(*undo.asked))
     is_restorable = (
         record is not None
         and _filing_of(request, record).options(request, record)
-        and before != after == _read_answer(request, record, organisation_id)
+        and undo.before != undo.after == _read_answer(request, record, undo.organisation_id)
     )
-    if copy and (copied := _find(request, Subject(*copy))):
+    if undo.copy and (copied := _find(request, Subject(*undo.copy))):
         editing.delete_record(request, copied)
-    if record and is_restorable and (before.get("at") or not copy):
-        _restore(request, record, organisation_id, before)
-    return replace(item, filed_as="", filing_undo="")
+    if record and is_restorable and (undo.before.get("at") or not undo.copy):
+        _restore(request, record, undo.organisation_id, undo.before)
 
 
 def _find(context: Context, subject: Subject) -> Record | None:

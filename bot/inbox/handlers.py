@@ -90,13 +90,14 @@ def show_inbox(request: Request) -> Screen:
 def show_item(request: Request, inbox_item: InboxItem) -> Screen:
     item, link = inbox_item, views.find_subject_link(request, inbox_item.subject)
     choices = list_choices(request, item)
-    filed = [views.describe_choice(request, each) for each in choices if each.key == item.filed_as]
+    filed = tuple(views.describe_choice(request, c) for c in choices if c.key in item.filed_keys)
+    filed_as = Text.of("lines", lines=filed) if filed else None
     filing_part = views.filing_part(request, item, choices)
     shown = card(
         request,
         item,
         *views.item_blocks(request, item, views.formatted(item.html)),
-        Facts({"inbox-state": views.status(item), "inbox-filed-as": next(iter(filed), None)}),
+        Facts({"inbox-state": views.status(item), "inbox-filed-as": filed_as}),
         views.answer_table(inbox(request).list_answers(item.id)),
         *filing_part.blocks,
         heading=views.item_heading(item),
@@ -111,7 +112,7 @@ def _show_changed(request: Request, item: InboxItem) -> Screen:
 
 @routes.button(callbacks.SetItemClosed, refresh=show_item)
 def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
-    """The sender is not told. Reopening takes an item's filing back."""
+    """The sender is not told. Reopening takes an item's filings back."""
     if enabled:
         services.set_state(request, inbox_item, ItemState.CLOSED)
     else:
@@ -122,7 +123,7 @@ def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
 @routes.button(callbacks.FileItem, refresh=show_item)
 def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceKey) -> Screen:
     offered = {each.key: each for each in list_choices(request, inbox_item)}
-    if choice != inbox_item.filed_as:
+    if choice not in inbox_item.filed_keys:
         if choice not in offered:
             raise Refusal("inbox-cannot-file")
         filed = filing.file(request, inbox_item, offered[choice])

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -50,10 +51,12 @@ class InboxItem:
     email_subject: str = ""
     is_unverified: bool = False
     """The email may be forged, so nothing from it is shown to its supposed sender."""
-    filed_as: str = ""
-    """The `FilingChoice.key` under which it is filed; "" if it is not."""
-    filing_undo: str = ""
-    """JSON with which `filing.take_back` undoes that."""
+    filings: str = "{}"
+    """JSON: for each `FilingChoice.key` under which it is filed, what undoes that filing."""
+
+    @property
+    def filed_keys(self) -> list[str]:
+        return list(json.loads(self.filings))
 
     @property
     def subject(self) -> Subject | None:

@@ -396,8 +396,8 @@ def save_edit(request: Request, item: InboxItem, content: RichText) -> None:
 
 
 def delete(request: Request, item: InboxItem) -> None:
-    """Delete an item with its filing and its answers. Those sent stay with the recipient."""
-    filing.take_back(request, item)
+    """Delete an item with its copies and its answers. Those sent stay with the recipient."""
+    filing.delete_copies(request, item)
     answers = inbox(request).list_answers(item.id)
     inbox(request).delete(item.id)
     for each in answers:

@@ -140,7 +140,7 @@ def answer_table(answers: Sequence[InboxAnswer]) -> Table[InboxAnswer]:
 
 def action_buttons(item: InboxItem) -> list[Button]:
     is_open = item.state is ItemState.OPEN
-    reopen = Text("inbox-unfile" if item.filed_as else "inbox-reopen")
+    reopen = Text("inbox-unfile" if item.filed_keys else "inbox-reopen")
     label = Text("inbox-close") if is_open else reopen
     return [
         Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)),
@@ -171,7 +171,7 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
             Text.of("inbox-file-as-one", name=choices[0].organisation.name, subjects=titles),
             buttons=[
                 Button(each.label, callbacks.FileItem(item.id, each.key)).as_option(
-                    is_chosen=each.key == item.filed_as
+                    is_chosen=each.key in item.filed_keys
                 )
                 for each in choices
             ],
@@ -180,7 +180,7 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
     def to_row(choice: FilingChoice) -> Row:
         name = None if has_one_organisation else choice.organisation.name
         link = callbacks.FileItem(item.id, choice.key)
-        filed = Status(Text("inbox-filed-as"), "good") if choice.key == item.filed_as else None
+        filed = Status(Text("inbox-filed-as"), "good") if choice.key in item.filed_keys else None
         return Row(describe_choice(context, choice), [name, filed], link=link)
 
     table = Table(choices, to_row, caption=Text("inbox-file-as"), chat_page_rows=3)

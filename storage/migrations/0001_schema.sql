@@ -1209,8 +1209,7 @@ CREATE TABLE inbox_items (
     email_ids TEXT NOT NULL DEFAULT '',
     email_subject TEXT NOT NULL DEFAULT '',
     is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
-    filed_as TEXT NOT NULL DEFAULT '',
-    filing_undo TEXT NOT NULL DEFAULT ''
+    filings TEXT NOT NULL DEFAULT '{}'
 );
 CREATE INDEX inbox_items_by_person ON inbox_items (person_id, changed_at);
 CREATE INDEX inbox_items_by_state ON inbox_items (state, id);

@@ -9,7 +9,7 @@ RETURNING id;
 UPDATE inbox_items
 SET state = :state, html = :html, files = :files, message_count = :message_count, written_at = :written_at,
     changed_at = :changed_at, quoted = :quoted, email_ids = :email_ids, email_subject = :email_subject,
-    is_unverified = :is_unverified, filed_as = :filed_as, filing_undo = :filing_undo,
+    is_unverified = :is_unverified, filings = :filings,
     subject_type = :subject_type, subject_id = :subject_id
 WHERE id = :id;
 

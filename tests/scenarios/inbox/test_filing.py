@@ -116,7 +116,7 @@ async def send_voice(world: World) -> None:
     await let_staff_hear(world)
 
 
-async def test_filing_elsewhere_or_undoing_takes_the_answer_back(cluster: World) -> None:
+async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: World) -> None:
     await call_meeting(cluster)
     await send_poll(cluster)
     await send_voice(cluster)
@@ -124,9 +124,10 @@ async def test_filing_elsewhere_or_undoing_takes_the_answer_back(cluster: World)
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     await cluster.presses(ORGANISER, "В парке")
     assert "Ответ: В парке" in cluster.screen(ANNA)
-    await cluster.presses(ORGANISER, "Не смогу")
+    card = await cluster.presses(ORGANISER, "Не смогу")
+    assert "В парке — " in card and "Не смогу — " in card
     assert "Ответ: Не смогу" in cluster.screen(ANNA)
-    assert await cluster.rows(RESPONSES) == [("meeting", 1)]
+    assert sorted(await cluster.rows(RESPONSES)) == [("meeting", 1), ("poll", 1)]
     await cluster.presses(ORGANISER, UNDO)
     assert (await cluster.rows(RESPONSES), await cluster.rows(RSVPS)) == ([], [])
     assert "Ждём вашего ответа" in cluster.screen(ANNA)
@@ -149,6 +150,17 @@ async def test_earlier_own_answer_is_replaced_and_returns_when_that_is_undone(
     assert await cluster.rows(RSVPS) == [("coming",)]
     assert await cluster.rows(RESPONSES) == [("meeting", 0)]
     assert "Действует ваш прежний ответ" in cluster.screen(ANNA)
+
+
+async def test_deleting_an_item_keeps_the_rsvp_that_was_filed(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(ANNA, "Буду")
+    await send_voice(cluster)
+    await cluster.presses(ORGANISER, "Не смогу")
+    filed = await cluster.rows(RSVPS)
+    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    assert await cluster.rows("SELECT 1 FROM inbox_items") == []
+    assert await cluster.rows(RSVPS) == filed != [("coming",)]
 
 
 async def test_undoing_leaves_a_later_answer_of_their_own(cluster: World) -> None:
