@@ -32,7 +32,7 @@ STRANGER_DAILY_ITEMS = 5
 """Also for the emails that only claim to be from a member, which are counted apart."""
 STRANGER_DAILY_HELD_MESSAGES = 50
 MAX_JOINED_MESSAGES = 20
-OFFER_WINDOW = timedelta(minutes=15)
+OFFER_WINDOW = timedelta(hours=1)
 """For how long a typed "yes" answers the offer to send a message."""
 _SEND_WORDS = frozenset({"отправить", "отправь", "отправьте", "send"})
 _YES_WORDS = _SEND_WORDS | {"да", "yes"}
@@ -119,9 +119,17 @@ def _find_previous(
     return item if _is_just_before(request, item.changed_at, message, window) else None
 
 
+def _find_still_offered(request: Request, message: FreeMessage) -> InboxItem | None:
+    """Return held files, or a held text after a "yes": the words may be about sending it."""
+    item = None if message.content.file else _find_previous(request, message, OFFER_WINDOW)
+    if item is None or item.state is not ItemState.HELD:
+        return None
+    return item if item.files or _read_consent(message) else None
+
+
 def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
     """Return the item that a message joins; if that is full, an unsaved sequel."""
-    item = _find_previous(request, message)
+    item = _find_previous(request, message) or _find_still_offered(request, message)
     if item is None:
         return None
     has_room = (
@@ -283,10 +291,16 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
     if held and (is_offer or not quote):
         quote, consent = None, _read_consent(message)
         if consent is not None:
-            return send_held(request, held) if consent else screen(Text("inbox-not-sent"))
+            return send_held(request, held) if consent else _discard(request, held)
         if held.answered_item_id:
             return offer(request, message)
     return _take(request, message, quote, held if held and not held.answered_item_id else None)
+
+
+def _discard(request: Request, held: InboxItem) -> Screen:
+    inbox(request).delete(held.id)
+    request.store.files.delete_unused(held.files.split())
+    return screen(Text("inbox-not-sent"))
 
 
 def _take(

@@ -392,14 +392,16 @@ def as_text_button(request: Request, record: Record) -> Button | None:
 
 
 def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
-    """Show a notice in the cluster's language, without its buttons and files."""
+    """Show a notice in the cluster's language, without its files and with its options as a list."""
     record_type, record = type_of(request, callback.subject), access.load(request, callback.subject)
     if record_type.notice is None or access.is_cancelled(request, record):
         raise Refusal("record-is-cancelled")
     notice = request.render(record_type.notice(request, record), request.app.default_language)
+    options = [f"\n• {each.label}" for each in notice.actions if each.kind == ButtonKind.OPTION]
+    text = html_to_text_with_urls(notice.html) + "".join(options)
     return screen(
         Heading(Text("record-as-text")),
-        Text.of("record-text", text=Linkified(html_to_text_with_urls(notice.html))),
+        Text.of("record-text", text=Linkified(text)),
         buttons=[Button(Text("form-back"), record_type.show(record.id)).as_back()],
         source=callback,
     )

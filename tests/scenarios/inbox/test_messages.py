@@ -378,6 +378,25 @@ async def test_no_to_the_offer_sends_nothing(cluster: World) -> None:
     assert "Новых сообщений нет" in await open_inbox(cluster)
 
 
+async def test_refused_voice_does_not_go_with_the_next(cluster: World) -> None:
+    for answer in ("нет", "да"):
+        cluster.telegram.send_voice(ANNA)
+        await cluster.settle()
+        await cluster.says(ANNA, answer)
+    await let_staff_hear(cluster)
+    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
+
+
+async def test_other_words_minutes_after_a_voice_are_offered_with_it(cluster: World) -> None:
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    cluster.clock.tick(minutes=20)
+    assert "вложения (1)" in await cluster.says(ANNA, "Да, конечно")
+    await cluster.presses(ANNA, SEND)
+    await let_staff_hear(cluster)
+    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
+
+
 async def test_earlier_searches_never_go_unseen(cluster: World) -> None:
     await announce(cluster)
     notice_id = cluster.messages(ANNA)[-1]["message_id"]

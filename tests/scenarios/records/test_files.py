@@ -18,6 +18,7 @@ from tests.support.steps.announcements import (
     set_up_audience,
 )
 from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.polls import send_poll
 from tests.support.steps.records import (
     ONLY_ANNA,
     announce,
@@ -75,6 +76,11 @@ async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> 
     assert ANNOUNCEMENT_TEXT in cluster.screen(SECOND_ORGANISER)
     [(alert, _)] = await dispatch_callbacks(cluster, ANNA, [AS_TEXT])
     assert alert
+
+
+async def test_copied_poll_lists_its_options(cluster: World) -> None:
+    await send_poll(cluster)
+    assert "• В парке" in await cluster.presses(ORGANISER, "Кому позвонить", "Скопировать")
 
 
 async def test_nobody_else_gets_them(cluster: World) -> None:
