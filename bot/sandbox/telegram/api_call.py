@@ -23,19 +23,31 @@ class ApiCall(Params):
         self.telegram = telegram
 
     def get_readable_chat(self) -> Chat:
-        """Return the chat `chat_id`; fails if it is unknown or its user never started the bot."""
+        """Return the chat `chat_id`; fails if it is unknown or the bot has no access to it."""
         chat = self._get_chat()
         person = self.telegram.data.people.get(chat.id)
         if person is not None and not person.started:
             raise bad_request("Chat not found")
+        if chat.bot_status == "kicked":
+            raise BotApiError(403, f"Forbidden: bot was kicked from the {chat.kind} chat")
+        if chat.bot_status == "left":
+            raise BotApiError(403, f"Forbidden: bot is not a member of the {chat.kind} chat")
         return chat
+
+    def get_active_chat(self) -> Chat:
+        """Return the readable chat `chat_id`; for an upgraded group, fail with its new id."""
+        migrated_to = self._get_chat().migrated_to
+        if migrated_to is not None:
+            description = "Bad Request: group chat was upgraded to a supergroup chat"
+            raise BotApiError(400, description, migrated_to=migrated_to)
+        return self.get_readable_chat()
 
     def get_writable_chat(self) -> Chat:
         """Return the chat `chat_id`; raises BotApiError if the bot may not write there."""
         chat = self._get_chat()
         person = self.telegram.data.people.get(chat.id)
         if person is None:
-            return _require_post_rights(chat)
+            return _require_post_rights(self.get_active_chat())
         if person.deactivated:
             raise BotApiError(403, "Forbidden: user is deactivated")
         if person.blocked:
@@ -50,14 +62,20 @@ class ApiCall(Params):
         chat = self.telegram.data.chats.get(self.integer("chat_id"))
         if chat is None:
             raise bad_request("Chat not found")
-        if chat.migrated_to is not None:
-            description = "Bad Request: group chat was upgraded to a supergroup chat"
-            raise BotApiError(400, description, migrated_to=chat.migrated_to)
         return chat
 
-    def get_message(self, *, error_message: str) -> Message:
-        """Return the message `message_id` of `chat_id`, or fail with `error_message`."""
-        chat = self.get_readable_chat()
+    def get_thread_id(self, chat: Chat, reply_to: int | None) -> int | None:
+        """Return the thread of a new message; fails if its topic is unknown or closed."""
+        topic_id = self.integer("message_thread_id")
+        if topic_id and topic_id not in chat.topic_ids:
+            raise bad_request("Message thread not found")
+        thread_id = topic_id or self.telegram.reply_thread_id(chat, reply_to)
+        if thread_id in chat.closed_topic_ids and chat.bot_status != "administrator":
+            raise bad_request("TOPIC_CLOSED")
+        return thread_id
+
+    def get_message(self, chat: Chat, *, error_message: str) -> Message:
+        """Return the chat's message `message_id`, or fail with `error_message`."""
         if not self.has("message_id"):
             raise bad_request("Message identifier is not specified")
         message = self.telegram.find_message(chat.id, self.integer("message_id"))
@@ -103,11 +121,8 @@ class ApiCall(Params):
 
 
 def _require_post_rights(chat: Chat) -> Chat:
-    kind = "channel" if chat.kind == "channel" else "group"
-    if chat.bot_status == "kicked":
-        raise BotApiError(403, f"Forbidden: bot was kicked from the {kind} chat")
-    if chat.bot_status == "left":
-        raise BotApiError(403, f"Forbidden: bot is not a member of the {kind} chat")
-    if kind == "channel" and chat.bot_status != "administrator":
+    if chat.kind == "channel" and chat.bot_status != "administrator":
         raise bad_request("need administrator rights in the channel chat")
+    if chat.bot_status == "restricted":
+        raise bad_request("not enough rights to send text messages to the chat")
     return chat

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from bot.sandbox.telegram.api_call import ApiCall
+from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.models import Json, Message, bad_request
 from bot.sandbox.telegram.params import parse_int
 from bot.sandbox.telegram.reply_markup import parse_markup
@@ -44,9 +45,12 @@ def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN40
     """Replace the buttons and, if `part` is "text" or "caption", that part too."""
     telegram = call.telegram
     changes["inline_keyboard"] = parse_markup(call)
-    message = call.get_message(error_message="Message to edit not found")
-    if message.sender_id != telegram.bot_id:
+    chat = call.get_readable_chat()
+    message = call.get_message(chat, error_message="Message to edit not found")
+    if message.sender_id != telegram.bot_id or chat.migrated_to is not None:
         raise bad_request("Message can't be edited")
+    if chat.kind != "private":
+        telegram.rate_limits.consume(chat.id, telegram.now())
     if part and part != ("text" if message.kind == "text" else "caption"):
         raise bad_request(f"There is no {part} in the message to edit")
     if all(getattr(message, name) == value for name, value in changes.items()):
@@ -60,13 +64,14 @@ def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN40
 
 
 def delete_message(call: ApiCall) -> bool:
-    _delete(call.telegram, call.get_message(error_message="Message to delete not found"))
+    chat = call.get_active_chat()
+    _delete(call.telegram, call.get_message(chat, error_message="Message to delete not found"))
     return True
 
 
 def delete_messages(call: ApiCall) -> bool:
     """Delete up to 100 messages, skipping those that do not exist."""
-    chat = call.get_readable_chat()
+    chat = call.get_active_chat()
     message_ids = call.json_value(
         "message_ids", error_message="Can't parse message identifiers JSON object"
     )
@@ -92,8 +97,14 @@ def _delete(telegram: TelegramState, message: Message) -> None:
 
 
 def answer_callback_query(call: ApiCall) -> bool:
-    """Record the answer to a button press: once, within 60 s, at most 200 characters."""
-    telegram, text = call.telegram, call.text("text")
+    """Record the answer to a button press: once, within 60 s, at most 200 characters.
+
+    Its `url` may only start this bot's private chat with a payload.
+    """
+    telegram, text, url = call.telegram, call.text("text"), call.text("url")
+    kind, payload = parse_start_link(url, telegram.bot_username) or ("", "")
+    if url and not (kind == "start" and payload):
+        raise bad_request("URL_INVALID")
     if utf16_length(text) > MAX_CALLBACK_ANSWER_CHARS:
         raise bad_request("MESSAGE_TOO_LONG")
     query = telegram.data.presses.get(call.text("callback_query_id"))
@@ -101,6 +112,8 @@ def answer_callback_query(call: ApiCall) -> bool:
     if query is None or is_late or query.answer is not None:
         raise bad_request(QUERY_EXPIRED)
     query.answer = {"text": text, "show_alert": call.flag("show_alert")}
+    if url:
+        query.answer["url"] = url
     if text:
         alert = {"query_id": query.id, **query.answer, "date": telegram.timestamp()}
         alerts = telegram.get_person(query.person_id).alerts

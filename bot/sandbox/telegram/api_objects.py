@@ -5,7 +5,10 @@ from __future__ import annotations
 import struct
 from contextlib import suppress
 
+from telegram import ChatAdministratorRights, ChatPermissions
+
 from bot.sandbox.telegram.models import (
+    ANONYMOUS_ADMIN_ID,
     CallbackQuery,
     Chat,
     Json,
@@ -41,11 +44,30 @@ def user_json(person: Person) -> Json:
 def chat_json(chat: Chat, person: Person | None) -> Json:
     """Return a Bot API Chat. `person` is the user of a private chat, otherwise None."""
     if person is None:
-        return {"id": chat.id, "type": chat.kind, "title": chat.title}
+        forum = {"is_forum": True} if chat.is_forum else {}
+        return {"id": chat.id, "type": chat.kind, "title": chat.title, **forum}
     result = user_json(person)
     for key in ("is_bot", "language_code"):
         del result[key]
     return {**result, "type": "private"}
+
+
+def member_json(user: Json, status: str) -> Json:
+    """Return a Bot API ChatMember. An administrator has every right, a restricted member none."""
+    member = {"user": user, "status": status}
+    match status:
+        case "creator":
+            return member | {"is_anonymous": False}
+        case "administrator":
+            rights = ChatAdministratorRights.all_rights().to_dict()
+            rights["can_send_welcome_messages"] = True  # newer than python-telegram-bot 22.8
+            return member | rights | {"can_be_edited": False, "is_anonymous": False}
+        case "restricted":
+            permissions = ChatPermissions.no_permissions().to_dict()
+            return member | permissions | {"is_member": True, "until_date": 0}
+        case "kicked":
+            return member | {"until_date": 0}
+    return member
 
 
 def message_json(message: Message, *, chat: Json, sender: Json) -> Json:
@@ -58,6 +80,14 @@ def message_json(message: Message, *, chat: Json, sender: Json) -> Json:
         "date": message.date,
         **message.content,
     }
+    if chat["type"] == "channel":
+        del result["from"]
+    if chat["type"] == "channel" or message.sender_id == ANONYMOUS_ADMIN_ID:
+        result["sender_chat"] = chat
+    if message.thread_id:
+        result["message_thread_id"] = message.thread_id
+        if chat.get("is_forum"):
+            result["is_topic_message"] = True
     if message.edited:
         result["edit_date"] = message.edited
     if message.text:

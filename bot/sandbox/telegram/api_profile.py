@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 
 from bot.sandbox.telegram.api_call import ApiCall
+from bot.sandbox.telegram.api_objects import member_json
 from bot.sandbox.telegram.models import BotApiError, Json, bad_request
 from bot.sandbox.telegram.params import require_str
 from bot.sandbox.telegram.text import sanitise_and_trim
@@ -86,12 +87,17 @@ def get_chat(call: ApiCall) -> Json:
 
 
 def get_chat_member(call: ApiCall) -> Json:
-    telegram, chat = call.telegram, call.get_readable_chat()
+    telegram, chat = call.telegram, call.get_active_chat()
     user_id = call.integer("user_id")
     if user_id != telegram.bot_id and user_id not in telegram.data.people:
         raise bad_request("PARTICIPANT_ID_INVALID")
-    is_member = user_id in {*chat.member_ids, telegram.bot_id}
-    return {"user": telegram.user_object(user_id), "status": "member" if is_member else "left"}
+    if user_id == telegram.bot_id:
+        status = chat.bot_status
+    elif user_id in chat.admin_ids:
+        status = "creator" if user_id == chat.admin_ids[0] else "administrator"
+    else:
+        status = "member" if user_id in chat.member_ids else "left"
+    return member_json(telegram.user_object(user_id), status)
 
 
 def _parse_command(entry: object) -> Json:

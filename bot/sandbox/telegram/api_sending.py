@@ -92,10 +92,11 @@ def _post(call: ApiCall, chat: Chat, fields: Json, markup: list[list[Json]] | No
     """Add a message to the chat, record it as accepted and return its Bot API object."""
     telegram = call.telegram
     reply_to = _parse_reply_to(call, chat)
+    thread_id = call.get_thread_id(chat, reply_to)
     message = telegram.new_message(chat, telegram.bot_id)
     for name, value in fields.items():
         setattr(message, name, value)
-    message.reply_to = reply_to
+    message.reply_to, message.thread_id = reply_to, thread_id
     message.inline_keyboard = markup
     telegram.add_message(chat, message)
     telegram.accepted_messages.append(

@@ -100,6 +100,7 @@ class RateLimits:
     """Telegram's sending limits, disabled by default.
 
     30 messages a second overall, 3 in 3 seconds per private chat, 20 a minute per group.
+    In a group, edits count as messages.
     """
 
     def __init__(self) -> None:

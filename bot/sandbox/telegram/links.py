@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from ipaddress import AddressValueError, IPv6Address
+from urllib.parse import parse_qsl
 
 from bot.sandbox.telegram.text import ascii_lower
 
@@ -21,6 +22,22 @@ _HOST = re.compile(_PART.format(""), re.ASCII)
 _USER = re.compile(_PART.format(":"), re.ASCII)
 _APP_HOST = re.compile(r"[a-z0-9_-]+")
 _CONTROLS = re.compile(r"[\x00-\x20]")
+_START_PAYLOAD = re.compile(r"[A-Za-z0-9_-]{0,64}")
+
+
+def parse_start_link(link: str, username: str) -> tuple[str, str] | None:
+    """Return ("start", "startgroup" or "startchannel", the payload) of a t.me link to this bot.
+
+    A link without parameters is ("start", ""). Returns None for any other link, and for a payload
+    that Telegram does not pass on.
+    """
+    match = re.fullmatch(rf"(?:https?://)?t\.me/{username}/?(?:\?(.*))?", link, re.IGNORECASE)
+    if match is None:
+        return None
+    parameters = dict(parse_qsl(match[1] or "", keep_blank_values=True))
+    kind = next((name for name in ("startgroup", "startchannel") if name in parameters), "start")
+    payload = parameters.get(kind, "")
+    return (kind, payload) if _START_PAYLOAD.fullmatch(payload) else None
 
 
 def parse_user_link(link: str) -> int | None:

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from telegram import ChatAdministratorRights
+from typing import Literal
 
-from bot.sandbox.telegram.models import Chat, Json, Person
+from bot.sandbox.telegram.api_objects import member_json
+from bot.sandbox.telegram.models import ANONYMOUS_ADMIN_ID, Chat, Json, Message, Person
 from bot.sandbox.telegram.state import TelegramState
 from bot.sandbox.telegram.text import sanitise_and_trim
 
 FIRST_PERSON_ID = 500_000_001
 FIRST_GROUP_ID = 4_000_001
+SUPERGROUP_ID_OFFSET = 10**12
+TOPIC_ICON_COLOUR = 0x6FB9F0
 
 
 class Membership(TelegramState):
-    """Manages accounts and chats. The bot gets updates only about its own membership."""
+    """Manages accounts and chats, and tells the bot what Telegram would."""
 
     def add_person(
         self,
@@ -38,42 +41,114 @@ class Membership(TelegramState):
         self.notify_change("people", person_id=user_id)
         return person
 
-    def add_group(self, title: str, members: list[int]) -> Chat:
-        """Create a group of these user ids; the first of them adds the bot to it."""
-        if not members:
-            raise ValueError("a group needs at least one member")
-        chat = self._add_chat("group", title, [self.get_person(member).id for member in members])
-        self._queue_status_update(chat, members[0], "left", "member")
+    def add_group(
+        self,
+        title: str,
+        members: list[int],
+        *,
+        kind: Literal["group", "supergroup", "forum"] = "group",
+        with_bot: bool = True,
+    ) -> Chat:
+        """Create a group of these user ids. The first owns it and, if `with_bot`, adds the bot."""
+        chat = self._add_chat("group" if kind == "group" else "supergroup", title, members)
+        chat.is_forum = kind == "forum"
+        if with_bot:
+            self.set_bot_status(members[0], chat.id, "member")
         return chat
 
-    def add_channel(self, title: str, owner_id: int) -> Chat:
+    def add_channel(self, title: str, owner_id: int, *subscribers: int) -> Chat:
         """Create a channel without the bot in it."""
-        return self._add_chat("channel", title, [owner_id], bot_status="left")
+        return self._add_chat("channel", title, [owner_id, *subscribers])
 
-    def upgrade_to_supergroup(self, chat_id: int) -> Chat:
-        """Migrate a group to a supergroup with a new id and no messages; return the latter."""
-        old = self.data.chats[chat_id]
-        new = self._add_chat("supergroup", old.title, old.member_ids, bot_status=old.bot_status)
-        old.migrated_to = new.id
-        return new
-
-    def _add_chat(
-        self, kind: str, title: str, member_ids: list[int], *, bot_status: str = "member"
-    ) -> Chat:
-        chat_id = -self.next_id("group", start=FIRST_GROUP_ID)
-        chat = Chat(chat_id, kind, title, member_ids, bot_status=bot_status)
+    def _add_chat(self, kind: str, title: str, members: list[int]) -> Chat:
+        if not members:
+            raise ValueError("a group needs at least one member")
+        member_ids = [self.get_person(member).id for member in members]
+        number = self.next_id("group", start=FIRST_GROUP_ID)
+        chat_id = -number if kind == "group" else -number - SUPERGROUP_ID_OFFSET
+        chat = Chat(chat_id, kind, title, member_ids, member_ids[:1], bot_status="left")
         self.data.chats[chat_id] = chat
         self.notify_change("people", chat_id=chat_id)
         return chat
 
+    def upgrade_to_supergroup(self, chat_id: int, *, by: int | None = None) -> Chat:
+        """Migrate a group to a supergroup with a new id and no messages; return the latter.
+
+        With `by`, the administrator who does it, the bot gets its status in the new chat and
+        then a service message in each chat. Without, it has missed these updates.
+        """
+        old = self.data.chats[chat_id]
+        new = self._add_chat("supergroup", old.title, old.member_ids)
+        new.admin_ids, new.bot_status = list(old.admin_ids), old.bot_status
+        old.migrated_to = new.id
+        if by is not None and old.has_bot:
+            self._queue_status_update(new, by, "left", new.bot_status)
+            self._send_service_message(old, by, {"migrate_to_chat_id": new.id})
+            self._send_service_message(new, ANONYMOUS_ADMIN_ID, {"migrate_from_chat_id": old.id})
+        return new
+
+    def join(self, person_id: int, chat_id: int, *, as_admin: bool = False) -> None:
+        """Make the person a member of a group or channel, if they are not one yet."""
+        chat, user = self.data.chats[chat_id], self.user_object(person_id)
+        if as_admin and person_id not in chat.admin_ids:
+            chat.admin_ids.append(person_id)
+        if person_id not in chat.member_ids:
+            chat.member_ids.append(person_id)
+            self._send_service_message(chat, person_id, {"new_chat_members": [user]})
+        self.notify_change("people", chat_id=chat_id)
+
     def set_bot_status(self, person_id: int, chat_id: int, status: str) -> None:
         """Set the bot's status in a chat as `person_id` and queue a my_chat_member update.
 
-        `status` is "administrator", "member", "left" or "kicked".
+        `status` is "administrator", "member", "restricted" (may not write), "left" or "kicked".
+        When the bot enters a group, the service message about that follows.
         """
         chat = self.data.chats[chat_id]
+        was_member = chat.has_bot
         old, chat.bot_status = chat.bot_status, status
         self._queue_status_update(chat, person_id, old, status)
+        if not was_member:
+            content = {"new_chat_members": [self.user_object(self.bot_id)]}
+            self._send_service_message(chat, person_id, content)
+
+    def add_topic(self, chat_id: int, name: str) -> int:
+        """Have a forum's owner create a topic; return its `message_thread_id`."""
+        chat = self.data.chats[chat_id]
+        if not chat.is_forum:
+            raise ValueError(f"{chat_id} is not a forum")
+        message = self.new_message(chat, chat.admin_ids[0])
+        message.content = {"forum_topic_created": {"name": name, "icon_color": TOPIC_ICON_COLOUR}}
+        message.thread_id = message.message_id
+        chat.topic_ids.append(message.message_id)
+        self._queue_service_message(chat, message)
+        return message.message_id
+
+    def close_topic(self, chat_id: int, thread_id: int | None) -> None:
+        """Let only administrators write in a topic; None is the General topic."""
+        self.data.chats[chat_id].closed_topic_ids.append(thread_id)
+
+    def reopen_topic(self, chat_id: int, thread_id: int | None) -> None:
+        self.data.chats[chat_id].closed_topic_ids.remove(thread_id)
+
+    def delete_topic(self, chat_id: int, thread_id: int) -> None:
+        """Delete a topic with its messages. Telegram does not tell the bot."""
+        chat = self.data.chats[chat_id]
+        chat.topic_ids.remove(thread_id)
+        for message_id in chat.message_ids:
+            message = self.data.messages[message_id]
+            message.deleted |= message.thread_id == thread_id
+        self.notify_change("delete", chat_id=chat_id)
+
+    def _send_service_message(self, chat: Chat, sender_id: int, content: Json) -> None:
+        message = self.new_message(chat, sender_id)
+        message.content = content
+        self._queue_service_message(chat, message)
+
+    def _queue_service_message(self, chat: Chat, message: Message) -> None:
+        """Tell a group's bot, whatever its privacy mode."""
+        self.data.messages[message.message_id] = message
+        if chat.has_bot and chat.kind != "channel":
+            self.queue_update("message", self.message_object(message), sender_id=message.sender_id)
 
     def block(self, person_id: int) -> None:
         """Have the user block the bot."""
@@ -104,16 +179,7 @@ class Membership(TelegramState):
             "chat": self.chat_object(chat),
             "from": self.user_object(person_id),
             "date": self.timestamp(),
-            "old_chat_member": self._bot_member_json(old_status),
-            "new_chat_member": self._bot_member_json(new_status),
+            "old_chat_member": member_json(self.user_object(self.bot_id), old_status),
+            "new_chat_member": member_json(self.user_object(self.bot_id), new_status),
         }
         self.queue_update("my_chat_member", body, sender_id=person_id)
-
-    def _bot_member_json(self, status: str) -> Json:
-        member = {"user": self.user_object(self.bot_id), "status": status}
-        if status == "kicked":
-            return member | {"until_date": 0}
-        if status == "administrator":
-            rights = ChatAdministratorRights.all_rights().to_dict()
-            return member | rights | {"can_be_edited": False}
-        return member

@@ -13,6 +13,7 @@ from typing import Any
 
 Json = dict[str, Any]
 Now = Callable[[], datetime]
+ANONYMOUS_ADMIN_ID = 1_087_968_824
 
 
 @dataclass
@@ -40,14 +41,26 @@ class Chat:
 
     id: int
     kind: str
+    """One of private, group, supergroup and channel."""
     title: str = ""
     member_ids: list[int] = field(default_factory=list)
+    admin_ids: list[int] = field(default_factory=list)
+    """The people who administer it, its owner first."""
     message_ids: list[int] = field(default_factory=list)
+    """What people see in it; service messages are left out."""
     read: dict[int, int] = field(default_factory=dict)
     """Id of the last message read, by user id."""
     bot_status: str = "member"
     migrated_to: int | None = None
     """Id of the supergroup that replaced this group."""
+    is_forum: bool = False
+    topic_ids: list[int] = field(default_factory=list)
+    closed_topic_ids: list[int | None] = field(default_factory=list)
+    """None stands for the General topic, which has no id in the Bot API."""
+
+    @property
+    def has_bot(self) -> bool:
+        return self.bot_status not in {"left", "kicked"}
 
 
 @dataclass
@@ -64,6 +77,8 @@ class Message:
     """Additional Bot API fields, such as `photo` or `contact`."""
     inline_keyboard: list[list[Json]] | None = None
     reply_to: int | None = None
+    thread_id: int | None = None
+    """Its forum topic, or in another supergroup the message that began its chain of replies."""
     edited: int = 0
     """Time of the last text edit; 0 if never edited."""
     deleted: bool = False
@@ -94,7 +109,7 @@ class CallbackQuery:
     data: str
     date: int
     answer: Json | None = None
-    """The bot's `text` and `show_alert`; None until it answers."""
+    """The bot's `text`, `show_alert` and, if it gave one, `url`; None until it answers."""
 
 
 @dataclass

@@ -9,6 +9,7 @@ from pathlib import PurePosixPath
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.faults import RateLimits
 from bot.sandbox.telegram.models import (
+    ANONYMOUS_ADMIN_ID,
     AcceptedMessage,
     BotApiError,
     Change,
@@ -25,7 +26,6 @@ from bot.sandbox.telegram.models import (
 
 CALLBACK_UPDATE_TTL_SECONDS = 150
 UPDATE_TTL_SECONDS = 24 * 60 * 60
-ANONYMOUS_ADMIN_ID = 1_087_968_824
 OPT_IN_UPDATE_KINDS = frozenset({"chat_member", "message_reaction", "message_reaction_count"})
 _FILE_ID_PREFIXES_AND_FOLDERS = {
     "photo": ("AgAC", "photos"),
@@ -118,19 +118,27 @@ class TelegramState:
         return api_objects.chat_json(chat, self.data.people.get(chat.id))
 
     def message_object(self, message: Message) -> Json:
-        """Return the Bot API Message, with `reply_to_message` nested one level deep."""
-        replied = self.data.messages.get(message.reply_to or 0)
+        """Return the Bot API Message, with `reply_to_message` nested one level deep.
+
+        A message in a topic that replies to nothing is a reply to the topic's creation.
+        """
+        replied = self.data.messages.get(message.reply_to or message.thread_id or 0)
         result = self._message_without_reply(message)
-        if replied is not None and not replied.deleted:
+        if replied is not None and replied is not message and not replied.deleted:
             result["reply_to_message"] = self._message_without_reply(replied)
         return result
 
     def _message_without_reply(self, message: Message) -> Json:
         chat = self.chat_object(self.data.chats[message.chat_id])
-        result = api_objects.message_json(
-            message, chat=chat, sender=self.user_object(message.sender_id)
-        )
-        return result | {"sender_chat": chat} if message.sender_id == ANONYMOUS_ADMIN_ID else result
+        sender = self.user_object(message.sender_id)
+        return api_objects.message_json(message, chat=chat, sender=sender)
+
+    def reply_thread_id(self, chat: Chat, reply_to: int | None) -> int | None:
+        """Return the `thread_id` that a reply inherits; only supergroups have threads."""
+        replied = self.data.messages.get(reply_to or 0)
+        if replied is None or chat.kind != "supergroup":
+            return None
+        return replied.thread_id if chat.is_forum else replied.thread_id or replied.message_id
 
     def new_message(self, chat: Chat, sender_id: int) -> Message:
         """Create an empty message with the next id; `add_message` puts it in the chat."""

@@ -7,9 +7,16 @@ from functools import partial
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.api_objects import attachment_fields
 from bot.sandbox.telegram.entities import detect_entities
+from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.membership import Membership
-from bot.sandbox.telegram.models import CallbackQuery, Chat, Json, Message, Upload
-from bot.sandbox.telegram.state import ANONYMOUS_ADMIN_ID
+from bot.sandbox.telegram.models import (
+    ANONYMOUS_ADMIN_ID,
+    CallbackQuery,
+    Chat,
+    Json,
+    Message,
+    Upload,
+)
 from bot.sandbox.telegram.text import sanitise_and_trim, split_text
 
 MAX_STORED_CALLBACK_QUERIES = 1000
@@ -25,6 +32,36 @@ class UserActions(Membership):
         """Send /start with an optional deep-link payload."""
         return self.say(person_id, f"/start {payload}".strip())
 
+    def open_link(
+        self, person_id: int, url: str, *, chat_id: int | None = None, anonymously: bool = False
+    ) -> Message | None:
+        """Follow a t.me link to the bot and confirm; return the /start that it sends, if any.
+
+        `?start=` starts the private chat. `?startgroup=` adds the bot to the group `chat_id`,
+        unless it is there, and sends the command outside any topic. `?startchannel` makes the bot
+        an administrator of the channel `chat_id` and sends nothing.
+
+        Raises:
+            ValueError: If Telegram would not follow the link, or not offer this chat for it.
+        """
+        link = parse_start_link(url, self.bot_username)
+        if link is None:
+            raise ValueError(f"{url} does not start the bot")
+        kind, payload = link
+        if kind == "start":
+            return self.start(person_id, payload)
+        chat = self.get_chat(person_id, chat_id)
+        if kind == "startchannel" and chat.kind == "channel" and person_id in chat.admin_ids:
+            self.set_bot_status(person_id, chat.id, "administrator")
+            return None
+        if kind == "startchannel" or chat.kind not in {"group", "supergroup"}:
+            raise ValueError(f"{person_id} cannot choose the chat {chat.id} for {url}")
+        sender_id = ANONYMOUS_ADMIN_ID if anonymously else person_id
+        if not chat.has_bot:
+            self.set_bot_status(sender_id, chat.id, "member")
+        command = f"/start@{self.bot_username} {payload}"
+        return self._send_message(person_id, command, chat_id=chat.id, sender_id=sender_id)
+
     def say(
         self,
         person_id: int,
@@ -32,17 +69,20 @@ class UserActions(Membership):
         *,
         chat_id: int | None = None,
         reply_to: int | None = None,
+        thread_id: int | None = None,
     ) -> Message:
         """Send a text as the user, split at 4096 characters; return the last part.
 
+        `thread_id` is a topic of a forum. In a channel the text is posted in its name.
+
         Raises:
-            ValueError: If the text is empty or the account is deleted.
+            ValueError: If the text is empty, the account is deleted or it may not write there.
         """
         parts = split_text(sanitise_and_trim(text))
         if not parts:
             raise ValueError("an empty text cannot be sent")
         send = partial(self._send_message, person_id, chat_id=chat_id, reply_to=reply_to)
-        return [send(part) for part in parts][-1]
+        return [send(part, thread_id=thread_id) for part in parts][-1]
 
     def forward(self, person_id: int, text: str, *, author: int | str) -> Message:
         """Forward a text to the bot. `author` is a user id, or the name of a hidden user."""
@@ -54,9 +94,13 @@ class UserActions(Membership):
         content = {"forward_origin": origin | {"date": self.timestamp()}}
         return self._send_message(person_id, text, content=content)
 
-    def say_anonymously(self, person_id: int, text: str, *, chat_id: int) -> Message:
+    def say_anonymously(
+        self, person_id: int, text: str, *, chat_id: int, thread_id: int | None = None
+    ) -> Message:
         """Write to a group as its anonymous administrator, hiding the sender from the bot."""
-        return self._send_message(person_id, text, chat_id=chat_id, sender_id=ANONYMOUS_ADMIN_ID)
+        return self._send_message(
+            person_id, text, chat_id=chat_id, sender_id=ANONYMOUS_ADMIN_ID, thread_id=thread_id
+        )
 
     def press(
         self, person_id: int, message_id: int | None, data: str, *, chat_id: int | None = None
@@ -198,11 +242,19 @@ class UserActions(Membership):
         kind: str = "text",
         content: Json | None = None,
         reply_to: int | None = None,
+        thread_id: int | None = None,
     ) -> Message:
         chat = self.open_chat(person_id, chat_id)
+        if thread_id is not None and thread_id not in chat.topic_ids:
+            raise ValueError(f"{chat.id} has no topic {thread_id}")
+        thread_id = thread_id or self.reply_thread_id(chat, reply_to)
+        is_closed = chat.kind == "channel" or thread_id in chat.closed_topic_ids
+        if is_closed and person_id not in chat.admin_ids:
+            raise ValueError("only administrators can write here")
         message = self.new_message(chat, sender_id or person_id)
         message.text, message.kind, message.content = sanitise_and_trim(text), kind, content or {}
         message.entities, message.reply_to = detect_entities(message.text), reply_to
+        message.thread_id = thread_id
         return self.deliver(chat, message)
 
     def deliver(self, chat: Chat, message: Message) -> Message:
@@ -213,8 +265,11 @@ class UserActions(Membership):
         return message
 
     def notify_bot(self, chat: Chat, message: Message, *, kind: str) -> None:
-        """Queue the message as an update unless privacy mode hides it from the bot."""
-        if chat.kind == "private" or self._is_addressed_to_bot(message):
+        """Queue the message as an update unless privacy mode hides it. Admins get all."""
+        if chat.kind == "channel":
+            kind = kind.replace("message", "channel_post")
+        reads_all = chat.kind == "private" or chat.bot_status == "administrator"
+        if reads_all or (chat.has_bot and self._is_addressed_to_bot(message)):
             self.queue_update(kind, self.message_object(message), sender_id=message.sender_id)
 
     def _is_addressed_to_bot(self, message: Message) -> bool:

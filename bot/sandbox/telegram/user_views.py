@@ -29,7 +29,7 @@ class UserViews(TelegramState):
         )
 
     def callback_answer(self, query_id: str) -> Json | None:
-        """Return the bot's `text` and `show_alert` for a button press; None if unanswered."""
+        """Return the bot's `text`, `show_alert` and any `url` for a press; None if unanswered."""
         return self.data.presses[query_id].answer
 
     def alerts(self, person_id: int) -> list[Json]:
@@ -80,6 +80,7 @@ class UserViews(TelegramState):
             "text": message.text,
             "entities": message.entities,
             "reply_to": message.reply_to,
+            "thread_id": message.thread_id,
             "buttons": [[_button_json(b) for b in row] for row in message.inline_keyboard or []],
             **message.content,
         }

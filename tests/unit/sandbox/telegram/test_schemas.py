@@ -163,7 +163,7 @@ def test_callback_and_edit_updates_parse(telegram: FakeTelegram, anna: Person) -
 
 def test_group_updates_parse(telegram: FakeTelegram, anna: Person) -> None:
     group = telegram.add_group("Кластер", [anna.id])
-    assert last_update(telegram).my_chat_member.chat.title == "Кластер"
+    assert last_update(telegram).message.chat.title == "Кластер"
     first = telegram.say(anna.id, "/menu", chat_id=group.id)
     telegram.say(anna.id, "/menu", chat_id=group.id, reply_to=first.message_id)
     assert last_update(telegram).message.reply_to_message.text == "/menu"

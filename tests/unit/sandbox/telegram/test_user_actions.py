@@ -202,6 +202,7 @@ def test_bot_receives_only_group_messages_addressed_to_it(
     telegram: FakeTelegram, anna: Person, text: str, is_delivered: bool
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id])
+    telegram.data.updates.clear()
     telegram.say(anna.id, text, chat_id=group.id)
     received = [u["message"]["text"] for u in get_updates(telegram) if "message" in u]
     assert received == ([text] if is_delivered else [])
