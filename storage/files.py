@@ -7,12 +7,23 @@ import re
 from collections.abc import Collection, Sequence
 from dataclasses import asdict, dataclass
 from datetime import datetime
+from enum import StrEnum
 
 from bot.ui.records.models import StoredFile
 from storage.sql import Repository, from_optional_micros
 
 OUTSIDER_FILE_OVERHEAD_BYTES = 256 * 1024
 """Added to the size of each outsider's file, so that the quotas also limit their number."""
+
+
+class FileState(StrEnum):
+    PENDING = "pending"
+    """Waits for its download from Telegram."""
+    STORED = "stored"
+    LOST = "lost"
+    """Could not be downloaded. It can be sent by its id for as long as Telegram has it."""
+    REJECTED = "rejected"
+    """Its content does not fit its name, so it is neither sent nor served."""
 
 
 @dataclass(frozen=True)
@@ -46,6 +57,12 @@ class FileRecord:
     """When the file was received."""
     is_from_outsider: bool
     """The sender has no role, so the file counts against a shared limit and may be purged."""
+    state: str
+    """A `FileState`."""
+    sender_id: int | None
+    """Whom to tell if it fails; None if they are unknown or erased."""
+    refusals: int
+    """How often Telegram has refused its download."""
     channel_file_id: str = ""
     """The channel's own id for the file after an earlier upload there; otherwise ""."""
 
@@ -53,17 +70,14 @@ class FileRecord:
 class FileRepository(Repository):
     """Registered files, their download state and their ids on each channel."""
 
-    def queue_download(self, new_file: NewFile) -> None:
+    def queue_download(self, new_file: NewFile, *, sender_id: int | None) -> None:
         """Register a file to be downloaded from Telegram in the background.
 
-        A known file stays as it is, except that it becomes shared if `new_file` has no owner.
+        A known file becomes shared if `new_file` has no owner, and is tried again if it had failed.
         """
-        self._sql.change("insert_pending_file", **asdict(new_file))
-
-    def register(self, reference: str, name: str, now: datetime, *, owner_id: int) -> int:
-        """Register a file that a person sent, queue its download if new, and return its id."""
-        self.queue_download(NewFile(reference, name, 0, now, owner_id))
-        return int(self._sql.value("find_file_id", reference=reference))
+        self._sql.change("insert_pending_file", **asdict(new_file), sender_id=sender_id)
+        params = {"reference": new_file.reference, "at": new_file.at, "sender_id": sender_id}
+        self._sql.change("retry_failed_file", **params)
 
     def get_name(self, reference: str) -> str:
         """Return the original file name; "" for a photo or an unknown reference."""
@@ -91,6 +105,10 @@ class FileRepository(Repository):
         """Record that the content is on disk under `sha256`, registering the file if new."""
         self._sql.change("upsert_stored_file", **asdict(new_file), sha256=sha256)
 
+    def mark_downloaded(self, file: FileRecord, sha256: str, size: int) -> None:
+        """Like `mark_stored`, but a file that has been deleted stays deleted."""
+        self._sql.change("mark_file_downloaded", id=file.id, sha256=sha256, size=size)
+
     def list_pending_downloads(self, now: datetime, *, limit: int) -> list[FileRecord]:
         """Return the files that are due for a download attempt, earliest first."""
         return self._sql.list_of("list_pending_downloads", FileRecord, now=now, limit=limit)
@@ -99,13 +117,18 @@ class FileRepository(Repository):
         """Return when the next download attempt is due, or None if no file is waiting."""
         return from_optional_micros(self._sql.value("find_next_download_time"))
 
-    def postpone_download(self, file: FileRecord, until: datetime) -> None:
+    def postpone_download(self, file: FileRecord, until: datetime, *, refusals: int) -> None:
         """Set the time of the next download attempt."""
-        self._sql.change("postpone_file_download", id=file.id, until=until)
+        self._sql.change("postpone_file_download", id=file.id, until=until, refusals=refusals)
 
-    def mark_lost(self, file: FileRecord) -> None:
-        """Stop trying to download a file. It stays usable for as long as Telegram has it."""
-        self._sql.change("mark_file_lost", id=file.id)
+    def give_up_download(self, file: FileRecord, state: FileState) -> FileRecord | None:
+        """Stop trying to download a file; return it as it is now, or None if it was deleted."""
+        self._sql.change("give_up_file_download", id=file.id, state=state.value)
+        return self.find(file.reference, channel="")
+
+    def has_any_failed(self, references: Sequence[str]) -> bool:
+        """Return whether any of these files is lost or rejected."""
+        return bool(self._sql.value("has_any_file_failed", refs=json.dumps(references)))
 
     def find(self, reference: str, *, channel: str) -> FileRecord | None:
         """Return a file with its id on `channel`, or None if it is unknown."""

@@ -264,9 +264,7 @@ class _TelegramTest:
         return "changed"
 
     async def _download_file(self) -> str:
-        whole = await self._sender.download_file(f"document:{self._file_id}")
-        start = await self._sender.call_api(lambda api: api.read_file_start(self._file_id, 100))
-        if (whole, start) != (FILE_CONTENT, FILE_CONTENT[:100]):
+        if await self._sender.download_file(f"document:{self._file_id}") != FILE_CONTENT:
             raise StepFailedError(
                 "the file came back changed; check PROXY_URL and TELEGRAM_API_URL"
             )

@@ -188,7 +188,7 @@ def build_app(
     throttle = Throttle(throttle_clock)
     sender = TelegramSender(client, limiter)
     files = FileStore(open_file_contents(settings), database, sender.download_file, now=now)
-    sender.uploads = UploadCache(files, database)
+    sender.uploads = UploadCache(files, database, context, now=now)
     create_dispatcher = partial(Dispatcher, database, context, throttle=throttle)
     dispatcher = create_dispatcher(
         now=now,
@@ -242,7 +242,6 @@ def build_app(
     updates = UpdateReceiver(
         dispatcher,
         replies,
-        sender,
         quarantine=quarantine,
         failpoints=failpoints,
         on_answered=cleanup.mark_answered,
@@ -273,7 +272,7 @@ def build_app(
         ),
         live_card_updater=live_cards,
         cleanup=cleanup,
-        upload_reader=UploadReadingWorker(database, context, files.read_or_download, now=now),
+        upload_reader=UploadReadingWorker(database, context, files.read_fetched, now=now),
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),
         settings=settings,
         now=now,
@@ -283,7 +282,9 @@ def build_app(
         quarantine=quarantine,
         create_dispatcher=create_dispatcher,
         file_store=files,
-        file_fetcher=FileDownloadWorker(files, database, now=now, has_telegram=has_telegram),
+        file_fetcher=FileDownloadWorker(
+            files, database, context, now=now, has_telegram=has_telegram
+        ),
         link_tokens=link_tokens,
         email_outbox=email_outbox,
         mailer=mailer,

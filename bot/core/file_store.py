@@ -17,7 +17,8 @@ from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from storage.database import Database
 from storage.file_contents import FileContents, FolderContents
-from storage.files import NewFile
+from storage.files import FileRecord, FileState, NewFile
+from storage.store import Store
 
 FILES_FOLDER = "files"
 MAX_FILE_BYTES = 20 * 1024 * 1024
@@ -29,6 +30,7 @@ LOCAL_FILE_PREFIX = "kept-"
 FILE_HEADER_BYTES = 1024
 """How many leading bytes `content_matches_extension` needs."""
 
+_MISSING = SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is missing")
 _ZIP_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06")
 _OLE_AND_RTF_SIGNATURES = (b"\xd0\xcf\x11\xe0", b"{\\rtf")
 _EXECUTABLE_SIGNATURES = (b"MZ", b"\x7fELF", b"#!", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
@@ -51,6 +53,13 @@ _SIGNATURES_BY_EXTENSION = {
     **dict.fromkeys((".jpg", ".jpeg"), (b"\xff\xd8\xff",)),
     ".png": (b"\x89PNG",),
 }
+
+
+class WrongContentError(DeliveryError):
+    """A downloaded file is not what its name says."""
+
+    def __init__(self) -> None:
+        super().__init__(SendFailure(SendOutcome.PAYLOAD_BAD, detail="content does not fit name"))
 
 
 @dataclass(frozen=True)
@@ -110,16 +119,26 @@ class FileStore:
         return reference
 
     async def save(self, new_file: NewFile, content: bytes) -> None:
-        """Write the content and then record the file as stored.
+        """Register a file together with its content."""
+        await self._write(content, lambda store, digest: store.files.mark_stored(new_file, digest))
 
-        This order ensures that a crash leaves no record without content.
+    async def fetch(self, file: FileRecord) -> None:
+        """Download a pending file and keep it, unless it has been deleted meanwhile.
+
+        Raises:
+            DeliveryError: If Telegram does not supply it; WrongContentError if it is rejected.
         """
+        content = await self._download_checked(file)
+        await self._write(
+            content, lambda store, digest: store.files.mark_downloaded(file, digest, len(content))
+        )
+
+    async def _write(self, content: bytes, record: Callable[[Store, str], None]) -> None:
+        """Write the content first, so that a crash leaves no record without content."""
         digest = sha256(content).hexdigest()
         async with self._save_lock:
             await run_in_thread(self.contents.write, digest, content)
-            await self._database.transaction(
-                lambda store: store.files.mark_stored(new_file, digest)
-            )
+            await self._database.transaction(lambda store: record(store, digest))
 
     async def delete_unreferenced(self) -> None:
         """Delete the contents that no file record refers to."""
@@ -135,7 +154,7 @@ class FileStore:
 
     async def read(self, reference: str) -> FileContent | None:
         """Return the local copy of a file, or None if it is missing or fails its checksum."""
-        file = await self._database.read(lambda store: store.files.find(reference, channel=""))
+        file = await self._find(reference)
         if file is None or not file.sha256:
             return None
         content = await run_in_thread(self.contents.read, file.sha256)
@@ -150,9 +169,36 @@ class FileStore:
         local_copy = await self.read(reference)
         if local_copy:
             return local_copy.content
-        if self._download is None or LOCAL_FILE_PREFIX in reference:
-            raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is missing"))
-        return await self._download(reference)
+        file = await self._find(reference)
+        if file is None or file.state == FileState.REJECTED:
+            raise DeliveryError(_MISSING)
+        return await self._download_checked(file)
+
+    async def read_fetched(self, reference: str) -> bytes:
+        """Return the bytes of the local copy, without calling Telegram.
+
+        Raises:
+            DeliveryError: If there is none; a temporary one while the file waits for its download.
+        """
+        file = await self._find(reference)
+        if file and file.state == FileState.PENDING:
+            raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="file is pending"))
+        if local_copy := await self.read(reference):
+            return local_copy.content
+        raise DeliveryError(_MISSING)
+
+    async def _find(self, reference: str) -> FileRecord | None:
+        return await self._database.read(lambda store: store.files.find(reference, channel=""))
+
+    async def _download_checked(self, file: FileRecord) -> bytes:
+        """Photos and recordings are not checked: Telegram has already recognised them."""
+        if self._download is None or LOCAL_FILE_PREFIX in file.reference:
+            raise DeliveryError(_MISSING)
+        content = await self._download(file.reference)
+        is_document = file.reference.startswith("document:")
+        if is_document and not content_matches_extension(file.name, content):
+            raise WrongContentError
+        return content
 
 
 def open_file_contents(settings: Settings) -> FileContents:
@@ -166,6 +212,11 @@ def open_file_contents(settings: Settings) -> FileContents:
     return PostgresContents(Location(url, settings.postgres_schema))
 
 
+def is_program_name(file_name: str) -> bool:
+    """Return whether a double click would run a file of this name."""
+    return _PROGRAM_EXTENSIONS.search(file_name) is not None
+
+
 def content_matches_extension(file_name: str, content: bytes) -> bool:
     """Return whether the first bytes of a file are plausible for its extension, on any channel.
 
@@ -174,7 +225,7 @@ def content_matches_extension(file_name: str, content: bytes) -> bool:
     unless it is an executable, or is HTML or SVG under another extension. That includes XLS and
     XLSX, because many programs export CSV under those names. An empty file passes.
     """
-    if _PROGRAM_EXTENSIONS.search(file_name):
+    if is_program_name(file_name):
         return False
     extension = PurePath(file_name).suffix.lower()
     header = content[:FILE_HEADER_BYTES].removeprefix(BOM_UTF8)

@@ -37,7 +37,7 @@ from bot.ui.routing import Routes
 from bot.ui.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
 
 UPLOADED = MessageKind("version uploaded")
-_UNREADABLE = {Readability.ENCRYPTED, Readability.DAMAGED, Readability.TOO_LARGE}
+_UNREADABLE = set(Readability) - {Readability.READ, Readability.OTHER_FORMAT}
 
 
 def _list_editable(request: Request, version: DocumentVersion) -> Collection[str]:

@@ -60,7 +60,8 @@ def choose_earlier(
 
     `versions` are those of its document, newest first.
     """
-    earlier = [each for each in versions if each.edition < version.edition and each.file]
+    usable = (each for each in versions if each.file and each.readability != Readability.MISSING)
+    earlier = [each for each in usable if each.edition < version.edition]
     return next(iter([each for each in earlier if each.is_public] or earlier), None)
 
 
@@ -76,10 +77,10 @@ def list_unread_versions(store: Store) -> list[UnreadVersion]:
 
 async def read_version(read_file: ReadFile, version: UnreadVersion) -> VersionReading:
     file = await read_file(version.file)
+    earlier = await read_file(version.earlier_file) if version.earlier_file else b""
     content = await read_word_file(file, version.name)
     if content.readability is not Readability.READ or not version.earlier_file:
         return VersionReading(content)
-    earlier = await read_file(version.earlier_file)
     return VersionReading(content, await compare_word_files(earlier, file))
 
 
@@ -104,10 +105,8 @@ async def read_comment(read_file: ReadFile, comment: UnreadComment) -> Sequence[
     if not (comment.files and comment.sent_file):
         return ()
     sent = await read_file(comment.sent_file)
-    return [
-        await read_returned_file(await read_file(file.reference), file.name, sent)
-        for file in comment.files
-    ]
+    returned = [(await read_file(file.reference), file.name) for file in comment.files]
+    return [await read_returned_file(content, name, sent) for content, name in returned]
 
 
 def save_remarks(context: Context, unread: UnreadComment, files: Sequence[ReturnedFile]) -> None:

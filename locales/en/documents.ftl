@@ -54,6 +54,7 @@ version-is-draft = Only the drafter and the organisers see a draft.
 version-not-yours = The drafter and the organisers can change a draft; only the organisers can change a version that was sent out.
 version-unreadable-damaged = The file seems to be damaged: its text could not be read. Check that it opens.
 version-unreadable-encrypted = The file has a password. Participants cannot open it without that.
+version-unreadable-missing = The file did not arrive or was not accepted, so it cannot be searched or compared. Upload it again.
 version-unreadable-too_large = The file is saved, but is too large to search or compare.
 
 version-changes = What changed

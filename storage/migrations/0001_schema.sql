@@ -311,7 +311,9 @@ CREATE TABLE restore_times (
 
 -- File metadata. The content is stored under its SHA-256.
 --   reference: identifies the file throughout the application.
---   state: 'pending' until it is downloaded, then 'stored' or 'lost'.
+--   state: 'pending' until it is downloaded, then 'stored', 'lost' or 'rejected'.
+--   sender_id: who is told if it cannot be downloaded or sent.
+--   refusals: how often Telegram has refused the download.
 --   owner_id: the person with whose data it is erased; NULL for a shared file.
 --   is_unverified: from an email whose sender is not confirmed, which has its own quota.
 --   is_from_outsider: from a person without a role. Such files share one quota and are deleted when unused.
@@ -323,14 +325,17 @@ CREATE TABLE files (
     size BIGINT NOT NULL,
     sha256 TEXT NOT NULL DEFAULT '',
     owner_id BIGINT REFERENCES people (id),
+    sender_id BIGINT REFERENCES people (id),
     at BIGINT NOT NULL,
     not_before BIGINT NOT NULL,
+    refusals BIGINT NOT NULL DEFAULT 0,
     is_unverified BIGINT NOT NULL DEFAULT 0 CHECK (is_unverified IN (0, 1)),
     is_from_outsider BIGINT NOT NULL DEFAULT 0 CHECK (is_from_outsider IN (0, 1)),
     CHECK ((state = 'stored') = (sha256 <> ''))
 );
 CREATE INDEX files_pending ON files (not_before) WHERE state = 'pending';
 CREATE INDEX files_by_owner ON files (owner_id) WHERE owner_id IS NOT NULL;
+CREATE INDEX files_by_sender ON files (sender_id) WHERE sender_id IS NOT NULL;
 CREATE INDEX files_by_sha256 ON files (sha256);
 CREATE INDEX files_from_outsiders ON files (is_from_outsider, at);
 

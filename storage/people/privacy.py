@@ -28,6 +28,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("consents", "person_id"): "withdrawn_at = COALESCE(withdrawn_at, :now)",
     ("drafts", "person_id"): DELETE,
     ("files", "owner_id"): "owner_id = NULL, is_from_outsider = 0",
+    ("files", "sender_id"): "sender_id = NULL",
     ("identities", "person_id"): DELETE,
     ("imports", "sent_by"): DELETE,
     ("inbox_items", "person_id"): DELETE,

@@ -1,13 +1,22 @@
 -- name: insert_pending_file!
 -- Queue a download; a known file is unchanged, except that it becomes shared if no owner is given.
-INSERT INTO files (reference, state, name, size, owner_id, at, not_before, is_from_outsider)
-VALUES (:reference, 'pending', :name, :size, :owner_id, :at, :at, CAST(:is_from_outsider AS INTEGER))
+INSERT INTO files (reference, state, name, size, owner_id, sender_id, at, not_before, is_from_outsider)
+VALUES (:reference, 'pending', :name, :size, :owner_id, :sender_id, :at, :at, CAST(:is_from_outsider AS INTEGER))
 ON CONFLICT (reference) DO UPDATE SET owner_id = NULL WHERE excluded.owner_id IS NULL;
+
+-- name: retry_failed_file!
+-- Somebody has sent the same file again.
+UPDATE files SET state = 'pending', refusals = 0, at = :at, not_before = :at, sender_id = :sender_id
+WHERE reference = :reference AND state IN ('lost', 'rejected');
+
+-- name: mark_file_downloaded!
+-- Record that the content of a pending file is on disk.
+UPDATE files SET state = 'stored', sha256 = :sha256, size = :size WHERE id = :id;
 
 -- name: upsert_stored_file!
 -- Record that the content of a file is on disk.
-INSERT INTO files (reference, state, name, size, sha256, owner_id, at, not_before, is_unverified, is_from_outsider)
-VALUES (:reference, 'stored', :name, :size, :sha256, :owner_id, :at, :at, CAST(:is_unverified AS INTEGER), CAST(:is_from_outsider AS INTEGER))
+INSERT INTO files (reference, state, name, size, sha256, owner_id, sender_id, at, not_before, is_unverified, is_from_outsider)
+VALUES (:reference, 'stored', :name, :size, :sha256, :owner_id, :owner_id, :at, :at, CAST(:is_unverified AS INTEGER), CAST(:is_from_outsider AS INTEGER))
 ON CONFLICT (reference) DO UPDATE SET state = 'stored', sha256 = excluded.sha256, size = excluded.size;
 
 -- name: list_pending_downloads
@@ -21,11 +30,15 @@ SELECT min(not_before) FROM files WHERE state = 'pending';
 
 -- name: postpone_file_download!
 -- Set the time of the next download attempt.
-UPDATE files SET not_before = :until WHERE id = :id AND state = 'pending';
+UPDATE files SET not_before = :until, refusals = :refusals WHERE id = :id AND state = 'pending';
 
--- name: mark_file_lost!
--- Give up the download; the file stays usable for as long as Telegram has it.
-UPDATE files SET state = 'lost' WHERE id = :id AND state = 'pending';
+-- name: give_up_file_download!
+-- :state is 'lost' or 'rejected'.
+UPDATE files SET state = :state WHERE id = :id AND state = 'pending';
+
+-- name: has_any_file_failed$
+-- :refs is a JSON array.
+SELECT EXISTS (SELECT 1 FROM files WHERE reference IN (SELECT value FROM json_each(:refs)) AND state IN ('lost', 'rejected'));
 
 -- name: find_file^
 -- A file by its reference, with its id on the given channel or ''.
@@ -82,10 +95,6 @@ SELECT EXISTS (SELECT 1 FROM files WHERE sha256 = :sha256);
 -- name: find_file_name$
 -- The original name of a file.
 SELECT name FROM files WHERE reference = :reference;
-
--- name: find_file_id$
--- The id of the file with this reference.
-SELECT id FROM files WHERE reference = :reference;
 
 -- name: list_file_digests
 -- The hashes of all contents that should be stored.

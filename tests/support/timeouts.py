@@ -22,7 +22,6 @@ PRODUCT_TIMEOUTS = (
     "bot.channels.telegram.request.UPLOAD_TIMEOUT_SECONDS",
     "bot.channels.telegram.updates.SHUTDOWN_TIMEOUT_SECONDS",
     "bot.core.delivery.outbox.SHUTDOWN_TIMEOUT_SECONDS",
-    "bot.channels.telegram.documents.INSPECTION_TIMEOUT_SECONDS",
     "bot.server.forwarding.CONNECT_TIMEOUT_SECONDS",
     "bot.server.forwarding.READ_TIMEOUT_SECONDS",
     "bot.server.supervisor.START_WAIT_SECONDS",

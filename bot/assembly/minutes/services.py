@@ -304,7 +304,7 @@ def sign(request: Request, meeting: Meeting, number: int, seen_dissents: int) ->
 def get_scannable(state: MinutesState, number: int) -> tuple[Edition, Content]:
     """As `get_signable`; it also refuses an edition that has its scan."""
     edition, content = get_signable(state, number)
-    if edition.scan:
+    if state.has_scan:
         raise Refusal("minutes-have-scan")
     return edition, content
 
@@ -328,7 +328,7 @@ def add_scan(request: Request, meeting: Meeting, number: int, references: str) -
         addressees,
         views.scan_notice(edition, content),
         kind=SCANNED,
-        key=str(number),
+        key=request.app.new_ref(),
         about=Subject("minutes", meeting.id),
         not_before=request.app.calendar.next_sending_time(request.now),
     )

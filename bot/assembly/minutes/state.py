@@ -24,6 +24,8 @@ class MinutesState:
     """All of the meeting's, as they stand."""
     results: list[Result]
     """Those that are counted, as they stand."""
+    has_scan: bool
+    """False also if a file of the scan never arrived from Telegram, so that it can be sent anew."""
 
     @property
     def open_ballot(self) -> Ballot | None:
@@ -70,10 +72,12 @@ class MinutesState:
 
 def load_state(context: Context, meeting: Meeting) -> MinutesState:
     edition = context.store.minutes.find_latest(meeting.id)
+    scan = (edition.scan or "").split() if edition else []
     return MinutesState(
         meeting,
         edition,
         context.store.minutes.load_content(edition) if edition else None,
         context.store.ballots.list_for_meeting(meeting.id),
         list_results(context, meeting),
+        has_scan=bool(scan) and not context.store.files.has_any_failed(scan),
     )

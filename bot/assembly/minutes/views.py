@@ -166,7 +166,7 @@ def _issued_screen(
     is_current = not (state.is_outdated or meeting.cancel_reason)
     may_sign = is_current and not edition.is_signed
     may_sign = may_sign and signers.may_sign(request, request.actor.person_id, edition, content)
-    may_scan = is_current and not edition.scan and runs_meeting(request, meeting)
+    may_scan = is_current and not state.has_scan and runs_meeting(request, meeting)
     may_issue = _may_issue_now(request, state)
     is_edited = may_issue and is_current and _is_edited(request, meeting, content)
     acting_ids = set(request.list_acting_ids())

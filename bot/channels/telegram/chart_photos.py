@@ -49,7 +49,9 @@ class ChartPhotos:
         await self._limiter.acquire_reply_slot(chat_id)
         async with nullcontext() if key in self._file_ids else self._upload_lock:
             message = await self._try_send(chat_id, self._file_ids.get(key, photo))
-        if message and message.photo:
+        if message is None:
+            self._file_ids.pop(key, None)  # the id may have been refused
+        elif message.photo:
             self._file_ids[key] = message.photo[-1].file_id
             self._hash_above_message[chat_id, _NEXT_MESSAGE] = key
         return message is not None

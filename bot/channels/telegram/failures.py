@@ -100,7 +100,8 @@ def _outcome_for(error: BaseException) -> SendOutcome:
         message = str(error).lower()
         outcomes = (outcome for phrase, outcome in _BAD_REQUEST_OUTCOMES if phrase in message)
         return next(outcomes, SendOutcome.PAYLOAD_BAD)
-    return SendOutcome.MAYBE_SENT
+    is_too_large = "request entity too large" in str(error).lower()  # Telegram's status 413
+    return SendOutcome.PAYLOAD_BAD if is_too_large else SendOutcome.MAYBE_SENT
 
 
 def _failure_reason(outcome: SendOutcome, detail: str) -> str:

@@ -168,9 +168,15 @@ class ReplySender:
     async def _send(self, pending: PendingReply) -> None:
         """Send a new message, repeating it with a note if it may not have arrived.
 
-        A duplicate is harmless, whereas a lost reply leaves the user waiting.
+        A duplicate is harmless, whereas a lost reply leaves the user waiting. If one with a file is
+        given up, the outbox says so.
         """
-        message_id = await self._retry(pending, lambda: self._send_once(pending))
+        try:
+            message_id = await self._retry(pending, lambda: self._send_once(pending))
+        except DeliveryError:
+            if (pending.reply.file or pending.reply.rendered.files) and self.sender.uploads:
+                await self.sender.uploads.report_not_sent(pending.incoming.chat_id, None)
+            raise
         self._remember_message(pending, message_id)
         if pending.reply.live_callback:
             await self.live_cards.register_card(pending.incoming.chat_id, message_id, pending.reply)

@@ -18,7 +18,6 @@ from http import HTTPStatus
 from typing import Any
 
 import httpx
-from telegram import File
 from telegram.error import NetworkError, RetryAfter
 from telegram.request import HTTPXRequest
 
@@ -123,25 +122,6 @@ class BotApiRequest(HTTPXRequest):
         if not isinstance(response, dict) or not isinstance(response.get("ok"), bool):
             raise NetworkError("the response is not from Telegram")
         return response
-
-    async def retrieve_start(self, file: File, size: int) -> bytes:
-        """Return the first `size` bytes of a longer file; the library can only download it all.
-
-        Raises NetworkError on any failure.
-        """
-        client = httpx.AsyncClient(
-            proxy=self._proxy_url, verify=_ssl_context(), trust_env=False, timeout=self.read_timeout
-        )
-        try:
-            async with client, client.stream("GET", str(file.file_path)) as response:
-                length = response.headers.get("Content-Length", str(file.file_size))
-                if response.is_success and length == str(file.file_size):
-                    start = await anext(response.aiter_bytes(size), b"")
-                    if len(start) == size:
-                        return start
-        except Exception as error:  # the SOCKS library's errors are not wrapped by httpx
-            raise NetworkError(f"{type(error).__name__}: {error}") from error
-        raise NetworkError(f"HTTP {response.status_code}: the download is not the file")
 
 
 class UpdatesRequest(BotApiRequest):

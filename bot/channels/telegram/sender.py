@@ -243,6 +243,7 @@ class TelegramSender:
             try:
                 message_ids += await self._send_part(chat_id, part)
             except DeliveryError as error:
+                message_ids += error.failure.sent_message_ids
                 failure = replace(error.failure, sent_message_ids=message_ids)
                 if message_ids and failure.outcome not in PERMANENT_OUTCOMES:
                     failure = replace(failure, outcome=SendOutcome.MAYBE_SENT)
@@ -250,16 +251,40 @@ class TelegramSender:
         return message_ids
 
     async def _send_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
-        """If rejected, retry as plain text; unless the HTML was the cause, drop the file."""
+        """If Telegram rejects the HTML, send plain text; if it may be a file, send that anew."""
         try:
             return await self._send_once(chat_id, part)
         except DeliveryError as error:
-            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD or not part.text:
+            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
-            plain = part.without_formatting()
-            if not failures.is_markup_error(error.failure):
-                plain = replace(plain, document=None)
-        return await self._send_once(chat_id, plain)
+            if part.parse_mode and failures.is_markup_error(error.failure):
+                return await self._send_part(chat_id, part.without_formatting())
+            if part.album:
+                files = [MessagePart("", document=file) for file in part.album]
+                return await self._send_parts(chat_id, files)
+            if part.document and self.uploads:
+                return await self._send_refused_file(chat_id, part, part.document, self.uploads)
+            if part.document or not part.text:
+                raise
+        return await self._send_once(chat_id, part.without_formatting())
+
+    async def _send_refused_file(
+        self, chat_id: int, part: MessagePart, file: str | InputFile, uploads: UploadCache
+    ) -> tuple[int, ...]:
+        """Upload the local copy, as a document if need be. Failing that, say that it is missing."""
+        for kind in dict.fromkeys((_attachment_kind(file), "document")):
+            try:
+                copy = await uploads.read_copy(file) if isinstance(file, str) else file
+                with self._report_to(self._rate_limiter.messages, chat_id):
+                    return await self._send_attachment(chat_id, part, copy, kind)
+            except DeliveryError as error:
+                if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+                    raise
+                if part.parse_mode and failures.is_markup_error(error.failure):
+                    return await self._send_part(chat_id, part.without_formatting())
+        sent = await self._send_part(chat_id, replace(part, document=None)) if part.text else ()
+        await uploads.report_not_sent(chat_id, file if isinstance(file, str) else None)
+        return sent
 
     async def _send_once(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         with self._report_to(self._rate_limiter.messages, chat_id):
@@ -268,18 +293,25 @@ class TelegramSender:
                 album = await self.call_api(
                     lambda client: _send_album(client, chat_id, part, inputs)
                 )
-                for file, message in zip(part.album, album, strict=True):
-                    await self._save_file_id(file, message)
+                for file, source, message in zip(part.album, inputs, album, strict=True):
+                    await self._save_file_id(file, source, message)
                 return tuple(message.message_id for message in album)
             document = part.document
             if not document:
                 sent = await self.call_api(lambda client: _send_text(client, chat_id, part))
                 return (sent.message_id,)
             source = await self._resolve_file(document) if isinstance(document, str) else document
-            message = await self.call_api(lambda client: _send_file(client, chat_id, part, source))
-            if isinstance(document, str):
-                await self._save_file_id(document, message)
-            return (message.message_id,)
+            return await self._send_attachment(chat_id, part, source, _attachment_kind(document))
+
+    async def _send_attachment(
+        self, chat_id: int, part: MessagePart, source: str | InputFile, kind: str
+    ) -> tuple[int, ...]:
+        message = await self.call_api(
+            lambda client: _send_file(client, chat_id, part, source, kind)
+        )
+        if isinstance(part.document, str):
+            await self._save_file_id(part.document, source, message)
+        return (message.message_id,)
 
     @contextmanager
     def _report_to(self, limit: ChatRateLimit, chat_id: int) -> Iterator[None]:
@@ -298,8 +330,10 @@ class TelegramSender:
             return reference.partition(":")[2]
         return await self.uploads.resolve(reference)
 
-    async def _save_file_id(self, reference: str, message: Message) -> None:
-        if self.uploads is not None:
+    async def _save_file_id(
+        self, reference: str, source: str | InputFile, message: Message
+    ) -> None:
+        if self.uploads is not None and isinstance(source, InputFile):
             await self.uploads.save_file_id(reference, message)
 
 
@@ -314,11 +348,15 @@ async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> M
     return _require_message(message)
 
 
+def _attachment_kind(file: str | InputFile) -> str:
+    if isinstance(file, str):
+        return file.partition(":")[0]
+    return "photo" if file.mimetype == "image/png" else "document"
+
+
 async def _send_file(
-    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile
+    client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile, kind: str
 ) -> Message:
-    is_png = isinstance(part.document, InputFile) and part.document.mimetype == "image/png"
-    kind = part.document.partition(":")[0] if isinstance(part.document, str) else "document"
     if kind == "video_note":
         return _require_message(await client.send_video_note(chat_id, file))
     methods: dict[str, Callable[..., Awaitable[Message]]] = {
@@ -328,8 +366,7 @@ async def _send_file(
         "audio": client.send_audio,
         "video": client.send_video,
     }
-    send = methods["photo" if is_png else kind]
-    message = await send(
+    message = await methods[kind](
         chat_id,
         file,
         caption=part.text or None,

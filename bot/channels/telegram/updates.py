@@ -17,7 +17,6 @@ from telegram import Update
 from bot.base.address import Address, telegram_address
 from bot.base.threads import StallDetector, finish_or_cancel, wait_for_event
 from bot.channels.telegram.decode import Json, decode_update, log_unreadable_update, parse_update
-from bot.channels.telegram.documents import inspect_document
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -57,7 +56,6 @@ class UpdateReceiver:
         self,
         dispatcher: Dispatcher,
         reply_sender: ReplySender,
-        sender: TelegramSender,
         *,
         quarantine: Quarantine,
         failpoints: FailPoints,
@@ -69,7 +67,6 @@ class UpdateReceiver:
         self._quarantine = quarantine
         self._failpoints = failpoints
         self._on_answered = on_answered
-        self._sender = sender
         self._latest_tasks: dict[tuple[Address, int], _UpdateTasks] = {}
         """By sender and chat: a reply that waits for a busy group must not delay private ones."""
         self._seen_updates: dict[int, asyncio.Task[Reply | None] | None] = RecentDict(
@@ -157,7 +154,6 @@ class UpdateReceiver:
     async def _handle(
         self, incoming: IncomingUpdate, previous: _UpdateTasks | None
     ) -> Reply | None:
-        incoming = await inspect_document(self._sender, incoming)
         if previous is not None:
             await asyncio.wait([previous.handle_task])
         self._failpoints.reach("before-commit")

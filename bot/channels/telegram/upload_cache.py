@@ -1,49 +1,94 @@
-"""Caches the Telegram file ids of locally stored files, so each is uploaded only once."""
+"""Finds what to send to Telegram for a stored file: its file id there, or else the local copy."""
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from datetime import datetime
+
 from telegram import InputFile, Message
 
-from bot.base.address import TELEGRAM
+from bot.base.address import TELEGRAM, telegram_address
+from bot.core import file_notices
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.core.file_store import LOCAL_FILE_PREFIX, FileStore
+from bot.ui.app_context import AppContext
+from bot.ui.request import Context
 from storage.database import Database
+from storage.files import FileRecord, FileState
+from storage.store import Store
 
 
 class UploadCache:
-    def __init__(self, file_store: FileStore, database: Database) -> None:
+    """Remembers the file id of each upload, so that the next recipient needs none."""
+
+    def __init__(
+        self,
+        file_store: FileStore,
+        database: Database,
+        app_context: AppContext,
+        *,
+        now: Callable[[], datetime],
+    ) -> None:
         self._file_store = file_store
         self._database = database
+        self._app = app_context
+        self._now = now
 
     async def resolve(self, reference: str) -> str | InputFile:
         """Return the Telegram file id for a "kind:id" reference, or the content to upload.
 
         Raises:
-            DeliveryError: If the local file is missing.
+            DeliveryError: If the file was rejected, or has neither an id nor a local copy.
         """
-        _, _, file_id = reference.partition(":")
-        if not file_id.startswith(LOCAL_FILE_PREFIX):
-            return file_id
-        file = await self._database.read(
-            lambda store: store.files.find(reference, channel=TELEGRAM)
-        )
-        if file is not None and file.channel_file_id:
+        file = await self._find(reference)
+        if file and file.channel_file_id:
             return file.channel_file_id
-        stored = await self._file_store.read(reference)
-        if stored is None:
-            raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file not found"))
-        return InputFile(stored.content, filename=stored.name)
+        file_id = reference.partition(":")[2]
+        if file_id.startswith(LOCAL_FILE_PREFIX) or (file and file.state == FileState.REJECTED):
+            return await self.read_copy(reference)
+        return file_id
+
+    async def read_copy(self, reference: str) -> InputFile:
+        """Return the local copy for an upload.
+
+        Raises:
+            DeliveryError: If there is none. It is temporary while a download may yet succeed.
+        """
+        file = await self._find(reference)
+        if stored := await self._file_store.read(reference):
+            return InputFile(stored.content, filename=stored.name)
+        is_coming = file and file.state == FileState.PENDING and not file.refusals
+        outcome = SendOutcome.SURELY_NOT_SENT if is_coming else SendOutcome.PAYLOAD_BAD
+        raise DeliveryError(SendFailure(outcome, detail="the file has no local copy"))
 
     async def save_file_id(self, reference: str, message: Message) -> None:
-        """Save the file id in a sent message for reuse, if the local file has none yet."""
-        uploaded = message.photo[-1] if message.photo else message.document
-        if not reference.partition(":")[2].startswith(LOCAL_FILE_PREFIX) or uploaded is None:
-            return
-        file_id = uploaded.file_id
-        file = await self._database.read(
+        """Save the id of a file just uploaded, unless it went as another kind of attachment."""
+        kind = reference.partition(":")[0]
+        uploaded = (
+            message.photo[-1] if kind == "photo" and message.photo else getattr(message, kind)
+        )
+
+        def save(store: Store) -> None:
+            if file := store.files.find(reference, channel=TELEGRAM):
+                store.files.save_channel_file_id(file, uploaded.file_id, channel=TELEGRAM)
+
+        if uploaded:
+            await self._database.transaction(save)
+
+    async def report_not_sent(self, chat_id: int, reference: str | None) -> None:
+        """Queue the notices that a stored file was not sent; None means a file in a reply."""
+        address = telegram_address(chat_id)
+
+        def report(store: Store) -> None:
+            context = Context(self._now(), store, self._app)
+            if reference:
+                file_notices.report_not_sent(context, address if chat_id > 0 else None, reference)
+            else:
+                file_notices.report_reply_not_sent(context, address)
+
+        await self._database.transaction(report)
+
+    async def _find(self, reference: str) -> FileRecord | None:
+        return await self._database.read(
             lambda store: store.files.find(reference, channel=TELEGRAM)
         )
-        if file is not None and not file.channel_file_id:
-            await self._database.transaction(
-                lambda store: store.files.save_channel_file_id(file, file_id, channel=TELEGRAM)
-            )

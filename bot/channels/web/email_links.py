@@ -29,7 +29,7 @@ from bot.channels.web.cards import (
     without_actions,
     without_offered,
 )
-from bot.channels.web.files import download_response
+from bot.channels.web.files import download_response, failure_text
 from bot.channels.web.login import EmailLogin
 from bot.channels.web.redirects import to_status
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
@@ -190,8 +190,8 @@ class EmailLinkPages:
             return download_response(file.name, content, SECURITY_HEADERS)
         except Refusal as refusal:
             message = refusal_text(refusal)
-        except (DeliveryError, RenderError):
-            message = Text("page-without-file")
+        except (DeliveryError, RenderError) as error:
+            message = failure_text(error)
         response = await self._show_page(request, link, "", self._alert(link, message))
         response.status_code = HTTPStatus.NOT_FOUND
         return response

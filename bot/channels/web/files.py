@@ -10,6 +10,9 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
+from bot.core.delivery.channel import DeliveryError
+from bot.ui.screen import Text
+
 _IMAGE_SIGNATURES = {
     b"\xff\xd8\xff": "image/jpeg",
     b"\x89PNG\r\n": "image/png",
@@ -65,6 +68,11 @@ def recording_response(
 def can_send_as_photo(content: bytes) -> bool:
     """Return whether the content is a JPEG within Telegram's size limit for photos."""
     return detect_image_type(content) == "image/jpeg" and len(content) <= _MAX_PHOTO_BYTES
+
+
+def failure_text(error: Exception) -> Text:
+    """Say why there is no download: a stored file is not there, or a generated one failed."""
+    return Text("page-file-missing" if isinstance(error, DeliveryError) else "page-without-file")
 
 
 def download_response(name: str, content: bytes, headers: Mapping[str, str]) -> Response:

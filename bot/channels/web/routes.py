@@ -21,6 +21,7 @@ from bot.channels.web.cards import Card, load_card, load_screen
 from bot.channels.web.files import (
     detect_image_type,
     download_response,
+    failure_text,
     recording_response,
     recording_type,
 )
@@ -182,10 +183,8 @@ class WebRoutes:
                 content = await render_download(file, visitor.address)
         except Refusal as refusal:
             return await self._show_refusal(visitor, request.scope["path"], refusal)
-        except (DeliveryError, RenderError):
-            return await self.actions.redirect_with_alert(
-                request, visitor, Text("page-without-file")
-            )
+        except (DeliveryError, RenderError) as error:
+            return await self.actions.redirect_with_alert(request, visitor, failure_text(error))
         headers = SECURITY_HEADERS
         if "inline" in request.query_params and (media_type := detect_image_type(content)):
             return Response(content, media_type=media_type, headers=headers)

@@ -88,7 +88,7 @@ class FileMessage:
     """The id shared by the files of an album, which arrive separately; otherwise ""."""
     message_id: int = field(default=0, compare=False)
     rejection_key: str | None = None
-    """The locale key of the reason why the file must not reach a handler."""
+    """The locale key of the reason why a file from a web form is not accepted."""
     replied_to: RepliedTo | None = field(default=None, compare=False)
 
 

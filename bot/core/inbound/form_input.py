@@ -166,7 +166,8 @@ def queue_download(request: Request, file: FileMessage, *, owner_id: int | None)
     is_counted = owner_id is not None and store.files.find(file.reference, channel="") is None
     if is_counted and file.size > remaining_bytes(store, sender, request.now):
         raise Refusal("form-file-over-quota")
-    store.files.queue_download(replace(new_file, is_from_outsider=is_outsider(store, sender)))
+    new_file = replace(new_file, is_from_outsider=is_outsider(store, sender))
+    store.files.queue_download(new_file, sender_id=request.actor.id)
 
 
 def _to_rich_text(event: TextMessage | FileMessage) -> RichText:

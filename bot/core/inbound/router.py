@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.base.refusal import Refusal
-from bot.core.file_store import MAX_FILE_BYTES
+from bot.core.file_store import MAX_FILE_BYTES, is_program_name
 from bot.core.inbound import form_input, free_messages
 from bot.core.inbound.events import (
     ButtonPress,
@@ -295,9 +295,10 @@ class Router:
 
 
 def _rejected_file_screen(event: InboundEvent) -> Screen | None:
-    if not isinstance(event, FileMessage) or event.rejection_key is None:
+    """Only the name can be checked now. The content is checked when it has been downloaded."""
+    if not isinstance(event, FileMessage) or not is_program_name(event.name):
         return None
-    text = Text.of(event.rejection_key, name=event.name)
+    text = Text.of("file-wrong-content", name=event.name)
     return Screen((text,), send_as_new=True, permanent=True, is_refusal=True)
 
 

@@ -1,4 +1,4 @@
-"""The worker that downloads and reads spreadsheets and Word files outside any transaction."""
+"""The worker that reads spreadsheets and Word files, once downloaded, outside any transaction."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from typing import Any, Generic, TypeVar
 
 import structlog
 
-from bot.base.threads import wait_for_event
 from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
 from bot.core.workers.base import SleepingWorker
 from bot.core.workers.spreadsheet_process import parse_in_subprocess
@@ -23,8 +22,6 @@ from bot.ui.app_context import AppContext
 from bot.ui.request import Context
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
-
-RETRY_DELAY_SECONDS = 15.0
 
 U = TypeVar("U")
 R = TypeVar("R")
@@ -64,7 +61,7 @@ _KINDS: tuple[UploadKind[Any, Any], ...] = (
         reading.list_unread_versions,
         lambda _database, read_file, version: reading.read_version(read_file, version),
         reading.save_version_reading,
-        lost=VersionReading(WordContent(Readability.TOO_LARGE)),  # why Telegram refuses a new file
+        lost=VersionReading(WordContent(Readability.MISSING)),
         broken=VersionReading(WordContent(Readability.DAMAGED)),
     ),
     UploadKind(
@@ -93,39 +90,29 @@ class UploadReadingWorker(SleepingWorker):
         super().__init__(database, now=now)
         self._app = app_context
         self._read_file = read_file
-        self._has_download_failed = False
 
     async def read_pending(self) -> None:
         """Read all pending uploads and save the results.
 
-        An upload whose download fails temporarily stays pending.
+        An upload stays pending while its file waits for the download, whose commit wakes us.
         """
         pending = await self._database.read(
             lambda store: [(kind, upload) for kind in _KINDS for upload in kind.list_queued(store)]
         )
         for kind, upload in pending:
             self._stalls.record_progress()
-            result = await self._download_and_read(kind, upload)
+            result = await self._read(kind, upload)
             if result is not None:
                 await self._commit_result(kind, upload, result)
 
     async def _run_once(self) -> None:
-        self._has_download_failed = False
         await self.read_pending()
 
-    async def _wait_for_work(self) -> None:
-        if self._has_download_failed:
-            await wait_for_event(self._wakeup, RETRY_DELAY_SECONDS)
-        else:
-            await super()._wait_for_work()
-
-    async def _download_and_read(self, kind: UploadKind[U, R], upload: U) -> R | None:
-        """Return the result, or None if the download should be retried."""
+    async def _read(self, kind: UploadKind[U, R], upload: U) -> R | None:
+        """Return the result, or None if a file is not there yet."""
         try:
             return await kind.read(self._database, self._read_file, upload)
         except DeliveryError as error:
-            log.warning("upload download failed", reason=error.failure.detail)
-            self._has_download_failed = True
             return kind.lost if error.failure.outcome in PERMANENT_OUTCOMES else None
 
     async def _commit_result(self, kind: UploadKind[U, R], upload: U, result: R) -> None:

@@ -29,6 +29,8 @@ class Readability(StrEnum):
     """Kept, like OTHER_FORMAT."""
     DAMAGED = "damaged"
     TOO_LARGE = "too_large"
+    MISSING = "missing"
+    """The file could not be downloaded from Telegram, or was rejected."""
 
 
 @dataclass(frozen=True)

@@ -43,9 +43,10 @@ def read_again(request: Request, pending: Import) -> Screen:
 def save_parse_result(context: Context, queued: Import, parsed: ParsedList) -> None:
     """Save what was read from a file and send the preview, unless the import has changed since.
 
-    The queued message holds no rows: the preview is made when it is sent.
+    The queued message holds no rows: the preview is made when it is sent. Of a file that did not
+    arrive, the download worker has told the sender.
     """
-    if context.store.imports.save_parsed(queued, parsed):
+    if context.store.imports.save_parsed(queued, parsed) and parsed.fault != "lost":
         sender, notice = context.store.people.get(queued.sent_by), views.reading_screen(queued)
         context.notify(sender, notice, kind=LIST_READ, key=str(queued.revision), about=queued)
 

@@ -164,6 +164,7 @@ class ChatDriver:
         """Run each background worker once; return whether a job or a message was due."""
         await self.app.update_receiver.drain()
         await self.app.cleanup.record_sent_replies()
+        await self.app.file_fetcher.download_pending()
         await self.app.upload_reader.read_pending()
         is_due = await self.app.database.read(self._is_anything_due)
         if is_due:

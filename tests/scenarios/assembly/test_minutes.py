@@ -15,6 +15,7 @@ from bot.assembly.models import Meeting
 from bot.assembly.services.meetings import close_meeting
 from bot.people.models import ListingRole
 from bot.people.privacy.services import erase_person
+from bot.sandbox.telegram.faults import Fault
 from tests.support import users
 from tests.support.samples import minutes as samples
 from tests.support.samples.files import file_content
@@ -32,7 +33,7 @@ from tests.support.steps.minutes import (
     sign_minutes,
 )
 from tests.support.steps.people import add_colleague, as_organiser, list_by_email
-from tests.support.steps.records import file_names, texts
+from tests.support.steps.records import file_names, texts, wait
 from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.word_text import text_lines
@@ -224,6 +225,24 @@ async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meet
     await open_minutes(world, meeting, MEMBER)
     await world.presses(MEMBER, "Выписки и редакции", "Скан редакции 1")
     assert file_names(world, MEMBER) == ["скан.pdf"] * 2
+
+
+async def test_scan_that_is_rejected_after_it_was_sent_can_be_sent_anew(
+    world: World, meeting: Meeting
+):
+    await issue_minutes(world, meeting)
+    await world.presses(ORGANISER, "Загрузить скан")
+    world.telegram.faults.add(Fault("unreachable", method="getFile"))
+    await world.sends_file(ORGANISER, "фото.pdf", b"not a PDF", mime="application/pdf")
+    await world.presses(ORGANISER, "Разослать скан")
+    await wait(world, seconds=5)
+    assert "«фото.pdf» не принят" in world.screen(ORGANISER)
+
+    await open_minutes(world, meeting)
+    await upload_scan(world)
+    await wait(world)
+    assert file_names(world, MEMBER)[-1] == "скан.pdf"
+    assert await count_decisions(world) == 1
 
 
 async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meeting: Meeting):

@@ -2,20 +2,10 @@
 
 from __future__ import annotations
 
-import asyncio
-from collections.abc import AsyncIterator
-
 import pytest
-from starlette.applications import Starlette
-from starlette.responses import JSONResponse, StreamingResponse
-from starlette.routing import Route
 
-from bot.channels.telegram.client import create_client
-from bot.sandbox.telegram.faults import Fault
-from bot.sandbox.telegram.models import Upload
 from bot.ui.rendered import RenderedScreen
 from storage.people.privacy import PrivacyRepository
-from tests.support.http_server import serve_asgi
 from tests.support.steps.announcements import ORGANISER, set_up_audience
 from tests.support.world import World
 
@@ -67,45 +57,3 @@ async def test_personal_files_are_deleted_when_their_owner_is_erased(cluster: Wo
     await cluster.app.database.transaction(lambda store: store.use(PrivacyRepository).erase(1, now))
     await cluster.app.file_store.delete_unreferenced()
     assert cluster.app.file_store.contents.list_digests() == []
-
-
-@pytest.mark.parametrize("command", ["/announce", "/menu"])
-async def test_disguised_file_from_telegram_is_rejected(cluster: World, command: str) -> None:
-    await cluster.says(ORGANISER, command)
-    reply = await cluster.sends_file(ORGANISER, "Счёт.pdf", b"MZ %PDF", mime="application/pdf")
-    assert "«Счёт.pdf» не принят" in reply
-    assert await cluster.rows("SELECT name FROM files") == []
-
-
-async def test_rejection_of_one_file_of_an_album_stays_visible(cluster: World) -> None:
-    await cluster.says(ORGANISER, "/announce")
-    files = {"1.pdf": AGENDA, "2.pdf": b"<html>", "3.pdf": AGENDA}
-    cluster.telegram.send_album(
-        ORGANISER, [Upload(*file, "application/pdf") for file in files.items()]
-    )
-    await cluster.settle()
-    assert "«2.pdf» не принят" in str(cluster.messages(ORGANISER))
-    assert await cluster.rows("SELECT name FROM files") == [("1.pdf",), ("3.pdf",)]
-
-
-async def test_file_that_cannot_be_checked_is_asked_for_again(cluster: World) -> None:
-    await cluster.says(ORGANISER, "/announce")
-    cluster.telegram.faults.add(Fault("unreachable", method="getFile"))
-    assert "ещё раз" in await cluster.sends_file(ORGANISER, "1.pdf", AGENDA, mime="application/pdf")
-    assert await cluster.rows("SELECT name FROM files") == []
-
-
-async def test_only_the_start_of_a_large_file_is_awaited() -> None:
-    async def endless_file() -> AsyncIterator[bytes]:
-        yield AGENDA
-        await asyncio.Event().wait()
-
-    file = {"file_id": "1", "file_unique_id": "1", "file_size": 10**7, "file_path": "a.pdf"}
-    routes = [
-        Route("/bot1:a/getFile", JSONResponse({"ok": True, "result": file}), methods=["POST"]),
-        Route("/file/bot1:a/a.pdf", StreamingResponse(endless_file())),
-    ]
-    async with serve_asgi(Starlette(routes=routes)) as url:
-        client = create_client("1:a", api_url=url)
-        assert await client.read_file_start("1", 4) == b"%PDF"
-        await client.close_connections()

@@ -20,7 +20,7 @@ from bot.sandbox.telegram.models import Upload
 from storage.files import NewFile
 from tests.support.engines import open_test_database
 from tests.support.http_server import serve_asgi
-from tests.support.outbox import OutboxHarness
+from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 PEOPLE = (101, 102, 103)
 CONTENT = b"%PDF-1.7 agenda"
@@ -141,15 +141,13 @@ async def test_file_is_saved_after_a_long_outage(
     file_id = outbox.telegram.save_file(upload, "document").file_id
     database, now, sender = outbox.database, outbox.clock.now, outbox.sender
     file = NewFile(f"document:{file_id}", "a.pdf", len(CONTENT), now())
-    await database.transaction(lambda store: store.files.queue_download(file))
+    await database.transaction(lambda store: store.files.queue_download(file, sender_id=None))
     files = FileStore(FolderContents(tmp_path / "files"), database, sender.download_file, now=now)
-    worker = FileDownloadWorker(files, database, now=now)
+    worker = FileDownloadWorker(files, database, APP_CONTEXT, now=now)
 
     for relay.path in ("/bot", "/file/"):
         for relay.answer in foreign_answers(status):
             await worker.download_pending()
-            with pytest.raises(DeliveryError):
-                await sender.call_api(lambda client: client.read_file_start(file_id, 4))
             outbox.clock.seconds += TWO_DAYS
     relay.answer = None
     await worker.download_pending()
