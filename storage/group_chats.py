@@ -1,11 +1,13 @@
-"""The Telegram groups and channels in which the bot is or was an administrator."""
+"""The Telegram groups and channels that are or were connected."""
 
 from __future__ import annotations
 
 from dataclasses import asdict
+from datetime import datetime
 
 from bot.base.refusal import Refusal
-from bot.groups.models import ChatStatus, GroupChat
+from bot.groups.models import GroupChat
+from bot.ui.records.models import Subject
 from storage.sql import Repository
 
 
@@ -17,29 +19,31 @@ class GroupChatRepository(Repository):
         return self._sql.find("find_group_chat", GroupChat, id=chat_id)
 
     def get(self, chat_id: int) -> GroupChat:
-        """Return the chat; raise Refusal if it is unknown or the bot has left it."""
+        """Return the chat; raise Refusal if it is unknown."""
         chat = self.find(chat_id)
-        if chat is None or chat.status is ChatStatus.LEFT:
-            raise Refusal("group-chat-left")
+        if chat is None:
+            raise Refusal("button-expired")
         return chat
 
     def save(self, chat: GroupChat) -> None:
         """Insert or overwrite a chat, whose id must exist in `people`."""
         self._sql.change("upsert_group_chat", **asdict(chat))
 
-    def set_status(self, chat_id: int, status: ChatStatus) -> bool:
-        """Return False if the status is unchanged."""
-        return self._sql.change("update_group_chat_status", id=chat_id, status=status) > 0
-
-    def rename(self, chat_id: int, title: str) -> None:
-        self._sql.change("rename_group_chat", id=chat_id, title=title)
+    def move(self, chat_id: int, telegram_id: int, now: datetime) -> None:
+        """Save a group's new Telegram id. Its earlier posts can no longer be edited."""
+        if self._sql.change("update_chat_address", person_id=chat_id, address=str(telegram_id)):
+            self._sql.change("clear_chat_message_ids", person_id=chat_id)
+            self._sql.change("delete_chat_parts", person_id=chat_id)
+            self._sql.change("fail_chat_edits", person_id=chat_id, now=now)
 
     def list_all(self) -> list[GroupChat]:
-        """Return the chats by title, including those that the bot has left."""
+        """Return the chats by title."""
         return self._sql.list_of("list_group_chats", GroupChat)
 
-    def list_current(self) -> list[GroupChat]:
-        return [chat for chat in self.list_all() if chat.status is not ChatStatus.LEFT]
+    def list_connected(self) -> list[GroupChat]:
+        return [chat for chat in self.list_all() if chat.is_connected]
 
-    def list_linked(self) -> list[GroupChat]:
-        return [chat for chat in self.list_current() if chat.status is ChatStatus.LINKED]
+    def list_failed_subjects(self, chat_id: int, since: datetime) -> list[Subject]:
+        """Return the records whose posts have not reached a chat, oldest first."""
+        rows = self._sql.all("list_failed_post_subjects", person_id=chat_id, since=since)
+        return [Subject(row["subject_type"], row["subject_id"]) for row in rows]

@@ -82,6 +82,8 @@ class Delivery:
     """Delete the message `replaces_message_id`, if Telegram allows that."""
     is_chat_only: bool = False
     """It is an edit or a secret vote's receipt, which is never emailed."""
+    topic_id: int | None = None
+    """The forum topic, if the recipient is a group that has chosen one."""
     has_moved: bool = False
     """It has already followed a migrated group to a new chat id."""
     is_reworded: bool = False
@@ -383,15 +385,7 @@ class AttemptRepository(Repository):
         if result.not_before and not delivery.is_chat_only:
             params = {"person_id": delivery.person_id, "not_before": result.not_before}
             self._sql.change("postpone_later_deliveries", id=delivery.id, **params)
-        if result.new_chat_id:
-            self._migrate_chat(delivery.person_id, result.new_chat_id)
         return True
-
-    def _migrate_chat(self, chat_id: int, telegram_id: int) -> None:
-        """Save a group's new Telegram id. Earlier posts there can no longer be edited."""
-        if self._sql.change("update_chat_address", person_id=chat_id, address=str(telegram_id)):
-            self._sql.change("clear_chat_message_ids", person_id=chat_id)
-            self._sql.change("delete_chat_parts", person_id=chat_id)
 
     def _update_delivery(self, delivery: Delivery, result: AttemptResult, now: datetime) -> int:
         return self._sql.change(

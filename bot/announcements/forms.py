@@ -29,7 +29,7 @@ GROUPS = "announcement_groups"
 
 
 def list_groups(context: Context) -> dict[int, str]:
-    return {group.id: group.title for group in context.store.group_chats.list_linked()}
+    return {group.id: group.title for group in context.store.group_chats.list_connected()}
 
 
 def _list_group_titles(context: Context) -> dict[int, str]:

@@ -8,7 +8,6 @@ from bot.announcements import callbacks, forms, services, views
 from bot.announcements.callbacks import Place
 from bot.announcements.models import Announcement
 from bot.announcements.policies import POLICY
-from bot.groups.callbacks import ShowGroupChats
 from bot.home.views import menu_button
 from bot.people.reachability import unreachable_lines
 from bot.ui.acting import Acting, ActingFor
@@ -60,12 +59,11 @@ def show_announcements(request: Request) -> Screen:
     own_ids = [organisation.id for organisation in request.list_own_organisations()]
     headlines = repository.list_all() if is_staff else repository.list_sent_to(own_ids)
     new = Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary()
-    groups = Button(Text("group-chats"), ShowGroupChats())
     return screen(
         Heading(Text("menu-announcements")),
         Table(headlines, lambda headline: views.list_row(headline, request.now)),
         None if headlines else Text("announcements-none"),
-        buttons=[*([new, groups] if is_staff else []), menu_button()],
+        buttons=[new if is_staff else None, menu_button()],
         source=callbacks.ShowAnnouncements(),
     )
 

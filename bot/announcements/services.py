@@ -82,7 +82,7 @@ def _acknowledgement_deadline(context: Context) -> datetime:
 def audience(_context: Context, announcement: Announcement) -> Audience:
     if not announcement.is_sent:
         return Audience()
-    return Audience(announcement.organisation_ids, announcement.group_ids)
+    return Audience(announcement.organisation_ids)
 
 
 def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:

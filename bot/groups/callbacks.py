@@ -1,4 +1,4 @@
-"""The buttons that link and unlink group chats."""
+"""The buttons with which staff connect and disconnect group chats."""
 
 from __future__ import annotations
 
@@ -9,6 +9,10 @@ class ShowGroupChats(Callback, tag="cs"):
     pass
 
 
-class LinkGroupChat(Callback, tag="cl"):
+class ShowGroupLink(Callback, tag="cgl"):
+    body_id: int
+
+
+class SetChatConnected(Callback, tag="cl"):
     group_chat_id: int
     enabled: int

@@ -1,25 +1,77 @@
-"""The Telegram groups and channels in which the bot can post."""
+"""The Telegram groups and channels of the cluster, and what happens in them."""
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from datetime import datetime
 from enum import StrEnum
 
 
-class ChatStatus(StrEnum):
-    OFFERED = "offered"
-    """The bot was added; staff have yet to link or decline the chat."""
-    LINKED = "linked"
-    DECLINED = "declined"
-    LEFT = "left"
-    """The bot was removed or may no longer post."""
+class ChatProblem(StrEnum):
+    """Why the bot cannot post."""
+
+    REMOVED = "removed"
+    """It was removed from the chat, or lost the right to write."""
+    TOPIC = "topic"
+    """The topic is closed or deleted."""
+    REFUSED = "refused"
+    """Telegram refused a post for another reason."""
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, kw_only=True)
 class GroupChat:
     id: int
     """That of the `people` row which stands for the chat in the outbox; not its Telegram id."""
     title: str
-    kind: str
-    """Either "group" or "channel"."""
-    status: ChatStatus
+    body_id: int
+    """Whose events it gets. That body may have been deleted since."""
+    topic_id: int | None = None
+    """The forum topic for new posts; None for the general one."""
+    is_connected: bool = True
+    """Whether it gets new posts. Edits and recalls reach the old ones in any case."""
+    problem: ChatProblem | None = None
+    """Set until staff try again or a post arrives."""
+
+
+@dataclass(frozen=True)
+class GroupCommand:
+    """A command in a group or channel. Adding a bot counts as its "/help"."""
+
+    name: str
+    title: str
+    """That of the chat."""
+    bot_username: str = ""
+    """The bot named in "/command@bot"; "" if none was."""
+    code: str = ""
+    """What follows "/start". The words after other commands are not kept."""
+    topic_id: int | None = None
+    is_by_admin: bool | None = False
+    """Checked only if there is a code; None if Telegram did not say."""
+
+
+@dataclass(frozen=True)
+class GroupPress:
+    """A button was pressed under a post. The post is shared, so the answer is only a pop-up."""
+
+    data: str
+    query_id: str
+    shown_at: datetime | None = field(default=None, compare=False)
+
+
+@dataclass(frozen=True)
+class ChatMembership:
+    """The bot's rights in a group or channel have changed."""
+
+    title: str
+    is_channel: bool
+    can_post: bool
+
+
+@dataclass(frozen=True)
+class ChatUpgrade:
+    """A group has become a supergroup with another id."""
+
+    new_chat_id: int
+
+
+GroupEvent = GroupCommand | GroupPress | ChatMembership | ChatUpgrade

@@ -17,6 +17,7 @@ from bot.roadmap.models import ActionItem, Stage
 from bot.roadmap.rules import Event
 from bot.ui.forms.questions import list_participants
 from bot.ui.messages import MessageKind
+from bot.ui.records import copies
 from bot.ui.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Screen, Text, screen
@@ -144,6 +145,7 @@ def _mark_told(context: Context, items: Sequence[ActionItem]) -> None:
         )
         if told != item:
             context.store.action_items.update(told)
+            copies.schedule_posts(context, told)
 
 
 def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:

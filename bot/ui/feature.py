@@ -45,20 +45,6 @@ class Command:
 
 
 @dataclass(frozen=True)
-class ChatMembership:
-    """The bot's new rights in a Telegram group or channel."""
-
-    chat_id: int
-    title: str
-    kind: str
-    """Either "group" or "channel"."""
-    can_post: bool
-
-
-ChatMembershipHandler = Callable[[Request, ChatMembership], None]
-
-
-@dataclass(frozen=True)
 class SourceEmail:
     """The email in which a message came."""
 
@@ -312,8 +298,10 @@ class Feature:
     deep_links: tuple[DeepLinkHandler, ...] = ()
     """Handle the payload of a `?start=` link. The first to return a screen wins."""
 
-    on_chat_membership: tuple[ChatMembershipHandler, ...] = ()
-    """Called when the bot's rights in a Telegram group or channel change."""
+    group_posts: Mapping[str, Callable[[Context, Any, int, str], Screen | None]] = field(
+        default_factory=dict
+    )
+    """By type of record: (context, record, chat's id, message kind) -> the post as it should be."""
 
     on_listed: tuple[Callable[[Context], None], ...] = ()
     """Called when somebody is listed for an organisation or welcomed, or their role changes."""

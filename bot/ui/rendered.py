@@ -95,6 +95,8 @@ class RenderedScreen:
     page_count: int = 1
     calendar: str = ""
     """See `Screen.calendar`."""
+    topic_id: int | None = None
+    """The forum topic to send it to. It is set just before sending."""
 
     @property
     def files(self) -> tuple[str, ...]:

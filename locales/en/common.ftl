@@ -21,8 +21,6 @@ error-reply-lost = The bot was restarted and its reply may have been lost. If yo
 error-clock-jump = <b>The server clock jumped by { $minutes } min. Tell whoever maintains the bot.</b>
     Ballots and reminders still follow the previous time. Unless the clock returns within { $wait } min, the bot will accept the new time.
 
-group-only-private = Message the bot privately. Applications and decisions are not accepted in groups.
-group-open-private = Open a private chat
 
 lines = { $lines }
 as-is = { $text }

@@ -1,22 +1,58 @@
-# The Telegram groups and channels in which announcements are posted.
+# The cluster's Telegram groups and channels.
 
-group-chats = Groups and channels
-group-chats-none = Announcements are not posted in any group or channel yet.
-group-chats-how = To add a group or channel, make the bot an administrator there yourself, and it will ask the organisers whether to post there. If somebody else adds it, it will not ask.
-group-chat-offered = awaiting a decision
-group-chat-linked = announcements can be posted
-group-chat-declined = announcements are not posted
-group-chat-link = Post there
-group-chat-unlink = Do not post
-group-chat-offer = The bot is now an administrator of the { $kind ->
-        [channel] channel
-       *[group] group
-    } “{ $title }”
-group-chat-offer-body = Post announcements there? Each is posted only if you tick that in its form; everybody there can read it, even if they are not in the cluster.
-group-chat-added-by = Added by: { $name }.
-group-chat-lost = The bot is no longer an administrator of the { $kind ->
-        [channel] channel
-       *[group] group
-    } “{ $title }”
-group-chat-lost-body = Announcements are no longer posted there. To resume, make the bot an administrator again yourself.
-group-chat-left = The bot is no longer an administrator there. Make it one again yourself, and it will ask the organisers.
+## For staff
+
+group-chats = Telegram group
+group-chats-how = In a connected group the bot posts meetings, polls, ballots and their results. Posts have no names, contacts or video links, since a group may hold outsiders.
+group-connect = Connect a group
+group-connect-channel = Connect a channel
+group-link-for = Link: { $body }
+group-link-title = Connect a group: { $body }
+group-link-how = Press the button, or pass this link on to an administrator of the group. It works once, within a week:
+    { $link }
+
+    To have the bot post in one topic or in a channel, add it and send this command there:
+    <code>{ $command }</code>
+group-chat-connected = connected
+group-chat-disconnected = disconnected
+group-chat-disconnect = Disconnect
+group-chat-again = Resume
+group-chat-connected-notice = Connected: “{ $title }”
+group-chat-failed = The bot cannot post in “{ $title }”
+group-chat-problem-removed = The bot was removed or may not write. Let it back in and press “Resume”.
+group-chat-problem-topic = The topic is closed or deleted. Open it and press “Resume”, or connect another topic.
+group-chat-problem-refused = Telegram refused a post. Check the bot's rights and press “Resume”.
+
+## Answers to commands in a group
+
+group-greeting = This is the bot of “{ $cluster }”. It posts meetings, polls and results in groups that have been connected with an organiser's link.
+group-only-private = Here the bot posts the general news of “{ $cluster }”. For your own matters, write to it privately.
+group-open-private = Open a private chat
+group-connected = <b>Connected.</b>
+group-purpose = { $body }: its meetings, polls, ballots and their results will be posted.
+group-not-admin = Only an administrator of the group can connect it. Pass the link on to one.
+group-try-again = Could not check whether you are an administrator. Send the command again.
+group-code-refused = This link has been used or has expired. Ask an organiser for a new one.
+
+## Posts
+
+group-meeting = Meeting: { $title }
+group-online = online
+group-numbered = { $number }. { $text }
+group-more = And { $count } more.
+group-answered = Answered: { $count } of { $total }.
+group-vote-deadline = <b>Deadline: { $at }.</b> Votes are cast in the private chat with the bot.
+group-voted = Voted: { $count } of { $total }.
+group-vote = Vote
+group-open = Details
+group-meeting-results = Results of the meeting: { $title }
+group-vote-results = Results of the absentee vote
+group-milestone = <b>Milestone reached:</b> { $text }
+
+## Pop-ups, and the private chat after a link
+
+group-answer-saved = Answer saved: { $name }, “{ $answer }”.
+group-answer-removed = Answer taken back: { $name }.
+group-button-expired = This button no longer works. Open the private chat with the bot.
+group-members-only = This is only for the cluster's participants. If you are one, confirm your email or ask the organisers for an invitation.
+group-not-for-you = This record was deleted, or is not addressed to your organisation.

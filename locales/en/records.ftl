@@ -3,7 +3,9 @@
 record-as-text = Copy as text
 record-text = <pre>{ $text }</pre>
 record-open = Open
-record-open-bot = Open the bot
+record-in-group = In the group
+record-posted = posted
+record-post-failed = not posted
 record-files = Files
 record-file-is-deleted = This file has been deleted.
 record-progress = { $done } of { $total }

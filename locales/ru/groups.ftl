@@ -1,22 +1,58 @@
-# The Telegram groups and channels in which announcements are posted.
+# The cluster's Telegram groups and channels.
 
-group-chats = Группы и каналы
-group-chats-none = Пока объявления не публикуются ни в одной группе и ни в одном канале.
-group-chats-how = Чтобы добавить группу или канал, назначьте там бота администратором, и он спросит организаторов, публиковать ли объявления. Сделайте это сами: если бота добавит кто-то другой, вопроса не будет.
-group-chat-offered = ждёт решения
-group-chat-linked = объявления можно публиковать
-group-chat-declined = объявления не публикуются
-group-chat-link = Публиковать
-group-chat-unlink = Не публиковать
-group-chat-offer = Бот стал администратором: { $kind ->
-        [channel] канал
-       *[group] группа
-    } «{ $title }»
-group-chat-offer-body = Публиковать там объявления? Туда попадут только те, для которых вы это отметите в форме. Прочитать их смогут все, в том числе посторонние.
-group-chat-added-by = Кто добавил бота: { $name }.
-group-chat-lost = Бот больше не администратор: { $kind ->
-        [channel] канал
-       *[group] группа
-    } «{ $title }»
-group-chat-lost-body = Объявления там больше не публикуются. Чтобы возобновить публикацию, сами верните боту права администратора.
-group-chat-left = Бот там больше не администратор. Сами верните ему права администратора, и он спросит организаторов.
+## For staff
+
+group-chats = Группа в Telegram
+group-chats-how = В подключённой группе бот публикует собрания, опросы, голосования и их итоги. Имён, контактов и ссылок на видеосвязь там нет: в группе бывают посторонние.
+group-connect = Подключить группу
+group-connect-channel = Подключить канал
+group-link-for = Ссылка: { $body }
+group-link-title = Подключить группу: { $body }
+group-link-how = Нажмите кнопку или перешлите эту ссылку администратору группы. Она сработает один раз в течение недели:
+    { $link }
+
+    Чтобы бот писал в отдельную тему или в канал, добавьте его туда и отправьте там команду:
+    <code>{ $command }</code>
+group-chat-connected = подключена
+group-chat-disconnected = отключена
+group-chat-disconnect = Отключить
+group-chat-again = Возобновить
+group-chat-connected-notice = Подключено: «{ $title }»
+group-chat-failed = Бот не может писать в «{ $title }»
+group-chat-problem-removed = Бота удалили или запретили ему писать. Верните его и нажмите «Возобновить».
+group-chat-problem-topic = Тема закрыта или удалена. Откройте её и нажмите «Возобновить» или подключите другую тему.
+group-chat-problem-refused = Telegram отклонил сообщение. Проверьте права бота и нажмите «Возобновить».
+
+## Answers to commands in a group
+
+group-greeting = Это бот кластера «{ $cluster }». Он публикует собрания, опросы и итоги в группах, которые подключены по ссылке от организатора.
+group-only-private = Здесь бот публикует общие новости кластера «{ $cluster }». Со своими делами напишите ему лично.
+group-open-private = Открыть личный чат
+group-connected = <b>Подключено.</b>
+group-purpose = { $body }: бот будет публиковать собрания, опросы, голосования и их итоги.
+group-not-admin = Подключить группу может только её администратор. Перешлите ссылку ему.
+group-try-again = Не удалось проверить, администратор ли вы. Отправьте команду ещё раз.
+group-code-refused = Ссылка уже использована или устарела. Попросите у организатора новую.
+
+## Posts
+
+group-meeting = Собрание: { $title }
+group-online = онлайн
+group-numbered = { $number }. { $text }
+group-more = И ещё { $count }.
+group-answered = Ответили: { $count } из { $total }.
+group-vote-deadline = <b>Срок: { $at }.</b> Голосуют в личном чате с ботом.
+group-voted = Проголосовали: { $count } из { $total }.
+group-vote = Голосовать
+group-open = Подробнее
+group-meeting-results = Итоги собрания: { $title }
+group-vote-results = Итоги заочного голосования
+group-milestone = <b>Веха пройдена:</b> { $text }
+
+## Pop-ups, and the private chat after a link
+
+group-answer-saved = Ответ записан: { $name } — «{ $answer }».
+group-answer-removed = Ответ снят: { $name }.
+group-button-expired = Эта кнопка больше не действует. Откройте личный чат с ботом.
+group-members-only = Это доступно только участникам кластера. Если вы участник, подтвердите свою почту или попросите приглашение у организаторов.
+group-not-for-you = Эта запись удалена или адресована не вашей организации.

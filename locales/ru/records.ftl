@@ -3,7 +3,9 @@
 record-as-text = Скопировать как текст
 record-text = <pre>{ $text }</pre>
 record-open = Открыть
-record-open-bot = Открыть бота
+record-in-group = В группе
+record-posted = опубликовано
+record-post-failed = не опубликовано
 record-files = Файлы
 record-file-is-deleted = Этот файл удалён.
 record-progress = { $done } из { $total }

@@ -423,11 +423,14 @@ CREATE INDEX responses_missing_by_deadline ON responses (due_at) WHERE answered_
 CREATE INDEX responses_by_person ON responses (answered_by) WHERE answered_by IS NOT NULL;
 
 -- Telegram groups and channels. Each has a row in people, so that the outbox can write to it.
+-- For the columns, see bot/groups/models.py.
 CREATE TABLE group_chats (
     id BIGINT PRIMARY KEY REFERENCES people (id),
     title TEXT NOT NULL,
-    kind TEXT NOT NULL,
-    status TEXT NOT NULL
+    body_id BIGINT NOT NULL,
+    topic_id BIGINT,
+    is_connected BIGINT NOT NULL CHECK (is_connected IN (0, 1)),
+    problem TEXT
 );
 
 -- =============================================================================

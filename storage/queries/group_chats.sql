@@ -8,22 +8,23 @@ WHERE i.channel = 'telegram' AND i.address = :address;
 SELECT * FROM group_chats WHERE id = :id;
 
 -- name: upsert_group_chat!
--- Insert a chat, or overwrite one that the bot had left.
-INSERT INTO group_chats (id, title, kind, status) VALUES (:id, :title, :kind, :status)
-ON CONFLICT (id) DO UPDATE SET title = excluded.title, status = excluded.status;
+-- Insert or overwrite a chat.
+INSERT INTO group_chats (id, title, body_id, topic_id, is_connected, problem)
+VALUES (:id, :title, :body_id, :topic_id, :is_connected, :problem)
+ON CONFLICT (id) DO UPDATE SET title = excluded.title, body_id = excluded.body_id, topic_id = excluded.topic_id,
+    is_connected = excluded.is_connected, problem = excluded.problem;
 
 -- name: list_group_chats
 -- By title.
 -- Full scan: a cluster has a few.
 SELECT * FROM group_chats ORDER BY title, id;
 
--- name: update_group_chat_status!
--- No row is updated if the status is unchanged.
-UPDATE group_chats SET status = :status WHERE id = :id AND status <> :status;
-
--- name: rename_group_chat!
--- Save a chat's current title.
-UPDATE group_chats SET title = :title WHERE id = :id;
+-- name: list_failed_post_subjects
+-- Not those that have been taken back or repeated since.
+SELECT subject_type, subject_id FROM outbox
+WHERE person_id = :person_id AND state = 'failed' AND finished_at >= :since
+    AND recalled_at IS NULL AND replaces_message_id IS NULL AND subject_type IS NOT NULL
+ORDER BY id;
 
 -- name: update_chat_address!
 -- Save the new Telegram id of a migrated group. No row is updated for a person, or if the id is taken.
@@ -39,3 +40,8 @@ UPDATE outbox SET message_id = NULL WHERE person_id = :person_id AND message_id 
 -- name: delete_chat_parts!
 -- The same for the files of those posts.
 DELETE FROM outbox_parts WHERE outbox_id IN (SELECT id FROM outbox WHERE person_id = :person_id);
+
+-- name: fail_chat_edits!
+-- In the new chat their message ids would be those of other messages.
+UPDATE outbox SET state = 'failed', reason = 'migrated', finished_at = :now
+WHERE person_id = :person_id AND state = 'ready' AND replaces_message_id IS NOT NULL;

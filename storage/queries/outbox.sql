@@ -41,6 +41,7 @@ UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHE
 -- A message that only a chat can take, such as an edit, holds up no email.
 -- Messages to people without an address go to the first channel, which fails them.
 SELECT d.*, i.address, p.language, i.unreachable_since,
+       (SELECT g.topic_id FROM group_chats g WHERE g.id = d.person_id) AS topic_id,
        d.min_level <= (SELECT level FROM access_levels WHERE person_id = d.person_id) AS has_access,
        CASE WHEN d.uncertain_attempts < :min_crashes THEN 0
             ELSE (SELECT count(*) FROM outbox_attempts AS a WHERE a.outbox_id = d.id AND a.outcome = 'crashed')
@@ -123,7 +124,7 @@ WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND 
 
 -- name: list_interrupted_deliveries
 -- A channel's messages that are still being sent although their lease has expired.
-SELECT d.*, i.address, p.language,
+SELECT d.*, i.address, p.language, NULL AS topic_id,
        (SELECT max(a.id) FROM outbox_attempts AS a WHERE a.outbox_id = d.id) AS attempt_id
 FROM outbox AS d
 JOIN people AS p ON p.id = d.person_id

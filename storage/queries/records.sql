@@ -33,7 +33,7 @@ DELETE FROM changes WHERE subject_type = :type AND subject_id = :id AND action =
 
 -- name: list_addressees
 -- Those who are listed for the participants in :organisation_ids, and those in :person_ids. Both are JSON arrays.
-SELECT p.id AS person_id, p.language, EXISTS (SELECT 1 FROM group_chats g WHERE g.id = p.id) AS is_group
+SELECT p.id AS person_id, p.language
 FROM people p
 WHERE p.id IN (
     SELECT r.person_id FROM organisations o JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL
@@ -49,6 +49,7 @@ SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.u
     o.min_level <= (SELECT level FROM access_levels WHERE person_id = o.person_id) AS has_access
 FROM outbox o JOIN people p ON p.id = o.person_id
 WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL AND o.replaces_message_id IS NULL
+    AND (:only_groups = 0 OR EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id))
 ORDER BY o.id;
 
 -- name: list_copy_parts
@@ -87,7 +88,8 @@ WHERE subject_type = :type AND subject_id = :id AND (recalled_at IS NOT NULL OR 
 UPDATE outbox
 SET body = '', finished_at = COALESCE(finished_at, :now), state = CASE state WHEN 'ready' THEN 'cancelled' ELSE state END
 WHERE subject_type = :type AND subject_id = :id AND kind = 'notice replacement' AND state <> 'sending'
-    AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids));
+    AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids))
+    AND replaces_message_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:message_ids));
 
 -- name: list_recalled_notice_holder_ids
 -- Those whom a notice may have reached before it was recalled or replaced.

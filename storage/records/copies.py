@@ -21,14 +21,14 @@ class CopyRepository(Repository):
             person_ids=json.dumps([*audience.person_ids]),
         )
 
-    def list_current(self, subject: Subject) -> list[Copy]:
+    def list_current(self, subject: Subject, *, only_groups: bool = False) -> list[Copy]:
         """Return the messages about a record that have not been recalled, oldest first."""
         part_ids = defaultdict(list)
         for row in self._sql.all("list_copy_parts", **subject._asdict()):
             part_ids[row["outbox_id"]].append(row["message_id"])
         return [
             from_row(Copy, row, part_ids=tuple(part_ids[row["id"]]))
-            for row in self._sql.all("list_copies", **subject._asdict())
+            for row in self._sql.all("list_copies", **subject._asdict(), only_groups=only_groups)
         ]
 
     def save_bodies(self, copies: Sequence[Copy]) -> None:
@@ -58,8 +58,13 @@ class CopyRepository(Repository):
 
     def cancel_replacements(self, subject: Subject, copies: Sequence[Copy], now: datetime) -> None:
         """Cancel and erase the earlier edits of these messages."""
-        person_ids = json.dumps([copy.person_id for copy in copies if copy.message_id])
-        self._sql.change("cancel_replacements", **subject._asdict(), person_ids=person_ids, now=now)
+        self._sql.change(
+            "cancel_replacements",
+            **subject._asdict(),
+            person_ids=json.dumps([copy.person_id for copy in copies if copy.message_id]),
+            message_ids=json.dumps([copy.message_id for copy in copies if copy.message_id]),
+            now=now,
+        )
 
     def list_replaced_ids(self, subject: Subject, since: datetime) -> set[int]:
         """Return the people who may have read a notice that has been taken back since then."""

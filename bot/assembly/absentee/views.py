@@ -179,11 +179,11 @@ def result_blocks(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
         elif len(vote.ballots) <= MAX_FULL_RESULTS:
             blocks += [question, *ballot_views.result_blocks(ballot, outcomes[ballot.id])]
         else:
-            blocks.append(lines(question, *_short_result(ballot, outcomes[ballot.id])))
+            blocks.append(lines(question, *short_result(ballot, outcomes[ballot.id])))
     return blocks
 
 
-def _short_result(ballot: Ballot, outcome: Outcome) -> list[Text]:
+def short_result(ballot: Ballot, outcome: Outcome) -> list[Text]:
     verdict = Text.of("absentee-verdict", verdict=ballot_views.status(ballot).text)
     if outcome.is_withheld:
         return [verdict]

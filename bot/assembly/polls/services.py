@@ -12,7 +12,7 @@ from bot.assembly.polls.models import Poll, PollAnswer
 from bot.base.refusal import Refusal
 from bot.ui.acting import ActingFor
 from bot.ui.messages import MessageKind
-from bot.ui.records import responses
+from bot.ui.records import copies, responses
 from bot.ui.records.filing import Reply
 from bot.ui.records.models import Audience, Response, Subject
 from bot.ui.request import Context, Request
@@ -159,6 +159,7 @@ def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collect
 
 def _schedule_refresh(context: Context, poll: Poll, asked_count: int) -> None:
     """Update all notices soon, at intervals that average one edit a second at any size."""
+    copies.schedule_posts(context, poll)
     interval = max(asked_count, MIN_REFRESH_SECONDS)
     due = (context.now.timestamp() // interval + 1) * interval
     context.store.jobs.schedule(REFRESH_JOB, str(poll.id), datetime.fromtimestamp(due, UTC))
@@ -172,6 +173,7 @@ def close(context: Context, poll: Poll) -> None:
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)
     context.refresh_live_cards(callbacks.ShowPoll(poll.id))
+    copies.schedule_posts(context, poll)
     recipients = replace(audience(context, poll), person_ids=store.organisers.list_ids())
     context.notify_all(
         store.copies.list_addressees(recipients),

@@ -116,13 +116,16 @@ def entry_button(poll: Poll, response: Response) -> Button:
 
 
 def closing_notice(poll: Poll, answers: Sequence[PollAnswer]) -> Screen:
+    return screen(closing_text(poll, answers, title=poll.question), buttons=[_open_button(poll)])
+
+
+def closing_text(poll: Poll, answers: Sequence[PollAnswer], *, title: str) -> Text:
     """Name the option that most organisations chose, or all those that share first place."""
     keys = [key for key in rules.list_keys(poll) if key != NONE_SUITS]
     counts = {key: sum(key in answer.keys for answer in answers) for key in keys}
     most = max(counts.values())
     leaders = marks_text(poll, [key for key in keys if counts[key] == most])
-    text = Text.of("poll-closed", title=poll.question, count=most, leaders=leaders)
-    return screen(text, buttons=[_open_button(poll)])
+    return Text.of("poll-closed", title=title, count=most, leaders=leaders)
 
 
 def _open_button(poll: Poll) -> Button:

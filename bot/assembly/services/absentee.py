@@ -6,7 +6,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from bot.assembly.models import Ballot, Meeting
-from bot.ui.records import responses
+from bot.ui.records import copies, responses
 from bot.ui.records.models import Subject
 from bot.ui.request import Context
 from bot.ui.screen import Text
@@ -59,3 +59,4 @@ def update_responses(context: Context, vote: Meeting, organisation_ids: Collecti
     """Count these organisations as having answered if they have voted on every question."""
     context.store.responses.clear(Subject.of(vote), organisation_ids)
     context.store.use(AbsenteeRepository).mark_responses(Subject.of(vote), organisation_ids)
+    copies.schedule_posts(context, vote)

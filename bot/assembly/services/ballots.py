@@ -13,6 +13,7 @@ from bot.assembly.services import integrity
 from bot.assembly.services.roll import build_roll
 from bot.base.refusal import Refusal
 from bot.roadmap.lifecycle import close as close_milestone
+from bot.ui.records import copies
 from bot.ui.request import Context
 
 RESULT_JOB = "absentee result"
@@ -91,7 +92,7 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
     Call `check_is_intact` before the correction: the new commitment would cover up a mismatch.
     """
     if not ballot.closed_at:
-        context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+        _refresh(context, ballot)
         return ballot
     meeting = context.store.meetings.get(ballot.meeting_id)
     _schedule_result(context, meeting)
@@ -103,11 +104,16 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     ballot = replace(ballot, verdict=rules.count_box(ballot, box).verdict)
     context.store.ballots.update(ballot)
     integrity.commit(context, "ballot counted", ballot, "result")
-    context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+    _refresh(context, ballot)
     is_decided = meeting.is_remote and rules.is_decided_by_own_votes(ballot, box)
     if is_decided and not integrity.find_mismatches(context.store, ballot.id):
         return finalise(context, ballot)
     return ballot
+
+
+def _refresh(context: Context, ballot: Ballot) -> None:
+    context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+    copies.schedule_posts(context, context.store.meetings.get(ballot.meeting_id))
 
 
 def _schedule_result(context: Context, meeting: Meeting) -> None:
@@ -132,7 +138,7 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     ballot = replace(ballot, final_at=context.now, file_sha256=sha256)
     store.ballots.update(ballot)
     integrity.commit(context, "ballot final", ballot, "final")
-    context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+    _refresh(context, ballot)
 
     if (winners := integrity.list_registered_titles(ballot, box)) is not None:
         meeting = store.meetings.get(ballot.meeting_id)
@@ -154,7 +160,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     ballot = replace(ballot, cancel_reason=reason)
     context.store.ballots.update(ballot)
     context.audit("ballot annulled", ballot=ballot.id)
-    context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+    _refresh(context, ballot)
     _schedule_result(context, context.store.meetings.get(ballot.meeting_id))
     return ballot
 

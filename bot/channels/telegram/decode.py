@@ -15,6 +15,7 @@ from telegram import (
     Chat,
     ChatMember,
     ChatMemberAdministrator,
+    ChatMemberRestricted,
     ChatMemberUpdated,
     Message,
     MessageEntity,
@@ -28,7 +29,6 @@ from bot.base.address import telegram_address
 from bot.core.inbound.events import (
     ButtonPress,
     FileMessage,
-    GroupCommand,
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
@@ -37,8 +37,9 @@ from bot.core.inbound.events import (
     TextMessage,
     UnsupportedMessage,
 )
+from bot.groups.models import ChatMembership, ChatUpgrade, GroupCommand, GroupPress
 from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
-from bot.ui.feature import ChatMembership, Command
+from bot.ui.feature import Command
 from bot.ui.request import ForwardedFrom, Sender
 
 MAX_NAME_CHARS = 64
@@ -113,28 +114,56 @@ def _check_limits(update: object) -> None:
 def decode_update(update: Update) -> IncomingUpdate | None:
     """Convert an update to an IncomingUpdate, or return None if it should be ignored.
 
-    Channel posts, other bots, anonymous administrators and group messages other than commands are
-    ignored. A malformed update can raise any exception.
+    Other bots are ignored, and so is all talk in groups and channels except commands.
+    A malformed update can raise any exception.
     """
     if update.callback_query is not None:
         return _decode_callback_query(update.update_id, update.callback_query)
     if (change := update.my_chat_member) is not None:
         sender = _to_sender(change.from_user)
         return IncomingUpdate(update.update_id, change.chat.id, sender, _membership_event(change))
+    if (message := update.message or update.channel_post) and message.chat.type != Chat.PRIVATE:
+        return _decode_group_message(update.update_id, message)
     message = update.message or update.edited_message
     user = message.from_user if message else None
     if message is None or user is None or user.is_bot or message.sender_chat is not None:
         return None
-    if message.chat.type == Chat.PRIVATE:
-        event = _message_event(message) if update.message else _edit_event(message)
-        if event is None:
-            return None
-    elif update.message and message.text and message.text.startswith("/"):
-        bot_username = message.text.partition(" ")[0].partition("@")[2]
-        event = GroupCommand(bot_username)
-    else:
+    event = _message_event(message) if update.message else _edit_event(message)
+    if event is None or message.chat.type != Chat.PRIVATE:
         return None
     return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
+
+
+def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | None:
+    """Only administrators can write in the name of the chat itself, as in a channel."""
+    chat, user = message.chat, message.from_user
+    sender = Sender(telegram_address(chat.id), "")
+    if message.migrate_to_chat_id:
+        return IncomingUpdate(update_id, chat.id, sender, ChatUpgrade(message.migrate_to_chat_id))
+    is_by_chat = message.sender_chat is not None and message.sender_chat.id == chat.id
+    if not is_by_chat:
+        if user is None or user.is_bot or message.sender_chat is not None:
+            return None
+        sender = _to_sender(user)
+    text = _replace_surrogates(message.text)
+    if added := next((each for each in message.new_chat_members if each.is_bot), None):
+        text = f"/help@{added.username}"
+    if not text.startswith("/") or message.forward_origin:
+        return None
+    command = _parse_command(text)
+    event = GroupCommand(
+        command.name,
+        _chat_title(chat),
+        bot_username=text.split()[0].partition("@")[2],
+        code=command.payload if command.name == "start" else "",
+        topic_id=message.message_thread_id if message.is_topic_message else None,
+        is_by_admin=is_by_chat,
+    )
+    return IncomingUpdate(update_id, chat.id, sender, event)
+
+
+def _chat_title(chat: Chat) -> str:
+    return normalise_text(chat.title or "")[:MAX_NAME_CHARS].rstrip() or str(chat.id)
 
 
 def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpdate | None:
@@ -142,7 +171,8 @@ def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpda
     if message is None or query.data is None or user.is_bot:
         return None
     if message.chat.type != Chat.PRIVATE:
-        event: InboundEvent = GroupCommand()
+        posted_at = message.date if message.is_accessible else None
+        event: InboundEvent = GroupPress(query.data, query.id, posted_at)
     elif isinstance(message, Message) and message.is_accessible:
         event = ButtonPress(
             query.data,
@@ -157,16 +187,18 @@ def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpda
 
 
 def _membership_event(change: ChatMemberUpdated) -> ChatMembership | ReachabilityChange:
-    """Read the bot's rights: it posts only as an administrator, in channels by permission."""
+    """Read the bot's rights: in a group any member posts, in a channel only by permission."""
     member, chat = change.new_chat_member, change.chat
     if chat.type == Chat.PRIVATE:
         return ReachabilityChange(member.status not in {ChatMember.BANNED, ChatMember.LEFT})
     is_channel = chat.type == Chat.CHANNEL
-    can_post = isinstance(member, ChatMemberAdministrator) and (
-        not is_channel or bool(member.can_post_messages)
-    )
-    title = normalise_text(chat.title or "")[:MAX_NAME_CHARS].rstrip() or str(chat.id)
-    return ChatMembership(chat.id, title, "channel" if is_channel else "group", can_post)
+    if is_channel:
+        can_post = isinstance(member, ChatMemberAdministrator) and bool(member.can_post_messages)
+    elif isinstance(member, ChatMemberRestricted):
+        can_post = member.is_member and member.can_send_messages
+    else:
+        can_post = member.status not in {ChatMember.BANNED, ChatMember.LEFT}
+    return ChatMembership(_chat_title(chat), is_channel, can_post)
 
 
 def _edit_event(message: Message) -> MessageEdit | None:

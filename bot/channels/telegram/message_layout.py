@@ -31,6 +31,7 @@ class MessagePart:
     album: tuple[str, ...] = ()
     """File references, all of the same kind."""
     parse_mode: str | None = ParseMode.HTML
+    topic_id: int | None = None
 
     def without_formatting(self) -> MessagePart:
         """Return a copy as plain text, with HTML tags removed. The buttons stay."""

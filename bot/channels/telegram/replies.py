@@ -7,6 +7,7 @@ import html
 from collections.abc import Awaitable, Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import TypeVar
 
 import structlog
@@ -22,6 +23,7 @@ from bot.core.inbound.events import ButtonPress, IncomingUpdate
 from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import PendingReply, Reply, exceeds_message_limit, render_download
 from bot.core.inbound.throttling import Throttle
+from bot.groups.models import GroupCommand, GroupPress
 from bot.ui.callbacks import ShowPage, mark_permanent
 from bot.ui.i18n import Language, Translator
 from bot.ui.permissions import Role
@@ -89,6 +91,11 @@ class ReplySender:
         events. Failures are logged, not raised.
         """
         event, rendered = pending.incoming.event, pending.reply.rendered
+        if isinstance(event, GroupPress):
+            url = next((button.url for button in rendered.actions), "")
+            answer = partial(self.sender.answer_callback, event.query_id, rendered.alert, url=url)
+            with _log_delivery_failure(pending.incoming):
+                await self._retry(pending, partial(answer, show_alert=bool(rendered.alert)))
         if not isinstance(event, ButtonPress):
             return
         query_id, alert = event.query_id, rendered.alert
@@ -108,11 +115,22 @@ class ReplySender:
         failures are logged, not raised.
         """
         with _log_delivery_failure(pending.incoming):
+            if pending.incoming.is_from_group:
+                await self._answer_in_group(pending)
+                return
             with self.live_cards.edit_locks.replying(pending.incoming.chat_id):
                 await self._edit_or_send(pending)
             if pending.reply.receipt_ids:
                 self.cancel_receipts(pending.reply.receipt_ids)
             await self._update_command_menu(pending.incoming, pending.reply)
+
+    async def _answer_in_group(self, pending: PendingReply) -> None:
+        """A press has had its pop-up, and a command is answered in its topic."""
+        event, reply = pending.incoming.event, pending.reply
+        if isinstance(event, GroupCommand):
+            rendered = replace(reply.rendered, topic_id=event.topic_id)
+            pending.reply = replace(reply, rendered=rendered)
+            await self._retry(pending, lambda: self._send_once(pending))
 
     async def _edit_or_send(self, pending: PendingReply) -> None:
         event, rendered = pending.incoming.event, pending.reply.rendered
@@ -263,9 +281,8 @@ class ReplySender:
     async def _update_command_menu(self, incoming: IncomingUpdate, reply: Reply) -> None:
         """Set the chat's commands if the user's roles or language have changed."""
         menu_key = (reply.roles, reply.language)
-        is_group = telegram_address(incoming.chat_id) != incoming.sender.address
         is_current = self._command_menus.get(incoming.chat_id) == menu_key
-        if is_group or is_current or Role.STRANGER in reply.roles:
+        if is_current or Role.STRANGER in reply.roles:
             return
         menu = [BotCommand(name, text) for name, text in self.list_commands(*menu_key)]
         scope = BotCommandScopeChat(incoming.chat_id)

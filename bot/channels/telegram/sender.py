@@ -15,7 +15,7 @@ from telegram import (
     LinkPreviewOptions,
     Message,
 )
-from telegram.constants import ChatAction, ParseMode
+from telegram.constants import ChatAction, ChatMemberStatus, ParseMode
 
 from bot.channels.telegram import failures
 from bot.channels.telegram.chart_photos import ChartPhotos
@@ -96,6 +96,7 @@ class TelegramSender:
             if self._rate_limiter.clock() - started_at > SLOT_LIFETIME_SECONDS:
                 await self._rate_limiter.acquire_reply_slot(chat_id)
         parts = split_into_messages(rendered, preface, rendered.document)
+        parts = [replace(part, topic_id=rendered.topic_id) for part in parts]
         message_ids = await self._send_parts(chat_id, parts)
         self.charts.record_message(chat_id, message_ids[-1])
         return message_ids
@@ -194,14 +195,22 @@ class TelegramSender:
         )
 
     async def answer_callback(
-        self, query_id: str, text: str = "", *, show_alert: bool = False
+        self, query_id: str, text: str = "", *, show_alert: bool = False, url: str = ""
     ) -> bool:
-        """Stop a button's spinner and show `text` as a toast or alert; False if too late."""
+        """Stop a button's spinner and show `text` or open a link to the bot; False if too late."""
         return await self._call_allowing_noop(
             lambda client: client.answer_callback_query(
-                query_id, text or None, show_alert=show_alert
+                query_id, text or None, show_alert=show_alert, url=url or None
             )
         )
+
+    async def is_admin(self, chat_id: int, user_id: int) -> bool | None:
+        """Return whether a user administers a group; None if Telegram does not say."""
+        try:
+            member = await self.call_api(lambda client: client.get_chat_member(chat_id, user_id))
+        except DeliveryError:
+            return None
+        return member.status in {ChatMemberStatus.OWNER, ChatMemberStatus.ADMINISTRATOR}
 
     async def _call_allowing_noop(self, call: Callable[[BotApiClient], Awaitable[object]]) -> bool:
         """Make a call; return False if the message was unchanged or the query had expired."""
@@ -344,6 +353,7 @@ async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> M
         parse_mode=part.parse_mode,
         reply_markup=part.markup,
         link_preview_options=NO_LINK_PREVIEW,
+        message_thread_id=part.topic_id,
     )
     return _require_message(message)
 
@@ -358,7 +368,9 @@ async def _send_file(
     client: BotApiClient, chat_id: int, part: MessagePart, file: str | InputFile, kind: str
 ) -> Message:
     if kind == "video_note":
-        return _require_message(await client.send_video_note(chat_id, file))
+        return _require_message(
+            await client.send_video_note(chat_id, file, message_thread_id=part.topic_id)
+        )
     methods: dict[str, Callable[..., Awaitable[Message]]] = {
         "document": client.send_document,
         "photo": client.send_photo,
@@ -369,6 +381,7 @@ async def _send_file(
     message = await methods[kind](
         chat_id,
         file,
+        message_thread_id=part.topic_id,
         caption=part.text or None,
         parse_mode=part.parse_mode,
         reply_markup=part.markup,
@@ -388,7 +401,7 @@ async def _send_album(
 ) -> tuple[Message, ...]:
     media_class = InputMediaPhoto if part.album[0].startswith("photo:") else InputMediaDocument
     media = [media_class(_as_album_item(file)) for file in inputs]
-    return await client.send_media_group(chat_id, media)
+    return await client.send_media_group(chat_id, media, message_thread_id=part.topic_id)
 
 
 def _as_album_item(file: str | InputFile) -> str | InputFile:

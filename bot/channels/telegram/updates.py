@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import timedelta
 from functools import partial
 
@@ -28,9 +28,10 @@ from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import PendingReply, Reply
 from bot.core.inbound.throttling import Throttle
 from bot.core.workers.base import STUCK_AFTER_SECONDS
+from bot.groups.models import GroupCommand
 from bot.ui.screen import Text
 
-ALLOWED_UPDATES = ("message", "edited_message", "callback_query", "my_chat_member")
+ALLOWED_UPDATES = ("message", "edited_message", "channel_post", "callback_query", "my_chat_member")
 POLL_SECONDS = 25
 RETRY_DELAY_SECONDS = 3.0
 MAX_BACKOFF_SECONDS = 60.0
@@ -154,13 +155,23 @@ class UpdateReceiver:
     async def _handle(
         self, incoming: IncomingUpdate, previous: _UpdateTasks | None
     ) -> Reply | None:
+        incoming = await self._check_admin(incoming)
         if previous is not None:
             await asyncio.wait([previous.handle_task])
         self._failpoints.reach("before-commit")
-        is_private = telegram_address(incoming.chat_id) == incoming.sender.address
+        is_private = not incoming.is_from_group
         reply = await self._dispatcher.handle(incoming, track_reply=is_private)
         self._failpoints.reach("committed-not-answered")
         return reply
+
+    async def _check_admin(self, incoming: IncomingUpdate) -> IncomingUpdate:
+        """Ask Telegram whether the sender of a code administers the group."""
+        event = incoming.event
+        if not isinstance(event, GroupCommand) or not event.code or event.is_by_admin:
+            return incoming
+        user_id = int(incoming.sender.address.value)
+        is_admin = await self._reply_sender.sender.is_admin(incoming.chat_id, user_id)
+        return replace(incoming, event=replace(event, is_by_admin=is_admin))
 
     async def _reply(
         self, incoming: IncomingUpdate, current: _UpdateTasks, previous: _UpdateTasks | None

@@ -16,7 +16,7 @@ from bot.base.address import EMAIL, TELEGRAM
 from bot.base.refusal import Refusal
 from bot.base.threads import await_for_future, finish_or_cancel, wait_for_event
 from bot.core.delivery.channel import Channel, DeliveryError, SendFailure, SendOutcome
-from bot.core.delivery.rate_limit import RateLimiter, SendSlot
+from bot.core.delivery.rate_limit import GROUP_EDIT_INTERVAL_SECONDS, RateLimiter, SendSlot
 from bot.core.delivery.retry import (
     BAD_TOKEN_RETRY_SECONDS,
     OUTAGE_THRESHOLD,
@@ -27,6 +27,8 @@ from bot.core.delivery.retry import (
 from bot.core.failpoints import FailPoints
 from bot.core.metrics import ClusterMetrics
 from bot.core.workers.base import POLL_INTERVAL_SECONDS, SleepingWorker
+from bot.groups import services as groups
+from bot.groups.models import ChatProblem
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind
@@ -219,6 +221,8 @@ class OutboxWorker(SleepingWorker):
             )
         if not _finish(store, delivery, result, now):
             return
+        if delivery.chat_id < 0 and delivery.address.channel == TELEGRAM:
+            _follow_group(Context(now, store, self._app), delivery, result)
         if result.message_id is not None and (live := RenderedScreen.from_json(delivery.body).live):
             store.live_cards.add_dormant(delivery.person_id, result.message_id, live, now)
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
@@ -281,6 +285,8 @@ class OutboxWorker(SleepingWorker):
             return self._handle_failure(delivery, error.failure)
         if message_id is not None:
             self._on_sent(delivery.chat_id, message_id)
+        if delivery.chat_id < 0 and delivery.replaces_message_id and not delivery.is_deletion:
+            self._rate_limiter.messages.hold(delivery.chat_id, GROUP_EDIT_INTERVAL_SECONDS)
         self._failpoints.reach("sent-not-recorded")
         self._token_problem = ""
         self._outages.record_success(self._channel.name)
@@ -289,7 +295,7 @@ class OutboxWorker(SleepingWorker):
         )
 
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
-        rendered = RenderedScreen.from_json(delivery.body)
+        rendered = replace(RenderedScreen.from_json(delivery.body), topic_id=delivery.topic_id)
         if delivery.replaces_message_id is not None:
             change = self._channel.withdraw if delivery.is_deletion else self._channel.edit
             return (await change(delivery.address, delivery.replaces_message_id, rendered),)
@@ -343,6 +349,21 @@ def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: dateti
         subject = Subject(delivery.subject_type, delivery.subject_id)
         store.jobs.schedule(UPDATE_COPIES_JOB, subject.key, now)
     return True
+
+
+def _follow_group(context: Context, delivery: Delivery, result: AttemptResult) -> None:
+    """Follow a group to its new id, and note whether it takes new posts."""
+    chat_id, is_post = delivery.person_id, delivery.replaces_message_id is None
+    if result.new_chat_id:
+        context.store.group_chats.move(chat_id, result.new_chat_id, context.now)
+        groups.catch_up(context, chat_id)
+    elif result.outcome == SendOutcome.RECIPIENT_GONE:
+        groups.set_problem(context, chat_id, ChatProblem.REMOVED)
+    elif is_post and result.state is DeliveryState.FAILED:
+        is_topic = any(word in result.detail.lower() for word in ("topic", "thread"))
+        groups.set_problem(context, chat_id, ChatProblem.TOPIC if is_topic else ChatProblem.REFUSED)
+    elif is_post and result.state is DeliveryState.SENT:
+        groups.set_problem(context, chat_id, None)
 
 
 def prepare_message(context: Context, message: QueuedMessage) -> str | None:

@@ -16,6 +16,8 @@ EMAILS_PER_SECOND = 5
 PRIVATE_CHAT_LIMIT = (3, 3.1)
 """(messages, seconds). Limits are slightly below Telegram's, as calls can be delayed."""
 GROUP_CHAT_LIMIT = (15, 60.0)
+"""The outbox counts its edits too, since in a group they share Telegram's 20 with messages."""
+GROUP_EDIT_INTERVAL_SECONDS = 10.0
 PRIVATE_EDIT_LIMIT = (5, 1.1)
 
 MIN_PROBE_INTERVAL_SECONDS = 1.0
@@ -249,10 +251,14 @@ class ChatRateLimit:
         """
         self._last_rejected_at = now = self._clock()
         until = now + seconds
-        self._paused_until[chat_id] = max(self._paused_until.get(chat_id, until), until)
+        self.hold(chat_id, seconds)
         self._rejected_chat_ids.add(chat_id)
         if len(self._rejected_chat_ids) >= CHATS_BEFORE_GLOBAL_PAUSE:
             self.all_paused_until = max(self.all_paused_until, until)
+
+    def hold(self, chat_id: int, seconds: float) -> None:
+        """Send nothing to this one chat for at least so long."""
+        self._paused_until[chat_id] = max(self.paused_until(chat_id), self._clock() + seconds)
 
     def paused_until(self, chat_id: int) -> float:
         """Return the clock time at which the chat's own pause ends; 0 if none is recorded."""

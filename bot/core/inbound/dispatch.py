@@ -15,7 +15,6 @@ from bot.base.address import EMAIL, Address, telegram_address
 from bot.core.inbound.events import (
     ButtonPress,
     EmailReceived,
-    GroupCommand,
     InboundEvent,
     IncomingUpdate,
     ReachabilityChange,
@@ -26,10 +25,12 @@ from bot.core.inbound.events import (
 from bot.core.inbound.free_messages import PasteTracker
 from bot.core.inbound.recent_dict import RecentDict
 from bot.core.inbound.reply import Reply, is_permanent_reply, track_live_cards, track_text_target
-from bot.core.inbound.router import Router
+from bot.core.inbound.router import MAX_ALERT_CHARS, Router
 from bot.core.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
 from bot.core.inbound.viewports import ViewportTracker
 from bot.core.metrics import UpdateMetrics
+from bot.groups import events as groups
+from bot.groups.models import GroupCommand, GroupEvent, GroupPress
 from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import is_marked_permanent
@@ -116,6 +117,8 @@ class Dispatcher:
                 return await commit(partial(self._handle_error, incoming, error))
 
     def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
+        if isinstance(incoming.event, GroupEvent):
+            return self._process_group(store, incoming, incoming.event)
         now = self._now()
         is_new = store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now)
         request = self._build_request(store, incoming.sender, now)
@@ -136,6 +139,29 @@ class Dispatcher:
             store.people.mark_reachable(person_id, channel=incoming.sender.address.channel)
         draft = None if incoming.is_from_web else store.drafts.find_open(person_id)
         return self._throttle_and_route(request, incoming, draft, is_new=is_new)
+
+    def _process_group(
+        self, store: Store, incoming: IncomingUpdate, event: GroupEvent
+    ) -> Reply | None:
+        """Leave the person's reachability, form and screens in the private chat alone."""
+        now = self._now()
+        if isinstance(event, GroupCommand) and not groups.is_own(self._app, event):
+            return None
+        if not store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now):
+            return None
+        if isinstance(event, GroupCommand | GroupPress):
+            is_press = isinstance(event, GroupPress)
+            address = incoming.sender.address if is_press else telegram_address(incoming.chat_id)
+            decision = self._throttle.check_and_charge(address, costs_token=True)
+            if decision is not ThrottleDecision.ALLOW:
+                return None
+        request = self._build_request(store, incoming.sender, now)
+        response = groups.handle(request, incoming.chat_id, event)
+        if response is None:
+            return None
+        rendered = request.render(response, Language(response.language or request.language))
+        rendered = replace(rendered, alert=rendered.alert[:MAX_ALERT_CHARS])
+        return Reply(rendered, send_as_new=True, keeps_previous_buttons=True)
 
     def _process_email(
         self, request: Request, incoming: IncomingUpdate, email: EmailReceived
@@ -159,9 +185,8 @@ class Dispatcher:
     def _throttle_and_route(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Reply | None:
-        is_private = not isinstance(incoming.event, GroupCommand)
-        address = incoming.sender.address if is_private else telegram_address(incoming.chat_id)
-        if is_new and is_private and not incoming.is_from_web:
+        address = incoming.sender.address
+        if is_new and not incoming.is_from_web:
             incoming = self._pastes.follow(incoming, draft)
         costs_token = self._costs_token(
             incoming, draft, is_new=is_new, is_member=request.has_permission(Permission.READ)
@@ -171,7 +196,7 @@ class Dispatcher:
                 return None
             case ThrottleDecision.WARN:
                 warning = _alert_or_message(Text("flood-warning"), incoming.event)
-                return self._build_reply(request, warning, incoming.event) if is_private else None
+                return self._build_reply(request, warning, incoming.event)
         if isinstance(incoming.event, ButtonPress | Command):
             self._last_pressed_at[address] = request.now
         if text_length(incoming.event) > MAX_MESSAGE_UTF16_UNITS:
@@ -267,7 +292,7 @@ class Dispatcher:
             return not self._throttle.use_free_press(incoming.chat_id, incoming.event.message_id)
         if isinstance(incoming.event, TextMessage) and incoming.event.paste and is_member:
             return False
-        return draft is None or isinstance(incoming.event, Command | GroupCommand)
+        return draft is None or isinstance(incoming.event, Command)
 
     def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
         if (subject := sender.link_subject) is not None:
@@ -341,4 +366,5 @@ class Dispatcher:
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:
-    return Screen((), alert=text) if isinstance(event, ButtonPress) else screen(text)
+    is_press = isinstance(event, ButtonPress | GroupPress)
+    return Screen((), alert=text) if is_press else screen(text)

@@ -7,9 +7,10 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from hashlib import sha256
 
+from bot.groups.models import GroupEvent
 from bot.parsing.rich_text import strip_html
 from bot.ui.callbacks import is_marked_permanent
-from bot.ui.feature import ChatMembership, Command, Quote, SourceEmail
+from bot.ui.feature import Command, Quote, SourceEmail
 from bot.ui.forms.engine import Draft
 from bot.ui.request import ForwardedFrom, Sender
 
@@ -137,14 +138,6 @@ class ReachabilityChange:
     is_reachable: bool
 
 
-@dataclass(frozen=True)
-class GroupCommand:
-    """A command in a group chat, which is answered with a link to the private chat."""
-
-    bot_username: str = ""
-    """The bot named in "/command@bot"; "" if none was."""
-
-
 InboundEvent = (
     Command
     | ButtonPress
@@ -155,8 +148,7 @@ InboundEvent = (
     | UnsupportedMessage
     | MessageEdit
     | ReachabilityChange
-    | GroupCommand
-    | ChatMembership
+    | GroupEvent
 )
 
 
@@ -170,6 +162,10 @@ class IncomingUpdate:
     sender: Sender
     event: InboundEvent
     is_from_web: bool = field(default=False, compare=False)
+
+    @property
+    def is_from_group(self) -> bool:
+        return isinstance(self.event, GroupEvent)
 
     @property
     def album(self) -> str:

@@ -13,7 +13,6 @@ from bot.base.refusal import Refusal
 from bot.base.threads import call_for_future
 from bot.core.inbound.events import (
     ButtonPress,
-    GroupCommand,
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
@@ -98,8 +97,7 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
     screen, or the buttons behind "More". A reply to a message or command marks earlier cards as
     having lost their buttons. Does nothing for other users.
     """
-    is_visible = reply.rendered.html or reply.rendered.buttons
-    if isinstance(event, GroupCommand) or not is_visible:
+    if not (reply.rendered.html or reply.rendered.buttons):
         return
     is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
     if is_side_note or not request.actor.is_organiser:
@@ -121,7 +119,7 @@ def track_text_target(request: Request, incoming: IncomingUpdate, response: Scre
 
     A pop-up, a bare refusal and a remark on an edited message leave that screen in force.
     """
-    is_in_chat = not (incoming.is_from_web or isinstance(incoming.event, GroupCommand))
+    is_in_chat = not incoming.is_from_web
     is_remark = isinstance(incoming.event, MessageEdit) or (
         response.is_refusal and not response.buttons
     )

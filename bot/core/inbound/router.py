@@ -14,7 +14,6 @@ from bot.core.inbound.events import (
     EmailReceived,
     FileMessage,
     FormPost,
-    GroupCommand,
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
@@ -27,14 +26,14 @@ from bot.people.accounts.rules import extract_link_code
 from bot.people.accounts.views import consent_required_screen
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback
-from bot.ui.feature import ChatMembership, Command, FreeMessage, Handler, Route
+from bot.ui.feature import Command, FreeMessage, Handler, Route
 from bot.ui.forms.engine import Draft
 from bot.ui.forms.services import show_step
 from bot.ui.i18n import refusal_text
 from bot.ui.permissions import is_allowed
 from bot.ui.policies import authorise_form, decode_and_authorise
 from bot.ui.request import Request
-from bot.ui.screen import Button, Screen, Text, screen
+from bot.ui.screen import Screen, Text, screen
 
 MAX_ALERT_CHARS = 200
 """Telegram's limit for the pop-up that answers a button press."""
@@ -74,15 +73,8 @@ class Router:
                 shown = self._handle_callback(request, data, is_new=is_new)
                 form_input.leave_abandoned_prompt(request, draft if is_new else None, data, shown)
                 return shown
-            case ChatMembership() as membership:
-                for handler in self._app.features.on_chat_membership if is_new else ():
-                    handler(request, membership)
-                return None
             case MessageEdit():
                 return Screen((Text("edit-ignored"),), send_as_new=True) if is_new else None
-            case GroupCommand(bot_username=bot_username):
-                is_for_this_bot = bot_username.lower() in {"", self._app.identity.username.lower()}
-                return _use_private_chat_screen(request) if is_for_this_bot else None
         return self._route_input(request, incoming, draft, is_new=is_new)
 
     def _route_input(
@@ -309,8 +301,3 @@ def _first_response(request: Request, responses: Iterator[Screen | None]) -> Scr
             return next(filter(None, responses), None)
     except Refusal as refusal:
         return Screen((refusal_text(refusal),), is_refusal=True)
-
-
-def _use_private_chat_screen(request: Request) -> Screen:
-    link = Button(Text("group-open-private"), url=request.app.identity.link)
-    return screen(Text("group-only-private"), buttons=[link])

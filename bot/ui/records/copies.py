@@ -6,10 +6,11 @@ comparison corrects copies, takes out a removed file and recalls a deleted recor
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from functools import cache, partial
+from math import ceil
 
 from bot.parsing.rich_text import html_text_length
 from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
@@ -21,11 +22,14 @@ from bot.ui.records.declaration import type_of
 from bot.ui.records.models import Action, Addressee, Audience, Copy, Record, Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context, JobContext, Notification
-from bot.ui.screen import Attachments, Button, Screen, Text, screen
+from bot.ui.screen import Attachments, Screen, Text, screen
 
 MAX_CAPTION_UTF16_UNITS = 1024
 UPDATE_COPIES_JOB = "update copies"
 """The outbox schedules it when it has finished with a copy that went out of date on its way."""
+UPDATE_POSTS_JOB = "update posts"
+POST_DELAY_SECONDS = 2
+"""The changes within this time share one run of that job."""
 
 NOTICE = MessageKind("notice", is_bulk=True)
 REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
@@ -42,7 +46,7 @@ RECALLED = MessageKind("notice recalled", is_bulk=True)
 
 
 def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
-    """Return the people and group chats of a record's audience, by id."""
+    """Return the people of a record's audience, by id."""
     if is_cancelled(context, record):
         return {}
     audience = type_of(context, record).audience(context, record)
@@ -65,6 +69,7 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
     record_type = type_of(context, record)
     if record_type.notice is None:
         return
+    schedule_posts(context, record)
     send_at = context.app.calendar.next_sending_time(context.now)
     if record_type.chooses_own_time:  # those whom an edit adds had no part in that choice
         first_at = min((copy.due_at for copy in list_notices(context, record)), default=context.now)
@@ -74,7 +79,7 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
     context.notify_each(
         Notification(
             each,
-            notice_for(is_group=each.is_group, is_guest=each.person_id in guest_ids),
+            notice_for(is_guest=each.person_id in guest_ids),
             NOTICE,
             key,
             not_before=unless_too_late(context, record, send_at),
@@ -146,19 +151,16 @@ def _list_answered_ids(context: Context, subject: Subject) -> set[int]:
 
 
 def _build_notice(
-    context: Context, record: Record, *, is_group: bool, is_guest: bool, is_answered: bool = False
+    context: Context, record: Record, *, is_guest: bool, is_answered: bool = False
 ) -> Screen:
-    """Once it is answered, its primary button is ticked. A group gets no buttons that act."""
+    """Once it is answered, its primary button is ticked."""
     record_type = type_of(context, record)
     notice = record_type.notice(context, record) if record_type.notice else screen()
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
     if is_answered and (primary := notice.primary_button):
         others = (button for button in notice.buttons if button != primary)
         notice = replace(notice, buttons=(primary.as_option(is_chosen=True), *others))
-    if not is_group:
-        return for_guest(context, notice) if is_guest else notice
-    link = context.app.identity.link
-    return replace(notice, buttons=(Button(Text("record-open-bot"), url=link),) if link else ())
+    return for_guest(context, notice) if is_guest else notice
 
 
 def follow_up_time(context: Context, sent_at: datetime) -> datetime:
@@ -168,52 +170,94 @@ def follow_up_time(context: Context, sent_at: datetime) -> datetime:
     return context.now if is_same_quiet_period else calendar.next_sending_time(context.now)
 
 
+def list_posts(context: Context, record: Record) -> list[Copy]:
+    """Return the messages about a record in group chats that have not been recalled."""
+    return context.store.copies.list_current(Subject.of(record), only_groups=True)
+
+
+def schedule_posts(context: Context, record: Record) -> None:
+    """Arrange for the group chats to see a record's new state, if they see such records."""
+    subject = Subject.of(record)
+    if subject.type in context.app.features.group_posts and context.store.group_chats.list_all():
+        due = ceil(context.now.timestamp() / POST_DELAY_SECONDS) * POST_DELAY_SECONDS
+        context.store.jobs.schedule(UPDATE_POSTS_JOB, subject.key, datetime.fromtimestamp(due, UTC))
+
+
+def update_posts(context: Context, record: Record) -> None:
+    """Do what `update_copies` does, for the group chats alone."""
+    posts = list_posts(context, record)
+    if _update(context, record, posts, partial(_build_post, context, record)):
+        later = context.now + timedelta(seconds=POST_DELAY_SECONDS)
+        context.store.jobs.schedule(UPDATE_POSTS_JOB, Subject.of(record).key, later)
+
+
+def _build_post(context: Context, record: Record, copy: Copy) -> Screen | None:
+    build = context.app.features.group_posts[Subject.of(record).type]
+    return build(context, record, copy.person_id, copy.kind)
+
+
 def update_copies(context: Context, record: Record) -> None:
     """Bring all messages about a record or `Subject` up to date. It is safe to repeat.
 
-    A notice is edited in place where Telegram can; with other files it is deleted and sent again.
-    It is recalled if the record is gone or cancelled, or its holder has left the audience. Any
-    other message goes with the record, its holder's notice, or a file that is no longer listed.
+    A notice or post is edited in place where Telegram can; with other files it is deleted and sent
+    again. It is recalled if the record is gone or cancelled, or its holder has left the audience.
+    Any other message goes with the record, its holder's notice, or a file that is no longer listed.
     """
     subject = Subject.of(record)
-    record_type, repository = type_of(context, subject), context.store.copies
+    record_type = type_of(context, subject)
     current = record_type.load(context, subject.id)
     addressees = list_addressees(context, current) if current else {}
     listed_files = set(record_type.files(current)) if current else set()
     notice_for = cache(partial(_build_notice, context, current or subject))
-
     answered_ids = _list_answered_ids(context, subject)
     guest_ids = list_guest_ids(context, current) if current else set()
+    all_copies = context.store.copies.list_current(subject)
+    dropped_ids = {c.person_id for c in all_copies if c.kind == NOTICE.name} - addressees.keys()
+    parse = cache(_parse)
 
-    def variant(copy: Copy) -> dict[str, bool]:
-        return {
-            "is_group": copy.is_group,
-            "is_guest": copy.person_id in guest_ids,
-            "is_answered": copy.person_id in answered_ids,
-        }
+    def stays(copy: Copy) -> bool:
+        if copy.is_group or copy.kind in {NOTICE.name, RECALLED.name}:
+            return copy.kind == RECALLED.name
+        is_allowed = current is not None and copy.person_id not in dropped_ids
+        return is_allowed and listed_files >= set(parse(copy.body).files)
+
+    def build(copy: Copy) -> Screen | None:
+        if copy.is_group:
+            return _build_post(context, current, copy) if current else None
+        if copy.kind != NOTICE.name or copy.person_id not in addressees:
+            return None
+        is_guest, is_answered = copy.person_id in guest_ids, copy.person_id in answered_ids
+        return notice_for(is_guest=is_guest, is_answered=is_answered)
+
+    changeable = [copy for copy in all_copies if not stays(copy)]
+    on_their_way = _update(context, current or record, changeable, build)
+    context.store.copies.mark_outdated(subject, [copy.id for copy in on_their_way])
+    schedule_posts(context, subject)
+
+
+def _update(
+    context: Context, record: Record, copies: Sequence[Copy], build: Callable[[Copy], Screen | None]
+) -> list[Copy]:
+    """Edit or resend copies to show what `build` gives, or recall them if that is None.
+
+    Returns those that cannot be changed yet, because they are being sent.
+    """
+    subject, repository = Subject.of(record), context.store.copies
+    screens = {copy.id: shown for copy in copies if (shown := build(copy))}
+    by_identity = {id(shown): shown for shown in screens.values()}  # most copies share a screen
 
     @cache
-    def render(language: str, **variant: bool) -> str:
-        return context.app.renderer.render(notice_for(**variant), Language(language)).to_json()
+    def render(identity: int, language: str) -> str:
+        return context.app.renderer.render(by_identity[identity], Language(language)).to_json()
 
     parse, can_edit = cache(_parse), cache(_can_edit)
-    all_copies = repository.list_current(subject)
-    dropped_ids = {c.person_id for c in all_copies if c.kind == NOTICE.name} - addressees.keys()
     on_their_way: list[Copy] = []
     edited: list[Copy] = []
     resent: list[Copy] = []
     recalled: list[Copy] = []
-    for copy in all_copies:
-        body = ""
-        if copy.kind == NOTICE.name and copy.person_id in addressees:
-            body = render(copy.language, **variant(copy))
-            if body == copy.body:
-                continue
-        elif copy.kind == RECALLED.name or (
-            current
-            and copy.person_id not in dropped_ids
-            and listed_files >= set(parse(copy.body).files)
-        ):
+    for copy in copies:
+        body = render(id(screens[copy.id]), copy.language) if copy.id in screens else ""
+        if body and body == copy.body:
             continue
         if copy.state == "sending":
             on_their_way.append(copy)
@@ -224,7 +268,6 @@ def update_copies(context: Context, record: Record) -> None:
         else:
             resent.append(copy)
 
-    repository.mark_outdated(subject, [copy.id for copy in on_their_way])
     repository.cancel_replacements(subject, [*edited, *resent, *recalled], context.now)
     repository.save_bodies(edited)
     _remove(context, subject, resent, Text("record-placeholder-replaced"))
@@ -233,7 +276,7 @@ def update_copies(context: Context, record: Record) -> None:
     context.notify_each(
         Notification(
             copy,
-            notice_for(**variant(copy)),
+            screens[copy.id],
             REPLACEMENT,
             f"{key}:{copy.id}",
             about=subject,
@@ -251,13 +294,19 @@ def update_copies(context: Context, record: Record) -> None:
             about=subject,
         )
         for copy in resent
-        if listed_files < set(parse(copy.body).files)
+        if not copy.is_group and _list_files(screens[copy.id]) < set(parse(copy.body).files)
     )
     context.notify_each(  # even in quiet hours, or the notice would be missing until morning
-        Notification(copy, notice_for(**variant(copy)), NOTICE, key, about=subject)
+        Notification(copy, screens[copy.id], MessageKind.DECLARED[copy.kind], key, about=subject)
         for copy in resent
     )
-    _tell_of_recall(context, current or record, recalled)
+    _tell_of_recall(context, record, recalled)
+    return on_their_way
+
+
+def _list_files(shown: Screen) -> set[str]:
+    attached = (block for block in shown.blocks if isinstance(block, Attachments))
+    return {reference for block in attached for reference in block.references.split()}
 
 
 def _parse(body: str) -> RenderedScreen:

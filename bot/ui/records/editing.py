@@ -249,7 +249,7 @@ def tell_changes(job: JobContext) -> None:
             about=record,
         )
         for each in addressees.values()
-        if not (each.is_group or each.person_id in skipped_ids)
+        if each.person_id not in skipped_ids
     )
 
 

@@ -63,7 +63,7 @@ def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Scr
     """Send a file to the chat through the outbox, so that a recall finds this copy too."""
     file, subject, key = get_listed_file(request, callback), callback.subject, request.app.new_ref()
     message = screen(Text.of("as-is", text=file.name), Attachments(file.reference))
-    user = Addressee(request.actor.id, request.language, is_group=False)
+    user = Addressee(request.actor.id, request.language)
     request.notify(user, message, kind=FILE, key=key, about=subject)
     request.store.emails.prefer_channel(user.person_id, TELEGRAM, FILE.name, f"{subject.key}:{key}")
     return screen()

@@ -55,18 +55,17 @@ class Audience:
     organisation_ids: Collection[int] = ()
     """Everybody who is listed for these organisations."""
     person_ids: Collection[int] = ()
-    """Further people, and group chats."""
+    """Further people."""
     informed_ids: Collection[int] = ()
     """Those of its people who cannot answer, and so get no buttons that act for an organisation."""
 
 
 @dataclass(frozen=True)
 class Addressee:
-    """A person or group chat in an audience."""
+    """A person in an audience, or a group chat."""
 
     person_id: int
     language: str
-    is_group: bool
 
 
 @dataclass(frozen=True)

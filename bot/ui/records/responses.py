@@ -27,6 +27,7 @@ from bot.ui.screen import (
     Progress,
     Row,
     Screen,
+    Status,
     Table,
     Text,
     screen,
@@ -89,6 +90,7 @@ def mark_answered(
     with the `answer` if the request has more than one.
     """
     subject, organisation_id = Subject.of(record), acting_for.organisation_id
+    copies.schedule_posts(request, record)
     if not request.store.responses.mark_answered(
         subject, organisation_id, request.actor.id, request.now, is_entered=acting_for.is_entered
     ):
@@ -141,6 +143,7 @@ def undo_entry(
     subject, repository = Subject.of(record), request.store.copies
     if not request.store.responses.clear_entered(subject, organisation_id):
         return
+    copies.schedule_posts(request, record)
     entry_hash = request.audit(
         "entry undone", **{subject.type: subject.id}, organisation=organisation_id
     )
@@ -350,12 +353,20 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
         type_of(request, record).answered_label: progress(answered, len(responses))
         if responses
         else None,
+        "record-in-group": _describe_posts(request, record),
     }
     is_worth_a_look = arrived < len(delivered) or any(
         response.is_entered or not response.answered_at for response in responses
     )
     card = card.append(Facts(facts))
     return card.prepend_buttons(_call_button(record)) if is_worth_a_look else card
+
+
+def _describe_posts(context: Context, record: Record) -> Status | None:
+    states = {post.state for post in copies.list_posts(context, record)}
+    if states - {"sent", "ready", "sending"}:
+        return Status(Text("record-post-failed"), "bad")
+    return Status(Text("record-posted"), "good") if states == {"sent"} else None
 
 
 def _describe_contact(contact: Contact) -> Text:

@@ -1,4 +1,4 @@
-"""Group chats cannot change data; commands there get a link to the private chat."""
+"""A group that is not connected changes no data; commands there get a link to the bot."""
 
 from __future__ import annotations
 
@@ -11,6 +11,11 @@ from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import World
+
+GREETING = (
+    "Это бот кластера «Медико-технологический кластер». Он публикует собрания, опросы и итоги "
+    "в группах, которые подключены по ссылке от организатора."
+)
 
 
 @pytest.fixture
@@ -51,7 +56,7 @@ async def test_group_command_gets_a_link_to_the_private_chat(
 ) -> None:
     before = await dump_tables(world)
     replies = await send_to_group(world, group, users.ORGANISER, command)
-    assert replies == ["Напишите боту лично: в группе он не принимает ни заявок, ни решений."]
+    assert replies == [GREETING]
     button = world.telegram.history(users.ORGANISER, group)[-1]["buttons"][0][0]
     assert button == {"text": "Открыть личный чат", "url": "https://t.me/veche_sandbox_bot"}
     assert await dump_tables(world) == before
@@ -60,9 +65,7 @@ async def test_group_command_gets_a_link_to_the_private_chat(
 async def test_group_flood_does_not_throttle_the_private_chat(world: World, group: int) -> None:
     for _ in range(40):
         await send_to_group(world, group, users.ORGANISER, "/menu")
-    assert set(bot_messages(world, group)) == {
-        "Напишите боту лично: в группе он не принимает ни заявок, ни решений."
-    }
+    assert set(bot_messages(world, group)) == {GREETING}
     assert "Ольга" in await world.says(users.ORGANISER, "/menu")
 
 
@@ -108,13 +111,13 @@ async def test_group_callbacks_change_nothing(world: World, group: int) -> None:
     assert await dump_tables(world) == before
 
 
-async def test_anonymous_administrator_is_ignored(world: World, group: int) -> None:
+async def test_anonymous_administrator_changes_nothing(world: World, group: int) -> None:
     before = await dump_tables(world)
     for text in ("/start", "/applications", "/menu@veche_sandbox_bot", "принять"):
         world.telegram.say_anonymously(users.ORGANISER, text, chat_id=group)
         await world.settle()
     assert await dump_tables(world) == before
-    assert bot_messages(world, group) == []
+    assert set(bot_messages(world, group)) == {GREETING}
 
 
 async def test_command_for_another_bot_is_ignored(world: World, group: int) -> None:
@@ -123,13 +126,9 @@ async def test_command_for_another_bot_is_ignored(world: World, group: int) -> N
     pending_update = next(iter(world.telegram.data.updates.values()))
     pending_update.body["text"] = "/start@another_bot"
     await world.settle()
-    assert bot_messages(world, group) == []
+    assert bot_messages(world, group) == [GREETING], "from when it was added"
 
 
 async def test_group_does_not_get_the_organiser_command_menu(world: World, group: int) -> None:
     await send_to_group(world, group, users.ORGANISER, "/menu")
     assert world.telegram.commands(users.APPLICANT, group) == []
-
-
-async def test_bot_posts_nothing_when_added_to_a_group(world: World, group: int) -> None:
-    assert bot_messages(world, group) == []

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.assembly import add_body
+from tests.support.steps.groups import connect_group
 from tests.support.steps.roadmap import STAFF, add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
@@ -27,7 +27,4 @@ async def set_up_cluster(world: World) -> None:
 
 async def link_groups(world: World, *titles: str) -> None:
     for title in titles:
-        group = world.telegram.add_group(title, [users.ORGANISER])
-        world.telegram.set_bot_status(users.ORGANISER, group.id, "administrator")
-        await world.settle()
-        await world.presses_keys(users.ORGANISER, "group-chat-link")
+        await connect_group(world, title=title)

@@ -12,7 +12,6 @@ from bot.channels.telegram.decode import decode_update
 from bot.core.inbound.events import (
     ButtonPress,
     FileMessage,
-    GroupCommand,
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
@@ -20,6 +19,7 @@ from bot.core.inbound.events import (
     TextMessage,
     UnsupportedMessage,
 )
+from bot.groups.models import GroupCommand, GroupPress
 from bot.ui.feature import Command
 from bot.ui.request import Sender
 
@@ -224,13 +224,14 @@ def test_incomplete_callback_or_one_from_a_bot_is_ignored(overrides: dict[str, A
 def test_callback_outside_a_private_chat_is_a_group_event(chat: dict[str, Any]):
     incoming = decode_test_callback(message=make_message(chat))
     assert incoming is not None
-    assert incoming.event == GroupCommand()
+    assert isinstance(incoming.event, GroupPress)
 
 
 @pytest.mark.parametrize("chat", [GROUP, SMALL_GROUP])
 def test_command_in_a_group_is_a_group_event(chat: dict[str, Any]):
-    incoming = decode_test_message(chat, text="/organisation")
-    assert incoming == IncomingUpdate(7, chat["id"], ANNA_SENDER, GroupCommand())
+    incoming = decode_test_message(chat, text="/organisation with words")
+    command = GroupCommand("organisation", chat["title"])
+    assert incoming == IncomingUpdate(7, chat["id"], ANNA_SENDER, command)
 
 
 @pytest.mark.parametrize(
@@ -247,17 +248,18 @@ def test_ordinary_group_messages_are_ignored(content: dict[str, Any]):
     assert decode_update(make_update(edited_message=make_message(GROUP, **content))) is None
 
 
-def test_anonymous_administrator_is_ignored():
-    anonymous = {"from": GROUP_BOT, "sender_chat": GROUP, "text": "/applications"}
-    assert decode_test_message(GROUP, **anonymous) is None
-    assert decode_test_message(GROUP, **{**anonymous, "from": ANNA}) is None
-    assert decode_test_message(GROUP, **{**anonymous, "from": None}) is None
+def test_command_in_the_name_of_the_chat_is_by_an_administrator():
+    anonymous = {"from": GROUP_BOT, "sender_chat": GROUP, "text": "/start code"}
+    post = make_message(CHANNEL, sender_chat=CHANNEL, text="/start code", **{"from": None})
+    for incoming in (
+        decode_test_message(GROUP, **anonymous),
+        decode_update(make_update(channel_post=post)),
+    ):
+        assert (incoming.event.code, incoming.event.is_by_admin) == ("code", True)
+    assert decode_update(make_update(edited_channel_post=post)) is None
 
 
-def test_messages_from_a_channel_are_ignored():
-    harness = make_message(CHANNEL, sender_chat=CHANNEL, text="/start", **{"from": None})
-    assert decode_update(make_update(channel_post=harness)) is None
-    assert decode_update(make_update(edited_channel_post=harness)) is None
+def test_command_in_the_name_of_another_chat_is_ignored():
     assert decode_test_message(GROUP, sender_chat=CHANNEL, text="/start") is None
 
 
@@ -280,7 +282,7 @@ def test_blocking_and_unblocking_report_reachability(status: str, is_reachable: 
 @pytest.mark.parametrize("chat", [GROUP, CHANNEL])
 def test_group_membership_change_refers_to_the_group(chat: dict[str, Any]):
     event = decode_status_change("left", chat).event
-    assert (event.chat_id, event.can_post) == (chat["id"], False)
+    assert (event.title, event.can_post) == (chat["title"], False)
 
 
 def test_unsupported_update_type_is_ignored():

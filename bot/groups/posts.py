@@ -1,0 +1,242 @@
+"""Everything that a group or channel can be shown. No other screen is ever posted there.
+
+Groups hold outsiders and former members. A post therefore never has named votes, a running tally,
+the turnout of a running secret ballot, the names of those who have not answered, contacts, video
+links, codes or personal links.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from typing import Any, Generic, TypeVar
+
+from bot.announcements import views as announcement_views
+from bot.announcements.callbacks import Place
+from bot.announcements.models import Announcement
+from bot.assembly.absentee import views as absentee_views
+from bot.assembly.attendance.rules import takes_rsvps
+from bot.assembly.attendance.seats import count_quorum
+from bot.assembly.attendance.views import quorum_progress, rsvp_buttons
+from bot.assembly.ballots.views import lines
+from bot.assembly.meetings.views import period
+from bot.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
+from bot.assembly.polls import views as poll_views
+from bot.assembly.polls.models import Poll
+from bot.assembly.polls.services import polls
+from bot.assembly.services import ballots
+from bot.groups.models import GroupChat
+from bot.roadmap.models import ActionItem, State
+from bot.ui.messages import MessageKind
+from bot.ui.records import responses
+from bot.ui.records.models import Record, Subject
+from bot.ui.request import Context
+from bot.ui.screen import Attachments, Button, Facts, Heading, Screen, Text, screen
+
+CARD = MessageKind("group card", is_bulk=True)
+RESULT = MessageKind("group result", is_bulk=True)
+MAX_LINES = 10
+MAX_LINE_CHARS = 300
+"""With MAX_LINES it keeps a post within one message, which can be edited."""
+NEWS_TTL = timedelta(days=7)
+"""A milestone that was reached longer ago is not posted."""
+_CONTACT = re.compile(
+    r"(?i:https?://)\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*|\S+@\S+|(?:\+\d|\b8)(?:[ ()-]*\d){10}"
+)
+
+R = TypeVar("R")
+
+
+@dataclass(frozen=True, kw_only=True)
+class Posts(Generic[R]):
+    """What groups see of one type of record. A builder returns None if there is nothing to show."""
+
+    card: Callable[[Context, R], Screen | None]
+    is_news: Callable[[Context, R], bool]
+    """Whether a chat that does not have the card yet should get it."""
+    is_for: Callable[[Any, GroupChat], bool] = lambda record, chat: record.body_id == chat.body_id
+    result: Callable[[Context, R], Screen | None] = lambda _context, _record: None
+    """A second post, for the chats that have had the card."""
+    changes_at: Callable[[R], datetime | None] = lambda _record: None
+    """When the card changes although nobody has done anything."""
+
+
+def start_code(record: Record) -> str:
+    """Return the code of the link that opens a record's card in the private chat."""
+    subject = Subject.of(record)
+    return f"{subject.type}-{subject.id}"
+
+
+def _open_button(context: Context, record: Record, label: str = "group-open") -> Button:
+    return Button(Text(label), url=context.app.start_link(start_code(record)))
+
+
+def _public(words: str) -> str:
+    """Return typed words without links, email addresses and telephone numbers, and shortened."""
+    words = _CONTACT.sub("…", words)
+    return words if len(words) <= MAX_LINE_CHARS else f"{words[:MAX_LINE_CHARS]}…"
+
+
+def _numbered(titles: list[str]) -> Text | None:
+    listed = [
+        Text.of("group-numbered", number=number, text=_public(title))
+        for number, title in enumerate(titles[:MAX_LINES], 1)
+    ]
+    more = len(titles) - len(listed)
+    return lines(*listed, Text.of("group-more", count=more) if more else None)
+
+
+def _turnout(context: Context, record: Record, key: str) -> Text:
+    asked = responses.list_for(context, record)
+    return Text.of(key, count=sum(bool(each.answered_at) for each in asked), total=len(asked))
+
+
+def _meeting_card(context: Context, meeting: Meeting) -> Screen:
+    title = _public(meeting.title)
+    if meeting.cancel_reason:
+        was_planned = Text.of("meeting-was-planned", at=meeting.starts_at)
+        return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned)
+    place = _public(meeting.place) if meeting.place else Text("group-online")
+    shown = screen(
+        Heading(Text.of("group-meeting", title=title)),
+        Facts({"meeting-when": period(context, meeting), "label-meeting_place": place}),
+        _numbered([item.title for item in context.store.agenda.list_for(meeting.id)]),
+        buttons=[_open_button(context, meeting)],
+    )
+    if not takes_rsvps(meeting, context.now):
+        return shown
+    quorum = count_quorum(context, meeting)
+    forecast = quorum_progress(quorum).text if quorum.stage is Stage.BEFORE else None
+    figures = (_turnout(context, meeting, "group-answered"), *filter(None, [forecast]))
+    return shown.append(Text.of("lines", lines=figures)).prepend_buttons(*rsvp_buttons(meeting))
+
+
+def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
+    standing = absentee_views.list_standing(vote)
+    if vote.cancel_reason or not standing:
+        return None
+    questions = [ballot.correction or ballot.question for ballot in standing]
+    shown = screen(
+        absentee_views.heading(vote),
+        _numbered(questions) if questions[1:] else Text.of("as-is", text=_public(questions[0])),
+    )
+    if vote.stage(context.now) is Stage.AFTER:
+        return shown.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
+    shown = shown.append(Text.of("group-vote-deadline", at=vote.ends_at))
+    if not any(ballot.is_secret for ballot in standing):
+        shown = shown.append(_turnout(context, vote, "group-voted"))
+    return shown.append_buttons(_open_button(context, vote, "group-vote").as_primary())
+
+
+def _results(context: Context, meeting: Meeting) -> Screen | None:
+    """Those of a hall wait for the signature, since staff may have mistyped a count of hands."""
+
+    def describe(ballot: Ballot) -> Text | None:
+        question = Text.of("as-is", text=_public(ballot.correction or ballot.question))
+        return lines(question, *absentee_views.short_result(ballot, ballots.count(context, ballot)))
+
+    counted = [
+        ballot
+        for ballot in context.store.ballots.list_for_meeting(meeting.id)
+        if ballot.verdict and not (ballot.cancel_reason or ballot.is_procedural)
+        if ballot.final_at or meeting.is_remote
+    ]
+    if not (counted and meeting.closed_at):
+        return None
+    title = Text.of("group-meeting-results", title=_public(meeting.title))
+    more = len(counted[MAX_LINES:])
+    return screen(
+        Heading(Text("group-vote-results") if meeting.is_remote else title),
+        *map(describe, counted[:MAX_LINES]),
+        Text.of("group-more", count=more) if more else None,
+        buttons=[_open_button(context, meeting)],
+    )
+
+
+def _poll_card(context: Context, poll: Poll) -> Screen | None:
+    if poll.cancel_reason:
+        return None
+    is_open = poll.is_open(context.now)
+    return screen(
+        Heading(Text.of("poll-heading", question=_public(poll.question))),
+        poll_views.terms_text(poll) if is_open else Text("poll-is-closed"),
+        poll_views.turnout_text(polls(context).list_answers(poll.id)),
+        buttons=[
+            *(poll_views.option_buttons(poll) if is_open else ()),
+            _open_button(context, poll),
+        ],
+    )
+
+
+def _poll_result(context: Context, poll: Poll) -> Screen | None:
+    if poll.cancel_reason or poll.is_open(context.now):
+        return None
+    answers = polls(context).list_answers(poll.id)
+    text = poll_views.closing_text(poll, answers, title=_public(poll.question))
+    return screen(text, buttons=[_open_button(context, poll)])
+
+
+def _announcement(context: Context, announcement: Announcement) -> Screen | None:
+    """Staff chose to post these words and files, so nothing is taken out of them."""
+    if announcement.cancel_reason or not announcement.is_sent:
+        return None
+    acknowledge = announcement_views.acknowledge_button(announcement, Place.NOTICE)
+    return screen(
+        *announcement_views.notice(context, announcement).blocks,
+        Attachments(announcement.files),
+        buttons=[acknowledge if announcement.asks_acknowledgement else None],
+    )
+
+
+def _milestone(context: Context, item: ActionItem) -> Screen | None:
+    if item.state is not State.DONE or not item.is_milestone:
+        return None
+    text = Text.of("group-milestone", text=_public(item.text))
+    return screen(text, buttons=[_open_button(context, item)])
+
+
+def _is_fresh_milestone(context: Context, item: ActionItem) -> bool:
+    """The group hears of it with the members, by when a mistaken press has been undone."""
+    is_told = item.told_stage is item.stage(context.today) and not item.is_backdated
+    return is_told and item.done_on is not None and context.today - item.done_on <= NEWS_TTL
+
+
+POSTS: Mapping[str, Posts[Any]] = {
+    "meeting": Posts[Meeting](
+        card=_meeting_card,
+        is_news=lambda context, each: bool(each.called_at) and takes_rsvps(each, context.now),
+        result=_results,
+        changes_at=lambda meeting: meeting.starts_at,
+    ),
+    "absentee_vote": Posts[AbsenteeVote](
+        card=_vote_card,
+        is_news=lambda context, vote: vote.stage(context.now) is Stage.RUNNING,
+        result=_results,
+    ),
+    "poll": Posts[Poll](
+        card=_poll_card,
+        is_news=lambda context, poll: poll.is_open(context.now),
+        result=_poll_result,
+    ),
+    "announcement": Posts[Announcement](
+        card=_announcement,
+        is_news=lambda _context, _announcement: True,
+        is_for=lambda announcement, chat: chat.id in announcement.group_ids,
+    ),
+    "action_item": Posts[ActionItem](
+        card=_milestone,
+        is_news=_is_fresh_milestone,
+        is_for=lambda _item, chat: chat.body_id == ASSEMBLY_ID,
+    ),
+}
+"""The allow-list, by type of record."""
+
+
+def build(context: Context, record: Record, chat_id: int, kind: str) -> Screen | None:
+    """Return what a chat's post of this `MessageKind` should show now; None if it should go."""
+    posts, chat = POSTS[Subject.of(record).type], context.store.group_chats.get(chat_id)
+    if not posts.is_for(record, chat):
+        return None
+    return {CARD.name: posts.card, RESULT.name: posts.result}[kind](context, record)
