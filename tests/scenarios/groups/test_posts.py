@@ -66,17 +66,17 @@ async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
     await wait(cluster)
     monkeypatch.setattr(outbox, "MAX_RATE_LIMIT_WAIT_SECONDS", 0)  # only `tick` passes time
     cluster.telegram.rate_limits.enabled = True
-    shown, changed_at = list_posts(cluster, group), []
     for second in range(60):
         if second < 30:
             label = ("Буду очно", "11 марта", "Не смогу")[second % 3]
             await press_in_group(cluster, group, (ANNA, BORIS)[second % 2], label)
         cluster.clock.tick(seconds=1)
         await cluster.settle()
-        shown, before = list_posts(cluster, group), shown
-        changed_at += [second for new, old in zip(shown, before, strict=True) if new != old]
-    assert len(changed_at) > 2
-    assert all(later - earlier >= 10 for earlier, later in pairwise(changed_at))
+    calls = [call for call in cluster.telegram.log if call.params.get("chat_id") == str(group)]
+    edited_at = [call.time.timestamp() for call in calls if call.method == "editMessageText"]
+    assert len(edited_at) > 2
+    assert all(later - earlier >= 10 for earlier, later in pairwise(edited_at))
+    shown = list_posts(cluster, group)
     assert all(call.status != 429 for call in cluster.telegram.log)
     assert "Обещали быть: 0 из 2" in shown[0]
     assert "Ответили: 2 из 2" in shown[1]
