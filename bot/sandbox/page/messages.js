@@ -98,10 +98,11 @@ function tools(message, isOwn, handlers) {
 
 function rows(message, handlers) {
   return make("div", { className: "rows" }, message.buttons.map((row, line) => make("div", {}, row.map((button, position) => {
-    if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...handlers, className: "key" });
+    const className = `key ${button.style ?? ""}`.trim();
+    if (button.url) return link(button.url, [make("span", {}, button.text), icon("out")], { ...handlers, className });
     const isWaiting = handlers.waiting(message) === `${line}:${position}`;
     const onclick = () => handlers.press(message, button.data, `${line}:${position}`);
-    return make("button", { type: "button", className: "key", "aria-busy": isWaiting ? "true" : null, onclick }, make("span", {}, button.text));
+    return make("button", { type: "button", className, "aria-busy": isWaiting ? "true" : null, onclick }, make("span", {}, button.text));
   }))));
 }
 

@@ -57,6 +57,7 @@ function element(entity, covered, content, handlers) {
     case "email": return link(`mailto:${covered}`, content, handlers);
     case "phone_number": return link(`tel:${covered}`, content, handlers);
     case "bot_command": return make("button", { type: "button", className: "inline", onclick: () => handlers.say(covered) }, content);
+    case "date_time": return make("time", { className: "tag", title: new Date(entity.unix_time * 1000).toLocaleString() }, content);
     case "spoiler": return spoiler(content);
     case "expandable_blockquote": return expandableQuote(content);
     case "mention": case "text_mention": case "hashtag": case "cashtag": return make("span", { className: "tag" }, content);

@@ -69,6 +69,27 @@ def set_my_short_description(call: ApiCall) -> bool:
     return _save_description(call, "short_description")
 
 
+def get_description(call: ApiCall, *, name: str) -> Json:
+    """Return the "description" or "short_description" of exactly this language."""
+    return {name: call.telegram.data.descriptions.get(f"{name}|{call.text('language_code')}", "")}
+
+
+def set_chat_menu_button(call: ApiCall) -> bool:
+    """Store the default menu button."""
+    button = call.json_object("menu_button", error_message="Can't parse menu button JSON object")
+    kind = require_str(button, "type") if button else "default"
+    if kind == "web_app" or call.text("chat_id"):
+        raise BotApiError(501, "Not Implemented: the fake has no web apps or menu buttons by chat")
+    if kind not in {"default", "commands"}:
+        raise bad_request("Can't parse MenuButton: Unsupported MenuButton type")
+    call.telegram.data.menu_button = kind
+    return True
+
+
+def get_chat_menu_button(call: ApiCall) -> Json:
+    return {"type": call.telegram.data.menu_button}
+
+
 def _save_description(call: ApiCall, name: str) -> bool:
     text = call.text(name)
     if len(text) > MAX_DESCRIPTION_CHARS[name]:

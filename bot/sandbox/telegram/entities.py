@@ -26,11 +26,14 @@ _STYLE_TAGS = {
     "span": "spoiler",
 }
 _EMOJI_ID_LIMIT = 1 << 63
+_UNIX_TIME_LIMIT = 1 << 31
+_DATE_TIME_FORMAT = re.compile("r|w?[dD]?[tT]?")
 _ORDER = (
     ("blockquote", "expandable_blockquote"),
     ("pre",),
     ("code",),
     ("text_link", "text_mention"),
+    ("date_time",),
     ("url", "email", "mention", "hashtag", "bot_command"),
     ("bold",),
     ("italic",),
@@ -40,7 +43,7 @@ _ORDER = (
     ("custom_emoji",),
 )
 
-SUPPORTED_TAGS = frozenset({*_STYLE_TAGS, "blockquote", "code", "pre", "a", "tg-emoji"})
+SUPPORTED_TAGS = frozenset({*_STYLE_TAGS, "blockquote", "code", "pre", "a", "tg-emoji", "tg-time"})
 _RANKS = {kind: rank for rank, kinds in enumerate(_ORDER) for kind in kinds}
 
 SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
@@ -64,7 +67,7 @@ _PATTERNS = {
     "bot_command": re.compile(r"(?<![\w/<>])/\w{1,64}(?:@\w{3,32})?\b(?!/)", re.ASCII),
 }
 _EXCLUSIVE_TYPES = frozenset(
-    {*_PATTERNS, "code", "pre", "text_link", "text_mention", "custom_emoji"}
+    {*_PATTERNS, "code", "pre", "text_link", "text_mention", "custom_emoji", "date_time"}
 )
 
 
@@ -76,6 +79,8 @@ class Tag:
     argument: str
     """The value of its one meaningful attribute, such as `href`; "" if there is none."""
     inner_text: str
+    time_format: str = ""
+    """The `format` of `tg-time`, whose argument is `unix`."""
 
 
 def parse_error(reason: str) -> BotApiError:
@@ -105,8 +110,22 @@ def append_tag_entity(entities: list[Json], tag: Tag, span: Json) -> None:
         entities.extend({**link, **span} for link in _link_entities(tag.argument or tag.inner_text))
     elif tag.name == "tg-emoji":
         entities.append({"type": "custom_emoji", **_parse_emoji_id(tag.argument), **span})
+    elif tag.name == "tg-time":
+        unix_time = int(tag.argument) if re.fullmatch("[0-9]{1,10}", tag.argument) else 0
+        entities.append(
+            {"type": "date_time", **date_time_fields(unix_time, tag.time_format), **span}
+        )
     else:
         _append_code_entity(entities, tag, span)
+
+
+def date_time_fields(unix_time: int, time_format: str) -> Json:
+    """Return the own fields of a `date_time` entity; raises BotApiError if one is invalid."""
+    if not 0 < unix_time < _UNIX_TIME_LIMIT:
+        raise parse_error("Invalid date specified")
+    if not _DATE_TIME_FORMAT.fullmatch(time_format):
+        raise parse_error("Invalid date format used")
+    return {"unix_time": unix_time, "date_time_format": time_format}
 
 
 def _link_entities(link: str) -> list[Json]:

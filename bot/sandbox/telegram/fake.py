@@ -43,6 +43,10 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "deletemycommands": api_profile.delete_my_commands,
     "setmydescription": api_profile.set_my_description,
     "setmyshortdescription": api_profile.set_my_short_description,
+    "getmydescription": partial(api_profile.get_description, name="description"),
+    "getmyshortdescription": partial(api_profile.get_description, name="short_description"),
+    "setchatmenubutton": api_profile.set_chat_menu_button,
+    "getchatmenubutton": api_profile.get_chat_menu_button,
     "getchat": api_profile.get_chat,
     "getchatmember": api_profile.get_chat_member,
 }

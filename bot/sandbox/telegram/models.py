@@ -149,6 +149,8 @@ class TelegramData:
     """Command menus by "<scope>|<language>"."""
     descriptions: dict[str, str] = field(default_factory=dict)
     """Texts by "description|<language>" or "short_description|<language>"."""
+    menu_button: str = "default"
+    """The type of the default menu button."""
     webhook: Webhook = field(default_factory=Webhook)
     allowed_updates: list[str] = field(default_factory=list)
     counters: dict[str, int] = field(default_factory=dict)

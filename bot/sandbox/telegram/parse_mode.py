@@ -14,6 +14,7 @@ from bot.sandbox.telegram.entities import (
     Tag,
     add_detected_entities,
     append_tag_entity,
+    date_time_fields,
     merge_entities,
     normalise_formatted_text,
     parse_error,
@@ -54,6 +55,7 @@ class _OpenTag:
     offset: int
     """Start in the output, in UTF-16 code units."""
     text_index: int
+    time_format: str
 
 
 @dataclass
@@ -132,20 +134,20 @@ def _read_tag(state: _ParserState) -> None:
         raise parse_error(f"Unclosed start tag at byte offset {begin}")
     if tag not in SUPPORTED_TAGS:
         raise parse_error(f'Unsupported start tag "{tag}" at byte offset {begin}')
-    argument = _read_attributes(state, tag, begin)
+    argument, time_format = _read_attributes(state, tag, begin)
     if tag == "span" and argument != "spoiler":
         raise parse_error(f'Tag "span" must have class "tg-spoiler" at byte offset {begin}')
-    state.open_tags.append(_OpenTag(tag, argument, state.offset, len(state.text)))
+    state.open_tags.append(_OpenTag(tag, argument, state.offset, len(state.text), time_format))
 
 
-def _read_attributes(state: _ParserState, tag: str, begin: int) -> str:
-    """Consume the attributes and the closing bracket; return the `Tag.argument`."""
-    argument = ""
+def _read_attributes(state: _ParserState, tag: str, begin: int) -> tuple[str, str]:
+    """Consume the attributes and the closing bracket; return `Tag.argument` and `time_format`."""
+    argument = time_format = ""
     while True:
         state.consume(_SPACES)
         if state.peek() == ord(">"):
             state.position += 1
-            return argument
+            return argument, time_format
         name = state.consume(_ATTRIBUTE_NAME)
         if not name:
             raise parse_error(f'Empty attribute name in the tag "{tag}" at byte offset {begin}')
@@ -154,6 +156,7 @@ def _read_attributes(state: _ParserState, tag: str, begin: int) -> str:
         value = _read_attribute_value(state, tag, begin) if state.peek() == ord("=") else ""
         candidate = _tag_argument(tag, name, value)
         argument = argument if candidate is None else candidate
+        time_format = value if name == "format" else time_format
 
 
 def _check_not_at_end(state: _ParserState, tag: str, begin: int) -> None:
@@ -194,7 +197,7 @@ def _read_quoted_value(state: _ParserState) -> str:
 
 def _tag_argument(tag: str, name: str, value: str) -> str | None:
     """Return the `Tag.argument` that an attribute sets, or None if it is ignored."""
-    if (tag, name) in {("a", "href"), ("tg-emoji", "emoji-id")}:
+    if (tag, name) in {("a", "href"), ("tg-emoji", "emoji-id"), ("tg-time", "unix")}:
         return value
     if (tag, name) == ("code", "class") and value.startswith("language-"):
         return value.removeprefix("language-")
@@ -218,7 +221,8 @@ def _read_end_tag(state: _ParserState, begin: int) -> None:
     if state.offset > open_tag.offset:
         span = {"offset": open_tag.offset, "length": state.offset - open_tag.offset}
         inner_text = state.text[open_tag.text_index :]
-        append_tag_entity(state.entities, Tag(open_tag.tag, open_tag.argument, inner_text), span)
+        tag = Tag(open_tag.tag, open_tag.argument, inner_text, open_tag.time_format)
+        append_tag_entity(state.entities, tag, span)
 
 
 def parse_formatted_text(text: str, *, mode: str, raw_entities: object) -> tuple[str, list[Json]]:
@@ -263,19 +267,24 @@ def _parse_entity(source: object) -> list[Json]:
     entity: Json = {"type": kind}
     for name in ("offset", "length"):
         entity[name] = require_int(source, name, error_prefix=_ERROR_PREFIX)
-    if kind in _AUTODETECTED_TYPES:
-        return []
+    return [] if kind in _AUTODETECTED_TYPES else [entity | _parse_own_fields(kind, source)]
+
+
+def _parse_own_fields(kind: str, source: Json) -> Json:
     if kind == "pre" and source.get("language"):
-        entity["language"] = require_str(source, "language")
-    elif kind == "text_link":
+        return {"language": require_str(source, "language")}
+    if kind == "text_link":
         url = require_str(source, "url", error_prefix=_ERROR_PREFIX)
-        entity["url"] = normalise_link(url)
-        if entity["url"] is None:
+        if (normalised := normalise_link(url)) is None:
             raise bad_request(f"Entity URL '{url}' is invalid: Wrong HTTP URL")
-    elif kind == "text_mention":
+        return {"url": normalised}
+    if kind == "text_mention":
         if not isinstance(source.get("user"), dict):
             raise bad_request(f'{_ERROR_PREFIX}Can\'t find field "user"')
-        entity["user_id"] = require_int(source["user"], "id", error_prefix=_ERROR_PREFIX)
-    elif kind not in {*SPLITTABLE, "blockquote", "expandable_blockquote", "code", "pre"}:
+        return {"user_id": require_int(source["user"], "id", error_prefix=_ERROR_PREFIX)}
+    if kind == "date_time":
+        unix_time = require_int(source, "unix_time", error_prefix=_ERROR_PREFIX)
+        return date_time_fields(unix_time, str(source.get("date_time_format", "")))
+    if kind not in {*SPLITTABLE, "blockquote", "expandable_blockquote", "code", "pre"}:
         raise bad_request(f"{_ERROR_PREFIX}Unsupported type specified")
-    return [entity]
+    return {}

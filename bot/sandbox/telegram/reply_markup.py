@@ -10,6 +10,7 @@ from bot.sandbox.telegram.params import Params, require_str
 
 MAX_CALLBACK_DATA_BYTES = 64
 MAX_INLINE_BUTTONS = 100
+_STYLES = frozenset({"primary", "success", "danger"})
 _INLINE_ERROR_PREFIX = "Can't parse inline keyboard button: "
 
 
@@ -48,15 +49,25 @@ def _parse_inline_button(button: object) -> Json:
     if not isinstance(button, dict):
         raise bad_request(f"{_INLINE_ERROR_PREFIX}Object expected as an inline keyboard button")
     text = require_str(button, "text", error_prefix=_INLINE_ERROR_PREFIX)
+    common = {"text": text, **_parse_style(button)}
     if button.get("url"):
-        return {"text": text, "url": _parse_button_url(button)}
+        return common | {"url": _parse_button_url(button)}
     if button.get("callback_data"):
-        return {"text": text, "callback_data": _parse_callback_data(button)}
+        return common | {"callback_data": _parse_callback_data(button)}
     raise _unsupported_button_error(button, text)
 
 
+def _parse_style(button: Json) -> Json:
+    if not button.get("style"):
+        return {}
+    style = require_str(button, "style", error_prefix=_INLINE_ERROR_PREFIX)
+    if style not in _STYLES:
+        raise bad_request(f"{_INLINE_ERROR_PREFIX}Invalid button style specified")
+    return {"style": style}
+
+
 def _unsupported_button_error(button: Json, text: str) -> BotApiError:
-    unsupported = set(button) - {"text", "url", "callback_data"}
+    unsupported = set(button) - {"text", "url", "callback_data", "style"}
     if unsupported:
         return BotApiError(501, f"Not Implemented: the fake has no buttons with {min(unsupported)}")
     if not text.strip():

@@ -63,6 +63,7 @@ class TelegramState:
         self.data = TelegramData(
             commands={k: menu for k, menu in old.commands.items() if not k.startswith("chat:")},
             descriptions=old.descriptions,
+            menu_button=old.menu_button,
             webhook=old.webhook,
             allowed_updates=old.allowed_updates,
             counters=old.counters,

@@ -87,7 +87,7 @@ class UserViews(TelegramState):
 
 
 def _button_json(button: Json) -> Json:
-    result = {"text": button["text"]}
+    result = {name: button[name] for name in ("text", "style") if name in button}
     if "callback_data" in button:
         return result | {"data": button["callback_data"]}
     return result | {"url": button.get("url")}

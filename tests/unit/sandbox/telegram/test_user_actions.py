@@ -279,6 +279,46 @@ def test_descriptions_are_saved(telegram: FakeTelegram, call_api: CallApi) -> No
     call_api("setMyDescription", description="Совет кластера", language_code="ru")
     call_api("setMyShortDescription", short_description="Вече")
     assert telegram.data.descriptions["description|ru"] == "Совет кластера"
+    assert call_api("getMyShortDescription") == {"short_description": "Вече"}
+    assert call_api("getMyDescription", language_code="en") == {"description": ""}
+
+
+def test_menu_button_is_saved(call_api: CallApi, api_error: CallApi) -> None:
+    call_api("setChatMenuButton", menu_button={"type": "commands"})
+    assert call_api("getChatMenuButton") == {"type": "commands"}
+    assert "Unsupported" in api_error("setChatMenuButton", menu_button={"type": "list"})
+
+
+def test_button_style_is_kept_if_it_is_known(
+    anna: Person, call_api: CallApi, api_error: CallApi
+) -> None:
+    def markup(style: str) -> Json:
+        return {"inline_keyboard": [[{"text": "Да", "callback_data": "1", "style": style}]]}
+
+    sent = call_api("sendMessage", chat_id=anna.id, text="?", reply_markup=markup("danger"))
+    assert sent["reply_markup"] == markup("danger")
+    assert "style" in api_error(
+        "sendMessage", chat_id=anna.id, text="?", reply_markup=markup("red")
+    )
+
+
+def test_date_entity_needs_a_valid_time_and_format(
+    anna: Person, call_api: CallApi, api_error: CallApi
+) -> None:
+    def message(attributes: str) -> Json:
+        text = f"до <tg-time {attributes}>среды</tg-time>"
+        return {"chat_id": anna.id, "text": text, "parse_mode": "HTML"}
+
+    [entity] = call_api("sendMessage", **message('unix="1800000000" format="wDt"'))["entities"]
+    assert entity == {
+        "type": "date_time",
+        "offset": 3,
+        "length": 5,
+        "unix_time": 1800000000,
+        "date_time_format": "wDt",
+    }
+    for attributes in ('unix="soon"', 'format="t"', 'unix="1800000000" format="rt"'):
+        assert "Invalid date" in api_error("sendMessage", **message(attributes))
 
 
 def test_bulk_delete_skips_missing_messages(
