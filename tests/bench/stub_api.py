@@ -25,6 +25,13 @@ SCREEN_TIMEOUT_SECONDS = 60
 CHAT_LIMIT = (1.0, 3.0)
 """(messages per second, burst size) for one chat."""
 BOT_USER = {"id": 4200000000, "is_bot": True, "first_name": "Bench", "username": "bench_bot"}
+FIXED_RESULTS: dict[bytes, object] = {
+    b"getme": BOT_USER,
+    b"getmycommands": [],
+    b"getmydescription": {"description": ""},
+    b"getmyshortdescription": {"short_description": ""},
+    b"getchatmenubutton": {"type": "commands"},
+}
 
 Json = dict[str, Any]
 
@@ -140,7 +147,7 @@ class StubApi:
                 connection.send_result(True)
                 _record_time(self._answers, extract_number(CALLBACK_QUERY_ID, body))
             case _:
-                connection.send_result(BOT_USER if method == b"getme" else True)
+                connection.send_result(FIXED_RESULTS.get(method, True))
         self._called.set()
 
     def _show(self, connection: HttpConnection, chat: int, message_id: int, body: bytes) -> None:

@@ -1,13 +1,15 @@
-"""Bot API calls at start-up: token check, webhook, command menu and description."""
+"""Bot API calls at start-up: token check, webhook, command menu and profile."""
 
 from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass
+from textwrap import shorten
 
 import structlog
-from telegram import BotCommandScopeAllPrivateChats
+from telegram import BotCommandScopeAllPrivateChats, MenuButtonCommands
+from telegram.constants import BotDescriptionLimit
 
 from bot.base.threads import wait_for_event
 from bot.channels.telegram.sender import TelegramSender
@@ -18,7 +20,6 @@ from bot.core.delivery.channel import DeliveryError, SendOutcome
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.permissions import Role
-from bot.ui.screen import Text
 
 CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
@@ -49,9 +50,10 @@ class TelegramStartup:
         await _retry_until_done(self._connect, stop, interval_seconds=CONNECT_RETRY_SECONDS)
 
     async def publish_profile_with_retries(self, stop: asyncio.Event) -> None:
-        """Set the default commands and the description, retrying until done or `stop`.
+        """Set the default commands and the profile, retrying until done or `stop`.
 
         This is separate from connecting because Telegram can rate-limit these calls for hours.
+        For the same reason, only what differs is set.
         """
         await _retry_until_done(self._publish_profile, stop, interval_seconds=PROFILE_RETRY_SECONDS)
 
@@ -91,16 +93,31 @@ class TelegramStartup:
         await self._publish_in(self.app_context.default_language, None)
         for language in Language:
             await self._publish_in(language, language)
+        call = self.sender.call_api
+        button = await call(lambda client: client.get_chat_menu_button())
+        if not isinstance(button, MenuButtonCommands):
+            await call(lambda client: client.set_chat_menu_button(menu_button=MenuButtonCommands()))
 
     async def _publish_in(self, language: Language, code: str | None) -> None:
-        """Set the commands, and the text shown before Start, for this Telegram language code."""
-        commands = self.list_commands(frozenset({Role.PERSON}), language)
-        await self.sender.call_api(
-            lambda client: client.set_my_commands(commands, DEFAULT_MENU_SCOPE, code)
-        )
-        text = Text.of("start-description", cluster=self.app_context.cluster_name)
-        description = self.app_context.renderer.translator.to_plain_text(text, language)
-        await self.sender.call_api(lambda client: client.set_my_description(description, code))
+        """Set the commands and both descriptions for this Telegram language code."""
+        call, cluster = self.sender.call_api, self.app_context.cluster_name
+        translate = self.app_context.renderer.translator.for_language(language)
+
+        commands = list(self.list_commands(frozenset({Role.PERSON}), language))
+        menu = await call(lambda client: client.get_my_commands(DEFAULT_MENU_SCOPE, code))
+        if [(each.command, each.description) for each in menu] != commands:
+            await call(lambda client: client.set_my_commands(commands, DEFAULT_MENU_SCOPE, code))
+
+        description = translate("start-description", cluster=cluster)
+        before_start = await call(lambda client: client.get_my_description(code))
+        if before_start.description != description:
+            await call(lambda client: client.set_my_description(description, code))
+
+        about = translate("start-short-description", cluster=cluster)
+        about = shorten(about, BotDescriptionLimit.MAX_SHORT_DESCRIPTION_LENGTH, placeholder="…")
+        in_profile = await call(lambda client: client.get_my_short_description(code))
+        if in_profile.short_description != about:
+            await call(lambda client: client.set_my_short_description(about, code))
 
     async def _configure_webhook(self) -> None:
         if not self.settings.webhook_url:

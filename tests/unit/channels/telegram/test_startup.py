@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 from telegram import BotCommandScopeAllPrivateChats
 
+from bot.channels.telegram.startup import TelegramStartup
 from bot.config.errors import FatalError
 from bot.sandbox.telegram.faults import Fault
 from tests.support.bot_process import wait_until
@@ -23,7 +24,7 @@ async def test_rejected_token_is_a_fatal_error(world: World) -> None:
 async def test_rejected_command_menu_is_logged_and_startup_continues(
     world: World, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    no_such_method = Fault("400", method="setmycommands", description="Not Found", times=1)
+    no_such_method = Fault("400", method="getmycommands", description="Not Found", times=1)
     world.telegram.faults.add(no_such_method)
     stop = asyncio.Event()
     await world.app.telegram_startup.connect_with_retries(stop)
@@ -51,6 +52,23 @@ async def test_command_menu_is_localised_with_a_default_language(
             lambda client, scope=scope, code=code: client.get_my_commands(scope, code or None)
         )
         assert description in [command.description for command in menu]
+
+
+async def test_profile_is_set_only_where_it_differs(world: World) -> None:
+    async def list_changes(startup: TelegramStartup) -> set[str]:
+        before = len(world.api_calls())
+        await startup.run_once()
+        return {call for call in world.api_calls()[before:] if call.startswith("set")}
+
+    startup = world.app.telegram_startup
+    assert world.telegram.data.menu_button == "commands"
+    assert world.telegram.data.descriptions["short_description|en"].startswith("Meetings, voting")
+    assert await list_changes(startup) == set()
+
+    renamed = replace(startup.app_context, cluster_name="Кластер с длинным названием " * 6)
+    startup = replace(startup, app_context=renamed)
+    assert await list_changes(startup) == {"setMyDescription", "setMyShortDescription"}
+    assert await list_changes(startup) == set()
 
 
 async def test_token_revoked_in_webhook_mode_is_reported(
