@@ -53,7 +53,7 @@ _ASKED = Acting(among=services.list_asked_ids, by_contacts=True)
 routes = Routes(Permission.READ)
 
 
-@routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 6))
+@routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 4))
 def show_announcements(request: Request) -> Screen:
     repository, is_staff = request.store.use(AnnouncementRepository), request.actor.is_organiser
     own_ids = [organisation.id for organisation in request.list_own_organisations()]

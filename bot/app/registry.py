@@ -9,6 +9,7 @@ from functools import partial
 from importlib import import_module
 
 from bot.base.work_calendar import WorkCalendar
+from bot.channels.web.urls import to_path
 from bot.config.keys import web_signing_key
 from bot.config.settings import Settings
 from bot.core.file_store import open_file_contents
@@ -56,7 +57,7 @@ def build_app_context(settings: Settings) -> AppContext:
         operator_address=settings.operator_address,
         calendar=WorkCalendar(settings.country, settings.time_zone),
         default_language=Language(settings.default_language),
-        renderer=Renderer(Translator(settings.time_zone), _build_codec()),
+        renderer=_build_renderer(settings),
         features=ALL_FEATURES,
         show_home=show_home,
         new_ref=lambda: secrets.token_hex(8),
@@ -67,6 +68,17 @@ def build_app_context(settings: Settings) -> AppContext:
         channels=settings.channels,
         public_url=settings.public_url,
         sender_email=parseaddr(settings.mail_from)[1] or None,
+    )
+
+
+def _build_renderer(settings: Settings) -> Renderer:
+    codec = _build_codec()
+
+    def page_url(data: str) -> str:
+        return settings.public_url + to_path(codec, data)
+
+    return Renderer(
+        Translator(settings.time_zone), codec, page_url if settings.public_url else None
     )
 
 

@@ -102,7 +102,7 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
 @routes.page(
     callbacks.ShowCooperation,
     path="/cooperation",
-    menu=("menu-cooperation", 6),
+    menu=("menu-cooperation", 7),
     command="cooperation",
 )
 def show_cooperation(request: Request) -> Screen:

@@ -109,7 +109,7 @@ routes = Routes(Permission.READ)
 
 
 @routes.page(
-    callbacks.ShowDocuments, path="/documents", menu=("menu-documents", 6), command="documents"
+    callbacks.ShowDocuments, path="/documents", menu=("menu-documents", 7), command="documents"
 )
 def show_documents(request: Request) -> Screen:
     is_staff, own_ids = request.actor.is_organiser, request.list_acting_ids()
@@ -131,7 +131,7 @@ def show_documents(request: Request) -> Screen:
     new = Button(Text("document-new"), callbacks.NewDocument()).as_primary()
     return screen(
         Heading(Text("menu-documents")),
-        Table(visible, to_row, columns, chat_page_rows=4) if visible else Text("documents-none"),
+        Table(visible, to_row, columns) if visible else Text("documents-none"),
         buttons=[new if is_staff else None, menu_button()],
         source=callbacks.ShowDocuments(),
     )
@@ -162,7 +162,7 @@ def show_document(request: Request, document: Document) -> Screen:
         views.cancellation(document.cancel_reason),
         Facts(facts),
         file_table(request, current[0]) if current else None,
-        Table(versions, views.version_row, columns, chat_page_rows=2),
+        Table(versions, views.version_row, columns, min_chat_rows=2),
         buttons=[
             _review_button(review.id) if review else None,
             *steps[:1],

@@ -33,7 +33,7 @@ from bot.ui.messages import MessageKind
 from bot.ui.records import responses
 from bot.ui.records.models import Record, Subject
 from bot.ui.request import Context
-from bot.ui.screen import Attachments, Button, Facts, Heading, Screen, Text, screen
+from bot.ui.screen import Attachments, Button, Deadline, Facts, Heading, Screen, Text, screen
 
 CARD = MessageKind("group card", is_bulk=True)
 RESULT = MessageKind("group result", is_bulk=True)
@@ -124,7 +124,7 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     )
     if vote.stage(context.now) is Stage.AFTER:
         return shown.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
-    shown = shown.append(Text.of("group-vote-deadline", at=vote.ends_at))
+    shown = shown.append(Text.of("group-vote-deadline", at=Deadline(vote.ends_at)))
     if not any(ballot.is_secret for ballot in standing):
         shown = shown.append(_turnout(context, vote, "group-voted"))
     return shown.append_buttons(_open_button(context, vote, "group-vote").as_primary())

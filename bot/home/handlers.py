@@ -113,7 +113,7 @@ def cancel(request: Request) -> Screen:
     permission=Permission.READ,
     path="/tasks",
     command="desk",
-    menu=("menu-tasks", 1),
+    menu=("menu-tasks", 0),
     dashboard=("menu-tasks", 10),
 )
 def show_tasks(request: Request) -> Screen:

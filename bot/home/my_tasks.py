@@ -13,7 +13,7 @@ from bot.ui.forms.engine import Draft, Form
 from bot.ui.forms.services import list_resumable_drafts
 from bot.ui.forms.views import delete_draft_button, resume_draft_button
 from bot.ui.request import Request
-from bot.ui.screen import Heading, Row, Screen, ShortTime, Status, Table, Text, screen
+from bot.ui.screen import Deadline, Heading, Row, Screen, ShortTime, Status, Table, Text, screen
 
 MAX_TASKS_IN_NOTICE = 8
 _NO_DEADLINE = datetime.max.replace(tzinfo=UTC)
@@ -38,7 +38,7 @@ def _task_row(task: Task, now: datetime, until: datetime | ShortTime | None) -> 
     if task.deadline and task.deadline < now:
         late = Status(Text.of("task-late", until=until), "bad")
         return Row(task.text, [late], buttons=task.buttons)
-    due = Text.of("task-until", until=until) if until else None
+    due = Text.of("task-until", until=Deadline(until)) if until else None
     return Row(task.text, [due], buttons=task.buttons)
 
 

@@ -68,7 +68,7 @@ routes.job(services.NOTIFY_JOB)(services.notify_staff)
 # For staff
 
 
-@routes.page(callbacks.ShowInbox, path="/inbox", menu=("menu-inbox", 1))
+@routes.page(callbacks.ShowInbox, path="/inbox", menu=("menu-inbox", 5))
 def show_inbox(request: Request) -> Screen:
     """List the open items, oldest first, and then the closed ones, newest first."""
     items, find_link = inbox(request).list_sent(), cache(partial(views.find_subject_link, request))
@@ -80,7 +80,7 @@ def show_inbox(request: Request) -> Screen:
     return screen(
         Heading(Text("menu-inbox")),
         Text.of("inbox-open-count", count=open_count),
-        Table(items, to_row, chat_page_rows=5),
+        Table(items, to_row),
         buttons=[menu_button()],
         source=callbacks.ShowInbox(),
     )

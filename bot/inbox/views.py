@@ -183,7 +183,7 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
         filed = Status(Text("inbox-filed-as"), "good") if choice.key in item.filed_keys else None
         return Row(describe_choice(context, choice), [name, filed], link=link)
 
-    table = Table(choices, to_row, caption=Text("inbox-file-as"), chat_page_rows=3)
+    table = Table(choices, to_row, caption=Text("inbox-file-as"))
     return screen(table if choices else None)
 
 

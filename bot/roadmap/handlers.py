@@ -96,7 +96,7 @@ routes.job(news.JOB)(news.tell)
     permission=Permission.READ,
     path="/roadmap",
     command="roadmap",
-    menu=("menu-roadmap", 4),
+    menu=("menu-roadmap", 3),
 )
 def show_roadmap(request: Request) -> Screen:
     today, is_staff = request.today, request.actor.is_organiser
@@ -268,7 +268,7 @@ def _report_table(request: Request, reports: Sequence[Report]) -> Table[Report]:
         details = (report.at.astimezone(request.app.zone).date(), views.report_excerpt(report))
         return Row(views.report_title(report), details, callbacks.ShowReport(report.id))
 
-    return Table(reports, to_row, caption=Text("reports"), chat_page_rows=2)
+    return Table(reports, to_row, caption=Text("reports"), min_chat_rows=2)
 
 
 def show_place(request: Request, action_item: ActionItem, place: Place) -> Screen:

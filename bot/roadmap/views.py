@@ -29,7 +29,6 @@ from bot.ui.screen import (
     screen,
 )
 
-CHAT_PAGE_ROWS = 4
 MAX_EXCERPT_CHARS = 300
 MAX_OWNERS_IN_ROW = 40
 """In a larger cluster the others are found by Edit, whose picker can be searched."""
@@ -86,7 +85,7 @@ def item_table(items: Sequence[ActionItem], today: date) -> Table[ActionItem]:
         return Row(item.text, cells, callbacks.ShowActionItem(item.id))
 
     columns = COLUMNS if any(item.phase for item in items) else COLUMNS[:-1]
-    return Table(items, to_row, columns, chat_page_rows=CHAT_PAGE_ROWS)
+    return Table(items, to_row, columns)
 
 
 def editable_table(

@@ -56,7 +56,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
     best = [hit for hit in results.hits if hit.word_count == most]
     others = [hit for hit in results.hits[len(best) :] if hit.entry.kind is not Kind.SECTION]
     tables = [
-        Table(group, to_row, caption=_count(key, kind, len(group)), chat_page_rows=CHAT_PAGE_ROWS)
+        Table(group, to_row, caption=_count(key, kind, len(group)))
         for key, hits in (("search-group", best), ("search-group-partial", others))
         for kind in Kind
         if (group := [hit for hit in hits if hit.entry.kind is kind])

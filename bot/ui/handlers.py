@@ -9,6 +9,7 @@ from bot.ui.callbacks import ShowMoreButtons, ShowPage
 from bot.ui.confirmation import Confirm
 from bot.ui.feature import Feature, FreeMessage, merge_features
 from bot.ui.forms import handlers as forms
+from bot.ui.forms.callbacks import ResumeForm
 from bot.ui.permissions import Permission
 from bot.ui.policies import decode_and_authorise
 from bot.ui.records import handlers as records
@@ -25,6 +26,8 @@ def show_source(request: Request, callback: ShowPage | ShowMoreButtons) -> Scree
     """Build a screen again, for the renderer to show another part of it."""
     source = decode_and_authorise(request, callback.source)
     route = request.app.routes[type(source)]
+    if isinstance(source, ResumeForm):
+        return route.read_only_handler(request, source)
     if not route.is_read_only:
         raise Refusal("button-expired")
     return route.handler(request, source)

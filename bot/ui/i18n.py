@@ -18,6 +18,7 @@ from bot.base.refusal import Refusal
 from bot.parsing.text_folding import fold_case
 from bot.ui.screen import (
     Choice,
+    Deadline,
     Linkified,
     Markup,
     Progress,
@@ -117,7 +118,7 @@ class Translator:
             _PLACEHOLDER_AFTER_COMMA.sub("", formatted),
         )
 
-    def _format_value(self, value: object, language: Language) -> object:  # noqa: C901, PLR0911 - one case per type
+    def _format_value(self, value: object, language: Language) -> object:  # noqa: C901, PLR0911, PLR0912 - one case per type
         match value:
             case Text():
                 return self._format(value, language)
@@ -138,6 +139,10 @@ class Translator:
                 return escape_user_text(format_date(value.day, value.pattern, language))
             case ShortTime():
                 return self._format(self._short_time_text(value, language), language)
+            case Deadline(time):
+                instant = time.at if isinstance(time, ShortTime) else time
+                text = self._format_value(time, language)
+                return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
             case tuple():
                 return "\n".join(self._format(line, language) for line in value)
             case datetime():

@@ -14,9 +14,6 @@ from bot.ui.screen import ButtonKind
 
 dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
 
-ButtonRow = tuple[tuple[str, str, str], ...]
-"""(label, callback data, URL) of each button; the unused one of the last two is ""."""
-
 
 class RenderedButton(NamedTuple):
     """A plain-text label with either encoded callback data or a URL."""
@@ -26,6 +23,10 @@ class RenderedButton(NamedTuple):
     url: str = ""
     kind: str = ButtonKind.SECONDARY
     is_chosen: bool = False
+    is_ballot_option: bool = False
+
+
+ButtonRow = tuple[RenderedButton, ...]
 
 
 class Style(NamedTuple):
@@ -138,7 +139,7 @@ class RenderedScreen:
     def as_permanent(self) -> RenderedScreen:
         """Return a copy whose buttons respond with a new message instead of replacing this one."""
         rows = (
-            tuple((label, mark_permanent(data) if data else "", url) for label, data, url in row)
+            tuple(each._replace(data=each.data and mark_permanent(each.data)) for each in row)
             for row in self.buttons
         )
         live = mark_permanent(self.live) if self.live else ""
@@ -156,9 +157,7 @@ class RenderedScreen:
     def from_json(cls, body: str) -> RenderedScreen:
         """Deserialise the body of an outbox message and mark it as permanent."""
         fields = json.loads(body)
-        fields["buttons"] = tuple(
-            tuple(tuple(button) for button in row) for row in fields["buttons"]
-        )
+        fields["buttons"] = tuple(map(_load_buttons, fields["buttons"]))
         fields["blocks"] = tuple(map(_load_block, fields["blocks"]))
         fields["actions"] = _load_buttons(fields["actions"])
         return cls(**fields).as_permanent()

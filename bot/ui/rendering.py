@@ -5,12 +5,13 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime
-from math import ceil
+from html import escape
 from typing import Any
 
 from bot.base.chart import Chart
 from bot.ui import chat_layout
 from bot.ui.callbacks import Callback, CallbackCodec, ShowMoreButtons, ShowPage
+from bot.ui.chat_layout import MAX_ITEMS_PER_PAGE, MAX_ROWS
 from bot.ui.i18n import Language, Translator, html_to_plain_text
 from bot.ui.rendered import (
     RenderedBlock,
@@ -24,7 +25,6 @@ from bot.ui.screen import (
     Bars,
     Block,
     Button,
-    ButtonKind,
     Choice,
     Facts,
     Heading,
@@ -36,9 +36,6 @@ from bot.ui.screen import (
     Text,
     Value,
 )
-
-BUTTON_ROWS_PER_PAGE = 8
-TEXT_ROWS_PER_PAGE = 30
 
 
 @dataclass(frozen=True)
@@ -62,6 +59,8 @@ class Renderer:
 
     translator: Translator
     codec: CallbackCodec
+    page_url: Callable[[str], str] | None = None
+    """Returns the website's address for encoded callback data; None if there is no website."""
 
     def render(
         self,
@@ -76,7 +75,9 @@ class Renderer:
             MissingTextError: If a locale key or variable is missing.
             ValueError: If a callback has no route or cannot be encoded.
         """
-        rendering = _Rendering(self.translator, self.codec, language, viewport, is_available)
+        rendering = _Rendering(
+            self.translator, self.codec, self.page_url, language, viewport, is_available
+        )
         return rendering.render(screen)
 
 
@@ -84,6 +85,7 @@ class Renderer:
 class _Rendering:
     translator: Translator
     codec: CallbackCodec
+    page_url: Callable[[str], str] | None
     language: Language
     viewport: Viewport
     is_available: Callable[[Callback], bool]
@@ -91,33 +93,38 @@ class _Rendering:
     def render(self, screen: Screen) -> RenderedScreen:
         blocks = list(screen.blocks)
         tables = [block for block in blocks if isinstance(block, Table) and block.items]
-        row_count = sum(len(table.items) for table in tables) or 1
-        page_size = self._page_size(tables) if screen.source else row_count
-        is_compact = any(table.chat_page_rows for table in tables)
-        page_count = ceil(row_count / page_size)
-        page = min(self.viewport.page, page_count - 1)
+        actions = self._buttons(screen.buttons)
+        pages = self._split_into_pages(tables, actions, has_source=screen.source is not None)
+        page = min(self.viewport.page, len(pages) - 1)
         files = [block.references for block in blocks if isinstance(block, Attachments)]
         rendered = RenderedScreen(
             html="",
             alert=self._plain_text(screen.alert),
             document=" ".join(files),
             live=self._encode(screen.live),
-            blocks=tuple(self._blocks(blocks, page * page_size, (page + 1) * page_size)),
-            actions=self._buttons(screen.buttons),
+            blocks=tuple(self._blocks(blocks, pages[page].start, pages[page].stop)),
+            actions=actions,
             source=self._encode(screen.source),
             page=page,
-            page_count=page_count,
+            page_count=len(pages),
             calendar=screen.calendar,
         )
-        return self._with_chat_layout(rendered, is_compact=is_compact)
+        if rendered.source and self.viewport.more_count and (more := self._more_screen(rendered)):
+            return more
+        return self._with_chat_layout(rendered)
 
-    def _page_size(self, tables: list[Table[Any]]) -> int:
-        if self.viewport.rows_per_page:
-            return self.viewport.rows_per_page
-        rows = (table.to_row(item) for table in tables for item in table.items[:TEXT_ROWS_PER_PAGE])
-        if not any(row.link or row.buttons for row in rows):
-            return TEXT_ROWS_PER_PAGE
-        return min(table.chat_page_rows or BUTTON_ROWS_PER_PAGE for table in tables)
+    def _split_into_pages(
+        self, tables: list[Table[Any]], actions: tuple[RenderedButton, ...], *, has_source: bool
+    ) -> list[range]:
+        """Return the positions on each page, counted through the rows of all tables."""
+        count = sum(len(table.items) for table in tables)
+        if not (count and has_source):
+            return [range(count)]
+        if size := self.viewport.rows_per_page:
+            return [range(start, start + size) for start in range(0, count, size)]
+        heights = [height for table in tables for height in _estimate_heights(table)]
+        min_rows = min(*(table.min_chat_rows for table in tables), sum(heights))
+        return chat_layout.split_into_pages(heights, actions, min_rows)
 
     def _blocks(self, blocks: list[Block], start: int, end: int) -> Iterator[RenderedBlock]:
         """Translate the blocks, keeping the rows from `start` to `end` of all tables together."""
@@ -173,44 +180,54 @@ class _Rendering:
             return style
         return _style(value)
 
-    def _with_chat_layout(self, rendered: RenderedScreen, *, is_compact: bool) -> RenderedScreen:
-        """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages.
-
-        Args:
-            is_compact: The rows of the list count among the six; see `Table.chat_page_rows`.
-        """
-        source, page, more_count = rendered.source, rendered.page, self.viewport.more_count
-        html, keyboard = chat_layout.lay_out_blocks(rendered.blocks)
-        actions, taken_rows = rendered.actions, len(keyboard) if is_compact else 0
-        overflow = chat_layout.find_overflow(actions, more_count, taken_rows) if source else []
-        if overflow and more_count:
-            overflow += self._buttons([Button(Text("form-back"), ShowPage(page, source)).as_back()])
-            return RenderedScreen("", tuple(chat_layout.lay_out_buttons(overflow)))
-
-        visible = [button for button in actions if button not in overflow]
-        if overflow:
-            more = Button(Text("more-button"), ShowMoreButtons(len(overflow), source))
-            visible += self._buttons([more])
-        if rendered.page_count > 1:
-            position = Text.of("page-position", page=page + 1, total=rendered.page_count)
-            html += f"\n\n{self._html(position)}"
-        rows = chat_layout.lay_out_buttons(visible)
-        if is_compact and sum(button.kind == ButtonKind.BACK for button in visible) == 1:
-            arrows = self._page_buttons(rendered, "page-earlier-arrow", "page-later-arrow")
-            rows[-1] = chat_layout.surround_back(rows[-1], arrows, page)
-        else:
-            turns = self._page_buttons(rendered, "page-earlier", "page-later")
-            keyboard += chat_layout.wrap_buttons(turns)
-        return replace(rendered, html=html, buttons=(*keyboard, *rows))
-
-    def _page_buttons(
-        self, rendered: RenderedScreen, earlier_key: str, later_key: str
-    ) -> tuple[RenderedButton, ...]:
-        return self._buttons(
-            Button(Text(key), ShowPage(number, rendered.source))
-            for key, number in ((earlier_key, rendered.page - 1), (later_key, rendered.page + 1))
-            if 0 <= number < rendered.page_count
+    def _with_chat_layout(self, rendered: RenderedScreen) -> RenderedScreen:
+        """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""
+        source, actions, is_paged = rendered.source, rendered.actions, rendered.page_count > 1
+        counted = [action for action in actions if not action.is_ballot_option]
+        free_rows = MAX_ROWS if source else MAX_ROWS - chat_layout.count_rows(counted)
+        html, list_rows = chat_layout.lay_out_blocks(rendered.blocks, free_rows)
+        overflow = (
+            chat_layout.find_overflow(actions, len(list_rows), is_paged=is_paged) if source else []
         )
+        rows = chat_layout.lay_out_buttons(
+            [action for action in actions if action not in overflow],
+            self._more_button(len(overflow), source),
+            self._page_button(rendered, "page-earlier-arrow", rendered.page - 1),
+            self._page_button(rendered, "page-later-arrow", rendered.page + 1),
+        )
+        if is_paged:
+            html += f"\n\n{self._page_footer(rendered)}"
+        return replace(rendered, html=html, buttons=(*list_rows, *rows))
+
+    def _more_screen(self, rendered: RenderedScreen) -> RenderedScreen | None:
+        """Return the buttons under "More", with a further "More" if needed; None if none is."""
+        hidden = chat_layout.list_movable(rendered.actions)[-self.viewport.more_count :]
+        back = Button(Text("form-back"), ShowPage(rendered.page, rendered.source)).as_back()
+        back_button = self._buttons([back])
+        for count in range(len(hidden), 0, -1):
+            more = self._more_button(len(hidden) - count, rendered.source)
+            rows = chat_layout.lay_out_buttons([*hidden[:count], *back_button], more)
+            if len(rows) <= MAX_ROWS:
+                return RenderedScreen("", tuple(rows))
+        return None
+
+    def _more_button(self, count: int, source: str) -> tuple[RenderedButton, ...]:
+        more = Button(Text("more-button"), ShowMoreButtons(count, source)).as_back()
+        return self._buttons([more] if count else [])
+
+    def _page_button(
+        self, rendered: RenderedScreen, key: str, page: int
+    ) -> tuple[RenderedButton, ...]:
+        button = Button(Text(key), ShowPage(page, rendered.source))
+        return self._buttons([button] if 0 <= page < rendered.page_count else [])
+
+    def _page_footer(self, rendered: RenderedScreen) -> str:
+        """Return the HTML of "Page 1 of 5", with a link to the website if there is one."""
+        position = Text.of("page-position", page=rendered.page + 1, total=rendered.page_count)
+        if self.page_url is None:
+            return self._html(position)
+        url, label = escape(self.page_url(rendered.source)), self._html(Text("page-whole-list"))
+        return f'{self._html(position)} · <a href="{url}">{label}</a>'
 
     def _buttons(self, buttons: Iterable[Button]) -> tuple[RenderedButton, ...]:
         return tuple(
@@ -220,6 +237,7 @@ class _Rendering:
                 button.url,
                 button.kind,
                 button.is_chosen,
+                button.is_ballot_option,
             )
             for button in buttons
             if button.callback is None or self.is_available(button.callback)
@@ -233,6 +251,18 @@ class _Rendering:
 
     def _encode(self, callback: Callback | None) -> str:
         return self.codec.encode(callback) if callback else ""
+
+
+def _estimate_heights(table: Table[Any]) -> list[int]:
+    """Return the most keyboard rows that each item needs.
+
+    A row may cost queries, so the first ones stand for the rest.
+    """
+    if table.to_row(table.items[0]).link:
+        return [1] * len(table.items)
+    rows = map(table.to_row, table.items[:MAX_ITEMS_PER_PAGE])
+    heights = [1 if row.link else len(row.buttons) for row in rows]
+    return heights + [max(heights)] * (len(table.items) - len(heights))
 
 
 def _style(value: Value) -> Style:

@@ -60,6 +60,13 @@ class ShortTime:
 
 
 @dataclass(frozen=True)
+class Deadline:
+    """A time in the cluster's zone, which Telegram also shows in the reader's own at a tap."""
+
+    time: datetime | ShortTime
+
+
+@dataclass(frozen=True)
 class ShortDate:
     """A date with an abbreviated month, such as «4 дек.» or "4 Dec", for charts."""
 
@@ -103,6 +110,7 @@ Value = (
     | Linkified
     | Markup
     | ShortTime
+    | Deadline
     | ShortDate
     | Status
     | Progress
@@ -119,7 +127,7 @@ class ButtonKind(StrEnum):
     """The purpose of a button, from which each channel derives its place and look."""
 
     OPTION = "option"
-    """One of several equal answers, such as a vote or an RSVP. Never moved under "More"."""
+    """One of several equal answers, such as an RSVP. Under "More" only if there are many."""
     PRIMARY = "primary"
     """The most likely next step; at most one per screen."""
     SECONDARY = "secondary"
@@ -142,9 +150,14 @@ class Button:
     kind: ButtonKind = ButtonKind.SECONDARY
     is_chosen: bool = False
     """Whether this option is the answer in force, such as the vote already cast."""
+    is_ballot_option: bool = False
+    """All options of a ballot or poll are shown, however many rows of a chat they take."""
 
     def as_option(self, *, is_chosen: bool = False) -> Button:
         return Button(self.label, self.callback, self.url, ButtonKind.OPTION, is_chosen)
+
+    def as_ballot_option(self, *, is_chosen: bool = False) -> Button:
+        return replace(self.as_option(is_chosen=is_chosen), is_ballot_option=True)
 
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)
@@ -204,11 +217,8 @@ class Table(Generic[T]):
     """Shown above the rows, unless there are none."""
     is_numbered: bool = False
     """Whether the positions mean something, as in an agenda."""
-    chat_page_rows: int = 0
-    """How many rows with buttons a page of the chat has, if the whole keyboard is to fit six rows.
-
-    Pages are then turned in the row of "Back", and buttons that find no room go under "More".
-    """
+    min_chat_rows: int = 3
+    """The keyboard rows that a chat keeps for the list, moving other buttons under "More"."""
 
 
 @dataclass(frozen=True)
@@ -282,7 +292,8 @@ class Screen:
     source: Callback | None = None
     """The read-only callback that shows this screen, and so its address on the web.
 
-    Without it, as in a notice, there is no paging and no "More": everything is shown at once.
+    Without it, as in a notice, there is no paging and no "More": everything is shown at once, but
+    in a chat only the first items of a list have buttons.
     """
     text_input: TextInput | None = None
     alert: Text | None = None

@@ -36,6 +36,7 @@ page-later = Next
 page-earlier-arrow = ←
 page-later-arrow = →
 page-position = Page { $page } of { $total }
+page-whole-list = whole list on the website
 more-button = More…
 short-time = { $days_ahead ->
         [-1] yesterday

@@ -17,11 +17,10 @@ form-keep = Keep as is
 form-remove = Delete
 form-cancel = Cancel
 form-correct = Edit
-form-other-fields = Other fields…
-form-which-field = What would you like to edit?
 form-accept-suggestion = Yes, { $value }
 form-saved = Your answers have been saved as a draft.
 
+form-step = <i>Step { $number } of { $total }</i>
 form-review = Check your answers
 form-write-again = To correct what you wrote, send the new text.
 form-original = Original text

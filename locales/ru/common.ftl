@@ -37,6 +37,7 @@ page-later = Следующие
 page-earlier-arrow = ←
 page-later-arrow = →
 page-position = Страница { $page } из { $total }
+page-whole-list = весь список на сайте
 more-button = Ещё…
 short-time = { $days_ahead ->
         [-1] вчера

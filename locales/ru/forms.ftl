@@ -17,11 +17,10 @@ form-keep = Оставить как есть
 form-remove = Удалить
 form-cancel = Отмена
 form-correct = Исправить
-form-other-fields = Другие поля…
-form-which-field = Что исправить?
 form-accept-suggestion = Да, { $value }
 form-saved = Ваши ответы сохранены в черновике.
 
+form-step = <i>Шаг { $number } из { $total }</i>
 form-review = Проверьте ответы
 form-write-again = Чтобы исправить написанное, пришлите новый текст.
 form-original = Исходный текст

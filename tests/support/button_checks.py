@@ -1,11 +1,11 @@
-"""Checks each rendered screen for overlong labels and mentions of missing buttons."""
+"""Checks that each rendered screen fits a phone and mentions no missing button."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
 
-from bot.ui.chat_layout import label_width, max_label_width
+from bot.ui.chat_layout import MAX_ROWS, label_width, max_label_width
 from bot.ui.rendered import RenderedScreen
 from bot.ui.rendering import _Rendering
 from bot.ui.screen import Screen, Text
@@ -13,6 +13,8 @@ from bot.ui.screen import Screen, Text
 problems: set[str] = set()
 """Problems found since the current test began."""
 
+_MAX_OWN_LABEL_WIDTH = 30
+"""Our own wording fits even a narrower phone, or a larger font."""
 _BUTTON_MENTION = re.compile(
     r"\b(откройте[^.!?]*|open [^.!?]*)?(?:нажмите|press) [«“]([^»”]+)[»”]", re.IGNORECASE
 )
@@ -29,12 +31,22 @@ def _find_overlong_labels(rendering: _Rendering, screen: Screen) -> Iterator[str
     """Report labels that a phone would truncate, unless they contain user-supplied text."""
     for button in screen.buttons:
         label = rendering.translator.to_plain_text(button.label, rendering.language)
-        if label_width(label) > max_label_width(1) and not _has_user_text(button.label):
+        if label_width(label) > _MAX_OWN_LABEL_WIDTH and not _has_user_text(button.label):
             yield f"{button.label.key}: {label!r} has {label_width(label)}"
 
 
+def find_misfits(rendered: RenderedScreen) -> Iterator[str]:
+    """Report a keyboard that is too high for a phone, and labels that are too wide for it."""
+    labels = [[button.label for button in row] for row in rendered.buttons]
+    if sum(not all(each.is_ballot_option for each in row) for row in rendered.buttons) > MAX_ROWS:
+        yield f"too many rows: {rendered.html[:80]!r} {labels}"
+    for row in labels:
+        if max(map(label_width, row)) > max_label_width(len(row)):
+            yield f"too wide: {row}"
+
+
 def _find_missing_buttons(rendered: RenderedScreen) -> Iterator[str]:
-    labels = [label for row in rendered.buttons for label, _, _ in row]
+    labels = [button.label for row in rendered.buttons for button in row]
     for other_screen, name in _BUTTON_MENTION.findall(rendered.html):
         if not other_screen and not any(label.startswith(name) for label in labels):
             yield f"no button {name!r}: {rendered.html[:300]!r} {labels}"
@@ -47,6 +59,8 @@ def install() -> None:
     def render_and_check(self: _Rendering, screen: Screen) -> RenderedScreen:
         rendered = render(self, screen)
         problems.update(_find_overlong_labels(self, screen), _find_missing_buttons(rendered))
+        if not self.viewport.rows_per_page:  # a web page has its own layout
+            problems.update(find_misfits(rendered))
         return rendered
 
     _Rendering.render = render_and_check  # type: ignore[method-assign]

@@ -198,7 +198,7 @@ async def capture_first_meeting(world: World, camera: Camera) -> None:
     await world.says(ORGANISER, "/meetings")
     await press(world, ORGANISER, "meeting-new")
     await world.says(ORGANISER, texts.title, MEETING_START, texts.place, texts.agenda)
-    await press(world, ORGANISER, "form-other-fields", "label-meeting_chair")
+    await press(world, ORGANISER, "label-meeting_chair")
     await world.presses(ORGANISER, demo.load_participants(world.language)[0].name)
     await press(world, ORGANISER, "form-send-meeting")
     await camera.message("notice", members[0])

@@ -32,7 +32,7 @@ def show_guide(request: Request) -> Screen:
     return screen(
         Heading(Text("guide")),
         Text("guide-body"),
-        Table(guide.forms, to_row, columns, main_columns=2, chat_page_rows=4),
+        Table(guide.forms, to_row, columns, main_columns=2),
         Text.of("as-is", text=guide.disclaimer[language]),
         buttons=[
             put_to_vote if request.actor.is_organiser else None,

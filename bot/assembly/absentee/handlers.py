@@ -96,7 +96,7 @@ def show_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
         Text.of("ballot-cancelled-because", reason=reason) if reason else None,
         *part.blocks,
         Facts(facts),
-        Table(_list_links(vote), lambda row: row, chat_page_rows=3 if vote.ballots[1:] else 0),
+        Table(_list_links(vote), lambda row: row),
         heading=views.heading(vote).text,
         buttons=part.buttons,
     )

@@ -41,7 +41,7 @@ def _list_open(request: Request) -> list[Meeting | Ballot]:
     return [*in_halls, *running]
 
 
-@routes.page(callbacks.ShowBallots, path="/ballots", command="ballots", menu=("menu-ballots", 3))
+@routes.page(callbacks.ShowBallots, path="/ballots", command="ballots", menu=("menu-ballots", 2))
 def show_ballots(request: Request) -> Screen:
     """List what is open, every result that awaits a signature, and the other absentee votes."""
     current, all_votes = _list_open(request), request.store.meetings.list_all(is_remote=True)
@@ -63,7 +63,7 @@ def show_ballots(request: Request) -> Screen:
     new = Button(Text("absentee-new"), callbacks.NewAbsenteeVote()).as_primary()
     return screen(
         Heading(Text("menu-ballots")),
-        Table(items, to_row, chat_page_rows=3) if items else Text("ballots-none"),
+        Table(items, to_row) if items else Text("ballots-none"),
         buttons=[
             new if request.actor.is_organiser else None,
             Button(Text("ballots-decisions"), callbacks.ShowDecisions()),
@@ -81,7 +81,7 @@ def show_open_ballots(request: Request) -> Screen:
         raise Refusal("ballots-none-open")
     return screen(
         Heading(Text("ballots-open")),
-        Table(current, lambda item: _to_row(item, request.now), chat_page_rows=5),
+        Table(current, lambda item: _to_row(item, request.now)),
         buttons=[Button(Text("menu-ballots"), callbacks.ShowBallots()).as_back()],
         source=callbacks.ShowOpenBallots(),
     )

@@ -16,7 +16,7 @@ from bot.assembly.views import body_name
 from bot.base.refusal import Refusal
 from bot.ui.i18n import refusal_text
 from bot.ui.request import Context
-from bot.ui.screen import Block, Button, Heading, Screen, ShortTime, Status, Text, screen
+from bot.ui.screen import Block, Button, Deadline, Heading, Screen, ShortTime, Status, Text, screen
 
 MAX_FULL_RESULTS = 2
 """With more questions, the result message has one line of numbers for each."""
@@ -37,7 +37,8 @@ def status(vote: Meeting, now: datetime) -> Status:
         key = "absentee-state-scheduled" if vote.starts_at > now else "absentee-state-unsent"
         return Status(Text.of(key, at=ShortTime(vote.starts_at, now)))
     if vote.stage(now) is Stage.RUNNING:
-        return Status(Text.of("absentee-state-running", at=ShortTime(vote.ends_at, now)), "active")
+        deadline = Deadline(ShortTime(vote.ends_at, now))
+        return Status(Text.of("absentee-state-running", at=deadline), "active")
     return Status(
         Text.of("absentee-state-closed", at=ShortTime(vote.closed_at or vote.ends_at, now))
     )
@@ -130,12 +131,13 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
     standing, is_open = list_standing(vote) or vote.ballots, not vote.closed_at
     first, has_buttons = standing[0], is_open and takes_one_press(vote)
     is_uniform = all(ballot.procedure is first.procedure for ballot in standing)
+    deadline = Text.of("absentee-deadline", at=Deadline(vote.ends_at))
     return screen(
         heading(vote),
         *question_blocks(context, vote, has_buttons=has_buttons),
         lines(
             _body_line(context, vote),
-            Text.of("absentee-deadline", at=vote.ends_at) if is_open else Text("absentee-is-over"),
+            deadline if is_open else Text("absentee-is-over"),
             ballot_views.publicity_text(first) if is_open and is_uniform else None,
         ),
         roll_change_line(context, first),
@@ -154,7 +156,7 @@ def cancellation_notice(vote: AbsenteeVote) -> Screen:
 
 
 def extension_notice(vote: AbsenteeVote) -> Screen:
-    text = Text.of("absentee-extended", title=vote.title, at=vote.ends_at)
+    text = Text.of("absentee-extended", title=vote.title, at=Deadline(vote.ends_at))
     return screen(text, buttons=[open_button(vote)])
 
 

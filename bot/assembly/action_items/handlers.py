@@ -36,7 +36,7 @@ def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
     ]
     may_add = runs_meeting(request, meeting) and not meeting.cancel_reason
     back = show_meeting(meeting) if meeting.is_remote else callbacks.ShowAgendaItem(agenda_item.id)
-    table = replace(item_table(items, request.today), main_columns=4, chat_page_rows=3)
+    table = replace(item_table(items, request.today), main_columns=4)
     return screen(
         Heading(Text.of("action-of-item", title=agenda_item.title)),
         table if items else Text("action-none"),

@@ -40,9 +40,7 @@ def agenda_table(context: Context, meeting: Meeting) -> Table[AgendaItem]:
         details = [item.speaker, _remark(context, meeting, item)]
         return Row(item.title, details, link=callbacks.ShowAgendaItem(item.id))
 
-    return Table(
-        context.store.agenda.list_for(meeting.id), to_row, is_numbered=True, chat_page_rows=4
-    )
+    return Table(context.store.agenda.list_for(meeting.id), to_row, is_numbered=True)
 
 
 def current_item_part(request: Request, meeting: Meeting) -> Screen:

@@ -134,11 +134,11 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         entries,
         lambda entry: _row(hall, entry, row_marks),
         ("hall-column-name", "hall-column-vote"),
-        chat_page_rows=page_rows,
+        min_chat_rows=page_rows,
     )
     asks_for_mark = hall.has_table and ballot.opened_at and len(row_marks) == 1
     mark_buttons = [
-        Button(_mark_text(ballot, each), callbacks.AskForHands(ballot.id, each)).as_option(
+        Button(_mark_text(ballot, each), callbacks.AskForHands(ballot.id, each)).as_ballot_option(
             is_chosen=each == mark
         )
         for each in (marks if asks_for_mark else ())

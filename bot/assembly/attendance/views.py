@@ -238,7 +238,6 @@ def seat_picker_screen(meeting: Meeting, seats: Sequence[Seat], *, is_filtered: 
         Table(
             seats,
             lambda s: Row(s.name, link=callbacks.ShowSeat(meeting.id, s.organisation_id)),
-            chat_page_rows=5,
         ),
         buttons=[_back_to_list(meeting)],
         source=None if is_filtered else source,

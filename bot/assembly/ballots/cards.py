@@ -18,8 +18,10 @@ from bot.ui.permissions import Permission
 from bot.ui.records.callbacks import RemoveRecord
 from bot.ui.records.cards import card
 from bot.ui.request import Request
-from bot.ui.screen import Button, ButtonKind, Progress, Screen, Text, screen
+from bot.ui.screen import Button, ButtonKind, Deadline, Progress, Screen, Text, screen
 
+MAX_CHOICES_BELOW_STATE = 4
+"""Above more buttons a phone shows only the end of the text, so the question goes there."""
 MAX_DISSENTS_ON_CARD = 2
 
 
@@ -96,13 +98,15 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
 
     voted, eligible = request.store.votes.count_turnout(ballot.id)
     turnout = Text.of("ballot-turnout", voted=voted, eligible=eligible)
-    deadline = Text.of("ballot-deadline", at=meeting.ends_at) if meeting.is_remote else None
+    deadline = (
+        Text.of("ballot-deadline", at=Deadline(meeting.ends_at)) if meeting.is_remote else None
+    )
     if not (is_taking_votes or ballot.is_on_paper):
         deadline = Text("ballot-awaits-count")
-    return screen(
-        *views.question_blocks(
-            ballot, lists_options=not shows_choices or views.has_long_options(ballot)
-        ),
+    question = views.question_blocks(
+        ballot, lists_options=not shows_choices or views.has_long_options(ballot)
+    )
+    state = [
         views.lines(views.publicity_text(ballot), deadline),
         None if ballot.is_on_paper else Progress(turnout, voted, eligible),
         views.lines(
@@ -110,8 +114,10 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
             *_explain_missing_vote(request, ballot, box),
             views.marking_hint(ballot) if shows_choices else None,
         ),
-        buttons=buttons,
-    )
+    ]
+    if shows_choices and len(buttons) > MAX_CHOICES_BELOW_STATE and not request.sender.session:
+        return screen(*state, *question, buttons=buttons)
+    return screen(*question, *state, buttons=buttons)
 
 
 def _list_link_buttons(ballot: Ballot) -> list[Button]:

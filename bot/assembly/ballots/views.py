@@ -18,7 +18,7 @@ from bot.assembly.models import (
     Threshold,
     Verdict,
 )
-from bot.ui.chat_layout import label_width, max_label_width, shorten_label
+from bot.ui.chat_layout import MAX_LABEL_WIDTH, label_width, shorten_label
 from bot.ui.records.models import Response
 from bot.ui.screen import Bars, Block, Button, Heading, Progress, Screen, Status, Text, screen
 
@@ -111,7 +111,7 @@ def question_blocks(ballot: Ballot, *, lists_options: bool = True) -> list[Block
 
 def has_long_options(ballot: Ballot) -> bool:
     """Return whether a phone would cut the title of an option on its button."""
-    return any(label_width(each.title) > max_label_width(1) for each in ballot.options)
+    return any(label_width(f"✓ 1. {each.title}") > MAX_LABEL_WIDTH for each in ballot.options)
 
 
 def publicity_text(ballot: Ballot) -> Text:
@@ -172,7 +172,7 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
             if is_toggle or ballot.is_secret
             else callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
         )
-        buttons.append(Button(label, callback).as_option(is_chosen=is_chosen))
+        buttons.append(Button(label, callback).as_ballot_option(is_chosen=is_chosen))
     return buttons
 
 

@@ -65,7 +65,7 @@ def show_bodies(request: Request) -> Screen:
     new = Button(Text("body-new"), callbacks.NewBody()).as_primary()
     return screen(
         Heading(Text("bodies")),
-        Table(bodies, lambda body: views.list_row(body, participant_count), chat_page_rows=4),
+        Table(bodies, lambda body: views.list_row(body, participant_count)),
         Text("bodies-hint") if len(bodies) == 1 else None,
         buttons=[new if request.actor.is_organiser else None, menu_button()],
         source=callbacks.ShowBodies(),
@@ -147,7 +147,7 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
     meetings = _list_meetings(request, body)
     return screen(
         Heading(Text.of("body-meetings-title", name=body_name(body))),
-        Table(meetings, to_row, chat_page_rows=5) if meetings else Text("body-meetings-none"),
+        Table(meetings, to_row) if meetings else Text("body-meetings-none"),
         buttons=[Button(Text("form-back"), callbacks.ShowBody(body.id)).as_back()],
         source=callbacks.ShowBodyMeetings(body.id),
     )

@@ -39,7 +39,7 @@ def show_decisions(request: Request) -> Screen:
 
     return screen(
         Heading(Text("decisions")),
-        Table(decisions, to_row, chat_page_rows=4) if decisions else Text("decisions-none"),
+        Table(decisions, to_row) if decisions else Text("decisions-none"),
         buttons=[
             Button(Text("minutes-all"), callbacks.ShowAllMinutes()),
             Button(Text("form-back"), callbacks.ShowBallots()).as_back(),

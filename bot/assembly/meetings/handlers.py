@@ -87,7 +87,7 @@ def _new_button(request: Request) -> Button | None:
 
 
 @routes.page(
-    callbacks.ShowMeetings, path="/meetings", command="meetings", menu=("menu-meetings", 2)
+    callbacks.ShowMeetings, path="/meetings", command="meetings", menu=("menu-meetings", 1)
 )
 def show_meetings(request: Request) -> Screen:
     """List the coming meetings, nearest first, and then the past ones. A guest sees their own."""
@@ -105,7 +105,6 @@ def show_meetings(request: Request) -> Screen:
             coming + past,
             lambda m: views.list_row(m, bodies, request.now),
             views.LIST_COLUMNS,
-            chat_page_rows=3 if request.actor.is_organiser else 4,
         ),
         None if meetings else Text("meetings-none"),
         buttons=[

@@ -56,7 +56,7 @@ def show_all_minutes(request: Request) -> Screen:
 
     return screen(
         Heading(Text("minutes-all")),
-        Table(editions, to_row, chat_page_rows=5),
+        Table(editions, to_row),
         None if editions else Text("minutes-none"),
         buttons=[menu_button()],
         source=callbacks.ShowAllMinutes(),

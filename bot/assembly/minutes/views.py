@@ -273,8 +273,8 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
             rows.append(Row(Text.of("minutes-edition-scan", edition=edition.edition), link=scan))
     return screen(
         Heading(title(latest, content.day)),
-        Table(extracts, lambda row: row, caption=Text("minutes-extracts"), chat_page_rows=4),
-        Table(rows, lambda row: row, caption=Text("minutes-editions"), chat_page_rows=4),
+        Table(extracts, lambda row: row, caption=Text("minutes-extracts")),
+        Table(rows, lambda row: row, caption=Text("minutes-editions")),
         buttons=[
             *(
                 file_button(meeting_id, language, f"minutes-in-{language}")

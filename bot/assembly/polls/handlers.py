@@ -77,7 +77,7 @@ def show_polls(request: Request) -> Screen:
     back = Button(Text("form-back"), callbacks.ShowBallots()).as_back()
     return screen(
         Heading(Text("polls")),
-        Table(listed, lambda poll: views.list_row(poll, request.now), chat_page_rows=4),
+        Table(listed, lambda poll: views.list_row(poll, request.now)),
         None if listed else Text("polls-none"),
         buttons=[new if is_staff else None, back],
         source=callbacks.ShowPolls(),
@@ -188,7 +188,7 @@ def show_answers(request: Request, poll: Poll) -> Screen:
 
     return screen(
         Heading(views.heading(poll)),
-        Table(answers, to_row, chat_page_rows=5),
+        Table(answers, to_row),
         buttons=[Button(Text("form-back"), callbacks.ShowPoll(poll.id)).as_back()],
         source=callbacks.ShowPollAnswers(poll.id),
     )

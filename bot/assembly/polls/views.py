@@ -16,6 +16,7 @@ from bot.ui.request import Context
 from bot.ui.screen import (
     Bars,
     Button,
+    Deadline,
     Heading,
     Progress,
     Row,
@@ -48,7 +49,9 @@ def marks_text(poll: Poll, keys: Collection[int]) -> Text:
 
 
 def terms_text(poll: Poll) -> Text:
-    return Text.of("poll-terms", several=int(rules.takes_several(poll)), at=poll.closes_at)
+    return Text.of(
+        "poll-terms", several=int(rules.takes_several(poll)), at=Deadline(poll.closes_at)
+    )
 
 
 def option_buttons(poll: Poll, answer: PollAnswer | None = None) -> list[Button]:
@@ -57,7 +60,7 @@ def option_buttons(poll: Poll, answer: PollAnswer | None = None) -> list[Button]
     return [
         Button(
             label, callbacks.AnswerPoll(poll.id, organisation_id, key, int(key not in marks))
-        ).as_option(is_chosen=key in marks)
+        ).as_ballot_option(is_chosen=key in marks)
         for key, label in answer_labels(poll).items()
     ]
 

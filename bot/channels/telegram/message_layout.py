@@ -12,12 +12,17 @@ from telegram import (
     InlineKeyboardMarkup,
     InputFile,
 )
-from telegram.constants import MessageLimit, ParseMode
+from telegram.constants import KeyboardButtonStyle, MessageLimit, ParseMode
 
-from bot.ui.rendered import RenderedScreen
+from bot.ui.rendered import RenderedButton, RenderedScreen
+from bot.ui.screen import ButtonKind
 
 _TAG = re.compile(r"<[^<>]*>")
 _SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units
+_STYLE_BY_KIND: dict[str, str] = {
+    ButtonKind.PRIMARY: KeyboardButtonStyle.PRIMARY,
+    ButtonKind.DESTRUCTIVE: KeyboardButtonStyle.DANGER,
+}
 
 
 @dataclass(frozen=True)
@@ -85,14 +90,15 @@ def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
 
 def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
-    rows = [[_inline_button(*button) for button in row] for row in rendered.buttons]
+    rows = [[_inline_button(button) for button in row] for row in rendered.buttons]
     return InlineKeyboardMarkup(rows) if rows else None
 
 
-def _inline_button(label: str, data: str, url: str) -> InlineKeyboardButton:
-    if url:
-        return InlineKeyboardButton(label, url=url)
-    return InlineKeyboardButton(label, callback_data=data)
+def _inline_button(button: RenderedButton) -> InlineKeyboardButton:
+    style = _STYLE_BY_KIND.get(button.kind)
+    if button.url:
+        return InlineKeyboardButton(button.label, url=button.url, style=style)
+    return InlineKeyboardButton(button.label, callback_data=button.data, style=style)
 
 
 def split_html(text: str) -> list[str]:

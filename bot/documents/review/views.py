@@ -129,7 +129,7 @@ def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
         return Row(excerpt(comment), cells, callbacks.ShowComment(comment.id))
 
     columns = ("comment-wording", "comment-organisation", "comment-answer", "comment-section")
-    return Table(comments, to_row, columns, chat_page_rows=2)
+    return Table(comments, to_row, columns, min_chat_rows=2)
 
 
 def table_file(

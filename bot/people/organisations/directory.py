@@ -33,7 +33,7 @@ routes = Routes(Permission.MANAGE)
     permission=Permission.READ,
     path="/participants",
     command="participants",
-    menu=("menu-participants", 5),
+    menu=("menu-participants", 6),
 )
 def show_directory(request: Request) -> Screen:
     """Staff also see former participants, at the end."""
@@ -125,7 +125,7 @@ def set_cluster_role(
 routes.menu_entry(
     callbacks.ShowMyOrganisation(),
     "menu-organisation",
-    7,
+    8,
     permission=Permission.READ,
     is_hidden=lambda request: not request.list_own_organisations(),
 )

@@ -16,7 +16,7 @@ from bot.core.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json
 from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
-from bot.ui.forms.callbacks import ShowEditMenu
+from bot.ui.chat_layout import MAX_ROWS, shorten_label
 from bot.ui.i18n import Language, html_to_plain_text, restore_links
 from bot.ui.rendering import Viewport
 from bot.ui.request import Request, Sender
@@ -216,8 +216,8 @@ class ChatDriver:
         return [(button["text"], button.get("callback_data", "")) for row in rows for button in row]
 
     async def _hidden_parts(self, user_id: int, message_id: int) -> list[tuple[str, Buttons]]:
-        """Return the texts and buttons of "More", other fields and all pages, without pressing."""
-        tags = tuple(f"{each.TAG}:" for each in (ShowPage, ShowMoreButtons, ShowEditMenu))
+        """Return the texts and buttons of "More" and all pages, without pressing."""
+        tags = tuple(f"{each.TAG}:" for each in (ShowPage, ShowMoreButtons))
         links = [data for _, data in self._buttons(message_id) if data.lstrip("=").startswith(tags)]
         if not links:
             return []
@@ -225,10 +225,12 @@ class ChatDriver:
         def render(request: Request) -> Iterator[tuple[str, Buttons]]:
             screen = Router(request.app).refresh_screen(request, links[0]) or Screen(())
             pages = range(request.render(screen, request.language).page_count)
-            for viewport in (Viewport(more_count=len(screen.buttons)), *map(Viewport, pages)):
+            counts = range(len(screen.buttons), 0, 1 - MAX_ROWS)  # "More" can lead to another
+            more = (Viewport(more_count=count) for count in counts)
+            for viewport in (*more, *map(Viewport, pages)):
                 part = request.render(screen, request.language, viewport)
                 part = part.as_permanent() if is_marked_permanent(links[0]) else part
-                buttons = [(label, data) for row in part.buttons for label, data, _url in row]
+                buttons = [(each.label, each.data) for row in part.buttons for each in row]
                 yield html_to_plain_text(part.html), buttons
 
         sender = Sender(telegram_address(user_id), "")
@@ -242,7 +244,7 @@ def _match_button(wanted: str, parts: list[tuple[str, Buttons]]) -> str | None:
     """Return the data of the button with this label, part of a label, or part of a list item."""
     buttons = [button for _text, part_buttons in parts for button in part_buttons]
     items = [item for text, _ in parts for item in re.split(r"(?m)^(?:• |(?=\d+\. ))", text)[1:]]
-    matches = [data for label, data in buttons if label == wanted]
+    matches = [data for label, data in buttons if label == shorten_label(wanted)]
     matches += [data for label, data in buttons if wanted in label]
     for item in (item for item in items if wanted in item):
         matches += [data for label, data in buttons if item.startswith(label.partition("…")[0])]

@@ -52,10 +52,6 @@ class EditAnswer(StepCallback, tag="fc"):
     question_key: Annotated[str, 40]
 
 
-class ShowEditMenu(StepCallback, tag="fi"):
-    """Ask which answer to edit, in a form with many."""
-
-
 class SubmitForm(StepCallback, tag="fd"):
     form_subject: int
     form_name: Annotated[str, 28]

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.base.refusal import Refusal
 from bot.ui.confirmation import Confirmation
-from bot.ui.forms import callbacks, engine, pickers, services, views
+from bot.ui.forms import callbacks, engine, pickers, services
 from bot.ui.forms.engine import Draft, Question, Widget
 from bot.ui.forms.questions import NO, YES
 from bot.ui.permissions import Permission
@@ -89,19 +89,6 @@ def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
 def leave_form(request: Request, callback: callbacks.LeaveForm) -> Screen:
     """Close the form without submitting it; a multi-question draft with changes is saved."""
     return services.leave_draft(request, _get_draft(request, callback))
-
-
-def refresh_edit_menu(request: Request, callback: callbacks.ShowEditMenu) -> Screen:
-    """Show the edit menu again, or the open form's step if the draft has changed since."""
-    draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
-    return show_edit_menu(request, callback) if draft else services.show_open_form(request)
-
-
-@routes.button(callbacks.ShowEditMenu, refresh=refresh_edit_menu)
-def show_edit_menu(request: Request, callback: callbacks.ShowEditMenu) -> Screen:
-    """Ask which answer of the form to edit."""
-    draft = _get_draft(request, callback)
-    return views.edit_menu_screen(request.app.forms[draft.form].form, draft)
 
 
 @routes.button(callbacks.EditAnswer, refresh=services.show_open_form)

@@ -9,7 +9,6 @@ from math import ceil
 
 from bot.base.refusal import Refusal
 from bot.parsing.text_folding import contains_words, fold_case
-from bot.ui.chat_layout import shorten_label
 from bot.ui.forms import callbacks
 from bot.ui.forms.engine import (
     Answers,
@@ -137,7 +136,7 @@ def picker_screen(
     is_many, ticked = question.widget is Widget.CHECKBOXES, picked_ids(answer)
     buttons = [
         Button(
-            Text.of("as-is", text=shorten_label(options[id_])),
+            Text.of("as-is", text=options[id_]),
             callbacks.PickOption(draft.version, id_, int(not (is_many and id_ in ticked))),
         ).as_option(is_chosen=id_ in ticked)
         for id_ in shown_ids
@@ -180,7 +179,7 @@ def file_list_screen(context: Context, draft: Draft, question: Question) -> Scre
         Button(
             Text.of(
                 "files-remove",
-                name=shorten_label(f"{number}. {file.name}" if has_namesakes else file.name),
+                name=f"{number}. {file.name}" if has_namesakes else file.name,
             ),
             callbacks.PickOption(draft.version, file.id, 0),
         ).as_option()

@@ -135,6 +135,7 @@ def show_step(
     else:
         step = views.question_screen(route.form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, route.form, draft, question))
+    step = step.prepend(*views.step_position(route.form, draft))
     step = replace(step, source=ResumeForm(draft.subject, draft.form))
     return replace(step.prepend(refusal_text(refusal)), is_refusal=True) if refusal else step
 

@@ -13,7 +13,7 @@ from bot.ui.phones import spell_out_extension
 from bot.ui.screen import Button, Facts, Heading, Linkified, Screen, Text, screen
 
 MAX_FIELD_BUTTONS = 8
-"""Two in a row, they leave two of a review's six rows for submitting and cancelling."""
+"""What a review can show. Of more, those that are rarely changed come last, under "More"."""
 
 
 def question_screen(
@@ -30,6 +30,18 @@ def question_screen(
     if suggestions.hint:
         paragraphs.append(suggestions.hint)
     return screen(*paragraphs, buttons=_question_buttons(form, draft, question, refusal))
+
+
+def step_position(form: Form, draft: Draft) -> list[Text]:
+    """Return "Step 3 of 5"; nothing for a form of one step, or when an answer is being corrected.
+
+    Questions that the form opened with an answer to are not steps. An answer can add or drop some.
+    """
+    questions = engine.applicable_questions(form, draft.answers)
+    steps = [q.key for q in questions if q.key not in draft.initial_answers]
+    if draft.step not in steps or len(steps) == 1 or engine.is_complete(form, draft):
+        return []
+    return [Text.of("form-step", number=steps.index(draft.step) + 1, total=len(steps))]
 
 
 def prompt_name(form: Form, question: Question, answers: Mapping[str, str]) -> str:
@@ -184,40 +196,17 @@ def review_screen(form: Form, draft: Draft, confirmation: Screen) -> Screen:
     if form.has_single_question:
         hints = [] if form.questions[0].is_picker else [Text("form-write-again")]
         return confirmation.append(*hints).append_buttons(leave_button(form, draft))
-    others = _list_other_fields(form, draft)
-    edit = _field_options([q for q in questions if q not in others], draft)
-    if others:
-        show_others = callbacks.ShowEditMenu(draft.version)
-        edit.append(Button(Text("form-other-fields"), show_others).as_option())
-    return confirmation.append_buttons(*edit, leave_button(form, draft))
+    if len(questions) > MAX_FIELD_BUTTONS:
+        questions = tuple(sorted(questions, key=_is_rarely_changed))
+    fields = [_field_button(question, draft) for question in questions]
+    return confirmation.append_buttons(*fields, leave_button(form, draft))
 
 
-def _list_other_fields(form: Form, draft: Draft) -> list[Question]:
-    """Return the questions that do not fit in the review. Switches and asked ones have priority."""
-    questions = engine.applicable_questions(form, draft.answers)
-    if len(questions) <= MAX_FIELD_BUTTONS:
-        return []
-    ranked = sorted(questions, key=lambda q: q.is_review_only and q.widget is not Widget.SWITCH)
-    return ranked[MAX_FIELD_BUTTONS - 1 :]
+def _is_rarely_changed(question: Question) -> bool:
+    return question.is_review_only and question.widget is not Widget.SWITCH
 
 
-def _field_options(questions: Sequence[Question], draft: Draft) -> list[Button]:
-    return [
-        button.as_option(is_chosen=q.widget is Widget.SWITCH and draft.answers[q.key] == YES)
-        for q, button in zip(questions, _edit_buttons(questions, draft), strict=True)
-    ]
-
-
-def edit_menu_screen(form: Form, draft: Draft) -> Screen:
-    """Ask which answer of the review to edit, one button each."""
-    editable = _list_other_fields(form, draft) or engine.applicable_questions(form, draft.answers)
-    back = Button(Text("form-back"), callbacks.ResumeForm(draft.subject, form.name))
-    options = _field_options(editable, draft)
-    return screen(Heading(Text("form-which-field")), buttons=[*options, back.as_back()])
-
-
-def _edit_buttons(questions: Sequence[Question], draft: Draft) -> list[Button]:
-    return [
-        Button(Text(f"label-{q.key}"), callbacks.EditAnswer(draft.version, q.key))
-        for q in questions
-    ]
+def _field_button(question: Question, draft: Draft) -> Button:
+    is_on = question.widget is Widget.SWITCH and draft.answers[question.key] == YES
+    edit = callbacks.EditAnswer(draft.version, question.key)
+    return Button(Text(f"label-{question.key}"), edit).as_option(is_chosen=is_on)

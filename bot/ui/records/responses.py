@@ -21,6 +21,7 @@ from bot.ui.request import Context, JobContext, Notification, Request
 from bot.ui.screen import (
     Button,
     ButtonKind,
+    Deadline,
     Facts,
     Heading,
     Linkified,
@@ -218,7 +219,7 @@ def _send_reminders(
     answers = (b for b in notice.buttons if b.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION})
     reminder = screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
-        Text.of("reminder-due", type=subject.type, at=missing[0].due_at),
+        Text.of("reminder-due", type=subject.type, at=Deadline(missing[0].due_at)),
         buttons=[*answers, Button(Text("record-open"), record_type.show(subject.id))],
     )
     guest_ids, for_guest = (
@@ -454,7 +455,6 @@ def call_list_screen(request: Request, record: Record) -> Screen:
                 to_row,
                 ("call-list-organisation", "call-list-contact"),
                 caption=Text(f"call-list-{name}"),
-                chat_page_rows=4,
             )
             for name, rows in groups.items()
         ),

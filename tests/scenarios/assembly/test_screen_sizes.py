@@ -14,7 +14,7 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 1
-PAGE_TURNS = {"→", "Следующие"}
+PAGE_TURNS = {"→"}
 BALLOT_OPTIONS = {"За", "Против", "Воздержаться", "Не было в зале"}
 FIVE_QUESTIONS = "\n".join(f"{number}. Утвердить смету № {number}" for number in range(1, 6))
 

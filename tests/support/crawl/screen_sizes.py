@@ -6,12 +6,15 @@ import re
 from collections.abc import Sequence
 from dataclasses import astuple, dataclass
 
+from bot.home.callbacks import ShowMenu
 from bot.ui.callbacks import ShowMoreButtons
+from bot.ui.chat_layout import label_width
 from bot.ui.i18n import html_to_plain_text
 from bot.ui.rendered import RenderedBlock, RenderedScreen
 from tests.support.crawl.visits import Visit
 
 MAX_ROWS = 6
+MAX_LABEL_WIDTH = 36
 MAX_WORDS = 120
 MAX_RECEIPT_WORDS = 25
 _DOCUMENTS = {
@@ -27,10 +30,15 @@ _DOCUMENTS = {
 class Size:
     primary_buttons: int = 0
     other_buttons: int = 0
-    """Visible ones, with "More" and "Back" but without options, list rows and page turning."""
+    """Visible ones, with "More" and "Back" but without options, list rows and page turning.
+
+    The menu's are not counted.
+    """
     all_buttons: int = 0
     rows: int = 0
-    """Of buttons, without options, list rows and page turning."""
+    """Of buttons, without a ballot's options."""
+    label_width: int = 0
+    """The characters that a row would have if all its labels were as long as the longest."""
     words: int = 0
     """Outside list rows."""
     receipt_words: int = 0
@@ -44,19 +52,20 @@ def count_words(blocks: Sequence[RenderedBlock]) -> int:
 
 
 def measure(shown: RenderedScreen, *, is_receipt: bool) -> Size:
-    visible = [data.lstrip("=") or url for row in shown.buttons for _, data, url in row]
+    visible = [each.data.lstrip("=") or each.url for row in shown.buttons for each in row]
     kinds = [action.kind for action in shown.actions if (action.data or action.url) in visible]
     has_more = any(data.startswith(f"{ShowMoreButtons.TAG}:") for data in visible)
-    counted = {a.data or a.url for a in shown.actions if a.kind != "option"}
+    is_menu = shown.source == ShowMenu.TAG
+    widths = (label_width(each.label) * len(row) for row in shown.buttons for each in row)
     receipt = shown.status if shown.source and shown.title else shown.blocks
     return Size(
         primary_buttons=kinds.count("primary"),
-        other_buttons=has_more + sum(kind not in {"primary", "option"} for kind in kinds),
+        other_buttons=0
+        if is_menu
+        else has_more + sum(k not in {"primary", "option"} for k in kinds),
         all_buttons=len(visible),
-        rows=sum(
-            any((data.lstrip("=") or url) in counted for _, data, url in row)
-            for row in shown.buttons
-        ),
+        rows=sum(not all(each.is_ballot_option for each in row) for row in shown.buttons),
+        label_width=max(widths, default=0),
         words=count_words(shown.blocks),
         receipt_words=count_words(receipt) if is_receipt else 0,
     )
@@ -98,6 +107,7 @@ class ScreenSizes:
             if size.primary_buttons > 1
             or size.other_buttons > 5
             or size.rows > MAX_ROWS
+            or size.label_width > MAX_LABEL_WIDTH
             or size.receipt_words > MAX_RECEIPT_WORDS
             or (size.words > MAX_WORDS and name not in _DOCUMENTS)
         ]

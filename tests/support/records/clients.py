@@ -202,8 +202,6 @@ class ChatClient(Client):
         raise AssertionError(f"The form does not end: {self.text!r}")
 
     async def _open_question(self, question: Question) -> None:
-        if not self.find(forms.EditAnswer, question_key=question.key):
-            await self.press(forms.ShowEditMenu)
         await self.press(forms.EditAnswer, question_key=question.key)
 
     async def _answer(self, question: Question, draft: Draft, sample: Sample) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -15,6 +16,7 @@ from bot.ui.rendering import Renderer, Viewport
 from bot.ui.screen import (
     Bars,
     Button,
+    ButtonKind,
     Facts,
     Heading,
     Progress,
@@ -26,6 +28,7 @@ from bot.ui.screen import (
     Text,
     screen,
 )
+from tests.support.button_checks import find_misfits
 
 
 class Open(Callback, tag="o"):
@@ -42,7 +45,7 @@ def render(shown: Screen, **viewport: object) -> RenderedScreen:
 
 
 def labels(rendered: RenderedScreen) -> list[str]:
-    return [label for row in rendered.buttons for label, _, _ in row]
+    return [button.label for row in rendered.buttons for button in row]
 
 
 def button(label: str) -> Button:
@@ -60,8 +63,8 @@ def test_headings_and_facts_are_escaped_and_missing_facts_left_out() -> None:
 
 def test_pages_run_through_all_tables_and_stop_at_the_last() -> None:
     lists = screen(links(*"abcdef"), links(*"ghij"), source=Open(0))
-    assert labels(render(lists)) == [*"abcdefgh", "Next"]
-    assert labels(render(lists, page=7)) == [*"ij", "Previous"]
+    assert labels(render(lists)) == [*"abcde", "→"]
+    assert labels(render(lists, page=7)) == [*"fghij", "←"]
 
 
 def test_rows_are_numbered_only_if_their_buttons_would_read_the_same() -> None:
@@ -84,9 +87,75 @@ def test_every_button_is_either_visible_or_under_more(extra: str) -> None:
     shown = render(card.prepend_buttons(*map(button, extra)))
     order = extra + "abcde"
     assert labels(shown) == ["Go", *order[:3], "More…", "Up"]
-    [more] = [data for row in shown.buttons for label, data, _ in row if label == "More…"]
+    [more] = [each.data for row in shown.buttons for each in row if each.label == "More…"]
     hidden = render(card, more_count=RENDERER.codec.decode(more).count)
     assert labels(hidden) == [*order[3:], "Delete", "Back"]
+
+
+def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
+    """Return what the arrows and "More" lead to."""
+    parts: dict[Viewport, RenderedScreen] = {}
+    waiting = [Viewport()]
+    while waiting:
+        viewport = waiting.pop()
+        parts[viewport] = part = RENDERER.render(shown, Language.EN, viewport)
+        for callback in (RENDERER.codec.decode(each.data) for row in part.buttons for each in row):
+            if isinstance(callback, ShowPage):
+                waiting.append(Viewport(callback.page))
+            elif isinstance(callback, ShowMoreButtons):
+                waiting.append(replace(viewport, more_count=callback.count))
+        waiting = [each for each in waiting if each not in parts]
+    return list(parts.values())
+
+
+@pytest.mark.parametrize("title", ["Yes", "A label of some length", "🚀" * 30, "word " * 20])
+@pytest.mark.parametrize("kind", [ButtonKind.OPTION, ButtonKind.SECONDARY, ButtonKind.DESTRUCTIVE])
+@pytest.mark.parametrize(("items", "buttons_count"), [(0, 20), (2, 7), (5, 0), (6, 1), (11, 4)])
+def test_any_screen_fits_a_phone_and_every_button_can_be_reached(
+    title: str, kind: ButtonKind, items: int, buttons_count: int
+) -> None:
+    kinds = [*[kind] * buttons_count, ButtonKind.BACK]
+    table = Table(range(items), lambda index: Row(title, link=Open(index)))
+    buttons = [
+        Button(Text.of("as-is", text=title), Open(index), kind=each)
+        for index, each in enumerate(kinds, items)
+    ]
+
+    parts = visit_all_parts(screen(table, buttons=buttons, source=Open(0)))
+
+    assert [misfit for part in parts for misfit in find_misfits(part)] == []
+    reached = {each.data for part in parts for row in part.buttons for each in row}
+    assert reached >= {RENDERER.codec.encode(Open(index)) for index in range(items + len(kinds))}
+
+
+def test_a_ballot_shows_all_its_options_and_one_more_row() -> None:
+    titles = [f"The candidate number {number}" for number in range(9)]
+    options = [button(title).as_ballot_option() for title in titles]
+    others = [button("Details"), button("Remind the others"), button("Up").as_back()]
+    rendered = render(screen(Heading("Who?"), buttons=[*options, *others], source=Open(0)))
+    assert labels(rendered) == [*titles, "More…", "Up"]
+    assert len(rendered.buttons) == len(options) + 1
+
+
+def test_a_notice_names_all_items_but_has_buttons_for_the_first() -> None:
+    rendered = render(screen(links(*"abcdefgh"), buttons=[button("All")]))
+    assert labels(rendered) == [*"abcde", "All"]
+    assert rendered.html.endswith("• h")
+
+
+def test_options_that_begin_alike_keep_their_ends() -> None:
+    options = [button(f"Limited liability company with the name {name}") for name in ("Ob", "Tom")]
+    assert labels(render(screen(buttons=options))) == [
+        "Limited liab…ompany with the name Ob",
+        "Limited liab…mpany with the name Tom",
+    ]
+
+
+def test_a_list_of_several_pages_links_to_the_website_if_there_is_one() -> None:
+    renderer = replace(RENDERER, page_url=lambda data: f"https://veche.example/p/{data}")
+    long, short = (screen(links(*titles), source=Open(7)) for titles in ("abcdefg", "ab"))
+    assert 'href="https://veche.example/p/o:7"' in renderer.render(long, Language.EN).html
+    assert "href" not in renderer.render(short, Language.EN).html + render(long).html
 
 
 def test_blocks_survive_the_outbox() -> None:
@@ -115,7 +184,7 @@ def test_short_time_counts_days_in_the_cluster_zone(hours: int, expected: str) -
     ("title", "expected"),
     [
         ("Второе общее собрание участников кластера", "Второе общее собрание участников…"),
-        ("ООО " + "я" * 50, "ООО " + "я" * 36 + "…"),
+        ("ООО " + "я" * 50, "ООО " + "я" * 31 + "…"),
     ],
 )
 def test_long_title_is_cut_between_words_unless_little_would_remain(title: str, expected: str):

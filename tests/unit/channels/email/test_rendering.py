@@ -12,7 +12,7 @@ from bot.ui.screen import ButtonKind
 ITEM = RenderedRow(("Budget", "", "Kim"), 1, "item:1", (RenderedButton("Vote", "vote:1"),))
 NOTICE = RenderedScreen(
     "The chat's text",
-    ((("More", "more:1", ""),),),
+    ((RenderedButton("More", "more:1"),),),
     blocks=(
         RenderedBlock("text", "Saved."),
         RenderedBlock("heading", "R&amp;D meeting"),

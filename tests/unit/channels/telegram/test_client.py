@@ -11,7 +11,7 @@ import pytest
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.ui.rendered import RenderedScreen
+from bot.ui.rendered import RenderedButton, RenderedScreen
 from tests.support.stub_http_server import (
     HELLO,
     MESSAGE_FIELDS,
@@ -40,7 +40,8 @@ async def test_screen_is_sent_as_html_with_buttons_and_no_link_preview(
 ) -> None:
     server.queue_success(41)
     rendered = RenderedScreen(
-        "<b>Да</b>?", buttons=((("За", "v:1", ""), ("Сайт", "", "https://a.ru")),)
+        "<b>Да</b>?",
+        buttons=((RenderedButton("За", "v:1"), RenderedButton("Сайт", "", "https://a.ru")),),
     )
     assert await sender.send(7, rendered) == 41
     path, fields = server.calls[0]
@@ -94,7 +95,10 @@ async def test_rejected_markup_is_resent_as_plain_text(
     server.queue_error(400, "Bad Request: can't parse entities: unsupported start tag")
     server.queue_success(2)
     assert (
-        await sender.send(7, RenderedScreen("<b>2 &lt; 3</b>", buttons=((("Да", "y", ""),),))) == 2
+        await sender.send(
+            7, RenderedScreen("<b>2 &lt; 3</b>", buttons=((RenderedButton("Да", "y"),),))
+        )
+        == 2
     )
     plain = server.calls[1][1]
     assert plain["text"] == "2 < 3"

@@ -5,13 +5,13 @@ from __future__ import annotations
 import html
 
 from bot.channels.telegram.message_layout import split_html, split_into_messages
-from bot.ui.rendered import RenderedScreen
+from bot.ui.rendered import RenderedButton, RenderedScreen
 from tests.support.stub_http_server import HELLO
 
 
 def test_long_text_is_split_at_paragraphs_with_buttons_on_the_last() -> None:
     text = "\n\n".join(f"<b>{n}</b> " + "я" * 1000 for n in range(10))
-    parts = split_into_messages(RenderedScreen(text, buttons=((("Да", "y", ""),),)))
+    parts = split_into_messages(RenderedScreen(text, buttons=((RenderedButton("Да", "y"),),)))
     assert [part.markup is not None for part in parts] == [False, False, True]
     assert "\n\n".join(part.text for part in parts) == text
 
@@ -40,7 +40,7 @@ def test_repeat_mark_precedes_the_text() -> None:
 
 def test_files_are_grouped_by_kind_and_precede_the_text() -> None:
     files = "document:a photo:b document:c"
-    rendered = RenderedScreen("Текст", buttons=((("Да", "y", ""),),), document=files)
+    rendered = RenderedScreen("Текст", buttons=((RenderedButton("Да", "y"),),), document=files)
     photo, documents, text = split_into_messages(rendered, document=files)
     assert (photo.document, documents.album) == ("photo:b", ("document:a", "document:c"))
     assert [part.text for part in (photo, documents, text)] == ["", "", "Текст"]

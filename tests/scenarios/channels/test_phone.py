@@ -1,0 +1,152 @@
+"""The private chat on a phone: the menu, ballots, lists, forms, button styles and deadlines."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+import pytest
+
+from bot.assembly.callbacks import ShowBallot
+from bot.channels.email.rendering import render_email
+from bot.channels.web.markup import to_page_html
+from bot.people.callbacks import ShowOrganisation
+from bot.sandbox.telegram.models import Json
+from bot.ui.i18n import Language
+from bot.ui.screen import Deadline, Text, screen
+from tests.support.steps.absentee import compose_vote, open_vote_card, send_vote
+from tests.support.steps.counting import CountedChat
+from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.steps.voting import press
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+MEMBER = VOTER_BASE + 1
+QUESTION = "Что мы выбираем?"
+LEGAL_FORMS = [
+    "Ассоциация",
+    "АНО",
+    "ООО",
+    "АО (непубличное)",
+    "Фонд",
+    "Хозяйственное партнёрство",
+    "Действующая организация",
+    "Другая форма",
+]
+CANDIDATES = [f"Общество с ограниченной ответственностью «Завод № {number}»" for number in range(7)]
+
+
+def keyboard(world: World, person: int) -> list[list[Json]]:
+    return world.messages(person)[-1]["buttons"]
+
+
+def styles(world: World, person: int) -> dict[str, str]:
+    buttons = (button for row in keyboard(world, person) for button in row)
+    return {button["text"]: button["style"] for button in buttons if "style" in button}
+
+
+@pytest.mark.parametrize("person", [MEMBER, ORGANISER])
+async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> None:
+    await add_voters(world, 1, 2, 3)
+    await compose_vote(world)  # the organiser's menu also offers this draft and the next step
+
+    await world.says(person, "/menu")
+
+    assert {"Собрания", "Голосования", "Дорожная карта", "Объявления"} <= {*world.labels(person)}
+    assert len(keyboard(world, person)) <= 6
+
+
+async def send_ballot(world: World, options: Sequence[str]) -> str:
+    """Return the ballot's card as a voter sees it."""
+    await add_voters(world, 1, 2, 3)
+    vote = await send_vote(
+        world, QUESTION, {"Вид": "Выбор варианта", "Варианты": "\n".join(options)}
+    )
+    return await press(world, MEMBER, ShowBallot(vote.ballots[0].id))
+
+
+async def test_question_stands_right_above_many_options(world: World) -> None:
+    card = await send_ballot(world, LEGAL_FORMS)
+
+    *options, last_row = keyboard(world, MEMBER)
+    assert card.endswith(QUESTION)
+    assert [button["text"] for row in options for button in row][:-2] == LEGAL_FORMS
+    assert len(options) <= 6
+    assert [button["text"] for button in last_row] == ["Ещё…", "Назад"]
+
+
+async def test_long_options_are_listed_in_full_and_their_buttons_differ(world: World) -> None:
+    card = await send_ballot(world, CANDIDATES)
+
+    labels = world.labels(MEMBER)
+    assert all(candidate in card for candidate in CANDIDATES)
+    assert len(set(labels)) == len(labels)
+    assert max(map(len, labels)) <= 36
+
+
+async def test_arrows_reach_every_item_of_a_long_list(world: World) -> None:
+    await add_voters(world, *range(1, 25))
+    await world.says(MEMBER, "/participants")
+    items = set()
+    while True:
+        rows = keyboard(world, MEMBER)
+        assert len(rows) <= 6
+        items |= {button["data"] for row in rows for button in row}
+        if "→" not in world.labels(MEMBER):
+            break
+        await world.presses(MEMBER, "→")
+    assert sum(data.startswith(f"{ShowOrganisation.TAG}:") for data in items) == 24
+
+
+async def test_form_counts_its_steps_until_the_review(world: World) -> None:
+    await add_voters(world, 1, 2)
+    assert (await world.says(ORGANISER, "/poll")).startswith("Шаг 1 из 2\n")
+    assert (await world.says(ORGANISER, "Где встречаемся?")).startswith("Шаг 2 из 2\n")
+    assert "Шаг" not in await world.says(ORGANISER, "В Томске\nВ Омске")
+    assert "Шаг" not in await world.presses(ORGANISER, "Вопрос")
+
+
+async def test_choices_under_more_answer_the_question(world: World) -> None:
+    await add_voters(world, 1, 2)
+    await world.says(MEMBER, "/cooperation")
+    await world.presses(MEMBER, "Указать связь")
+    await world.presses(MEMBER, world.labels(MEMBER)[0])
+    await world.presses(MEMBER, world.labels(MEMBER)[1])
+    await world.says(MEMBER, "Корпуса")
+    first_choices = world.labels(MEMBER)
+
+    await CountedChat(world, MEMBER).presses("Ещё…", "Назад")
+    assert world.labels(MEMBER) == first_choices
+    await world.presses(MEMBER, "Ещё…")
+    hidden_choice = world.labels(MEMBER)[0]
+
+    assert hidden_choice not in first_choices
+    assert hidden_choice in await world.presses(MEMBER, hidden_choice)
+
+
+async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:
+    await add_voters(world, 1, 2)
+    await compose_vote(world)
+    assert styles(world, ORGANISER) == {"Отправить": "primary"}
+    await world.says(ORGANISER, "/menu")
+    await world.presses(ORGANISER, "Удалить черновик")
+    assert list(styles(world, ORGANISER).values()) == ["danger"]
+
+
+async def test_deadline_is_a_date_entity_only_in_the_chat(world: World) -> None:
+    await add_voters(world, 1, 2)
+    vote = await send_vote(world)
+
+    await open_vote_card(world, vote, MEMBER)
+
+    entities = world.messages(MEMBER)[-1]["entities"]
+    times = [each["unix_time"] for each in entities if each["type"] == "date_time"]
+    assert times == [vote.ends_at.timestamp()]
+
+    renderer = world.app.context.renderer
+    deadline = Text.of("ballot-deadline", at=Deadline(vote.ends_at))
+    plain = Text.of("ballot-deadline", at=vote.ends_at)
+    marked, unmarked = (renderer.render(screen(text), Language.RU) for text in (deadline, plain))
+    assert to_page_html(marked.html, translate=str) == to_page_html(unmarked.html, translate=str)
+    assert render_email(marked, to_url=str, footer="") == render_email(
+        unmarked, to_url=str, footer=""
+    )
