@@ -17,6 +17,7 @@ from tests.support.steps.announcements import (
 )
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
 from tests.support.steps.inbox import let_staff_hear
+from tests.support.steps.meetings import call_meeting
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
     BORISS_ORGANISATION,
@@ -128,10 +129,10 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
 
 async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -> None:
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
-    await announce(cluster)
+    await call_meeting(cluster)  # an announcement's card has too few buttons
     await cluster.presses(ORGANISER, "Ещё…")
     await wait(cluster, minutes=2)
-    assert cluster.labels(ORGANISER) == ["История", "Удалить", "Назад"]
+    assert cluster.labels(ORGANISER)[-3:] == ["История", "Удалить", "Назад"]
     assert "Доставлено: 2 из 2" in await cluster.presses(ORGANISER, "Назад")
 
 
