@@ -17,6 +17,7 @@ from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
 from bot.sandbox.clock import SandboxClock
+from bot.sandbox.demo.cluster import find_group
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.hints import Hint, open_hint
 from bot.sandbox.event_stream import EventStreams
@@ -32,6 +33,7 @@ MAX_BODY_BYTES = 64 * 1024
 MAX_CLOCK_STEP_SECONDS = 366 * 24 * 60 * 60
 ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "start": FakeTelegram.start,
+    "link": FakeTelegram.open_link,
     "say": FakeTelegram.say,
     "press": FakeTelegram.press,
     "contact": FakeTelegram.share_contact,
@@ -124,9 +126,11 @@ class ControlApi:
         return JSONResponse({"bot": bot, "zone": self.zone, "people": people, "demo": demo})
 
     async def follow_hint(self, request: Request) -> Response:
-        """Open a hint's screen; return the `person` in whose chat it will appear."""
+        """Open a hint's screen; return the `person` and the `chat` in which it will appear."""
         hint = self.demo.guide[request.path_params["name"]]
-        return JSONResponse({"person": open_hint(self.telegram, hint)})
+        person_id = open_hint(self.telegram, hint)
+        chat_id = find_group(self.telegram) if hint.is_in_group else person_id
+        return JSONResponse({"person": person_id, "chat": chat_id})
 
     async def show_person(self, request: Request) -> Response:
         """Return a person's chat list and the last `?limit` (100) messages of `?chat`."""

@@ -107,6 +107,10 @@ class ScriptedBot:
         chat, query_id, data = query["from"]["id"], query["id"], query["data"]
         if data == "silent":
             return
+        if data == "private":
+            url = f"https://t.me/{self.telegram.bot_username}?start=card"
+            self.call("answerCallbackQuery", callback_query_id=query_id, url=url)
+            return
         if data == "help":
             reply = "Обратитесь к организатору."
             self.call(

@@ -26,6 +26,7 @@ from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.cooperation import seed_links, seed_projects
 from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, button_label
+from bot.sandbox.telegram.fake import FakeTelegram
 from bot.ui.i18n import Language
 from bot.ui.permissions import load_actor
 from bot.ui.request import Request, Sender
@@ -33,6 +34,8 @@ from storage.store import Store
 
 ORGANISERS = (1001, 1002)
 NEWCOMER, ENGLISH_NEWCOMER = 3001, 3002
+OUTSIDER = 3004
+"""Is in the cluster's group, but has nothing to do with the cluster."""
 REPRESENTATIVE_ID_BASE = 2000
 MILESTONE_OWNERS = ("org-01", "org-23", "org-25")
 EMAIL_ONLY_PARTICIPANT = "org-26"
@@ -117,7 +120,13 @@ def create_accounts(driver: ChatDriver) -> None:
         first, last = account.name.split()
         language = Language.EN if user_id == ENGLISH_NEWCOMER else driver.language
         driver.telegram.add_person(first, last_name=last, language_code=language, person_id=user_id)
-    driver.telegram.add_group(content.group_title, [*ORGANISERS, participants[0].person])
+    everybody = list(driver.telegram.data.people)
+    driver.telegram.add_group(content.group_title, everybody, kind="supergroup", with_bot=False)
+
+
+def find_group(telegram: FakeTelegram) -> int:
+    """Return the chat id of the demo's group, which the first organiser owns."""
+    return next(chat.id for chat in telegram.data.chats.values() if chat.kind != "private")
 
 
 async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:

@@ -22,6 +22,8 @@ class Hint:
     """Telegram id of the account to try it with."""
     button: str | None = None
     """The callback data that opens the screen; None stays at the menu."""
+    is_in_group: bool = False
+    """Whether the page shows the demo's group instead."""
 
 
 def list_hints(*, is_empty: bool) -> dict[str, Hint]:
@@ -32,6 +34,7 @@ def list_hints(*, is_empty: bool) -> dict[str, Hint]:
     show_ballot = CallbackCodec([ShowBallot]).encode(ShowBallot(LEGAL_FORM_BALLOT_ID))
     return {
         "vote": Hint(UNDECIDED_VOTER, show_ballot),
+        "group": Hint(UNDECIDED_VOTER, is_in_group=True),
         "meet": Hint(ORGANISERS[0], NewMeeting.TAG),
         "join": join,
     }
@@ -42,6 +45,8 @@ def open_hint(telegram: FakeTelegram, hint: Hint) -> int:
 
     A person can join only once, so a newcomer who has met the bot is replaced by a new account.
     """
+    if hint.is_in_group:
+        return hint.person
     person = telegram.get_person(hint.person)
     if person.id == NEWCOMER and person.started:
         number = sum(other.name.startswith(person.name) for other in telegram.data.people.values())

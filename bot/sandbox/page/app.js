@@ -7,7 +7,8 @@ import { drawDrawer, drawPersonSection, refreshDrawer, initDrawer } from "./draw
 import { drawGuide, drawTip } from "./guide.js";
 import { drawMessages, initScroll } from "./messages.js";
 import { listen } from "./events.js";
-import { chatUrl, drawPeople, newGroup, newPerson } from "./people.js";
+import { chatUrl, chooseGroup, drawPeople, newGroup, newPerson } from "./people.js";
+import { botLinkParams } from "./text.js";
 import { currentLanguage, setLanguage, setZone, translate } from "./i18n.js";
 
 const PAGE_SIZE = 100;
@@ -39,11 +40,29 @@ const handlers = () => ({
   waiting: (message) => [...state.presses.values()].find((pending) => pending.message === message.message_id)?.place,
 });
 
-function openLink(payload) {
-  state.payload = payload;
-  state.chat = null;
-  history.pushState(null, "", chatUrl(state.view.person.id));
-  refresh();
+// Follow a link to the bot: offer Start in the private chat, or add the bot to a group.
+function openLink(url) {
+  const params = botLinkParams(url, state.bot.username);
+  if (params.has("startgroup")) addToGroup(url).catch(showError);
+  else if (params.has("startchannel")) toast(translate("no_channels"));
+  else {
+    navigate(null, chatUrl(state.view.person.id));
+    state.payload = params.get("start") ?? "";
+  }
+}
+
+async function addToGroup(url) {
+  const { person, dialogs } = state.view;
+  const chat = await chooseGroup(state.people, person.id, dialogs);
+  if (!chat) return;
+  await post(path("link"), { url, chat });
+  openChat(null, person.id, chat);
+}
+
+async function addGroup() {
+  const person = state.person ?? state.people[0].id;
+  const chat = await newGroup(state.people, person);
+  if (chat) openChat(null, person, chat);
 }
 
 async function start() {
@@ -70,6 +89,7 @@ async function collectAnswers() {
     if (!answer || !state.presses.delete(query)) continue;
     if (answer.text && answer.show_alert) alert(state.bot.name, answer.text);
     else if (answer.text) toast(answer.text);
+    if (answer.url && person === state.view?.person.id) openLink(answer.url);
   }
   draw();
 }
@@ -77,7 +97,7 @@ async function collectAnswers() {
 const openChat = (event, person, chat) => navigate(event, chatUrl(person, chat));
 
 function followHint(name) {
-  post(`/hints/${name}`).then(({ person }) => navigate(null, `${chatUrl(person)}&hint=${name}`)).catch(showError);
+  post(`/hints/${name}`).then(({ person, chat }) => navigate(null, `${chatUrl(person, chat)}&hint=${name}`)).catch(showError);
 }
 
 function switchDemo(language) {
@@ -255,7 +275,7 @@ function init() {
   byId("language").addEventListener("click", () => chooseLanguage(currentLanguage() === "ru" ? "en" : "ru"));
   byId("search").addEventListener("input", drawSide);
   byId("new-person").addEventListener("click", () => newPerson(openChat));
-  byId("new-group").addEventListener("click", () => newGroup(state.people, { person: state.person ?? state.people[0].id, openChat }));
+  byId("new-group").addEventListener("click", () => addGroup().catch(showError));
   byId("to-people").addEventListener("click", () => showSide("people", "search"));
   byId("to-chat").addEventListener("click", () => showSide("chat", "to-people"));
   byId("earlier").addEventListener("click", () => { state.limit += PAGE_SIZE; state.preserveScroll = true; refresh(); });

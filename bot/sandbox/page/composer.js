@@ -30,6 +30,8 @@ export function drawComposer(view) {
   const needsStart = chat.kind === "private" && (!person.started || person.blocked || getState().payload !== null);
   byId("bar").hidden = !needsStart && !person.deactivated;
   byId("composer").hidden = !byId("bar").hidden;
+  byId("attach").hidden = chat.kind !== "private";
+  byId("open-menu").hidden = chat.kind !== "private" && !view.commands.length;
   byId("start").disabled = person.deactivated;
   byId("start").textContent = translate(person.deactivated ? "gone" : person.blocked ? "restart" : getState().payload ? "start_with" : "start");
   byId("text").placeholder = translate("message");
@@ -160,7 +162,7 @@ async function otherContact() {
 const fakePhone = (id) => `+7383000${String(Math.abs(id) % 10000).padStart(4, "0")}`;
 
 async function confirmUpload(file, asPhoto = file?.type.startsWith("image/")) {
-  if (!file) return;
+  if (!file || getState().chat.kind !== "private") return;
   if (file.size > MAX_FILE_BYTES) { toast(translate("too_large")); return; }
   const caption = { name: "caption", label: translate("caption"), maxlength: "1024", value: byId("text").value };
   const values = await ask({ title: translate("send_file"), text: file.name, ok: translate("send"), fields: [caption] });

@@ -3,7 +3,7 @@
 import { byId, icon, make, reconcile } from "./dom.js";
 import { currentLanguage, translate } from "./i18n.js";
 
-const HINT_ICONS = { vote: "ballot", meet: "group", join: "plus", set_up: "gear" };
+const HINT_ICONS = { vote: "ballot", group: "group", meet: "mail", join: "plus", set_up: "gear" };
 
 export function drawGuide({ demo, people, followHint, switchDemo }) {
   const draw = () => (demo.ready ? introduction(demo, followHint, switchDemo) : progress());
@@ -33,9 +33,12 @@ const hint = (name, followHint) => make("li", {}, make("button", { type: "button
   make("span", { className: "avatar" }, icon(HINT_ICONS[name])),
   make("span", {}, make("b", {}, translate(`try_${name}`)), make("span", {}, translate(`try_${name}_text`)))));
 
-// Above the chat that "join" opened: a valid first answer, and who gets the application.
+// Above the chat that a hint opened. For "join": a valid first answer, and who gets the application.
 export function drawTip({ hint: name, demo, people }) {
-  byId("tip").hidden = name !== "join";
-  const draw = () => make("span", {}, translate("tip_sample"), make("b", {}, demo.sample), `. ${translate("tip_reviewer")}${people[0].name}.`);
-  if (name === "join") reconcile(byId("tip"), [{ key: "tip", version: demo.sample + currentLanguage(), draw }]);
+  const tips = {
+    join: () => make("span", {}, translate("tip_sample"), make("b", {}, demo.sample), `. ${translate("tip_reviewer")}${people[0].name}.`),
+    group: () => make("span", {}, translate("tip_group")),
+  };
+  byId("tip").hidden = !Object.hasOwn(tips, name);
+  if (!byId("tip").hidden) reconcile(byId("tip"), [{ key: name, version: demo.sample + currentLanguage(), draw: tips[name] }]);
 }

@@ -62,14 +62,23 @@ export async function newPerson(openChat) {
   if (values) await post("/people", values).then(({ id }) => openChat(null, id, id)).catch(showError);
 }
 
-export async function newGroup(people, { person, openChat }) {
+// Resolves with the id of a new group that `person` owns, or null if cancelled.
+export async function newGroup(people, person, { withBot = true } = {}) {
   const values = await ask({
     title: translate("new_group"), ok: translate("create"), fields: [
       { name: "title", label: translate("title"), required: true, maxlength: "128" },
       { name: "members", label: translate("people"), checkboxes: people.map((user) => ({ value: user.id, text: user.name })) },
     ],
   });
-  if (!values) return;
+  if (!values) return null;
   const members = [...new Set([person, ...(values.members ?? [])])];
-  await post("/groups", { title: values.title, members }).then(({ id }) => openChat(null, person, id)).catch(showError);
+  return (await post("/groups", { title: values.title, members, with_bot: withBot })).id;
+}
+
+// Resolves with the id of one of the person's groups or of a new one, or null if cancelled.
+export async function chooseGroup(people, person, dialogs) {
+  const groups = dialogs.filter(({ kind }) => kind !== "private").map(({ chat_id: value, title: text }) => ({ value, text }));
+  const options = [...groups, { value: 0, text: translate("new_group") }];
+  const values = await ask({ title: translate("add_to_group"), ok: translate("add"), fields: [{ name: "chat", label: translate("group"), options }] });
+  return values && (Number(values.chat) || newGroup(people, person, { withBot: false }));
 }

@@ -9,12 +9,12 @@ const TAGS = {
 };
 const SAFE_PROTOCOLS = new Set(["https:", "http:", "tg:", "mailto:", "tel:"]);
 
-// The payload of a link that opens the chat with the bot; null for a link to anywhere else.
-export function startPayload(url, username) {
+// The parameters of a link to the bot; null for a link to anywhere else.
+export function botLinkParams(url, username) {
   const match = /^(?:https?:\/\/)?(?:t\.me|telegram\.me)\/(\w+)\/?(?:\?(.*))?$/i.exec(url)
     ?? /^tg:\/\/resolve\?(?=.*\bdomain=(\w+))(.*)$/i.exec(url);
   if (!match || match[1].toLowerCase() !== username.toLowerCase()) return null;
-  return new URLSearchParams(match[2] ?? "").get("start") ?? "";
+  return new URLSearchParams(match[2] ?? "");
 }
 
 export function safeUrl(url) {
@@ -29,8 +29,7 @@ export function safeUrl(url) {
 export function link(url, content, { bot, open, ...properties }) {
   const href = safeUrl(url);
   if (href === null) return make("span", {}, content);
-  const payload = startPayload(url, bot);
-  const onclick = (event) => { if (payload !== null) { event.preventDefault(); open(payload); } };
+  const onclick = (event) => { if (botLinkParams(url, bot)) { event.preventDefault(); open(url); } };
   return make("a", { href, target: "_blank", rel: "noopener noreferrer", title: href, onclick, ...properties }, content);
 }
 
