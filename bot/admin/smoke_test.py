@@ -6,6 +6,7 @@ Opens neither the database nor the data folder, and is safe while the bot is run
 from __future__ import annotations
 
 import asyncio
+import re
 import secrets
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
@@ -49,6 +50,8 @@ NOT_CHECKED = (
     "button in the test message and send /help."
 )
 REPORT_HINT = "send this output to the developers"
+GROUP_HINT = "check CHAT_ID, add the bot to that group and let it post"
+_NO_RIGHT_TO_POST = re.compile("rights|topic_closed|write_forbidden", re.IGNORECASE)
 
 
 class StepFailedError(Exception):
@@ -103,7 +106,9 @@ class _StrictSender(TelegramSender):
         except DeliveryError as error:
             if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
                 raise
-            message = f"rejected ({error.failure.detail}); {REPORT_HINT}"
+            detail = error.failure.detail
+            remedy = GROUP_HINT if _NO_RIGHT_TO_POST.search(detail) else REPORT_HINT
+            message = f"rejected ({detail}); {remedy}"
             raise StepFailedError(message) from None
         self.last_response = response
         return response
@@ -133,6 +138,7 @@ class _TelegramTest:
             ("command menu", self._read_command_menu, "token"),
             ("button answer", self._answer_button, "token"),
             ("chat", self._show_upload_status, "token"),
+            ("group", self._check_group, "chat"),
             ("formatted text", self._send_formatted_text, "chat"),
             ("delete", self._delete_message, "formatted text"),
             ("photo", self._send_photo, "chat"),
@@ -174,7 +180,7 @@ class _TelegramTest:
             proxy = "PROXY_URL" if has_proxy else "set PROXY_URL if Telegram is blocked here"
             remedy = f"check the network and TELEGRAM_API_URL, and {proxy}"
         elif not self._is_private:
-            remedy = "check CHAT_ID, add the bot to that group and let it post"
+            remedy = GROUP_HINT
         elif failure.reason == "blocked":
             remedy = f"open {self._bot_link} and unblock the bot"
         else:
@@ -231,6 +237,21 @@ class _TelegramTest:
         await self._sender.show_upload_status(self._chat_id)
         return "the bot may write to it"
 
+    async def _check_group(self) -> str:
+        me = await self._sender.call_api(lambda client: client.get_me())
+        if self._is_private:
+            if not me.can_join_groups:
+                return (
+                    "the bot cannot be added to groups; to allow it, use BotFather's /setjoingroups"
+                )
+            return "the bot can be added to groups; to test one, give its id as CHAT_ID"
+        member = await self._sender.call_api(
+            lambda client: client.get_chat_member(self._chat_id, me.id)
+        )
+        if member.status == member.ADMINISTRATOR or me.can_read_all_group_messages:
+            return "Telegram gives the bot every message there; it drops all but its commands"
+        return "the bot is an ordinary member; Telegram gives it only what is addressed to it"
+
     async def _send_formatted_text(self) -> str:
         text = Text.of("smoke-test-formatting", sample=Markup(FORMATTING_SAMPLE))
         await self._send(self._render(screen(Heading(Text("smoke-test-title")), text)))
@@ -276,7 +297,10 @@ class _TelegramTest:
         return "the file was sent twice more by its id"
 
     def _button_screen(self, text: Text, *, with_links: bool) -> RenderedScreen:
-        buttons = [Button(Text("smoke-test-menu-button"), ShowMenu())]
+        menu = Button(Text("smoke-test-menu-button"), ShowMenu())
+        if not self._is_private:  # the menu is personal, so it opens in the private chat
+            menu = Button(menu.label, url=f"{self._bot_link}?start")
+        buttons = [menu]
         if with_links:
             buttons.append(Button(Text("smoke-test-link-button"), url=self._bot_link))
         return self._render(screen(text, buttons=buttons))

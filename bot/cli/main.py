@@ -149,9 +149,10 @@ def _check_cluster(settings: Settings) -> list[dict[str, str | None]]:
 def smoke_test(*, chat_id: int | None, as_json: bool) -> int:
     """Send test messages to a Telegram chat, and an email to the cluster's own address.
 
-    CHAT_ID is your Telegram user id; press Start in the bot first. Leave it out if there is no
-    BOT_TOKEN. Safe while the bot is running, and touches no cluster data. So far this command has
-    run only against a fake Telegram and local mail servers.
+    CHAT_ID is your Telegram user id; press Start in the bot first. The id of a group that the bot
+    is in tests that group. Leave it out if there is no BOT_TOKEN. Safe while the bot is running,
+    and touches no cluster data. So far this command has run only against
+    a fake Telegram and local mail servers.
     """
     settings = _cluster_settings()
     if not (settings.has_bot_token or settings.has_email):

@@ -80,6 +80,38 @@ async def test_every_call_is_made_and_nothing_of_a_running_bot_is_touched(
     assert list(tmp_path.iterdir()) == []
 
 
+@pytest.mark.parametrize("kind", ["group", "supergroup", "forum", "channel"])
+async def test_group_is_tested_within_its_rate_limit(telegram, find_problems, kind):
+    if kind == "channel":
+        chat = telegram.add_channel("News", CHAT_ID)
+        telegram.set_bot_status(CHAT_ID, chat.id, "administrator")
+    else:
+        chat = telegram.add_group("Cluster", [CHAT_ID], kind=kind)
+    telegram.rate_limits.enabled = True
+    assert await find_problems(chat.id) == {}
+    assert {call.method for call in telegram.log} == ALL_CALLS | {"getChatMember"}
+    buttons = [
+        button for row in telegram.history(CHAT_ID, chat.id)[-1]["buttons"] for button in row
+    ]
+    assert [button["url"].startswith("https://t.me/") for button in buttons] == [True, True]
+
+
+async def test_group_that_cannot_be_posted_in(telegram, find_problems):
+    kicked, muted, upgraded = (telegram.add_group("Cluster", [CHAT_ID]).id for _ in range(3))
+    telegram.set_bot_status(CHAT_ID, kicked, "kicked")
+    telegram.set_bot_status(CHAT_ID, muted, "restricted")
+    closed = telegram.add_group("Cluster", [CHAT_ID], kind="forum").id
+    telegram.close_topic(closed, None)
+    remedies = {
+        kicked: "add the bot",
+        muted: "let it post",
+        closed: "let it post",
+        upgraded: f"use {telegram.upgrade_to_supergroup(upgraded).id}",
+    }
+    for chat_id, remedy in remedies.items():
+        assert remedy in next(iter((await find_problems(chat_id)).values()))
+
+
 @pytest.mark.parametrize("method", sorted(ALL_CALLS))
 async def test_rejected_call_is_reported_although_the_bot_has_a_fallback(
     telegram, find_problems, method
