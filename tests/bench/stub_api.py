@@ -17,7 +17,7 @@ HEAD_END = b"\r\n\r\n"
 METHOD = re.compile(rb"^\w+ /bot[^/ ]+/(\w+)")
 CONTENT_LENGTH = re.compile(rb"content-length: *(\d+)", re.IGNORECASE)
 OFFSET, POLL_TIMEOUT, CHAT_ID, MESSAGE_ID, CALLBACK_QUERY_ID = (
-    re.compile(rb'\b%b(?:=|": ?"?)(\d+)' % name)  # in a form or in JSON
+    re.compile(rb'\b%b(?:=|": ?"?)(-?\d+)' % name)  # in a form or in JSON
     for name in (b"offset", b"timeout", b"chat_id", b"message_id", b"callback_query_id")
 )
 MAX_UPDATES_PER_POLL = 100
@@ -79,6 +79,12 @@ class StubApi:
         answer = self._answers[self._push_press(account, data, message_id)] = loop.create_future()
         return 1000 * (max(await edit, await answer) - started_at)
 
+    async def time_answer(self, account: int, data: str, message_id: int, chat: int) -> float:
+        """Press a button in a group or private chat; return the milliseconds to the answer."""
+        started_at, answer = time.perf_counter(), asyncio.get_running_loop().create_future()
+        self._answers[self._push_press(account, data, message_id, chat)] = answer
+        return 1000 * (await answer - started_at)
+
     async def press_label(self, account: int, label: str) -> None:
         """Wait until the chat's last screen has a button that contains `label`, and press it.
 
@@ -106,10 +112,10 @@ class StubApi:
         )
         return {button["text"]: button.get("callback_data", "") for row in rows for button in row}
 
-    def _push_press(self, account: int, data: str, message_id: int) -> int:
+    def _push_press(self, account: int, data: str, message_id: int, chat: int = 0) -> int:
         """Deliver a button press and return the id of its callback query."""
         update_id = next(self._ids)
-        message = _message(account, message_id, "Голосование № 1\n\nУтвердить название?")
+        message = _message(chat or account, message_id, "Голосование № 1\n\nУтвердить название?")
         message["reply_markup"] = {"inline_keyboard": [[{"text": "За", "callback_data": data}]]}
         query = {
             "id": str(update_id),
@@ -277,10 +283,11 @@ def _person(account: int) -> Json:
 
 
 def _message(chat: int, message_id: int, text: str) -> Json:
+    private, group = {"first_name": "Анна", "type": "private"}, {"title": "Чат", "type": "group"}
     return {
         "message_id": message_id,
         "from": BOT_USER,
-        "chat": {"id": chat, "first_name": "Анна", "type": "private"},
+        "chat": {"id": chat} | (private if chat > 0 else group),
         "date": int(time.time()),
         "text": text,
     }
