@@ -213,7 +213,7 @@ class Sandbox:
             (self._data_dir / name).unlink(missing_ok=True)
         self._telegram.clear()
         self._clock.offset = timedelta()
-        instant = InstantClock()
+        instant = InstantClock(self._clock.now)
         app = await self._build_app(
             rate_limiter=RateLimiter(1000, clock=instant.clock, sleep=instant.sleep),
             throttle_clock=count(step=60).__next__,  # scripted users are faster than people

@@ -16,12 +16,14 @@ from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.activities import plan_dates
 from bot.sandbox.demo.assembly import COUNCIL
 from bot.sandbox.demo.content import load_content
+from bot.sandbox.demo.driver import button_label
 from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from bot.ui.i18n import Language
 from storage.sql import from_micros
 from tests.support.demo import open_demo
 from tests.support.samples.calendar import CALENDAR
 from tests.support.steps.bodies import open_body
+from tests.support.steps.groups import list_messages, press_in_group
 from tests.support.web_client import (
     WebSite,
     parse_links,
@@ -107,6 +109,26 @@ async def test_each_body_has_signed_minutes_and_the_council_is_elected(tmp_path:
     assert "Состав избран" in council
     elected = [p.id for p in demo.load_participants() if p.short_name in council]
     assert sorted(elected) == sorted(COUNCIL)
+
+
+async def test_group_holds_the_current_cards_which_answer_a_director_but_no_outsider(
+    tmp_path: Path,
+):
+    content = load_content(Language.RU)
+    async with open_demo(tmp_path) as world:
+        group = demo.find_group(world.telegram)
+        meeting, ballot, poll = [m["text"] for m in list_messages(world, group)[-3:]]
+        assert world.telegram.dialogs(demo.OUTSIDER)[1]["unread"] == 0
+        coming = button_label(world, "rsvp-coming")
+        assert coming in await press_in_group(world, group, UNDECIDED_VOTER, coming)
+        assert "правовую форму" in await press_in_group(world, group, UNDECIDED_VOTER, "Голосовать")
+        assert content.meeting_title not in await press_in_group(
+            world, group, demo.OUTSIDER, coming
+        )
+
+    assert content.meeting_title in meeting
+    assert "правовую форму" in ballot
+    assert content.date_poll in poll
 
 
 def test_guide_mentions_only_demo_users():

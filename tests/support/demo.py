@@ -30,7 +30,7 @@ async def open_demo(
     world = await World.open(
         settings, clock=clock, flood_clock=count(step=60).__next__, mail=FakeMailer()
     )
-    world.language = language
+    world.language, world.telegram.bot_name = language, load_content(language).bot_name
     try:
         demo.create_accounts(world)
         await demo.seed_cluster(world, clock)

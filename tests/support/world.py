@@ -48,21 +48,6 @@ class Clock:
         self.current_time += timedelta(**delta)
 
 
-class RateLimiterClock(InstantClock):
-    """A monotonic clock that follows the test clock and whose `sleep` returns at once."""
-
-    def __init__(self, clock: Clock) -> None:
-        super().__init__()
-        self._test_clock = clock
-        self._last_timestamp = clock.now().timestamp()
-
-    def clock(self) -> float:
-        now = self._test_clock.now().timestamp()
-        self._seconds += max(0.0, now - self._last_timestamp)  # stay monotonic
-        self._last_timestamp = now
-        return self._seconds
-
-
 @dataclass(frozen=True)
 class Snapshot:
     """The persistent state of an idle world."""
@@ -121,7 +106,7 @@ class World(ChatDriver):
         )
         database = await engines.current.open(settings.database_path)
         await database.disable_fsync()
-        limiter_clock = RateLimiterClock(clock)
+        limiter_clock = InstantClock(clock.now)
         app = build_app(
             settings,
             client,

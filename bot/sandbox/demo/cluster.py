@@ -8,7 +8,9 @@ from datetime import date, datetime, time, timedelta
 from functools import partial
 from pathlib import Path
 
+from bot.assembly.models import ASSEMBLY_ID
 from bot.base.address import email_address, telegram_address
+from bot.groups.services import make_code
 from bot.parsing.phone_and_email import parse_phone
 from bot.people.listings.services import add_listing, list_person
 from bot.people.models import (
@@ -44,6 +46,8 @@ CONTACT, CONTACT_ORGANISATION = 3003, "org-02"
 BEFORE_FIRST_ASSEMBLY = timedelta(days=15)
 """When the participants are listed and invited to it."""
 POWER_OF_ATTORNEY_DURATION = timedelta(days=200)
+GROUP_MESSAGES = 4
+"""What the bot sends to the newly connected group: its answer and three cards."""
 
 
 @dataclass(frozen=True)
@@ -158,12 +162,14 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     await assembly.call_second_assembly()
     await assembly.open_legal_form_ballot()
     await assembly.send_date_poll()
+    await _connect_group(driver, clock, confirmed[0].person)
     clock.offset = offset - timedelta(days=1)
     await driver.settle()
     clock.advance(timedelta(minutes=1))
     await driver.settle()
     for user_id in driver.telegram.data.people:
         driver.telegram.mark_read(user_id)
+        driver.telegram.mark_read(user_id, find_group(driver.telegram))
     for participant in others:
         await start_and_consent(driver, participant.person)
         user_id, submit = participant.person, participant.status == "pending"
@@ -224,6 +230,22 @@ async def _seed_activities(
     await activities.seed_announcement(driver, organiser_id)
     await driver.settle()
     await activities.seed_inbox(driver, confirmed[3].person)
+
+
+async def _connect_group(driver: ChatDriver, clock: SandboxClock, member_id: int) -> None:
+    """Connect the group after a member's question there; the bot posts the current cards."""
+    telegram, chat_id = driver.telegram, find_group(driver.telegram)
+    question, answer = load_content(driver.language).group_talk
+    telegram.say(member_id, question, chat_id=chat_id)
+    telegram.say(ORGANISERS[0], answer, chat_id=chat_id)
+    code = await driver.app.database.read(
+        lambda store: make_code(_as_organiser(driver, store), ASSEMBLY_ID)
+    )
+    link = f"{driver.app.context.identity.link}?startgroup={code}"
+    telegram.open_link(ORGANISERS[0], link, chat_id=chat_id)
+    for _ in range(GROUP_MESSAGES):  # they are sent some seconds apart
+        await driver.settle()
+        clock.advance(timedelta(seconds=15))
 
 
 async def start_and_consent(

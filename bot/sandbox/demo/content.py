@@ -63,6 +63,8 @@ class DemoContent(BaseModel):
     accounts: dict[int, DemoAccount]
     """People who are not in participants.json, by Telegram user id."""
     group_title: str
+    group_talk: tuple[str, str]
+    """A member's question in the group, and the organiser's answer."""
     sample_organisation: str
     """An answer that a visitor can give to the application's first question."""
     requisite_labels: dict[str, str]

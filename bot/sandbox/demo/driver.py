@@ -14,7 +14,7 @@ from bot.channels.telegram.updates import ALLOWED_UPDATES
 from bot.core.delivery.outbox import MAX_DATETIME
 from bot.core.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
-from bot.sandbox.telegram.models import Json
+from bot.sandbox.telegram.models import Json, Now
 from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
 from bot.ui.chat_layout import MAX_ROWS, shorten_label
 from bot.ui.i18n import Language, html_to_plain_text, restore_links
@@ -30,11 +30,18 @@ Buttons = list[tuple[str, str]]
 class InstantClock:
     """A clock for the rate limiter on which sleeping takes no real time."""
 
-    def __init__(self) -> None:
+    def __init__(self, now: Now | None = None) -> None:
+        """If `now` is given, the clock also advances with it, but never goes back."""
         self._seconds = 0.0
+        self._now = now
+        self._last_timestamp = now().timestamp() if now else 0.0
 
     def clock(self) -> float:
         """Return the simulated time in seconds."""
+        if self._now:
+            timestamp = self._now().timestamp()
+            self._seconds += max(0.0, timestamp - self._last_timestamp)
+            self._last_timestamp = timestamp
         return self._seconds
 
     async def sleep(self, seconds: float) -> None:

@@ -219,7 +219,7 @@ function drawChannelLinks(person) {
 function drawStatus() {
   const { view } = state;
   if (!view) return;
-  const people = view.chat.kind === "private" ? `${translate("bot")} ${view.person.name}` : translate("members") + [...view.members, state.bot.name].join(", ");
+  const people = view.chat.kind === "private" ? `${translate("bot")} ${view.person.name}` : `${translate("you")} ${view.person.name} · ${translate("members")}` + [...view.members, state.bot.name].join(", ");
   byId("status").textContent = Date.now() < state.typing ? translate("typing") : people;
 }
 

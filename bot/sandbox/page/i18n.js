@@ -67,6 +67,7 @@ const MESSAGES = {
   restart: ["Разблокировать бота", "Unblock the bot"],
   gone: ["Аккаунт удалён", "The account is deleted"],
   bot: ["бот · вы —", "bot · you are"],
+  you: ["вы —", "you are"],
   typing: ["печатает…", "typing…"],
   members: ["участники: ", "members: "],
   blocked: ["бот заблокирован", "bot blocked"],

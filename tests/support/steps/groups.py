@@ -30,9 +30,10 @@ async def connect_group(
 
 def list_messages(world: World, chat_id: int) -> list[dict]:
     """Return what the bot has written in a chat and not deleted."""
+    owner_id = world.telegram.data.chats[chat_id].admin_ids[0]
     return [
         message
-        for message in world.telegram.history(ORGANISER, chat_id)
+        for message in world.telegram.history(owner_id, chat_id)
         if not (message["deleted"] or message["text"].startswith("/"))
     ]
 

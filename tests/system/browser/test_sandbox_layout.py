@@ -50,7 +50,9 @@ async def test_new_group_is_listed_for_its_members(visit):
     await dialog.get_by_label("Мария Ким").check()
     await dialog.get_by_role("button", name="Создать").click()
     await expect(page.get_by_role("heading", name="Правление")).to_be_visible()
-    await expect(page.locator("#status")).to_have_text("участники: Иван Ким, Мария Ким, Вече")
+    await expect(page.locator("#status")).to_have_text(
+        "вы — Иван Ким · участники: Иван Ким, Мария Ким, Вече"
+    )
     await send_text(page, "добрый день")
     maria = await visit(MARIA)
     await maria.get_by_role("link", name="Правление").click()
