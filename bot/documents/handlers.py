@@ -235,6 +235,7 @@ def show_version(request: Request, document_version: DocumentVersion) -> Screen:
             decision if version.adopted_by_id else None,
             *_next_steps(request, version),
         ],
+        is_being_read=is_unread,
     )
 
 

@@ -165,6 +165,10 @@ class WebRoutes:
             visitor, viewer.access, request.path_params["signed"]
         )
         stored = await self.actions.file_store.read(reference) if reference else None
+        if reference and stored is None and not inline:
+            return await self.actions.redirect_with_alert(
+                request, visitor, Text("page-file-missing")
+            )
         if stored is None:
             return redirect("/")
         headers = SECURITY_HEADERS

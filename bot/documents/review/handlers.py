@@ -222,6 +222,7 @@ def show_comment(request: Request, comment: Comment) -> Screen:
             None if comment.is_read else refresh,
             source if comment.source_id else None,
         ],
+        is_being_read=not comment.is_read,
     )
 
 

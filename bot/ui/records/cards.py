@@ -22,6 +22,7 @@ def card(
     buttons: Sequence[Button | None] = (),
     has_file_table: bool = True,
     has_progress: bool = True,
+    is_being_read: bool = False,
 ) -> Screen:
     """Return a card with these blocks and buttons, under the record's title or `heading`.
 
@@ -32,6 +33,7 @@ def card(
     Args:
         has_file_table: False if one of its sections lists the files instead.
         has_progress: False once delivery and responses no longer matter.
+        is_being_read: Its file is still to be downloaded and read. For staff the card is then live.
     """
     record_type = type_of(request, record)
     source = record_type.show(record.id)
@@ -65,5 +67,6 @@ def card(
         else None,
         Button(Text("form-back"), record_type.back_from(record)).as_back(),
     ]
-    live = None if result is own_part else source
+    is_live = result is not own_part or (is_being_read and request.actor.is_organiser)
+    live = source if is_live else None
     return replace(result, buttons=tuple(filter(None, all_buttons)), live=live)

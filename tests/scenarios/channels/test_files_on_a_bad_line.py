@@ -203,6 +203,14 @@ async def test_version_and_comment_are_read_once_they_have_arrived(cluster: Worl
     assert "Все изменения" in " ".join(await cluster.all_labels(ORGANISER))
 
 
+async def test_card_of_a_version_shows_the_changes_by_itself(cluster: World) -> None:
+    await add_document(cluster, strategy_file())
+    refuse_downloads(cluster, times=1)
+    assert "Сравниваем" in await add_version(cluster, strategy_file(75))
+    await wait(cluster, seconds=5)
+    assert "100 75" in cluster.screen(ORGANISER)
+
+
 async def test_version_that_never_arrives_says_so_and_spoils_no_later_one(cluster: World) -> None:
     refuse_downloads(cluster)
     await add_document(cluster, strategy_file())
