@@ -73,6 +73,11 @@ def is_markup_error(failure: SendFailure) -> bool:
     return "parse entities" in failure.detail.lower()
 
 
+def is_topic_error(failure: SendFailure) -> bool:
+    """Return whether a group's topic is closed or gone, so that no other content would pass."""
+    return re.search("topic_|thread not found", failure.detail.lower()) is not None
+
+
 def is_text_caption_mismatch(failure: SendFailure) -> bool:
     """Return whether a text edit failed because the message has a caption, or vice versa."""
     return re.search("no (text|caption) in the message", failure.detail.lower()) is not None

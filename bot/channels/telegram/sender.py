@@ -268,8 +268,10 @@ class TelegramSender:
                 raise
             if part.parse_mode and failures.is_markup_error(error.failure):
                 return await self._send_part(chat_id, part.without_formatting())
+            if failures.is_topic_error(error.failure):
+                raise
             if part.album:
-                files = [MessagePart("", document=file) for file in part.album]
+                files = [replace(part, album=(), document=file) for file in part.album]
                 return await self._send_parts(chat_id, files)
             if part.document and self.uploads:
                 return await self._send_refused_file(chat_id, part, part.document, self.uploads)
