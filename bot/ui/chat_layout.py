@@ -21,6 +21,7 @@ MAX_OTHER_BUTTONS = 5
 MAX_ITEMS_PER_PAGE = 30
 _FIXED_OPTION_ROWS = 3
 """Options below this many rows are the first to go under "More"."""
+_NUMBERS_PER_ROW = 5
 _MORE = RenderedButton("More…", "", kind=ButtonKind.BACK)
 _ARROWS = (RenderedButton("←", ""), RenderedButton("→", ""))
 """Like `_MORE`, they stand for the real buttons while rows are counted."""
@@ -39,7 +40,8 @@ _GROUP_BY_KIND: dict[str, int] = {
 def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str, list[ButtonRow]]:
     """Return the message's HTML and the keyboard rows of its list items.
 
-    Items that find no room in `max_rows` are listed without their buttons.
+    A list that needs more than `max_rows` gets numbers for buttons, if its items are only links.
+    Items that still find no room are listed without buttons.
     """
     paragraphs = []
     keyboard: list[ButtonRow] = []
@@ -85,12 +87,21 @@ def _lay_out_table(table: RenderedBlock, max_rows: int) -> tuple[list[str], list
     keyboard: list[ButtonRow] = []
     for number, row_buttons in zip(numbers, buttons, strict=True):
         keyboard += wrap_buttons([each._replace(label=number + each.label) for each in row_buttons])
+    if len(keyboard) > max_rows and not any(row.buttons for row in table.rows):
+        is_numbered, numbers = True, [f"{row.number}. " for row in table.rows]
+        keyboard = _number_grid(table.rows)
     lines = [f"<b>{table.html}</b>"] if table.html else []
     # A plain choice among short titles is not repeated above its buttons, unless it has a caption.
     is_plain_choice = labels == [html_to_plain_text(text) for text in texts]
     if is_numbered or table.html or not is_plain_choice or len(keyboard) > max_rows:
         lines += [f"{number or '• '}{text}" for number, text in zip(numbers, texts, strict=True)]
     return lines, keyboard[: max(max_rows, 0)]
+
+
+def _number_grid(rows: Sequence[RenderedRow]) -> list[ButtonRow]:
+    links = [RenderedButton(str(row.number), row.link) for row in rows if row.link]
+    starts = range(0, len(links), _NUMBERS_PER_ROW)
+    return [tuple(links[start : start + _NUMBERS_PER_ROW]) for start in starts]
 
 
 def _row_text(table: RenderedBlock, row: RenderedRow) -> str:

@@ -292,8 +292,8 @@ class Screen:
     source: Callback | None = None
     """The read-only callback that shows this screen, and so its address on the web.
 
-    Without it, as in a notice, there is no paging and no "More": everything is shown at once, but
-    in a chat only the first items of a list have buttons.
+    Without it, as in a notice, there is no paging and no "More": everything is shown at once, and
+    a chat has to squeeze the buttons of a list; see `chat_layout.lay_out_blocks`.
     """
     text_input: TextInput | None = None
     alert: Text | None = None

@@ -137,9 +137,17 @@ def test_a_ballot_shows_all_its_options_and_one_more_row() -> None:
     assert len(rendered.buttons) == len(options) + 1
 
 
-def test_a_notice_names_all_items_but_has_buttons_for_the_first() -> None:
+def test_many_links_on_a_screen_without_pages_become_numbers() -> None:
     rendered = render(screen(links(*"abcdefgh"), buttons=[button("All")]))
-    assert labels(rendered) == [*"abcde", "All"]
+    assert labels(rendered) == [*"12345678", "All"]
+    assert rendered.html.endswith("8. h")
+    assert list(find_misfits(rendered)) == []
+
+
+def test_a_notice_names_all_items_but_has_actions_for_the_first() -> None:
+    table = Table("abcdefgh", lambda title: Row(title, buttons=[button(title.upper())]))
+    rendered = render(screen(table, buttons=[button("All")]))
+    assert labels(rendered) == [*"ABCDE", "All"]
     assert rendered.html.endswith("• h")
 
 
