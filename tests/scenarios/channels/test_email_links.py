@@ -27,6 +27,7 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.people import as_organiser, list_by_email
+from tests.support.steps.records import open_card
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebClient, WebSite, telegram_user_browser
 
@@ -113,7 +114,7 @@ async def test_announcement_is_acknowledged_and_its_file_closes_with_it(
     await browser.presses("Прочитано")
     assert await cluster.rows("SELECT COUNT(*) FROM responses WHERE answered_at > 0") == [(1,)]
 
-    await cluster.presses(ORGANISER, "Отозвать")
+    await open_card(cluster, "Отозвать")
     await cluster.says(ORGANISER, "Ошибка")
     await cluster.presses(ORGANISER, "Да, отозвать")
     await browser.opens(paths["Устав.pdf"], status=404)
