@@ -25,7 +25,7 @@ group-chat-problem-refused = Telegram refused a post. Check the bot's rights and
 
 ## Answers to commands in a group
 
-group-greeting = This is the bot of “{ $cluster }”. It posts meetings, polls and results in groups that have been connected with an organiser's link.
+group-greeting = This is the bot of “{ $cluster }”. It will post meetings, polls and results here as soon as an organiser's link has connected the group.
 group-only-private = Here the bot posts the general news of “{ $cluster }”. For your own matters, write to it privately.
 group-open-private = Open a private chat
 group-connected = <b>Connected.</b>
