@@ -36,6 +36,14 @@ class GroupChatRepository(Repository):
             self._sql.change("delete_chat_parts", person_id=chat_id)
             self._sql.change("fail_chat_edits", person_id=chat_id, now=now)
 
+    def mark_lost(self, chat_id: int, message_id: int) -> None:
+        """Note that somebody has deleted a post, so that it is sent anew."""
+        self._sql.change("mark_post_lost", person_id=chat_id, message_id=message_id)
+
+    def retry_edits(self, chat_id: int, now: datetime) -> None:
+        """Queue again the edits and deletions that failed while the bot was shut out."""
+        self._sql.change("retry_chat_edits", person_id=chat_id, now=now)
+
     def list_all(self) -> list[GroupChat]:
         """Return the chats by title."""
         return self._sql.list_of("list_group_chats", GroupChat)

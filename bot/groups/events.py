@@ -75,14 +75,15 @@ def _answer_command(
         key = "group-only-private" if chat and chat.is_connected else "group-greeting"
         link = Button(Text("group-open-private"), url=context.app.identity.link)
         return screen(Text.of(key, cluster=context.app.cluster_name), buttons=[link])
-    if not command.is_by_admin:
-        return screen(Text("group-try-again" if command.is_by_admin is None else "group-not-admin"))
     try:
-        with context.store.savepoint():
-            body_id = services.use_code(context, command.code)
-            chat = services.connect(context, telegram_id, command.title, body_id, command.topic_id)
+        body_id = services.claim_code(context, command.code, telegram_id)
+        if not command.is_by_admin:
+            key = "group-try-again" if command.is_by_admin is None else "group-not-admin"
+            return screen(Text(key))
+        chat = services.connect(context, telegram_id, command.title, body_id, command.topic_id)
     except Refusal as refusal:
         return screen(refusal_text(refusal))
+    services.use_code(context, command.code)
     return screen(Text("group-connected"), services.describe_purpose(context, chat))
 
 

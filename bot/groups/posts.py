@@ -8,8 +8,8 @@ links, codes or personal links.
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any, Generic, TypeVar
 
@@ -42,11 +42,16 @@ MAX_LINE_CHARS = 300
 """With MAX_LINES it keeps a post within one message, which can be edited."""
 NEWS_TTL = timedelta(days=7)
 """A milestone that was reached longer ago is not posted."""
-_CONTACT = re.compile(
-    r"(?i:https?://)\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*|\S+@\S+|(?:\+\d|\b8)(?:[ ()-]*\d){10}"
+_PRIVATE_PATTERNS = (
+    r"https?://\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*",  # a link
+    r"\S*@\S+",  # an email address or a Telegram name
+    r"(?<!\d)(?<!\d )(?!\d{1,3}(?: \d{3})+\b(?![ -]\d))\+?\d(?:[ ()-]*\d){9,}",  # ten digits, no sum
+    r"\b(?:код|пароль|пин|passcode|password|code|pin)\b(?: доступа)?\W+\w*\d\w*",
 )
+_PRIVATE = re.compile("|".join(_PRIVATE_PATTERNS), re.IGNORECASE)
 
 R = TypeVar("R")
+WithOptions = TypeVar("WithOptions", Poll, Ballot)
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -74,14 +79,19 @@ def _open_button(context: Context, record: Record, label: str = "group-open") ->
 
 
 def _public(words: str) -> str:
-    """Return typed words without links, email addresses and telephone numbers, and shortened."""
-    words = _CONTACT.sub("…", words)
+    """Return typed words without links, addresses, telephone numbers and passcodes, shortened."""
+    words = _PRIVATE.sub("…", words)
     return words if len(words) <= MAX_LINE_CHARS else f"{words[:MAX_LINE_CHARS]}…"
 
 
-def _numbered(titles: list[str]) -> Text | None:
+def _with_public_options(record: WithOptions) -> WithOptions:
+    options: Any = tuple(replace(each, title=_public(each.title)) for each in record.options)
+    return replace(record, options=options)
+
+
+def _numbered(titles: Sequence[str | Text]) -> Text | None:
     listed = [
-        Text.of("group-numbered", number=number, text=_public(title))
+        Text.of("group-numbered", number=number, text=title)
         for number, title in enumerate(titles[:MAX_LINES], 1)
     ]
     more = len(titles) - len(listed)
@@ -102,7 +112,7 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
     shown = screen(
         Heading(Text.of("group-meeting", title=title)),
         Facts({"meeting-when": period(context, meeting), "label-meeting_place": place}),
-        _numbered([item.title for item in context.store.agenda.list_for(meeting.id)]),
+        _numbered([_public(item.title) for item in context.store.agenda.list_for(meeting.id)]),
         buttons=[_open_button(context, meeting)],
     )
     if not takes_rsvps(meeting, context.now):
@@ -117,10 +127,13 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     standing = absentee_views.list_standing(vote)
     if vote.cancel_reason or not standing:
         return None
-    questions = [ballot.correction or ballot.question for ballot in standing]
+    questions = [
+        Text("group-withdrawn") if each.cancel_reason else _public(each.correction or each.question)
+        for each in vote.ballots
+    ]
     shown = screen(
         absentee_views.heading(vote),
-        _numbered(questions) if questions[1:] else Text.of("as-is", text=_public(questions[0])),
+        _numbered(questions) if questions[1:] else Text.of("as-is", text=questions[0]),
     )
     if vote.stage(context.now) is Stage.AFTER:
         return shown.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
@@ -135,7 +148,8 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
 
     def describe(ballot: Ballot) -> Text | None:
         question = Text.of("as-is", text=_public(ballot.correction or ballot.question))
-        return lines(question, *absentee_views.short_result(ballot, ballots.count(context, ballot)))
+        outcome = ballots.count(context, ballot)
+        return lines(question, *absentee_views.short_result(_with_public_options(ballot), outcome))
 
     counted = [
         ballot
@@ -164,7 +178,7 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
         poll_views.terms_text(poll) if is_open else Text("poll-is-closed"),
         poll_views.turnout_text(polls(context).list_answers(poll.id)),
         buttons=[
-            *(poll_views.option_buttons(poll) if is_open else ()),
+            *(poll_views.option_buttons(_with_public_options(poll)) if is_open else ()),
             _open_button(context, poll),
         ],
     )
@@ -174,7 +188,9 @@ def _poll_result(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason or poll.is_open(context.now):
         return None
     answers = polls(context).list_answers(poll.id)
-    text = poll_views.closing_text(poll, answers, title=_public(poll.question))
+    text = poll_views.closing_text(
+        _with_public_options(poll), answers, title=_public(poll.question)
+    )
     return screen(text, buttons=[_open_button(context, poll)])
 
 

@@ -15,13 +15,14 @@ from bot.groups.models import ChatProblem, GroupChat
 from bot.ui.messages import MessageKind
 from bot.ui.records import copies
 from bot.ui.records.declaration import type_of
-from bot.ui.records.models import Addressee, Copy, Record, Subject
+from bot.ui.records.models import Addressee, Record, Subject
 from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Heading, Text, screen
 from storage.assembly.absentee import AbsenteeRepository
 
 CODE_TTL = timedelta(days=7)
 _USED_CODE = "group code"
+_SHOWN_CODE = "group code shown"
 _SIGNATURE_CHARS = 24
 CONNECTED = MessageKind("chat connected")
 FAILED = MessageKind("chat failed")
@@ -40,27 +41,34 @@ def make_code(request: Request, body_id: int) -> str:
     return _sign(request, f"{body_id}-{request.actor.id}-{expires_at}")
 
 
-def use_code(context: Context, code: str) -> int:
-    """Use up a code, and return the id of its body.
+def claim_code(context: Context, code: str, telegram_id: int) -> int:
+    """Return the id of a code's body. Everybody in this chat has seen it, so no other can use it.
 
     Raises:
-        Refusal: If it is forged, used or expired, or its maker or its body is gone.
+        Refusal: If it is forged, used, expired or another chat's, or its maker or body is gone.
     """
     store, fields = context.store, code.rpartition("-")[0]
     if not hmac.compare_digest(code.encode(), _sign(context, fields).encode()):
         raise Refusal("group-code-refused")
     body_id, maker_id, expires_at = map(int, fields.split("-"))
-    body = store.bodies.find(body_id)
+    body, here = store.bodies.find(body_id), f"{code} {telegram_id}"
+    shown, shown_here = (store.rate_limits.count(_SHOWN_CODE, k, context.now) for k in (code, here))
     if (
         expires_at <= context.now.timestamp()
         or store.rate_limits.count(_USED_CODE, code, context.now)
+        or shown > shown_here
         or maker_id not in store.organisers.list_ids()
         or body is None
         or body.cancel_reason
     ):
         raise Refusal("group-code-refused")
-    store.rate_limits.add(_USED_CODE, code, context.now + CODE_TTL)
+    for key in (code, here):
+        store.rate_limits.add(_SHOWN_CODE, key, context.now + CODE_TTL)
     return body_id
+
+
+def use_code(context: Context, code: str) -> None:
+    context.store.rate_limits.add(_USED_CODE, code, context.now + CODE_TTL)
 
 
 def connect(
@@ -79,6 +87,8 @@ def connect(
     if recipient is None:  # the address is somebody else's
         raise Refusal("group-code-refused")
     chat = GroupChat(id=recipient.id, title=title, body_id=body_id, topic_id=topic_id)
+    if known and known.topic_id != topic_id:
+        _recall_current(context, chat.id)
     set_connected(context, chat, is_connected=True)
     heading = Text.of("group-chat-connected-notice", title=title)
     _tell_staff(context, chat, CONNECTED, heading, describe_purpose(context, chat))
@@ -90,12 +100,16 @@ def describe_purpose(context: Context, chat: GroupChat) -> Text:
 
 
 def set_connected(context: Context, chat: GroupChat, *, is_connected: bool) -> None:
+    """Disconnecting takes the current events out of the chat, which may have been the wrong one."""
     context.store.group_chats.save(replace(chat, is_connected=is_connected, problem=None))
     action = "chat connected" if is_connected else "chat disconnected"
     context.audit(action, chat=chat.id, body=chat.body_id)
     if is_connected:
         context.store.people.mark_reachable(chat.id)
+        context.store.group_chats.retry_edits(chat.id, context.now)
         catch_up(context, chat.id)
+    else:
+        _recall_current(context, chat.id)
 
 
 def _tell_staff(
@@ -128,33 +142,37 @@ def set_problem(context: Context, chat_id: int, problem: ChatProblem | None) -> 
 # Posting
 
 
+def _list_current(context: Context) -> list[Record]:
+    return [
+        *context.store.meetings.list_unclosed(),
+        *context.store.use(AbsenteeRepository).list_running(),
+        *(poll for poll in polls(context).list_all() if poll.is_open(context.now)),
+    ]
+
+
+def _recall_current(context: Context, chat_id: int) -> None:
+    for record in _list_current(context):
+        copies.recall_posts(context, record, chat_id)
+
+
 def catch_up(context: Context, chat_id: int) -> None:
     """Post the current events that a chat lacks, and repeat its recent posts that failed.
 
     It also lacks those from before an upgrade to a supergroup, which can no longer be edited.
     """
-    store = context.store
-    current: list[Record] = [
-        *store.meetings.list_unclosed(),
-        *store.use(AbsenteeRepository).list_running(),
-        *(poll for poll in polls(context).list_all() if poll.is_open(context.now)),
-    ]
+    store, current = context.store, _list_current(context)
     failed = store.group_chats.list_failed_subjects(chat_id, context.now - posts.NEWS_TTL)
     for subject in dict.fromkeys([*map(Subject.of, current), *failed]):
         record = type_of(context, subject).load(context, subject.id)
         lost_ids = [
             copy.id
             for copy in copies.list_posts(context, subject)
-            if copy.person_id == chat_id and _is_lost(copy)
+            if copy.person_id == chat_id and copy.is_lost_post
         ]
         store.copies.mark_recalled(lost_ids, context.now)
         if record:
             _post_missing(context, record, send_at=context.now)
             copies.schedule_posts(context, record)
-
-
-def _is_lost(copy: Copy) -> bool:
-    return copy.state not in {"ready", "sending"} and not copy.message_id
 
 
 def update_posts(job: JobContext) -> None:

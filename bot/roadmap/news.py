@@ -60,6 +60,7 @@ def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> Non
     """Arrange for a change to be told. A new action item is told at once, outside quiet hours."""
     if item.is_milestone:
         _schedule_morning(context)
+        copies.schedule_posts(context, item)
     else:
         at = context.now if is_new else context.now + CORRECTION_WINDOW
         context.store.jobs.schedule(JOB, OTHER_ITEMS, context.app.calendar.next_sending_time(at))

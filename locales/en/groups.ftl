@@ -3,7 +3,7 @@
 ## For staff
 
 group-chats = Telegram group
-group-chats-how = In a connected group the bot posts meetings, polls, ballots and their results. Posts have no names, contacts or video links, since a group may hold outsiders.
+group-chats-how = In a connected group the bot posts meetings, polls, ballots and their results. Posts do not show who answered what, contacts or video links, since a group may hold outsiders.
 group-connect = Connect a group
 group-connect-channel = Connect a channel
 group-link-for = Link: { $body }
@@ -39,6 +39,7 @@ group-code-refused = This link has been used or has expired. Ask an organiser fo
 group-meeting = Meeting: { $title }
 group-online = online
 group-numbered = { $number }. { $text }
+group-withdrawn = Withdrawn.
 group-more = And { $count } more.
 group-answered = Answered: { $count } of { $total }.
 group-vote-deadline = <b>Deadline: { $at }.</b> Votes are cast in the private chat with the bot.

@@ -3,7 +3,7 @@
 ## For staff
 
 group-chats = Группа в Telegram
-group-chats-how = В подключённой группе бот публикует собрания, опросы, голосования и их итоги. Имён, контактов и ссылок на видеосвязь там нет: в группе бывают посторонние.
+group-chats-how = В подключённой группе бот публикует собрания, опросы, голосования и их итоги. Кто как ответил, контактов и ссылок на видеосвязь там не видно: в группе бывают посторонние.
 group-connect = Подключить группу
 group-connect-channel = Подключить канал
 group-link-for = Ссылка: { $body }
@@ -39,6 +39,7 @@ group-code-refused = Ссылка уже использована или уст�
 group-meeting = Собрание: { $title }
 group-online = онлайн
 group-numbered = { $number }. { $text }
+group-withdrawn = Вопрос снят.
 group-more = И ещё { $count }.
 group-answered = Ответили: { $count } из { $total }.
 group-vote-deadline = <b>Срок: { $at }.</b> Голосуют в личном чате с ботом.

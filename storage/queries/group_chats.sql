@@ -44,4 +44,14 @@ DELETE FROM outbox_parts WHERE outbox_id IN (SELECT id FROM outbox WHERE person_
 -- name: fail_chat_edits!
 -- In the new chat their message ids would be those of other messages.
 UPDATE outbox SET state = 'failed', reason = 'migrated', finished_at = :now
-WHERE person_id = :person_id AND state = 'ready' AND replaces_message_id IS NOT NULL;
+WHERE person_id = :person_id AND state IN ('ready', 'failed') AND replaces_message_id IS NOT NULL;
+
+-- name: retry_chat_edits!
+-- An edit that a later one has replaced has no body.
+UPDATE outbox SET state = 'ready', reason = '', finished_at = NULL, not_before = :now
+WHERE person_id = :person_id AND state = 'failed' AND reason <> 'migrated' AND replaces_message_id IS NOT NULL AND body <> '';
+
+-- name: mark_post_lost!
+-- Without a body it differs from whatever it should show.
+UPDATE outbox SET message_id = NULL, body = ''
+WHERE person_id = :person_id AND message_id = :message_id AND replaces_message_id IS NULL;

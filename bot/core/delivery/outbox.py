@@ -32,7 +32,7 @@ from bot.groups.models import ChatProblem
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.messages import MessageKind
-from bot.ui.records.copies import UPDATE_COPIES_JOB
+from bot.ui.records.copies import UPDATE_COPIES_JOB, schedule_posts
 from bot.ui.records.models import Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context
@@ -359,6 +359,9 @@ def _follow_group(context: Context, delivery: Delivery, result: AttemptResult) -
         groups.catch_up(context, chat_id)
     elif result.outcome == SendOutcome.RECIPIENT_GONE:
         groups.set_problem(context, chat_id, ChatProblem.REMOVED)
+    elif "message to edit not found" in result.detail.lower() and delivery.subject_type:
+        context.store.group_chats.mark_lost(chat_id, delivery.replaces_message_id or 0)
+        schedule_posts(context, Subject(delivery.subject_type, delivery.subject_id or 0))
     elif is_post and result.state is DeliveryState.FAILED:
         is_topic = any(word in result.detail.lower() for word in ("topic", "thread"))
         groups.set_problem(context, chat_id, ChatProblem.TOPIC if is_topic else ChatProblem.REFUSED)

@@ -191,6 +191,11 @@ def update_posts(context: Context, record: Record) -> None:
         context.store.jobs.schedule(UPDATE_POSTS_JOB, Subject.of(record).key, later)
 
 
+def recall_posts(context: Context, record: Record, chat_id: int) -> None:
+    posts = [post for post in list_posts(context, record) if post.person_id == chat_id]
+    _update(context, record, posts, lambda _post: None)
+
+
 def _build_post(context: Context, record: Record, copy: Copy) -> Screen | None:
     build = context.app.features.group_posts[Subject.of(record).type]
     return build(context, record, copy.person_id, copy.kind)
@@ -263,7 +268,7 @@ def _update(
             on_their_way.append(copy)
         elif not body:
             recalled.append(copy)
-        elif not copy.may_have_arrived or can_edit(copy.body, body):
+        elif not copy.may_have_arrived or (can_edit(copy.body, body) and not copy.is_lost_post):
             edited.append(replace(copy, body=body))
         else:
             resent.append(copy)

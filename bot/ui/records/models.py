@@ -126,6 +126,11 @@ class Copy:
     def may_have_arrived(self) -> bool:
         return self.state == "sent" or bool(self.uncertain_attempts or self.part_ids)
 
+    @property
+    def is_lost_post(self) -> bool:
+        """Whether it failed in a group, was deleted there, or dates from before an upgrade."""
+        return self.is_group and self.state not in {"ready", "sending"} and not self.message_id
+
 
 @dataclass(frozen=True)
 class Holder:

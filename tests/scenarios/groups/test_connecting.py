@@ -15,10 +15,10 @@ from tests.support.steps.groups import (
     list_posts,
     press_in_group,
 )
-from tests.support.steps.meetings import call_meeting, open_meeting
+from tests.support.steps.meetings import call_meeting, edit_meeting, open_meeting
 from tests.support.steps.minutes import press
 from tests.support.steps.polls import send_poll
-from tests.support.steps.records import NOTICE, announce, delete, texts, wait
+from tests.support.steps.records import NOTICE, announce, delete, edit, texts, wait
 from tests.support.users import STRANGER
 from tests.support.world import World
 
@@ -65,8 +65,9 @@ async def test_a_link_works_once_and_only_for_an_administrator(cluster: World) -
     await wait(cluster)
     assert "только её администратор" in await open_link(cluster, ANNA, link, first)
     assert "уже использована" in await open_link(cluster, ORGANISER, f"{link}0", first)
+    assert "уже использована" in await open_link(cluster, ORGANISER, link, second), "copied"
     assert "Подключено" in await open_link(cluster, ORGANISER, link, first)
-    assert "уже использована" in await open_link(cluster, ORGANISER, link, second)
+    assert "уже использована" in await open_link(cluster, ORGANISER, link, first)
     assert len(await cluster.rows("SELECT 1 FROM group_chats")) == 1
 
 
@@ -159,9 +160,45 @@ async def test_a_lost_group_is_reported_once(cluster: World, group: int, status:
     assert len(list_posts(cluster, group, "Собрание")) == 1
 
 
-async def test_a_disconnected_group_gets_no_new_post_but_a_recall(
+async def test_changes_made_while_the_bot_was_out_arrive_on_resuming(
     cluster: World, group: int
 ) -> None:
+    await call_meeting(cluster)
+    await announce(cluster, *IN_GROUP)
+    cluster.telegram.set_bot_status(ORGANISER, group, "kicked")
+    await delete(cluster)
+    await edit_meeting(cluster, "Место", "Дом учёных")
+    await wait(cluster, minutes=11)
+    cluster.telegram.set_bot_status(ORGANISER, group, "member")
+    await wait(cluster)
+    await wait(cluster)
+    [card] = list_posts(cluster, group)
+    assert "Дом учёных" in card
+
+
+async def test_a_deleted_topic_is_reported_and_the_next_one_gets_the_card(cluster: World) -> None:
+    forum = await connect_group(cluster, kind="forum")
+    await call_meeting(cluster)
+    for name in ("Новости", "Собрания"):
+        topic = cluster.telegram.add_topic(forum, name)
+        command = as_command(await get_link(cluster))
+        cluster.telegram.say(ORGANISER, command, chat_id=forum, thread_id=topic)
+        await wait(cluster)
+        await wait(cluster)
+        cards = [each for each in list_messages(cluster, forum) if "Ответили" in each["text"]]
+        assert [card["thread_id"] for card in cards] == [topic]
+        if name == "Новости":
+            cluster.telegram.delete_topic(forum, topic)
+            await cluster.presses(ANNA, "Буду очно")
+            await wait(cluster)
+            await wait(cluster)
+            assert texts(cluster, SECOND_ORGANISER, "Тема закрыта или удалена")
+
+
+async def test_a_disconnected_group_loses_its_cards_and_gets_only_recalls(
+    cluster: World, group: int
+) -> None:
+    await send_poll(cluster)
     await announce(cluster, *IN_GROUP)
     await press(cluster, ORGANISER, ShowGroupChats())
     await cluster.presses(ORGANISER, "Отключить")
@@ -196,6 +233,13 @@ async def test_a_post_from_before_an_upgrade_is_listed_as_remaining(
     cluster.telegram.upgrade_to_supergroup(group, by=ORGANISER)
     await wait(cluster)
     assert f"У кого могло остаться\n• {TITLE}" in await delete(cluster)
+
+
+async def test_a_correction_after_an_upgrade_is_posted_anew(cluster: World, group: int) -> None:
+    await announce(cluster, *IN_GROUP)
+    supergroup = cluster.telegram.upgrade_to_supergroup(group, by=ORGANISER).id
+    await edit(cluster, text="Собрание в субботу.")
+    assert len(list_posts(cluster, supergroup, "Собрание в субботу.")) == 1
 
 
 async def test_other_talk_is_neither_answered_nor_stored(

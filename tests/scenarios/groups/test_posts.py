@@ -10,6 +10,7 @@ import pytest
 
 from bot.assembly.callbacks import ClosePoll, RecordRsvp
 from bot.assembly.models import Ballot, Meeting, Rsvp
+from bot.assembly.services.ballots import cancel_ballot
 from bot.assembly.services.meetings import close_meeting
 from bot.core.delivery import outbox
 from bot.groups.posts import POSTS
@@ -218,6 +219,44 @@ async def test_a_reached_milestone_is_posted_with_the_mornings_news(
 ) -> None:
     await reach_milestone(cluster)
     assert list_posts(cluster, group) == ["Веха пройдена: Устав готов"]
+    await cluster.presses(ORGANISER, "Вернуть в работу")
+    await wait(cluster)
+    assert list_posts(cluster, group) == []
+
+
+@pytest.mark.parametrize(
+    ("typed", "posted"),
+    [
+        ("Zoom https://zoom.us/j/123?pwd=abc", "Zoom …"),
+        ("Звонить 8 (383) 222-33-44", "Звонить …"),
+        ("К @ivan_petrov, 913-123-45-67", "К … …"),
+        ("845 1234 5678, код доступа 4321", "…, …"),
+        ("Смета 1 500 000 000 на 2026-2030", "Смета 1 500 000 000 на 2026-2030"),
+        ("Код проекта", "Код проекта"),
+    ],
+)
+async def test_typed_contacts_and_codes_are_left_out(
+    cluster: World, group: int, typed: str, posted: str
+) -> None:
+    await send_poll(cluster, f"Как?\n{typed}\nИначе")
+    await wait(cluster)
+    assert list_labels(cluster, group)[0] == posted
+    await press_in_group(cluster, group, ANNA, posted)
+    await press(cluster, ORGANISER, ClosePoll(1))
+    await wait(cluster)
+    await wait(cluster)
+    assert list_posts(cluster, group, f"Больше всего ответов (1): {posted}")
+
+
+async def test_questions_keep_their_numbers_when_one_is_withdrawn(
+    cluster: World, group: int
+) -> None:
+    vote = await absentee.send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
+    await assembly.as_person(
+        cluster, ORGANISER, lambda request: cancel_ballot(request, vote.ballots[0], "Ошибка")
+    )
+    await wait(cluster)
+    assert list_posts(cluster, group, "1. Вопрос снят.\n2. Принять устав")
 
 
 async def test_nothing_personal_is_ever_posted(cluster: World, group: int) -> None:

@@ -40,7 +40,7 @@ def list_messages(world: World, chat_id: int) -> list[dict]:
 
 def list_posts(world: World, chat_id: int, containing: str = "") -> list[str]:
     """Return the texts of the bot's messages, without its answers to commands."""
-    answers = ("Это бот кластера", "Подключено.")
+    answers = ("Это бот кластера", "Здесь бот публикует", "Подключено.")
     texts = (message["text"] for message in list_messages(world, chat_id))
     return [text for text in texts if containing in text and not text.startswith(answers)]
 
