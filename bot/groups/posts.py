@@ -45,7 +45,7 @@ NEWS_TTL = timedelta(days=7)
 _PRIVATE_PATTERNS = (
     r"https?://\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*",  # a link
     r"\S*@\S+",  # an email address or a Telegram name
-    r"(?<!\d)(?<!\d )(?!\d{1,3}(?: \d{3})+\b(?![ -]\d))\+?\d(?:[ ()-]*\d){9,}",  # ten digits, no sum
+    r"(?<!\d)(?<!\d )(?!\d{1,3}(?: \d{3})+\b(?![ -]\d))\+?\d(?:[ ()-]*\d){9,}",  # a phone number
     r"\b(?:код|пароль|пин|passcode|password|code|pin)\b(?: доступа)?\W+\w*\d\w*",
 )
 _PRIVATE = re.compile("|".join(_PRIVATE_PATTERNS), re.IGNORECASE)
