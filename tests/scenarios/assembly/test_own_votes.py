@@ -156,5 +156,5 @@ async def test_an_organiser_has_an_own_vote_for_one_organisation_only(cluster):
         await add_representative(cluster, number, ORGANISER)
     ballot = await open_remote_ballot(cluster)
     assert "внесённым" not in await vote(cluster, ORGANISER, ballot, f"Голосовать: {NAME}", "За")
-    assert "считается внесённым" in await cluster.presses(ORGANISER, SECOND_NAME, "За")
+    assert "считается внесённым" in await cluster.presses(ORGANISER, "Голосовать: ", "За")
     assert (await assembly.close_ballot(cluster, ballot)).awaits_signature

@@ -121,6 +121,7 @@ class ChatCrawler:
                 text = " ".join(words[start : start + _WORDS_PER_SEARCH])
                 with self._rolled_back():
                     self._cluster.copy.execute(_CLOSE_INBOX)
+                    self._changes.take()
                     visit = self._send(role, text, "search")
                 yield visit
 

@@ -91,6 +91,8 @@ _SECRETS = {
 }
 READERS = {secret: roles for secrets, roles in _SECRETS.items() for secret in secrets.split()}
 """A word planted in the cluster, or the end of a phone number -> who may see it."""
+POSTED = {"SharedMeeting", "SharedPlace", "SharedAgenda", "PollQuestion", SAMPLE_WORD}
+"""What the cards in the assembly's group show. Otherwise a group is read by strangers."""
 _DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b")
 """The field takes only a number, so this stands for the secret "DeclaredShare"."""
 
@@ -327,6 +329,7 @@ class Checker:
             id_
             for (id_,) in execute("SELECT id FROM people EXCEPT SELECT person_id FROM identities")
         }
+        self._group_ids = {id_ for (id_,) in execute("SELECT id FROM group_chats")}
         self._emails = {
             address: " ".join(email.text for email in emails)
             for address, emails in cluster.app.mailer.emails.items()
@@ -395,7 +398,9 @@ class Checker:
     def _notifications(self, visit: Visit) -> Iterator[tuple[Role, str]]:
         rows = (c.row for c in visit.changes if c.table == "outbox" and c.is_added)
         for row in rows:
-            if row["person_id"] not in self._without_address:
+            if row["person_id"] in self._group_ids:
+                yield Role.STRANGER, re.sub("|".join(POSTED), "", row["body"] or "")
+            elif row["person_id"] not in self._without_address:
                 role = self._roles.get(row["person_id"]) or _find_new_role(row["person_id"], visit)
                 yield _as_recipient(role), row["body"] or ""
 

@@ -57,11 +57,11 @@ async def _is_responding(client: httpx.AsyncClient, url: str) -> bool:
 
 
 @pytest.mark.parametrize("options", [["--language", "en"]])
-async def test_english_demo_opens_with_three_things_to_try(
+async def test_english_demo_opens_with_four_things_to_try(
     sandbox_url: str, context: BrowserContext
 ):
     page = await _open_in_english(context, sandbox_url)
-    await expect(page.locator("#guide li")).to_have_count(3)
+    await expect(page.locator("#guide li")).to_have_count(4)
     for label, screen in {
         "Vote on the legal form": "has not voted yet",
         "Call a meeting": "What is the meeting called?",
