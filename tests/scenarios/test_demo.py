@@ -85,8 +85,8 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert overdue == [overdue_title]
     [poll] = [text for text in texts if load_content(Language.RU).date_poll in text]
     assert poll.count("кворум будет") == 1
-    expected = dict.fromkeys(demo.ORGANISERS, len(pending))
-    assert {person: count for person, count in unread.items() if count} == expected
+    expected = dict.fromkeys(demo.ORGANISERS, len(pending) + 1)  # each gets one this morning
+    assert {person: count for person, count in unread.items() if count > 1} == expected
     assert world.clock.now() == START_TIME
     for organiser in demo.ORGANISERS:
         undecided = [m for m in world.messages(organiser) if "Отклонить" in str(m["buttons"])]

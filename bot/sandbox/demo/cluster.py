@@ -177,6 +177,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
         driver.telegram.mark_read(user_id)
         clock.advance(timedelta(hours=5))
     clock.offset = offset
+    await driver.settle()  # or what fell due this morning would be reported as late
 
 
 def _as_organiser(driver: ChatDriver, store: Store) -> Request:
