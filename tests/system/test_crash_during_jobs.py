@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from datetime import timedelta
 from pathlib import Path
 from random import Random
 
@@ -10,6 +11,7 @@ import pytest
 import pytest_asyncio
 
 from bot.sandbox.telegram.faults import Fault
+from storage.sql import to_micros
 from tests.support.bot_process import (
     ProcessHarness,
     WorldTemplate,
@@ -27,10 +29,13 @@ from tests.support.simultaneous_jobs import (
     notice_states,
     prepare_noon_jobs,
 )
+from tests.support.world import START_TIME
 
 KILLED_EXIT_CODE = 137
 TWO_VOTERS = (2, 3)
 SIX_VOTERS = (2, 3, 4, 5, 6, 7)
+NOON = to_micros(START_TIME + timedelta(days=2, hours=2, seconds=1))
+WAITING_NOON_JOBS = f"SELECT 1 FROM jobs WHERE state = 'waiting' AND not_before <= {NOON}"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -115,9 +120,11 @@ async def test_random_kills_lose_nothing_and_mark_every_repeat(tmp_path: Path) -
     async with harness_at_noon(
         await prepare_noon_jobs(tmp_path, *SIX_VOTERS), tmp_path / "data"
     ) as deployment:
-        for _ in range(5):
+        for number in range(5):
             process = deployment.start()
             call_count = len(deployment.telegram.log) + random.randrange(1, 12)
+            if number:  # a job that is killed twice is quarantined
+                await wait_until(lambda: not deployment.rows(WAITING_NOON_JOBS))
             await wait_until(lambda at=call_count: len(deployment.telegram.log) >= at)
             await kill_and_wait(process)
             deployment.tick(seconds=3)  # past the retry delay and the per-chat rate limit
