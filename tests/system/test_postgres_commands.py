@@ -181,6 +181,7 @@ def test_ids_of_deleted_rows_stay_used_after_a_move_to_postgres_and_back(
     add_and_delete = """
         INSERT INTO account_messages (id, channel, address, body, not_before, expires_at)
         VALUES ({}, 'email', '', '', 0, 0); DELETE FROM account_messages"""
+    cluster.run("restore", demo_backup)  # for its files, which a bare database lacks
     cluster.run("restore", edit_database(demo_backup, cluster.folder, add_and_delete.format(500)))
     cluster.sql(add_and_delete.format("DEFAULT"))
     assert cluster.sql(last_id) == [(501,)]
