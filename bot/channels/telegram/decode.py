@@ -50,6 +50,8 @@ MAX_ENTITIES = 200
 MAX_ENTITY_DEPTH = 8
 
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
+_START_CODE = re.compile(r"[\w-]+")
+"""Leaves out the quotes, full stop or words that were copied along with a code."""
 
 Json = dict[str, Any]
 
@@ -151,11 +153,12 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
     if not text.startswith("/") or message.forward_origin:
         return None
     command = _parse_command(text)
+    code = _START_CODE.search(command.payload) if command.name == "start" else None
     event = GroupCommand(
         command.name,
         _chat_title(chat),
         bot_username=text.split()[0].partition("@")[2],
-        code=command.payload if command.name == "start" else "",
+        code=code[0] if code else "",
         topic_id=message.message_thread_id if message.is_topic_message else None,
         is_by_admin=is_by_chat,
     )

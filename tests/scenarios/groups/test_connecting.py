@@ -71,6 +71,15 @@ async def test_a_link_works_once_and_only_for_an_administrator(cluster: World) -
     assert len(await cluster.rows("SELECT 1 FROM group_chats")) == 1
 
 
+async def test_a_command_copied_with_stray_characters_connects(cluster: World) -> None:
+    code = (await get_link(cluster)).partition("=")[2]
+    chat = cluster.telegram.add_group(TITLE, [ORGANISER])
+    await wait(cluster)
+    cluster.telegram.say(ORGANISER, f"/start «{code}». Спасибо", chat_id=chat.id)
+    await cluster.settle()
+    assert "Подключено" in list_messages(cluster, chat.id)[-1]["text"]
+
+
 @pytest.mark.parametrize("reason", ["expired", "organiser left", "other body"])
 async def test_a_link_that_is_old_or_altered_connects_nothing(cluster: World, reason: str) -> None:
     link = await get_link(cluster)
