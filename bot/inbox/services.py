@@ -36,8 +36,17 @@ OFFER_WINDOW = timedelta(hours=1)
 """For how long a typed "yes" answers the offer to send a message."""
 _SEND_WORDS = frozenset({"отправить", "отправь", "отправьте", "send"})
 _YES_WORDS = _SEND_WORDS | {"да", "yes"}
-_NO_WORDS = frozenset({"нет", "no"})
-_FILLER_WORDS = frozenset({"пожалуйста", "организаторам", "please", "it"})
+_NO_WORDS = frozenset({"нет", "не", "no", "not", "don", "dont"})
+_WORDS_BESIDE_NO = _SEND_WORDS | {
+    "надо",
+    "нужно",
+    "отправляй",
+    "отправляйте",
+    "отправлять",
+    "do",
+    "t",
+}
+_FILLER_WORDS = frozenset({"пожалуйста", "спасибо", "организаторам", "please", "thanks", "it"})
 
 
 def inbox(context: Context) -> InboxRepository:
@@ -174,13 +183,13 @@ def _read_words(message: FreeMessage) -> set[str]:
 
 
 def _read_consent(message: FreeMessage) -> bool | None:
-    """Return True for a plain "yes" or "send it", False for a plain "no", and otherwise None."""
+    """Return True for a plain "yes" or "send it", False for "no" or "don't send it", else None."""
     words = _read_words(message)
     if message.content.file or not words:
         return None
     if words <= _YES_WORDS:
         return True
-    return False if words <= _NO_WORDS else None
+    return False if words & _NO_WORDS and words <= _NO_WORDS | _WORDS_BESIDE_NO else None
 
 
 def is_follow_up(request: Request, message: FreeMessage) -> bool:

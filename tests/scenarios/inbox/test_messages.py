@@ -378,8 +378,11 @@ async def test_no_to_the_offer_sends_nothing(cluster: World) -> None:
     assert "Новых сообщений нет" in await open_inbox(cluster)
 
 
-async def test_refused_voice_does_not_go_with_the_next(cluster: World) -> None:
-    for answer in ("нет", "да"):
+@pytest.mark.parametrize(
+    "refusal", ["нет", "Не надо", "Нет, не отправляйте", "нет, спасибо", "Don't send it"]
+)
+async def test_refused_voice_does_not_go_with_the_next(cluster: World, refusal: str) -> None:
+    for answer in (refusal, "да"):
         cluster.telegram.send_voice(ANNA)
         await cluster.settle()
         await cluster.says(ANNA, answer)
