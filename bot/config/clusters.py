@@ -35,6 +35,7 @@ INHERITED_SETTINGS = (
     "database_url",
     "telegram_api_url",
     "proxy_url",
+    "operator_contact",
     "time_zone",
     "country",
     "default_language",

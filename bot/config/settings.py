@@ -102,6 +102,11 @@ class Settings(BaseSettings):
     )
     """Telegram ids and emails of the first organisers, separated by commas.
     Номера учётных записей Telegram и адреса почты первых организаторов, через запятую."""
+    operator_contact: validators.AddressList = Field(
+        (), description="comma-separated Telegram user ids and email addresses, or nothing"
+    )
+    """Who is told of problems: emails and Telegram ids, separated by commas. Press Start first.
+    Кому сообщать о неполадках: почта и номера в Telegram через запятую. Сначала нажмите «Старт»."""
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
     """The cluster's name in greetings, minutes and files.
     Название кластера в приветствиях, протоколах и файлах."""
