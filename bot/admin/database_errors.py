@@ -39,7 +39,7 @@ def unwritable_database_message(path: Path, error: Exception) -> str:
 
 
 def check_folder_is_unused(settings: Settings, database_name: str) -> None:
-    """Raise FatalError if the data folder shows that a missing database has been lost.
+    """Raise FatalError if the data folder or CLUSTER_CREATED shows that the database is lost.
 
     A new database would hide the loss, and the bot would go on to delete the stored files as
     unreferenced and to rotate the good backups away.
@@ -51,6 +51,12 @@ def check_folder_is_unused(settings: Settings, database_name: str) -> None:
             "check DATABASE_URL (to change the engine, run `backup` with the old value, then "
             "`restore` with the new one); "
             f"if the database is lost, {_restore_or_start_anew_hint(settings)}"
+        )
+    if settings.cluster_created:
+        raise FatalError(
+            f"{database_name} is missing, but the cluster was set up on "
+            f"{settings.cluster_created}: check DATA_DIR and DATABASE_URL; if the data are lost, "
+            "run `veche restore FILE` with a backup, or `veche init` to start anew"
         )
 
 
@@ -68,7 +74,7 @@ def _corruption_message(detail: str, settings: Settings) -> str:
 
 
 def _restore_or_start_anew_hint(settings: Settings) -> str:
-    return f"{_restore_hint(settings)}; or, to start a new cluster, use an empty folder"
+    return f"{_restore_hint(settings)}; or, to start a new cluster, run `init` with an empty folder"
 
 
 def _restore_hint(settings: Settings) -> str:

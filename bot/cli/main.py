@@ -24,6 +24,7 @@ from bot.admin.restore import restore_backup
 from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
 from bot.app.registry import ALL_FEATURES
 from bot.base.version import VERSION
+from bot.cli.init import init
 from bot.config.clusters import find_cluster, read_clusters
 from bot.config.data_dir import exclusive_lock
 from bot.config.errors import FatalError, SettingsError
@@ -83,9 +84,12 @@ def main(arguments: Sequence[str] | None = None) -> int:
 def veche(context: click.Context) -> int:
     """Coordinate the participant organisations of a cluster.
 
-    The default command is `run`. Settings come from the environment and .env (see .env.example).
+    The default command is `run`. Settings come from the environment and .env, which `init` writes.
     """
     return 0 if context.invoked_subcommand else int(context.invoke(run))
+
+
+veche.add_command(init)
 
 
 @veche.command()

@@ -94,6 +94,15 @@ def find_cluster(process: Settings, name: str | None) -> Settings:
     return cluster.settings
 
 
+def cluster_file(folder: Path, name: str | None) -> Path:
+    """Return the file of a cluster that need not exist yet; raise SettingsError for a bad name."""
+    if not _NAME.fullmatch(name or ""):
+        raise SettingsError(
+            "--cluster: CLUSTERS_DIR requires a name; allowed: up to 40 of a-z 0-9 _ -"
+        )
+    return folder / f"{name}.env"
+
+
 def host_name(url: str) -> str:
     """Return the URL's host in lower-case ASCII and without the port; "" if it has none."""
     try:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import date
 from pathlib import Path
 from typing import Any, Literal, Self
 from urllib.parse import urlsplit
@@ -82,6 +83,9 @@ class Settings(BaseSettings):
     )
     """sqlite:///path or postgresql://user:password@host/database. Empty: veche.db in DATA_DIR.
     sqlite:///путь или postgresql://имя:пароль@хост/база. Пусто: veche.db в DATA_DIR."""
+    cluster_created: date | None = Field(None, description="a date such as 2027-01-31, or nothing")
+    """Written by init. While it is set, a lost database is never replaced with an empty one.
+    Эту дату пишет init. Пока она задана, бот не создаст пустую базу вместо пропавшей."""
     clusters_dir: validators.Folder | None = Field(
         None, description="a folder with one <name>.env per cluster, or nothing"
     )
@@ -345,7 +349,7 @@ def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings
     if not validators.is_loopback(settings.http_host):
         raise SettingsError(
             "HTTP_HOST: the sandbox has no login and opens on this computer only; "
-            "allowed: 127.0.0.1, ::1 or localhost"
+            "allowed: 127.0.0.1, ::1 or localhost, or set up a cluster with `veche init`"
         )
     http_port = port or settings.http_port
     overrides = {
@@ -354,7 +358,7 @@ def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings
         "public_url": f"http://localhost:{http_port}",
     }
     connection_names = ("bot_token", "database_url", "webhook_url", "webhook_secret", "proxy_url")
-    names = (*connection_names, "mail_url", "mail_from", "mailbox_url")
+    names = (*connection_names, "mail_url", "mail_from", "mailbox_url", "cluster_created")
     defaults = {name: Settings.model_fields[name].default for name in names}
     return settings.model_copy(update=defaults | overrides)
 

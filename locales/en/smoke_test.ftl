@@ -8,3 +8,8 @@ smoke-test-buttons = This message has been edited. Press “Open the menu”: if
 smoke-test-menu-button = Open the menu
 smoke-test-link-button = Link to the bot
 smoke-test-email = The operator is testing the cluster’s email. You can delete this message.
+
+# What the console command init sends to OPERATOR_CONTACT.
+
+contact-test-title = Veche can reach you
+contact-test-text = If something goes wrong with the cluster’s server, the bot will tell you here.

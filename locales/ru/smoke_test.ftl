@@ -8,3 +8,8 @@ smoke-test-buttons = Это сообщение изменено. Нажмите 
 smoke-test-menu-button = Открыть меню
 smoke-test-link-button = Ссылка на бота
 smoke-test-email = Оператор проверяет почту кластера. Это письмо можно удалить.
+
+# What the console command init sends to OPERATOR_CONTACT.
+
+contact-test-title = Связь с «Вече» работает
+contact-test-text = Если на сервере кластера случится неполадка, бот сообщит о ней сюда.

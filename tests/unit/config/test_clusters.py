@@ -50,6 +50,7 @@ def test_cluster_inherits_only_the_listed_settings(monkeypatch: pytest.MonkeyPat
         "MAILBOX_AUTHSERV_ID": "mail.example",
         "WEBHOOK_URL": "https://centre.example/hook",
         "WEBHOOK_SECRET": "w" * 16,
+        "CLUSTER_CREATED": "2027-01-31",
     }
     shared = {*PROCESS_SETTINGS, *INHERITED_SETTINGS}
     assert {name.lower() for name in private} == Settings.model_fields.keys() - shared

@@ -1,0 +1,129 @@
+"""The `init` command."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import os
+import secrets
+import sys
+from contextlib import suppress
+
+import click
+
+from bot.admin import setup
+from bot.admin.database_errors import check_folder_is_unused
+from bot.admin.engine import select_unchecked_engine
+from bot.cli import questions
+from bot.config.clusters import find_cluster
+from bot.config.draft import SettingsDraft
+from bot.config.errors import FatalError, SettingsError
+from bot.config.logs import configure_logging
+from bot.config.settings import Settings, allowed_env_names, read_settings
+from bot.core.clock import make_clock
+
+
+def _parse_assignments(
+    _context: click.Context, _option: click.Parameter, assignments: tuple[str, ...]
+) -> dict[str, str]:
+    values = {}
+    for assignment in assignments:
+        name, separator, value = assignment.partition("=")
+        if not separator or name not in allowed_env_names():  # not quoted: it may be a secret
+            raise click.BadParameter("allowed: NAME=VALUE, with the name of a setting")
+        values[name] = value
+    return values
+
+
+@click.command()
+@click.option(
+    "--set",
+    "overrides",
+    metavar="NAME=VALUE",
+    multiple=True,
+    callback=_parse_assignments,
+    help="Save any setting; may be repeated. Pass secrets in the environment instead.",
+)
+@click.option("--no-input", is_flag=True, help="Ask nothing, as without a terminal.")
+@click.option("--no-check", is_flag=True, help="Save the settings without trying them.")
+@click.option("--start-anew", is_flag=True, help="If the database is lost, create an empty one.")
+@click.option("--json", "as_json", is_flag=True, help="Print JSON, and ask nothing.")
+@click.pass_context
+def init(
+    context: click.Context,
+    *,
+    overrides: dict[str, str],
+    no_input: bool,
+    no_check: bool,
+    start_anew: bool,
+    as_json: bool,
+) -> int:
+    """Set up a cluster: write .env, create the database and print the first organiser's link.
+
+    Asks for the token, the website's address, the mailbox and your own contact, and tries each
+    answer. Run it again to change them; that is safe while the bot is running. Settings in the
+    environment are saved too. Without a terminal, nothing is saved if a check fails.
+    """
+    cluster = context.meta.get("cluster")
+    can_ask = not (no_input or as_json) and _has_terminal()
+    draft = SettingsDraft(cluster, overrides)
+    # The checks report failures themselves, so the warnings of the mail client would repeat them.
+    configure_logging(Settings.for_cluster("", {"log_level": "ERROR"}))
+    try:
+        _complete_and_save(draft, can_ask=can_ask, check=not no_check)
+        settings = find_cluster(read_settings(), cluster)
+        is_new = _ensure_database(settings, can_ask=can_ask, start_anew=start_anew)
+    except click.Abort:
+        raise FatalError("\nStopped. Run `init` again to go on from the saved answers.") from None
+    if is_new or not settings.cluster_created:
+        draft["cluster_created"] = make_clock(settings.test_clock_file)().date().isoformat()
+        draft.save()
+
+    bot_link = ""
+    if settings.has_bot_token and not no_check:
+        with suppress(setup.CheckFailedError):  # the operator chose to keep the token
+            bot_link = asyncio.run(setup.find_bot_link(settings))
+    link = setup.invite_first_organiser(settings, bot_link)
+    path = draft.path.absolute()
+    start = os.environ.get("VECHE_START_COMMAND") or f"{context.find_root().info_name} run"
+    if as_json:
+        row = {"settings": str(path), "created": is_new, "organiser_link": link, "next": start}
+        click.echo(json.dumps([row], ensure_ascii=False, indent=2))
+        return 0
+    click.echo(f"\nThe settings are in {path}. Keep a copy: backups do not include them.")
+    click.echo(f'Start the bot with "{start}", or restart it if it is running.')
+    if link:
+        click.echo(f"Then, to become the first organiser, {link['instructions']}")
+    return 0
+
+
+def _has_terminal() -> bool:
+    return bool(sys.stdin) and sys.stdin.isatty()
+
+
+def _complete_and_save(draft: SettingsDraft, *, can_ask: bool, check: bool) -> None:
+    if can_ask:
+        questions.ask_all(draft, check=check)
+    settings = draft.validate()
+    if not (settings.has_bot_token or settings.has_email):
+        raise SettingsError(f"{questions.NO_CHANNEL_MESSAGE}, in the environment or on a terminal")
+    if check and not can_ask:
+        questions.check_all(draft)
+    if settings.uses_postgres and not draft["secret_key"]:
+        draft["secret_key"] = secrets.token_hex(32)
+        click.echo("A SECRET_KEY was generated. Every worker needs the same one.", err=True)
+    draft.save()
+
+
+def _ensure_database(settings: Settings, *, can_ask: bool, start_anew: bool) -> bool:
+    """Return whether the database had to be created; raise FatalError if it must be restored."""
+    engine = select_unchecked_engine(settings)
+    if engine.exists():
+        return False
+    check_folder_is_unused(settings.model_copy(update={"cluster_created": None}), engine.name)
+    if settings.cluster_created and not start_anew:
+        loss = f"The cluster was set up on {settings.cluster_created}, but {engine.name} is missing"
+        if not (can_ask and click.confirm(f"\n{loss}. Start anew with an empty cluster?")):
+            raise FatalError(f"{loss}: run `restore FILE` with a backup, or `init --start-anew`")
+    setup.create_database(settings)
+    return True

@@ -1,0 +1,112 @@
+"""Settings that are being edited: they may be incomplete or wrong, and are saved to `.env`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Collection, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from dotenv import dotenv_values, set_key
+
+from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, cluster_file
+from bot.config.env_file import check_env_file, resolve_secret_files
+from bot.config.errors import FatalError, SettingsError
+from bot.config.settings import (
+    DEFAULT_CLUSTER_ID,
+    Settings,
+    allowed_env_names,
+    secret_field_names,
+)
+
+ENV_FILE = Path(".env")
+UNSAVED_VARIABLES = frozenset({"HTTP_HOST", "WORKER_URL"})
+"""A container sets these for itself. In a copy of `.env` they would open the port elsewhere."""
+
+
+class SettingsDraft:
+    """A cluster's settings as text, by lower-case name. Nothing is written before `save`."""
+
+    def __init__(self, cluster: str | None, overrides: Mapping[str, str]) -> None:
+        """Read the files, then the environment, then `overrides`, whose names are in upper case.
+
+        Raises:
+            SettingsError: If a file has a line that is not a setting, or `cluster` is wrong.
+        """
+        self._cluster = cluster
+        self._values = _read(ENV_FILE)
+        self._changed: set[str] = set()
+        names = [name for name in allowed_env_names() if name not in UNSAVED_VARIABLES]
+        environment = {name.lower(): os.environ[name] for name in names if os.environ.get(name)}
+        given = {name.lower(): value for name, value in overrides.items()}
+        self.path = ENV_FILE
+        """The cluster's own file."""
+        if folder := (self._values | environment | given).get("clusters_dir"):
+            self.path = cluster_file(Path(folder).expanduser(), cluster)
+            inherited = _select(environment, INHERITED_SETTINGS)  # the process's, so not saved
+            self._values = _select(self._values, (*PROCESS_SETTINGS, *INHERITED_SETTINGS))
+            self._values |= inherited | _read(self.path)
+            environment = {name: environment[name] for name in environment.keys() - inherited}
+        elif cluster:
+            raise SettingsError('--cluster needs CLUSTERS_DIR: add "--set CLUSTERS_DIR=clusters"')
+        for name, value in (environment | given).items():
+            self._replace(name, value)
+
+    def __getitem__(self, name: str) -> str:
+        return self._resolve().get(name) or ""
+
+    def __setitem__(self, name: str, value: str) -> None:
+        if value != self[name]:
+            self._replace(name, value)
+
+    def validate(self, *, without: Collection[str] = ()) -> Settings:
+        """Return the settings, with defaults for the names `without`; or raise SettingsError."""
+        values = {name: value for name, value in self._resolve().items() if name not in without}
+        return Settings.for_cluster(self._cluster or DEFAULT_CLUSTER_ID, values)
+
+    def save(self) -> None:
+        """Write what has changed, keeping all other lines; raise FatalError if that fails."""
+        for name in sorted(self._changed):
+            is_shared = name in PROCESS_SETTINGS or name.removesuffix("_file") in PROCESS_SETTINGS
+            path = ENV_FILE if is_shared else self.path
+            try:
+                _write(path, name.upper(), self._values[name])
+            except OSError as error:
+                raise FatalError(
+                    f"{path.absolute()} cannot be written ({error.strerror}): "
+                    "run this as the bot's user, in a folder of theirs"
+                ) from None
+        self._changed.clear()
+
+    def _replace(self, name: str, value: str) -> None:
+        """Also clear the other form of a secret, since NAME and NAME_FILE exclude each other."""
+        other = name.removesuffix("_file") if name.endswith("_file") else f"{name}_file"
+        for key, text in ((other, ""), (name, value)):
+            if self._values.get(key, "") != text:
+                self._values[key] = text
+                self._changed.add(key)
+
+    def _resolve(self) -> dict[str, str | None]:
+        return resolve_secret_files(self._values, secrets=secret_field_names())
+
+
+def _select(values: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
+    return {name: value for name, value in values.items() if name.removesuffix("_file") in names}
+
+
+def _read(path: Path) -> dict[str, str]:
+    """Return the values that are not empty. Makes the file private, if it exists."""
+    with suppress(OSError):  # `check_env_file` says what to do
+        path.chmod(0o600)
+    check_env_file(path, allowed_names=allowed_env_names(), secrets=secret_field_names())
+    values = dotenv_values(path, interpolate=path == ENV_FILE, encoding="utf-8-sig")
+    return {name.lower(): value.strip() for name, value in values.items() if value}
+
+
+def _write(path: Path, name: str, value: str) -> None:
+    path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+    path.touch(mode=0o600)
+    before = path.stat()
+    set_key(path.resolve(), name, value)
+    if os.geteuid() == 0:  # `set_key` replaces the file, and the bot's user must still read it
+        os.chown(path, before.st_uid, before.st_gid)
