@@ -273,12 +273,15 @@ class UserActions(Membership):
             self.queue_update(kind, self.message_object(message), sender_id=message.sender_id)
 
     def _is_addressed_to_bot(self, message: Message) -> bool:
+        """Return whether it is a command or a reply to the bot. A mention is not enough.
+
+        Telegram gives a command that names no bot to the one that wrote last; here it is the
+        only one.
+        """
         replied = self.data.messages.get(message.reply_to or 0)
         if replied is not None and replied.sender_id == self.bot_id:
             return True
-        mention = f"@{self.bot_username}"
-        text = message.text.lower()
-        first_word = text.partition(" ")[0]
-        if first_word.startswith("/"):
-            return "@" not in first_word or first_word.endswith(mention)
-        return mention in text
+        if not message.text.startswith("/"):
+            return False
+        username = message.text.split()[0].partition("@")[2]
+        return username.lower() in {"", self.bot_username}

@@ -195,7 +195,8 @@ def test_person_cannot_edit_the_bots_message(
         ("/menu@veche_sandbox_bot", True),
         ("/menu@another_bot", False),
         ("Просто разговор", False),
-        ("@veche_sandbox_bot, когда встреча?", True),
+        ("@veche_sandbox_bot, когда встреча?", False),
+        ("/start@veche_sandbox_bot\ncode", True),
     ],
 )
 def test_bot_receives_only_group_messages_addressed_to_it(
