@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import pickle
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
+from random import Random
 from typing import Self
 
 from pydantic import SecretStr
@@ -119,9 +120,12 @@ class World(ChatDriver):
         )
         world = cls(app, telegram)
         world.clock, world.settings = clock, settings
+        # With random refs no two new worlds would be equal, and `cached_step` would never hit.
+        refs = Random(str(await world.rows("SELECT count(*) FROM journal")))
+        context = replace(app.context, new_ref=lambda: refs.randbytes(8).hex())
         await database.transaction(
             lambda store: ensure_organisers(
-                Context(clock.now(), store, app.context), settings.organisers
+                Context(clock.now(), store, context), settings.organisers
             )
         )
         await app.telegram_startup.run_once()
