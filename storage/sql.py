@@ -53,6 +53,8 @@ class Sql:
         self._connection = connection
         self._queries = queries
         self.read_only = read_only
+        self.commit_callbacks: list[Callable[[], None]] = []
+        """Called by `Database` after the commit. A rollback, also to a savepoint, drops them."""
 
     def _execute(self, name: str, params: dict[str, object]) -> Cursor:
         return self._connection.execute(self._queries[name], params)
@@ -116,9 +118,11 @@ class Sql:
     def savepoint(self) -> Iterator[None]:
         """Roll back the block's changes if it raises, leaving the outer transaction open."""
         self._connection.execute("SAVEPOINT undoable")
+        callback_count = len(self.commit_callbacks)
         try:
             yield
         except BaseException:
+            del self.commit_callbacks[callback_count:]
             if self._connection.in_transaction:
                 self._connection.execute("ROLLBACK TO undoable")
                 self._connection.execute("RELEASE undoable")

@@ -91,6 +91,10 @@ class Store:
         self.sql = sql
         self.savepoint = sql.savepoint
 
+    def on_commit(self, callback: Callable[[], None]) -> None:
+        """Call `callback` on the database's thread once this transaction has committed."""
+        self.sql.commit_callbacks.append(callback)
+
     def use(self, repository_class: Callable[[Sql], R]) -> R:
         """Return a domain's own repository, which therefore need not be listed above."""
         return repository_class(self.sql)

@@ -9,6 +9,7 @@ import asyncio
 import os
 import sqlite3
 from collections.abc import Callable
+from contextlib import suppress
 from datetime import datetime, time, timedelta
 from typing import TypeVar
 
@@ -63,13 +64,21 @@ def _read(engine: Engine, settings: Settings, query: Callable[[Store], T]) -> T:
         raise FatalError(describe_database_error(error, settings)) from None
 
 
+def load_app_context(settings: Settings) -> AppContext:
+    """Return the context of a console command: with the stored description, if that is readable."""
+    app = build_app_context(settings)
+    with suppress(FatalError, OSError):
+        _read(select_unchecked_engine(settings), settings, app.cluster.load)
+    return app
+
+
 def check_cluster(settings: Settings) -> list[Problem]:
     """Return every problem that can be found from outside the bot's process.
 
     Blocks while it reads all the data and signs in to Telegram and the mail servers.
     """
-    app, now = build_app_context(settings), make_clock(settings.test_clock_file)()
-    problems = find_settings_problems(settings)
+    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
+    problems = []
     try:
         settings.check_secret_key()
     except SettingsError as error:
@@ -90,14 +99,6 @@ def check_cluster(settings: Settings) -> list[Problem]:
     if settings.has_bot_token or settings.has_email:  # the sandbox makes no backups
         problems += find_backup_problems(settings, now)
     return without_repeats(problems)
-
-
-def find_settings_problems(settings: Settings) -> list[Problem]:
-    """Return what the settings lack although the bot can start with them."""
-    has_operator = settings.operator_name and settings.operator_address
-    if (settings.has_bot_token or settings.has_email) and not has_operator:
-        return [Problem(Text("problem-operator-missing"))]
-    return []
 
 
 def find_folder_problems(settings: Settings) -> list[Problem]:
@@ -152,7 +153,7 @@ def verify_records(context: Context) -> list[Problem]:
 
 def verify_journal(settings: Settings) -> list[Problem]:
     """Run `verify_records` on the cluster's database; raise the errors of `read_database`."""
-    app, now = build_app_context(settings), make_clock(settings.test_clock_file)()
+    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
     return read_database(settings, lambda store: verify_records(Context(now, store, app)))
 
 

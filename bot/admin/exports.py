@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import TypeVar
 
-from bot.admin.checks import read_database
-from bot.app.registry import ALL_FEATURES, build_app_context
+from bot.admin.checks import load_app_context, read_database
+from bot.app.registry import ALL_FEATURES
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.dossier.archive import Archive, pack
@@ -16,7 +16,6 @@ from bot.dossier.contents import load_contents
 from bot.dossier.models import ALL_TIME
 from bot.reports.render_process import RenderError
 from bot.reports.spreadsheet_writer import render_csv, render_xlsx
-from bot.ui.i18n import Language
 from bot.ui.request import Context
 from storage.database import DatabaseUnavailableError
 
@@ -24,7 +23,7 @@ T = TypeVar("T")
 
 
 def _read(settings: Settings, query: Callable[[Context], T]) -> T:
-    app_context = build_app_context(settings)
+    app_context = load_app_context(settings)
     return read_database(
         settings, lambda store: query(Context(datetime.now(UTC), store, app_context))
     )
@@ -36,8 +35,8 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
     The format is CSV for a .csv file, otherwise XLSX. Raises FatalError if the database cannot be
     read or the file exists or cannot be written.
     """
-    build, language = ALL_FEATURES.exports[name], Language(settings.default_language)
-    table = _read(settings, lambda context: build(context, language))
+    build = ALL_FEATURES.exports[name]
+    table = _read(settings, lambda context: build(context, context.app.default_language))
     write_new_file(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
     return len(table.rows)
 
@@ -50,8 +49,9 @@ def export_dossier(settings: Settings, file: Path) -> Archive:
     """
     if file.suffix.lower() != ".zip":
         raise FatalError(f"the dossier is an archive: name it {file.stem}.zip")
-    language = Language(settings.default_language)
-    contents = _read(settings, lambda context: load_contents(context, ALL_TIME, language))
+    contents = _read(
+        settings, lambda context: load_contents(context, ALL_TIME, context.app.default_language)
+    )
     try:
         archive = pack(contents)
     except RenderError:

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import asyncio
 
-from bot.admin.checks import probe_telegram, read_database
-from bot.app.registry import build_app_context
+from bot.admin.checks import load_app_context, probe_telegram, read_database
 from bot.base.address import TELEGRAM
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
@@ -21,7 +20,7 @@ def make_organiser_link(settings: Settings) -> dict[str, object]:
         FatalError: If the bot has never been started, or the database cannot be read.
     """
     settings.check_secret_key()
-    app, now = build_app_context(settings), make_clock(settings.test_clock_file)()
+    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
     code = read_database(
         settings, lambda store: links.make_code(Context(now, store, app), links.CONSOLE)
     )

@@ -13,8 +13,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any, TypeVar
 
-from bot.admin.checks import probe_email
-from bot.app.registry import build_app_context
+from bot.admin.checks import load_app_context, probe_email
 from bot.base.address import EMAIL, Address
 from bot.base.chart import Bar, Chart
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
@@ -125,7 +124,7 @@ class _TelegramTest:
         self._is_private = chat_id > 0
         self._limiter = limiter
         self._sender = _StrictSender(client, limiter)
-        self._app = build_app_context(settings)
+        self._app = load_app_context(settings)
         self._bot_link = ""
         self._message_id = 0
         self._file_id = ""
@@ -318,7 +317,7 @@ class _TelegramTest:
 
 async def _send_and_find_email(settings: Settings) -> Finding:
     """Write to the cluster's own address and, if there is a mailbox, wait for the email there."""
-    name, app = "mail round trip", build_app_context(settings)
+    name, app = "mail round trip", load_app_context(settings)
     _, address = split_sender(settings.mail_from)
     content = screen(Heading(Text("smoke-test-title")), Text("smoke-test-email"))
     email = replace(

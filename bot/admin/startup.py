@@ -51,10 +51,13 @@ async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> 
 
 
 def ensure_organisers(context: Context, addresses: Sequence[Address]) -> str:
-    """Apply the ORGANISERS setting.
+    """Load the cluster's description, store its initial values if they are new, apply ORGANISERS.
 
     Returns the code of a link for the first organiser if there is no organiser, otherwise "".
     """
+    cluster = context.app.cluster
+    cluster.load(context.store)
+    context.store.cluster_settings.save(cluster.get())
     apply_setting(context, addresses)
     # Made in any case, so that the key's file belongs to the bot and not to a console command.
     code = links.make_code(context, links.FIRST_START)

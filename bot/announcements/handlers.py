@@ -43,6 +43,7 @@ ANNOUNCEMENT = RecordType(
     audience=services.audience,
     notice=views.notice,
     chooses_own_time=True,
+    list_scheduled_ids=services.list_unsent_ids,
     entry_button=views.entry_button,
     filing=Filing(services.list_filing_options, services.file_acknowledgement),
     files=lambda announcement: announcement.files.split(),

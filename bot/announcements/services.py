@@ -79,6 +79,11 @@ def _acknowledgement_deadline(context: Context) -> datetime:
     return datetime.combine(day, ACKNOWLEDGEMENT_TIME, context.app.zone)
 
 
+def list_unsent_ids(context: Context) -> list[int]:
+    headlines = context.store.use(AnnouncementRepository).list_all()
+    return [each.id for each in headlines if not (each.is_sent or each.cancel_reason)]
+
+
 def audience(_context: Context, announcement: Announcement) -> Audience:
     if not announcement.is_sent:
         return Audience()

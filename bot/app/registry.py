@@ -7,17 +7,19 @@ import secrets
 from email.utils import parseaddr
 from functools import partial
 from importlib import import_module
+from zoneinfo import ZoneInfo
 
-from bot.base.work_calendar import WorkCalendar
 from bot.channels.web.urls import to_path
 from bot.config.keys import web_signing_key
 from bot.config.settings import Settings
 from bot.core.file_store import open_file_contents
 from bot.home.commands import list_commands_for_roles
 from bot.home.handlers import show_menu
+from bot.home.models import ClusterSettings
 from bot.people.accounts.start import show_start
 from bot.ui.app_context import AppContext, BotIdentity
 from bot.ui.callbacks import CallbackCodec
+from bot.ui.current_cluster import CurrentCluster
 from bot.ui.feature import merge_features
 from bot.ui.i18n import Language, Translator
 from bot.ui.permissions import Role
@@ -50,14 +52,23 @@ check_parameters(ALL_FEATURES)
 
 
 def build_app_context(settings: Settings) -> AppContext:
-    """Build the process-wide context for handlers: settings, renderer and merged features."""
+    """Build the process-wide context for handlers: settings, renderer and merged features.
+
+    The cluster has the settings' initial values until `cluster.load` reads the database.
+    """
+    cluster = CurrentCluster(
+        ClusterSettings(
+            name=settings.cluster_name,
+            time_zone=settings.time_zone.key,
+            country=settings.country,
+            language=str(settings.default_language),
+            operator_name=settings.operator_name,
+            operator_address=settings.operator_address,
+        )
+    )
     return AppContext(
-        cluster_name=settings.cluster_name,
-        operator_name=settings.operator_name,
-        operator_address=settings.operator_address,
-        calendar=WorkCalendar(settings.country, settings.time_zone),
-        default_language=Language(settings.default_language),
-        renderer=_build_renderer(settings),
+        cluster=cluster,
+        renderer=_build_renderer(settings, cluster),
         features=ALL_FEATURES,
         show_home=show_home,
         new_ref=lambda: secrets.token_hex(8),
@@ -71,15 +82,14 @@ def build_app_context(settings: Settings) -> AppContext:
     )
 
 
-def _build_renderer(settings: Settings) -> Renderer:
+def _build_renderer(settings: Settings, cluster: CurrentCluster) -> Renderer:
     codec = _build_codec()
 
     def page_url(data: str) -> str:
         return settings.public_url + to_path(codec, data)
 
-    return Renderer(
-        Translator(settings.time_zone), codec, page_url if settings.public_url else None
-    )
+    translator = Translator(lambda: ZoneInfo(cluster.get().time_zone))
+    return Renderer(translator, codec, page_url if settings.public_url else None)
 
 
 def _address_hash_key(settings: Settings) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.assembly.callbacks import NewMeeting
 from bot.assembly.models import ASSEMBLY_ID
 from bot.base.refusal import Refusal
-from bot.home.callbacks import ShowChecklist
+from bot.home.callbacks import EditClusterSettings, ShowChecklist
 from bot.home.views import menu_button
 from bot.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
 from bot.ui.feature import URGENT
@@ -43,6 +43,9 @@ def show_checklist(request: Request) -> Screen:
         _step(Text("checklist-meeting"), is_done=has_meeting),
     ]
     actions = []
+    if not request.app.cluster.get().is_described:
+        steps.insert(0, _step(Text("checklist-describe"), is_done=False))
+        actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
     if not total:
         actions.append(Button(Text("directory-import"), ImportList()))
         actions.append(Button(Text("organisation-new"), NewOrganisation()))

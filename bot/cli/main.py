@@ -39,7 +39,6 @@ from bot.config.settings import (
 from bot.core.failpoints import FAIL_POINTS
 from bot.sandbox.run import run_sandbox
 from bot.server import serve
-from bot.ui.i18n import Language
 from bot.ui.problems import Problem
 
 TOTALS_TEMPLATE = (
@@ -337,7 +336,8 @@ def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:
 
 
 def _problem_rows(problems: Sequence[Problem], settings: Settings) -> list[dict[str, str | None]]:
-    return [problem.to_json(Language(settings.default_language)) for problem in problems]
+    language = checks.load_app_context(settings).default_language
+    return [problem.to_json(language) for problem in problems]
 
 
 def _print_problems(rows: Sequence[Mapping[str, str | None]], *, as_json: bool) -> int:

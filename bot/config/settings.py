@@ -112,27 +112,27 @@ class Settings(BaseSettings):
     """Who is told of problems: emails and Telegram ids, separated by commas. Press Start first.
     Кому сообщать о неполадках: почта и номера в Telegram через запятую. Сначала нажмите «Старт»."""
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
-    """The cluster's name in greetings, minutes and files.
-    Название кластера в приветствиях, протоколах и файлах."""
+    """The cluster's initial name. Once the database exists, organisers change it in /settings.
+    Начальное название кластера. Когда база создана, его меняют организаторы в /settings."""
     time_zone: validators.TimeZone = Field(
         ZoneInfo("Asia/Novosibirsk"), description="a name of the tz database such as Europe/Moscow"
     )
-    """The time zone of all displayed times.
-    Часовой пояс, в котором показывается время, например Europe/Moscow."""
+    """The initial time zone. Changing it here later moves nothing.
+    Начальный часовой пояс, например Europe/Moscow. Поздняя правка здесь ничего не сдвигает."""
     country: validators.Country = Field(
         "RU", description="a two-letter ISO 3166 code such as RU or KZ"
     )
-    """The country whose weekends and public holidays apply to deadlines and quiet hours.
-    Страна, по выходным и праздникам которой считаются сроки и тихие часы, например RU или KZ."""
+    """The initial country, whose weekends and public holidays apply to deadlines and quiet hours.
+    Начальная страна, по выходным и праздникам которой считаются сроки, например RU или KZ."""
     default_language: Literal["ru", "en"] = Field("ru", description="ru or en")
-    """The language for people whose own is unknown.
-    Язык для тех, чей язык неизвестен: ru или en."""
+    """The initial language for people whose own is unknown.
+    Начальный язык для тех, чей язык неизвестен: ru или en."""
     operator_name: str = Field("", max_length=300, description="up to 300 characters")
-    """The operator of personal data, named in the consent. Required for registration.
-    Оператор персональных данных для текста согласия. Без него регистрация закрыта."""
+    """The operator of personal data, until one is stored. Empty: the first organiser is asked.
+    Оператор персональных данных, пока он не сохранён в базе. Пусто: укажет первый организатор."""
     operator_address: str = Field("", max_length=300, description="up to 300 characters")
-    """The operator's postal address. Required for registration.
-    Почтовый адрес оператора. Без него регистрация закрыта."""
+    """The operator's postal address, on the same terms.
+    Почтовый адрес оператора, на тех же условиях."""
     public_url: validators.PublicUrl = Field(
         "", description="the https:// address of the members' pages, without a path, or nothing"
     )

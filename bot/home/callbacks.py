@@ -51,9 +51,13 @@ class ShowClusterSettings(Callback, tag="cfg"):
     """Show the settings that organisers choose for the cluster."""
 
 
-class SetIdentifiersRequired(Callback, tag="cfi"):
-    required: int
-    """1 if applicants must give Russian identifiers, 0 if these are optional."""
+class EditClusterSettings(Callback, tag="cfe"):
+    """Open the form that describes the cluster."""
+
+
+class ChangeTimeZone(Callback, tag="cfz"):
+    option: int
+    """The zone's id in the picker."""
 
 
 class ShowChecklist(Callback, tag="setup"):

@@ -1,4 +1,4 @@
-"""The menu, the start page, "My tasks", help, and the user's and the cluster's settings."""
+"""The menu, the start page, "My tasks", help, and the user's settings."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.base.refusal import Refusal
-from bot.home import after_restore, callbacks, my_tasks, views
+from bot.home import after_restore, callbacks, cluster_settings, my_tasks, views
 from bot.home.commands import list_commands_for_roles
 from bot.ui.feature import (
     URGENT,
@@ -21,7 +21,7 @@ from bot.ui.i18n import Language
 from bot.ui.permissions import Permission, Role
 from bot.ui.request import Request
 from bot.ui.routing import Routes
-from bot.ui.screen import Button, Facts, Heading, Screen, Text, screen
+from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 _ROLE_DISPLAY_PRIORITY = (
     Role.ORGANISER,
@@ -149,35 +149,7 @@ def switch_language(request: Request, language: Language) -> Screen:
     return replace(show_menu(request), language=language)
 
 
-@routes.page(
-    callbacks.ShowClusterSettings,
-    permission=Permission.MANAGE,
-    path="/settings/cluster",
-    command="settings",
-    setting=("cluster-settings", 20),
-)
-def show_cluster_settings(request: Request) -> Screen:
-    is_required = request.store.cluster_settings.get().requires_identifiers
-    state = "required" if is_required else "optional"
-    switch = callbacks.SetIdentifiersRequired(int(not is_required))
-    return screen(
-        Heading(Text("cluster-settings")),
-        Facts({"settings-identifiers": Text(f"settings-identifiers-{state}")}),
-        Text("settings-identifiers-hint"),
-        buttons=[Button(Text(f"settings-switch-from-{state}"), switch), views.menu_button()],
-        source=callbacks.ShowClusterSettings(),
-    )
-
-
-@routes.button(
-    callbacks.SetIdentifiersRequired, permission=Permission.MANAGE, refresh=show_cluster_settings
-)
-def set_identifiers_required(request: Request, required: int) -> Screen:
-    settings = request.store.cluster_settings
-    settings.save(replace(settings.get(), requires_identifiers=bool(required)))
-    request.audit("settings changed", requires_identifiers=int(bool(required)))
-    return show_cluster_settings(request).prepend(Text("settings-saved"))
-
-
 _HOOKS = Feature(tasks=(_list_urgent_tasks, my_tasks.list_draft_tasks))
-FEATURE = merge_features([routes.feature(hooks=_HOOKS), after_restore.FEATURE])
+FEATURE = merge_features(
+    [routes.feature(hooks=_HOOKS), cluster_settings.FEATURE, after_restore.FEATURE]
+)

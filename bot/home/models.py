@@ -7,10 +7,34 @@ from dataclasses import dataclass
 
 @dataclass(frozen=True)
 class ClusterSettings:
-    """The field names are those of table columns."""
+    """The cluster's description. The field names are those of table columns."""
 
-    requires_identifiers: bool
+    name: str
+    time_zone: str
+    """A key of the tz database; "" in a new database, until the first start."""
+    country: str
+    """An ISO 3166-1 code, for the working days."""
+    language: str
+    """For people whose own is unknown, and for texts stored for everybody."""
+    operator_name: str
+    """The operator of personal data, as named in the consent text; "" until it is given."""
+    operator_address: str
+    logo: str = ""
+    """The reference of a PNG or JPEG file; "" if there is none."""
+    requires_identifiers: bool = True
     """Whether applicants must give an INN."""
+    has_had_organiser: bool = False
+    """Whether one has signed in. Until then, this database may stand in for one that was lost."""
+
+    @property
+    def is_described(self) -> bool:
+        """Whether a consent can name the operator. Everything else has a default."""
+        return bool(self.operator_name and self.operator_address)
+
+    @property
+    def is_open(self) -> bool:
+        """Whether anybody but an organiser may sign in."""
+        return self.is_described and self.has_had_organiser
 
     @property
     def phone_region(self) -> str | None:

@@ -10,7 +10,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
-from bot.admin.checks import find_folder_problems, find_settings_problems
+from bot.admin.checks import find_folder_problems
 from bot.app.runtime import App
 from bot.base.address import TELEGRAM
 from bot.core.delivery.outbox import OutboxWorker
@@ -32,7 +32,6 @@ def list_problems(app: App) -> list[Problem]:
     """
     problems = [
         *find_database_blockage(app.database),
-        *find_settings_problems(app.settings),
         *find_folder_problems(app.settings),
         *_list_channel_problems(app),
     ]

@@ -14,7 +14,6 @@ from starlette.types import Receive, Scope, Send
 
 from bot.admin import startup
 from bot.admin.backups import BackupWorker
-from bot.admin.checks import find_settings_problems
 from bot.admin.engine import select_engine
 from bot.admin.integrity import IntegrityWorker
 from bot.admin.organiser_link import describe_use
@@ -108,7 +107,7 @@ class Instance:
                 if self._first_code:  # only now is the bot's name known
                     _print_first_link(self.app, self._first_code)
                 await asyncio.gather(
-                    self.app.telegram_startup.publish_profile_with_retries(self.stop),
+                    self.app.telegram_startup.keep_profile_current(self.stop),
                     self.app.telegram_startup.watch_token(self.stop),
                 )
         except BaseException:
@@ -172,19 +171,17 @@ async def _bootstrap_and_print_status(app: App) -> str:
     def show(line: str) -> None:
         _print_line(settings, line)
 
+    code = await startup.bootstrap_cluster(app.database, app.context, settings, app.now())
     readiness_url = f"http://{settings.http_host}:{settings.http_port}/readyz"
-    show(f"Veche serves {settings.cluster_name}; {readiness_url} tells whether it is ready.")
+    show(f"Veche serves {app.context.cluster_name}; {readiness_url} tells whether it is ready.")
     if await startup.is_sqlite_data_left_behind(app.database, settings):
         show(
             f"WARNING: the data in {settings.database_path} are not served: DATABASE_URL names "
             "PostgreSQL, and nothing was restored there. Stop the bot and either clear "
             f'DATABASE_URL or move the data with "python -m bot restore {settings.database_path}".'
         )
-    for problem in find_settings_problems(settings):
-        show(problem.describe())
     if app.context.public_url:
         show(f"The members' pages: {app.context.public_url}")
-    code = await startup.bootstrap_cluster(app.database, app.context, settings, app.now())
     if code:
         _print_first_link(app, code)
     return code

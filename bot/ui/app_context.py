@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.base.address import TELEGRAM
 from bot.base.work_calendar import WorkCalendar
 from bot.ui.callbacks import Callback
+from bot.ui.current_cluster import CurrentCluster
 from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.i18n import Language
 from bot.ui.rendering import Renderer
@@ -38,12 +39,8 @@ class Availability:
 class AppContext:
     """Process-wide configuration and services, available to handlers as `request.app`."""
 
-    cluster_name: str
-    operator_name: str
-    """The operator of personal data, as named in the consent text."""
-    operator_address: str
-    calendar: WorkCalendar
-    default_language: Language
+    cluster: CurrentCluster
+    """Organisers can change it at any time, so do not keep what the properties below return."""
     renderer: Renderer
     features: Feature
     """All features, merged into one."""
@@ -67,8 +64,28 @@ class AppContext:
     availability: Availability = field(default_factory=Availability)
 
     @property
+    def cluster_name(self) -> str:
+        return self.cluster.get().name
+
+    @property
+    def operator_name(self) -> str:
+        return self.cluster.get().operator_name
+
+    @property
+    def operator_address(self) -> str:
+        return self.cluster.get().operator_address
+
+    @property
+    def default_language(self) -> Language:
+        return Language(self.cluster.get().language)
+
+    @property
     def zone(self) -> ZoneInfo:
-        return self.calendar.zone
+        return ZoneInfo(self.cluster.get().time_zone)
+
+    @property
+    def calendar(self) -> WorkCalendar:
+        return WorkCalendar(self.cluster.get().country, self.zone)
 
     @cached_property
     def routes(self) -> Mapping[str | type[Callback], Route]:

@@ -67,12 +67,19 @@ class MissingTextError(KeyError):
 class Translator:
     """Formats `Text` objects in any supported language, with times in the cluster's zone."""
 
-    def __init__(self, zone: ZoneInfo, locales_dir: Path | None = None) -> None:
-        self._zone = zone
+    def __init__(
+        self, zone: ZoneInfo | Callable[[], ZoneInfo], locales_dir: Path | None = None
+    ) -> None:
+        """`zone` may be a function that returns the present one."""
+        self._get_zone = zone if callable(zone) else lambda: zone
         self._bundles = {
             language: _load_bundle(locales_dir or _default_locales_dir(), language)
             for language in Language
         }
+
+    @property
+    def _zone(self) -> ZoneInfo:
+        return self._get_zone()
 
     def to_html(self, text: Value, language: Language) -> str:
         """Translate a text into Telegram HTML, escaping user input.
@@ -178,10 +185,13 @@ class Translator:
         key = f"zone-{self._zone.key.lower().replace('/', '-')}"
         is_translated = self._bundles[language].has_message(key)
         name = self._format(Text(key), language) if is_translated else f"{local:%Z}"
-        offset = f"{local:%z}"
-        return (
-            name if name.isalpha() else f"UTC{int(offset[:3]):+}:{offset[3:5]}".removesuffix(":00")
-        )
+        return name if name.isalpha() else format_utc_offset(local)
+
+
+def format_utc_offset(local: datetime) -> str:
+    """Return "UTC+7" or "UTC+5:30"."""
+    offset = f"{local:%z}"
+    return f"UTC{int(offset[:3]):+}:{offset[3:5]}".removesuffix(":00")
 
 
 def escape_user_text(text: str) -> str:

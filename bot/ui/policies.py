@@ -26,7 +26,7 @@ ObjectIds = Mapping[str, int]
 _FIELDS_WITHOUT_POLICY = frozenset(
     {
         # Positions and values.
-        *("page", "count", "index", "option", "enabled", "required", "is_ticked"),
+        *("page", "count", "index", "option", "enabled", "is_ticked"),
         # Only compared with the current state, to detect an outdated screen.
         *("version", "number", "fingerprint", "attendance_checksum", "restore_timestamp"),
         *("digest", "match_id"),

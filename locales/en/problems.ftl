@@ -4,7 +4,7 @@
 ## Settings and the data folder
 
 problem-settings-invalid = A setting is wrong; correct it and restart the bot. { $detail }
-problem-operator-missing = Nobody can register until the operator of personal data is named. Set OPERATOR_NAME and OPERATOR_ADDRESS and restart the bot.
+problem-operator-missing = Members cannot sign in until the operator of personal data is named. An organiser must fill in the form under “Cluster settings”.
 problem-folder-unwritable = The data folder { $folder } is missing or not writable. Check DATA_DIR, and the folder’s owner and permissions.
 problem-folder-public = Other users can access the data folder. Run: chmod 700 { $folder }
 problem-network-disk = The data folder is on a network disk ({ $filesystem }), where SQLite can damage the database. Move DATA_DIR to a local disk.

@@ -4,7 +4,7 @@
 ## Settings and the data folder
 
 problem-settings-invalid = Ошибка в настройках; исправьте её и перезапустите бота. { $detail }
-problem-operator-missing = Никто не сможет зарегистрироваться, пока не указан оператор персональных данных. Заполните OPERATOR_NAME и OPERATOR_ADDRESS и перезапустите бота.
+problem-operator-missing = Участники не смогут войти, пока не указан оператор персональных данных. Организатору нужно заполнить форму в разделе «Настройки кластера».
 problem-folder-unwritable = Папки данных { $folder } нет, или в неё нельзя писать. Проверьте DATA_DIR, владельца папки и права доступа.
 problem-folder-public = Папка данных доступна другим пользователям. Выполните: chmod 700 { $folder }
 problem-network-disk = Папка данных находится на сетевом диске ({ $filesystem }), где SQLite может повредить базу. Перенесите DATA_DIR на локальный диск.

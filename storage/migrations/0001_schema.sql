@@ -468,10 +468,19 @@ CREATE TABLE announcement_groups (
 -- Settings and staff
 -- =============================================================================
 
--- What organisers change under /settings. There is exactly one row.
+-- What organisers change under /settings. There is exactly one row, which the first start fills from the settings.
+--   logo: the reference of a file, or ''.
 CREATE TABLE cluster_settings (
     id INTEGER PRIMARY KEY CHECK (id = 1),
+    name TEXT NOT NULL DEFAULT '',
+    time_zone TEXT NOT NULL DEFAULT '',
+    country TEXT NOT NULL DEFAULT '',
+    language TEXT NOT NULL DEFAULT '',
+    operator_name TEXT NOT NULL DEFAULT '',
+    operator_address TEXT NOT NULL DEFAULT '',
+    logo TEXT NOT NULL DEFAULT '',
     requires_identifiers BIGINT NOT NULL DEFAULT 1 CHECK (requires_identifiers IN (0, 1)),
+    has_had_organiser BIGINT NOT NULL DEFAULT 0 CHECK (has_had_organiser IN (0, 1)),
     cluster_type TEXT,
     specialisation TEXT,
     specialised_organisation TEXT,

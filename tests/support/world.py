@@ -87,6 +87,7 @@ class World(ChatDriver):
         flood_clock: Callable[[], float] | None = None,
         rate_limiter: RateLimiter | None = None,
         mail: Mailer | None = None,
+        is_first_start: bool = False,
     ) -> Self:
         """Start the application, creating its database if there is none.
 
@@ -99,6 +100,7 @@ class World(ChatDriver):
             flood_clock: Seconds for inbound throttling; defaults to `clock`.
             rate_limiter: The outbound limiter; the default one never really waits.
             mail: The email sender, or None to run without email.
+            is_first_start: Keep the cluster closed until an organiser signs in, as a real one is.
         """
         clock = clock or Clock()
         telegram = telegram or FakeTelegram(now=clock.now, token=TOKEN)
@@ -128,6 +130,9 @@ class World(ChatDriver):
                 Context(clock.now(), store, context), settings.organisers
             )
         )
+        if not is_first_start:
+            opened = replace(app.context.cluster.get(), has_had_organiser=True)
+            await database.transaction(lambda store: app.context.cluster.save(store, opened))
         await app.telegram_startup.run_once()
         return world
 
@@ -155,6 +160,7 @@ class World(ChatDriver):
         """Load the database, chats, time and files of a snapshot without restarting."""
         path = self.settings.database_path
         await engines.current.load(self.app.database, path, snapshot.database)
+        await self.app.database.read(self.app.context.cluster.load)
         vars(self.telegram).update(pickle.loads(snapshot.telegram))
         self.clock.current_time = snapshot.current_time
         _write_stored_files(self.settings.data_dir, snapshot.files)

@@ -245,10 +245,10 @@ def test_port_in_use_gives_a_one_line_error_with_a_hint(console):
     assert len(result.stderr.splitlines()) == 1
 
 
-def test_check_reports_a_missing_operator_name(console):
+def test_check_reports_that_telegram_is_down_without_showing_the_token(console):
     result = console.run("check", BOT_TOKEN=TOKEN, TELEGRAM_API_URL="http://127.0.0.1:9")
     assert result.returncode == 1
-    assert "OPERATOR_NAME" in result.stdout
+    assert "telegram-down" in result.stdout
     assert TOKEN not in result.stdout + result.stderr
 
 

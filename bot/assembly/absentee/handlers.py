@@ -58,6 +58,12 @@ ABSENTEE_VOTE = RecordType(
     audience=services.audience,
     notice=views.notice,
     chooses_own_time=True,
+    list_scheduled_ids=lambda context: [
+        each.id
+        for each in context.store.meetings.list_all(is_remote=True)
+        if not (each.closed_at or each.cancel_reason)
+    ],
+    only_moves_later=lambda vote: bool(vote.called_at),
     cancellation_notice=views.cancellation_notice,
     entry_button=lambda vote, response: (
         ballot_views.entry_button(vote, response)

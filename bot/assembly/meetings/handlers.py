@@ -66,6 +66,9 @@ MEETING = RecordType(
     audience=services.audience,
     notice=views.notice,
     needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
+    list_scheduled_ids=lambda context: [
+        each.id for each in context.store.meetings.list_unclosed() if each.starts_at > context.now
+    ],
     amend_correction=_amend_correction,
     cancellation_notice=views.cancellation_notice,
     recall_notice=views.recall_notice,

@@ -33,7 +33,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
 
     Args:
         previous: The last edition. It supplies who counted and who signs, a secretary whom the
-            meeting does not name, and the people who have been erased since.
+            meeting does not name, the people who have been erased since, and the time zone.
     """
     store, body = context.store, context.store.bodies.get(meeting.body_id)
     boxes = _load_counted(context, meeting)
@@ -54,14 +54,18 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         for item in store.agenda.list_for(meeting.id)
     ]
     secretary = people.find_officer(meeting.secretary_id)
+    zone = context.app.zone
+    if previous and previous.starts_at == meeting.starts_at:
+        zone = ZoneInfo(previous.time_zone)
     return Content(
         cluster=context.app.cluster_name,
+        time_zone=zone.key,
         body=body.name,
         title=meeting.title,
         is_remote=meeting.is_remote,
         starts_at=meeting.starts_at,
         ends_at=_end_time(meeting),
-        day=minutes_date(meeting, context.app.zone),
+        day=minutes_date(meeting, zone),
         place=meeting.place,
         chair=people.find_officer(meeting.chair_id),
         secretary=secretary or (previous.secretary if previous else None),

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
+from functools import cached_property
 from zoneinfo import ZoneInfo
 
 from bot.assembly.counting.ballot_file import check_code
@@ -41,9 +42,15 @@ class MinutesDocument:
     """None for a draft."""
     late_dissents: Sequence[Dissent]
     """Those that were added or reworded after the issue."""
-    translator: Translator
     language: Language
-    zone: ZoneInfo
+
+    @property
+    def zone(self) -> ZoneInfo:
+        return ZoneInfo(self.content.time_zone)
+
+    @cached_property
+    def translator(self) -> Translator:
+        return Translator(self.zone)
 
     def render_minutes(self) -> bytes:
         """Return the DOCX file; raise RenderError if it cannot be written."""

@@ -46,12 +46,11 @@ class IssuedMinutes(MinutesDocument):
 
 def list_valid_minutes(context: Context, language: Language) -> list[IssuedMinutes]:
     """Return each meeting's latest edition that awaits no signature, the earliest meeting first."""
-    translator, zone = context.app.renderer.translator, context.app.zone
     dissents, documents = context.store.dissents.list_all(), []
     for edition, content in context.store.minutes.list_valid():
         ballot_ids = {result.ballot.id for result in content.results}
         late = [d for d in dissents if d.ballot_id in ballot_ids and d not in content.dissents]
-        documents.append(IssuedMinutes(content, edition, late, translator, language, zone))
+        documents.append(IssuedMinutes(content, edition, late, language))
     return documents
 
 
@@ -60,8 +59,7 @@ def _document(
 ) -> MinutesDocument:
     dissents = list_dissents(context, edition.meeting_id, content.results) if edition else []
     late = [dissent for dissent in dissents if dissent not in content.dissents]
-    translator = context.app.renderer.translator
-    return MinutesDocument(content, edition, late, translator, language, context.app.zone)
+    return MinutesDocument(content, edition, late, language)
 
 
 def _translate_name(

@@ -108,6 +108,8 @@ class Content:
     """Everything that minutes print."""
 
     cluster: str
+    time_zone: str
+    """A key of the tz database, so that a later change of the cluster's moves no time."""
     body: str | None
     """None for a general assembly without a name of its own."""
     title: str

@@ -208,7 +208,8 @@ def _issued_screen(
 
 def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
     """Return whether a new edition would read differently, apart from later dissents."""
-    return replace(collect(request, meeting, content), dissents=content.dissents) != content
+    current = collect(request, meeting, content)
+    return replace(current, cluster=content.cluster, dissents=content.dissents) != content
 
 
 def _subject_line(content: Content) -> Text:

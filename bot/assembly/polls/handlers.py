@@ -57,6 +57,11 @@ POLL = RecordType(
     audience=services.audience,
     notice=views.notice,
     needed_by=lambda poll: poll.closes_at,
+    list_scheduled_ids=lambda context: [
+        each.id
+        for each in polls(context).list_all()
+        if each.closes_at > context.now and not each.cancel_reason
+    ],
     entry_button=views.entry_button,
     filing=Filing(
         services.list_filing_options,

@@ -136,9 +136,9 @@ class EmailChannel:
 
     async def reply_to_unknown_sender(self, to: Address, in_reply_to: str) -> None:
         """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
-        body = self.app.in_default_language(
-            Text.of("email-from-stranger", address=self.app.public_url)
-        )
+        is_open = self.app.cluster.get().is_open
+        how_to_sign_in = Text.of("email-from-stranger", address=self.app.public_url)
+        body = self.app.in_default_language(how_to_sign_in if is_open else Text("start-not-open"))
         subject = self.app.in_default_language(Text("email-from-stranger-subject"))
         await self.mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
 

@@ -24,6 +24,7 @@ from bot.ui.permissions import Role
 CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
 TOKEN_CHECK_SECONDS = 30.0
+RENAME_CHECK_SECONDS = 10.0
 DEFAULT_MENU_SCOPE = BotCommandScopeAllPrivateChats()
 UNAUTHORISED_HINT = (
     "BOT_TOKEN: Telegram refuses it; take the right one from BotFather (/mybots, API Token). "
@@ -56,6 +57,16 @@ class TelegramStartup:
         For the same reason, only what differs is set.
         """
         await _retry_until_done(self._publish_profile, stop, interval_seconds=PROFILE_RETRY_SECONDS)
+
+    async def keep_profile_current(self, stop: asyncio.Event) -> None:
+        """Publish the profile, and again after each change of the cluster's name or language."""
+        published = None
+        while not stop.is_set():
+            current = (self.app_context.cluster_name, self.app_context.default_language)
+            if current != published:
+                await self.publish_profile_with_retries(stop)
+                published = current
+            await wait_for_event(stop, RENAME_CHECK_SECONDS)
 
     async def watch_token(self, stop: asyncio.Event) -> None:
         """With a webhook, notice a revoked token until `stop`: updates would merely cease."""

@@ -143,11 +143,13 @@ class PageRenderer:
         translator = self.app_context.renderer.translator
         translate = translator.for_language(language)
         page_html = partial(to_page_html, translate=translate)
+        logo = self.app_context.cluster.get().logo
         page = (
             _template_environment()
             .get_template(template)
             .render(
                 cluster=self.app_context.cluster_name,
+                logo_url=f"/logo?{sha256(logo.encode()).hexdigest()[:8]}" if logo else "",
                 language=language,
                 translate=translate,
                 format_datetime=lambda at: translator.format_datetime(at, language),

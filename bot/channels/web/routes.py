@@ -84,6 +84,7 @@ class WebRoutes:
             Route("/chart/{signed}", protected(self._show_chart)),
             Route("/picture/{signed}", protected(partial(self._download_stored_file, inline=True))),
             Route("/leave", protected(self._sign_out), methods=["POST"]),
+            Route("/logo", self._show_logo),
             Mount("/static", StaticFiles(directory=WEB_DIR / "static")),
             Route("/{path:path}", protected(self._show_page)),
         ]
@@ -205,6 +206,14 @@ class WebRoutes:
         if content_hash and (png := await chart_cache.charts.png_for_page(content_hash)):
             return Response(png, media_type="image/png", headers=headers)
         return Response(status_code=HTTPStatus.NOT_FOUND, headers=headers)
+
+    async def _show_logo(self, _request: Request) -> Response:
+        """Return the logo to anybody. Its address on a page changes with the file."""
+        logo = await self.actions.file_store.read(self.pages.app_context.cluster.get().logo)
+        if logo and (media_type := detect_image_type(logo.content)):
+            headers = {**SECURITY_HEADERS, "Cache-Control": "max-age=86400"}
+            return Response(logo.content, media_type=media_type, headers=headers)
+        return Response(status_code=HTTPStatus.NOT_FOUND, headers=SECURITY_HEADERS)
 
     async def _sign_out(self, request: Request, visitor: Visitor) -> Response:
         self.screens.discard(visitor.session_key)

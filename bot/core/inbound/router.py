@@ -23,7 +23,7 @@ from bot.core.inbound.form_post import handle_form_post
 from bot.core.inbound.masking import CodeMask
 from bot.inbox import services as inbox
 from bot.people.accounts.rules import extract_link_code
-from bot.people.accounts.views import consent_required_screen
+from bot.people.accounts.start import answer_before_consent
 from bot.ui.app_context import AppContext
 from bot.ui.callbacks import Callback
 from bot.ui.feature import Command, FreeMessage, Handler, Route
@@ -230,9 +230,7 @@ class Router:
             return self._app.show_home(request, None)
         if message is None:
             is_known = request.actor.person_id is not None
-            reply = (
-                screen(Text("not-understood")) if is_known else consent_required_screen(self._app)
-            )
+            reply = screen(Text("not-understood")) if is_known else answer_before_consent(request)
             return replace(reply, send_as_new=True, is_refusal=True)
         response = _first_response(request, self._try_handlers(request, event, message))
         # The screen above keeps its buttons. The files of an album share one reply.

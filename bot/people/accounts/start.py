@@ -7,8 +7,10 @@ from dataclasses import replace
 
 from bot.base.address import EMAIL
 from bot.base.refusal import Refusal
+from bot.home.cluster_settings import receive_first_organiser
 from bot.people import callbacks
 from bot.people.accounts import rules, services, views
+from bot.people.staff import links
 from bot.ui.i18n import Language, refusal_text
 from bot.ui.permissions import Permission
 from bot.ui.request import Request
@@ -43,7 +45,23 @@ def _start_code(payload: str) -> str:
 def show_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
     if request.actor.person_id is not None:
         return request.app.show_home(request, None)
+    if not _may_sign_in(request, code):
+        return views.not_open_screen()
     return views.consent_screen(request.app, language, code)
+
+
+def answer_before_consent(request: Request) -> Screen:
+    """Answer a message from somebody who has not signed in."""
+    if _may_sign_in(request, ""):
+        return views.consent_required_screen(request.app)
+    return views.not_open_screen()
+
+
+def _may_sign_in(request: Request, code: str) -> bool:
+    if request.app.cluster.get().is_open or links.is_valid(request, code):
+        return True
+    person = request.store.people.find_by_address(request.actor.address)
+    return person is not None and person.id in request.store.organisers.list_ids()
 
 
 @routes.button(callbacks.DeclineConsent, refresh=show_consent)
@@ -59,8 +77,8 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     if request.actor.person_id is not None:
         return request.app.show_home(request, None)
     app, store, address = request.app, request.store, request.actor.address
-    if not (app.operator_name and app.operator_address):
-        raise Refusal("consent-operator-missing")
+    if not _may_sign_in(request, code):
+        return views.not_open_screen()
     if address.channel == EMAIL and not request.sender.session:  # only a code proves a mailbox
         raise Refusal("button-expired")
     services.check_not_shared(request, address)
@@ -87,6 +105,10 @@ def _follow_start_code(request: Request, code: str) -> Screen:
             target = next(filter(None, results), None) if code else None
     except Refusal as refusal:
         problem = refusal_text(refusal)
+    if not request.app.cluster.get().is_open:
+        request = services.as_current_actor(request)
+        if request.actor.is_organiser:
+            target = receive_first_organiser(request) or target
     if target is None:
         home = request.app.show_home(request, None)
         target = home.prepend(problem) if code else home

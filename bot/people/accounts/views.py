@@ -36,8 +36,8 @@ def consent_text(app: AppContext) -> Text:
     """Return the full text, whose hash is stored with each consent."""
     return Text.of(
         "consent-text",
-        operator=app.operator_name,
-        address=app.operator_address,
+        operator=app.operator_name or Text("consent-operator-unnamed"),
+        address=app.operator_address or Text("consent-address-unnamed"),
         cluster=app.cluster_name,
         version=rules.CONSENT_VERSION,
         remains=Text("data-what-remains"),
@@ -55,6 +55,10 @@ def consent_required_screen(app: AppContext) -> Screen:
         Text("start-consent-above"),
         Text("start-write-to-operator", operator) if all(operator.values()) else None,
     )
+
+
+def not_open_screen() -> Screen:
+    return screen(Text("start-not-open"))
 
 
 def consent_declined_screen(language: Language, code: str) -> Screen:

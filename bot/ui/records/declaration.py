@@ -84,6 +84,10 @@ class RecordType(Generic[R]):
     """Its form asks when to send, so its notice does not wait for the end of quiet hours."""
     needed_by: Callable[[R], datetime | None] = lambda _record: None
     """Its notice and corrections do not wait for quiet hours that end after this time."""
+    list_scheduled_ids: Callable[[Context], Collection[int]] = lambda _context: ()
+    """The records whose times, as `form` asks for them, follow a change of the time zone."""
+    only_moves_later: Callable[[R], bool] = lambda _record: False
+    """Whether `save` refuses an earlier time."""
     amend_correction: Callable[[Context, R, Sequence[Change], Screen], Screen] = (
         lambda _context, _record, _changes, message: message
     )

@@ -2,6 +2,8 @@
 
 checklist = First steps
 checklist-step-done = { $step } ✓
+checklist-describe = Describe the cluster, so that members can sign in
+checklist-describe-cluster = Describe the cluster
 checklist-add = { $count ->
         [0] Add participants: a list, or one by one
        *[other] Participants added: { $count }

@@ -1,11 +1,41 @@
-# The cluster's settings.
+# The cluster's description.
 
 command-settings = cluster settings
 cluster-settings = Cluster settings
-settings-identifiers = Russian taxpayer number (INN) in applications
-settings-identifiers-required = required
-settings-identifiers-optional = optional
-settings-identifiers-hint = If it is optional, a foreign company or a working group applies with a name, a person and a phone number. You can always add or import participants without an INN.
-settings-switch-from-required = Make it optional
-settings-switch-from-optional = Require it
-settings-saved = Saved.
+cluster-describe-first = You are an organiser. First describe the cluster: until then, members cannot sign in.
+cluster-described = The cluster is described. Members can now sign in.
+
+label-cluster_name = Name
+question-cluster_name = What is the cluster called?
+    The name appears in the greeting, emails and minutes.
+label-cluster_zone = Time zone
+question-cluster_zone = What is the cluster’s time zone?
+    Search by the zone’s main city or its country: London, Almaty, Germany.
+label-cluster_country = Country
+question-cluster_country = Which country’s weekends and public holidays apply to deadlines?
+label-cluster_language = Language
+question-cluster_language = Which language is for the group, and for people who have not chosen their own?
+cluster-language-ru = { language-ru }
+cluster-language-en = { language-en }
+label-cluster_operator = Data operator
+question-cluster_operator = Who is the operator of personal data?
+    Usually it is the organisation that runs the cluster. Every member’s consent will name it.
+label-cluster_address = Operator’s address
+question-cluster_address = What is the operator’s postal address?
+label-cluster_logo = Logo
+question-cluster_logo = A logo for the website: PNG or JPEG, up to 2 MB. It can be seen without signing in.
+cluster-logo-too-large = This file is too large for a logo. Reduce the picture to { $megabytes } MB.
+label-cluster_identifiers = Require an INN
+question-cluster_identifiers = Require a Russian taxpayer number (INN) in applications. Otherwise a name, a person and a phone number are enough.
+
+cluster-zone-sure = Change the time zone to “{ $zone }”?
+cluster-zone-effect = Upcoming meetings and deadlines keep their time on the clock: 10:00 stays 10:00, in the new zone. Whoever has a notice gets a correction.
+cluster-zone-unmoved = An open vote is not shortened, and nothing moves into the past: such a moment stays the same and only reads differently.
+cluster-zone-past = Past times will be shown in the new zone. Results and issued minutes do not change.
+cluster-zone-was-now = <b>{ $title }</b>
+    Was: { $old }
+    Will be: { $new }
+cluster-zone-more = And { $count } more.
+cluster-zone-yes = Change the zone
+cluster-rest-saved = Your other changes are already saved.
+cluster-zone-changed = The cluster has changed its time zone.

@@ -40,4 +40,8 @@ consent-refuse = I do not agree
 consent-read-again = Read it again
 consent-refused = <b>You cannot sign in without consent, and we have stored nothing new about you.</b>
     If somebody put you on the list, you can stop the emails with the link in any of them. Help is open to everyone: /help.
-consent-operator-missing = Nobody can sign in yet: the operator of personal data is not set (OPERATOR_NAME and OPERATOR_ADDRESS). Tell the cluster’s organisers, and try again later.
+# For an organiser who signs in before the cluster is described.
+consent-operator-unnamed = the organisation for which I am setting up this cluster; I will name it in the next step
+consent-address-unnamed = the one that I will give with its name
+start-not-open = This cluster is not open yet, or its data are being restored. Nothing is needed from you: please come back later.
+    If you are setting it up, open the organiser’s link.

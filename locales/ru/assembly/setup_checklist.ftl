@@ -2,6 +2,8 @@
 
 checklist = Первые шаги
 checklist-step-done = { $step } ✓
+checklist-describe = Опишите кластер, чтобы участники могли войти
+checklist-describe-cluster = Описать кластер
 checklist-add = { $count ->
         [0] Добавьте участников: списком или по одному
        *[other] Добавлено участников: { $count }

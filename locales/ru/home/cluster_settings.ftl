@@ -1,11 +1,41 @@
-# The cluster's settings.
+# The cluster's description.
 
 command-settings = настройки кластера
 cluster-settings = Настройки кластера
-settings-identifiers = ИНН в заявке
-settings-identifiers-required = обязателен
-settings-identifiers-optional = необязателен
-settings-identifiers-hint = Если он необязателен, иностранной компании или рабочей группе достаточно названия, имени и телефона. Сами вы всегда можете добавить или загрузить участников без ИНН.
-settings-switch-from-required = Сделать необязательным
-settings-switch-from-optional = Сделать обязательным
-settings-saved = Сохранено.
+cluster-describe-first = Вы организатор. Сначала опишите кластер: до этого участники не смогут войти.
+cluster-described = Кластер описан. Теперь участники могут войти.
+
+label-cluster_name = Название
+question-cluster_name = Как называется кластер?
+    Название появится в приветствии, письмах и протоколах.
+label-cluster_zone = Часовой пояс
+question-cluster_zone = В каком часовом поясе работает кластер?
+    Ищите по главному городу пояса или стране: Москва, Новосибирск, Казахстан.
+label-cluster_country = Страна
+question-cluster_country = По выходным и праздникам какой страны считать сроки?
+label-cluster_language = Язык
+question-cluster_language = На каком языке писать в группу и тем, кто ещё не выбрал свой?
+cluster-language-ru = { language-ru }
+cluster-language-en = { language-en }
+label-cluster_operator = Оператор данных
+question-cluster_operator = Кто оператор персональных данных?
+    Обычно это организация, которая ведёт дела кластера. Она будет названа в согласии каждого участника.
+label-cluster_address = Адрес оператора
+question-cluster_address = Какой у оператора почтовый адрес?
+label-cluster_logo = Логотип
+question-cluster_logo = Логотип для сайта: PNG или JPEG до 2 МБ. Его видно и без входа.
+cluster-logo-too-large = Для логотипа этот файл слишком велик. Уменьшите картинку до { $megabytes } МБ.
+label-cluster_identifiers = Требовать ИНН
+question-cluster_identifiers = Требовать ИНН в заявках. Иначе достаточно названия, имени и телефона.
+
+cluster-zone-sure = Сменить часовой пояс на «{ $zone }»?
+cluster-zone-effect = Предстоящие собрания и сроки сохранят время на часах: 10:00 останется 10:00, но по новому поясу. Кто получил извещение, получит исправление.
+cluster-zone-unmoved = Срок идущего голосования не сокращается, и ничто не переносится в прошлое: такой момент остаётся прежним и только читается по-новому.
+cluster-zone-past = Прошедшее время будет показано по новому поясу. Итоги и оформленные протоколы не изменятся.
+cluster-zone-was-now = <b>{ $title }</b>
+    Было: { $old }
+    Станет: { $new }
+cluster-zone-more = И ещё: { $count }.
+cluster-zone-yes = Сменить пояс
+cluster-rest-saved = Остальные изменения уже сохранены.
+cluster-zone-changed = Кластер сменил часовой пояс.

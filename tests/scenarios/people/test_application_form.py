@@ -23,7 +23,8 @@ MAKER = users.participant(2)
 async def make_identifiers_optional(world: World) -> None:
     await start_and_consent(world, ORGANISER)
     await world.says(ORGANISER, "/settings")
-    await world.presses(ORGANISER, "Сделать необязательн")
+    for label in ("Изменить", "Требовать ИНН", "Сохранить"):
+        await world.presses(ORGANISER, label)
 
 
 @pytest.mark.parametrize("name", ["Борис Заречный, директор", "Борис Заречный"])

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from hashlib import sha256
-from pathlib import Path
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.world import World, make_settings
+from tests.support.world import World
 
 COUNT_NEWCOMERS = "SELECT COUNT(*) FROM people WHERE id NOT IN (SELECT person_id FROM organisers)"
 
@@ -101,15 +100,6 @@ async def test_repeated_consent_creates_one_person(world: World) -> None:
     await world.settle()
     assert await world.rows(COUNT_NEWCOMERS) == [(1,)]
     assert await world.rows("SELECT COUNT(*) FROM consents") == [(1,)]
-
-
-async def test_consent_is_refused_when_no_operator_is_configured(tmp_path: Path) -> None:
-    world = await World.open(make_settings(tmp_path, operator_name=""))
-    world.telegram.add_person("Степан", person_id=users.STRANGER)
-    await start_and_consent(world, users.STRANGER)
-    assert "OPERATOR_NAME" in world.alert(users.STRANGER)
-    assert await world.rows(COUNT_NEWCOMERS) == [(0,)]
-    await world.app.close()
 
 
 async def test_the_language_can_be_changed_at_any_time(world: World) -> None:

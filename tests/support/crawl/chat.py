@@ -7,6 +7,7 @@ import traceback
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from contextvars import copy_context
 from dataclasses import replace
 from functools import cached_property, partial
 from itertools import chain, islice, product
@@ -319,7 +320,7 @@ class ChatCrawler:
                 dispatcher._bot_id, update.update_id, self._now
             )
         try:
-            send = partial(dispatcher._process, self._store, update)
+            send = partial(copy_context().run, dispatcher._process, self._store, update)
             visit.reply = self._growth.send(route, send) if self._growth else send()
             visit.text, visit.changes = reply_text(visit.reply), self._changes.take()
             has_resumed = route == "ResumeForm" and visit.is_accepted

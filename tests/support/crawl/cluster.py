@@ -186,10 +186,11 @@ class Cluster(World):
 
     @contextmanager
     def rolled_back(self) -> Iterator[None]:
-        """Undo what the block does to `copy`."""
+        """Undo what the block does to `copy`, and to the cluster's description in memory."""
         self.copy.execute("SAVEPOINT attempt")
         try:
-            yield
+            with patch.dict(vars(self.app.context.cluster)):
+                yield
         finally:
             self.copy.execute("ROLLBACK TO attempt")
             self.copy.execute("RELEASE attempt")

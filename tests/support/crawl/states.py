@@ -9,6 +9,7 @@ from bot.assembly import callbacks as assembly
 from bot.documents import callbacks as documents
 from bot.documents.models import BALLOT_SUBJECT, Conclusion
 from bot.home import callbacks as home
+from bot.home.places import option_id
 from bot.people import callbacks as people
 from bot.ui.callbacks import Callback
 from bot.ui.confirmation import Confirm
@@ -83,7 +84,8 @@ STATES = (
         sql="""UPDATE people SET signed_in_at = NULL
             WHERE id IN (SELECT person_id FROM organisers WHERE ended_at IS NULL)""",
     ),
-    State([people.StartApplication()], [home.SetIdentifiersRequired(0)]),
+    State([people.StartApplication()], sql="UPDATE cluster_settings SET requires_identifiers = 0"),
+    State([home.ChangeTimeZone(option_id("Europe/Moscow"))]),
     State([home.ShowChecklist()], sql="UPDATE listings SET ended_at = 1"),
     # Meetings, ballots and minutes
     *(

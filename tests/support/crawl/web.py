@@ -7,6 +7,7 @@ import traceback
 from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from contextlib import contextmanager
+from contextvars import copy_context
 from functools import cache
 from itertools import count, product
 from types import SimpleNamespace
@@ -266,7 +267,7 @@ def serve_from_copy(cluster: Cluster) -> Iterator[None]:
     store = Store(Sql(cluster.copy, load_queries()))
 
     async def call(_connection: object, work: Callable[[], object]) -> object:
-        return work()
+        return copy_context().run(work)
 
     with patch.multiple(
         cluster.app.database,

@@ -8,7 +8,6 @@ import pytest
 
 from bot.admin.checks import (
     check_cluster,
-    find_settings_problems,
     list_advice,
 )
 from bot.config import data_dir
@@ -72,26 +71,3 @@ def test_sqlite_version_is_reported_with_a_warning_if_unsafe(folder, monkeypatch
     monkeypatch.setattr(sqlite3, "sqlite_version_info", version)
     notes = list_advice(Settings(data_dir=folder, bot_token=""))
     assert ("two programs" in "".join(notes)) is not is_safe
-
-
-def test_real_bot_requires_operator_name_and_address(folder):
-    settings = Settings(data_dir=folder, bot_token=TOKEN, operator_name="АНО «Кластер»")
-    assert "OPERATOR_ADDRESS" in by_code(find_settings_problems(settings))["operator-missing"]
-    complete = Settings(
-        data_dir=folder,
-        bot_token=TOKEN,
-        operator_name="АНО «Кластер»",
-        operator_address="Новосибирск",
-    )
-    assert find_settings_problems(complete) == []
-
-
-def test_email_only_cluster_requires_an_operator(folder):
-    settings = Settings(
-        data_dir=folder,
-        bot_token="",
-        mail_url="smtp://localhost:25",
-        mail_from="cluster@example.org",
-        public_url="https://cluster.example.org",
-    )
-    assert "OPERATOR_NAME" in by_code(find_settings_problems(settings))["operator-missing"]

@@ -54,6 +54,28 @@ async def test_command_menu_is_localised_with_a_default_language(
         assert description in [command.description for command in menu]
 
 
+async def rename_cluster(world: World, name: str) -> None:
+    cluster = world.app.context.cluster
+    renamed = replace(cluster.get(), name=name)
+    await world.app.database.transaction(lambda store: cluster.save(store, renamed))
+
+
+async def test_profile_is_published_again_after_a_rename(
+    world: World, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stop, names = asyncio.Event(), ["Север"]
+
+    async def rename_then_stop(_event: asyncio.Event, _seconds: float) -> None:
+        if names:
+            await rename_cluster(world, names.pop())
+        else:
+            stop.set()
+
+    monkeypatch.setattr("bot.channels.telegram.startup.wait_for_event", rename_then_stop)
+    await world.app.telegram_startup.keep_profile_current(stop)
+    assert world.telegram.data.descriptions["short_description|en"].endswith("Север")
+
+
 async def test_profile_is_set_only_where_it_differs(world: World) -> None:
     async def list_changes(startup: TelegramStartup) -> set[str]:
         before = len(world.api_calls())
@@ -65,8 +87,7 @@ async def test_profile_is_set_only_where_it_differs(world: World) -> None:
     assert world.telegram.data.descriptions["short_description|en"].startswith("Meetings, voting")
     assert await list_changes(startup) == set()
 
-    renamed = replace(startup.app_context, cluster_name="Кластер с длинным названием " * 6)
-    startup = replace(startup, app_context=renamed)
+    await rename_cluster(world, "Кластер с длинным названием " * 6)
     assert await list_changes(startup) == {"setMyDescription", "setMyShortDescription"}
     assert await list_changes(startup) == set()
 

@@ -1,0 +1,152 @@
+"""What a new time zone does to scheduled times: they keep their time on the clock.
+
+Whoever changes the zone has usually typed local times under a wrong one. Each record is moved by an
+ordinary edit, which reschedules its jobs and tells its recipients.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime
+from typing import Any
+from zoneinfo import ZoneInfo
+
+from bot.base.refusal import Refusal
+from bot.home import places
+from bot.ui.confirmation import Confirmation
+from bot.ui.forms.engine import QuestionNeededError, Widget
+from bot.ui.i18n import Language, Translator
+from bot.ui.records import copies, editing
+from bot.ui.records.declaration import RecordType, type_of
+from bot.ui.records.models import Record
+from bot.ui.request import Notification, Request
+from bot.ui.screen import Button, Heading, Screen, Text, screen
+
+MAX_SHOWN = 5
+
+
+@dataclass(frozen=True)
+class _Move:
+    record: Record
+    old_times: dict[str, datetime]
+    """The record's future times, by question key."""
+    new_times: dict[str, datetime]
+    """The same as `old_times` if the record may not be moved."""
+
+    @property
+    def first_key(self) -> str:
+        return min(self.old_times, key=self.old_times.__getitem__)
+
+
+def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
+    """Show how the nearest scheduled times will read; None if nothing is scheduled."""
+    moves = _list_moves(request, zone)
+    if not moves:
+        return None
+    lines = (
+        Text.of(
+            "cluster-zone-was-now",
+            title=type_of(request, move.record).title(move.record),
+            old=move.old_times[move.first_key],
+            new=Translator(zone).format_datetime(move.new_times[move.first_key], request.language),
+        )
+        for move in moves[:MAX_SHOWN]
+    )
+    hidden_count = len(moves) - MAX_SHOWN
+    has_unmoved = any(move.new_times is move.old_times for move in moves)
+    name = places.list_zones(request)[places.option_id(zone.key)]
+    blocks = [
+        Heading(Text.of("cluster-zone-sure", zone=name)),
+        Text("cluster-zone-effect"),
+        *lines,
+        Text.of("cluster-zone-more", count=hidden_count) if hidden_count > 0 else None,
+        Text("cluster-zone-unmoved") if has_unmoved else None,
+        Text("cluster-zone-past"),
+    ]
+    return Confirmation(blocks, Text("cluster-zone-yes"))
+
+
+def change(request: Request, zone: ZoneInfo) -> None:
+    """Store the zone, move what is scheduled, and tell the recipients of each such record."""
+    moves, old_zone = _list_moves(request, zone), request.app.zone
+    settings = replace(request.store.cluster_settings.get(), time_zone=zone.key)
+    request.app.cluster.save(request.store, settings)
+    request.audit("time zone changed", old=old_zone.key, new=zone.key)
+    for move in moves:
+        if not _try_to_move(request, move):
+            copies.update_copies(request, move.record)
+            _tell_of_new_reading(request, move, old_zone)
+
+
+def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
+    """Return the records with a future time that would read differently, the nearest first."""
+    moves = []
+    for record_type in request.app.features.record_types.values():
+        for record_id in record_type.list_scheduled_ids(request):
+            record = record_type.get(request, record_id)
+            old = _read_future_times(request, record_type, record)
+            new = {
+                key: at.astimezone(request.app.zone).replace(tzinfo=zone).astimezone(UTC)
+                for key, at in old.items()
+            }
+            if new == old:
+                continue
+            is_forbidden = record_type.only_moves_later(record) and any(
+                new[key] < old[key] for key in old
+            )
+            is_past = min(new.values()) <= request.now
+            moves.append(_Move(record, old, old if is_forbidden or is_past else new))
+    return sorted(moves, key=lambda move: move.old_times[move.first_key])
+
+
+def _read_future_times(
+    request: Request, record_type: RecordType[Any], record: Record
+) -> dict[str, datetime]:
+    answers = record_type.read_answers(request, record)
+    times = {
+        question.key: datetime.fromisoformat(answers[question.key])
+        for question in record_type.form.questions
+        if question.widget is Widget.DATETIME and answers.get(question.key)
+    }
+    return {key: at for key, at in times.items() if at > request.now}
+
+
+def _try_to_move(request: Request, move: _Move) -> bool:
+    if move.new_times == move.old_times:
+        return False
+    answers = {key: at.isoformat() for key, at in move.new_times.items()}
+    with suppress(Refusal, QuestionNeededError), request.store.savepoint():
+        editing.edit_record(request, move.record, answers)
+        return True
+    return False
+
+
+def _tell_of_new_reading(request: Request, move: _Move, old_zone: ZoneInfo) -> None:
+    """An edit would say nothing, because the moment is the same."""
+    record, key = move.record, move.first_key
+    record_type, at = type_of(request, record), move.old_times[key]
+
+    def build(language: Language) -> Screen:
+        old = Translator(old_zone).format_datetime(at, language)
+        return screen(
+            Heading(Text.of("record-changed", title=record_type.title(record))),
+            Text("cluster-zone-changed"),
+            Text.of("history-was-now", label=Text(f"label-{key}"), old=old, new=at),
+            buttons=[Button(Text("record-open"), record_type.show(record.id))],
+        )
+
+    messages, message_key = {each: build(each) for each in Language}, request.app.new_ref()
+    send_at = request.app.calendar.next_sending_time(request.now)
+    request.notify_each(
+        Notification(
+            each,
+            messages[Language(each.language)],
+            copies.CHANGED,
+            message_key,
+            not_before=send_at if send_at < at else None,
+            about=record,
+        )
+        for each in copies.list_addressees(request, record).values()
+        if each.person_id != request.actor_id
+    )
