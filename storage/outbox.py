@@ -146,7 +146,7 @@ class OutboxBacklog:
 
 
 class NewMessage(TypedDict):
-    """A message to queue. For the fields, see `OutboxRepository.enqueue`."""
+    """A message to queue. For the fields, see `Notification` in bot/ui/request.py."""
 
     person_id: int
     kind: str
@@ -175,20 +175,17 @@ class OutboxRepository(Repository):
         now: datetime,
         not_before: datetime | None = None,
         expires_at: datetime | None = None,
-        mentions_id: int | None = None,
         priority: Priority = Priority.DIRECT,
         is_chat_only: bool = False,
     ) -> int | None:
         """Queue a message and return its id, or None if it is a duplicate.
 
         A person gets one message per `kind` and `key`. `body` is a rendered screen as JSON. The
-        message is due now or at `not_before`, and is dropped if still unsent at `expires_at`. It is
-        erased together with the person `mentions_id`, whom it names. With `is_chat_only` it is
-        never emailed.
+        message is due now or at `not_before`, and is dropped if still unsent at `expires_at`. With
+        `is_chat_only` it is never emailed.
         """
         return self._sql.insert(
             "insert_delivery",
-            mentions_id=mentions_id,
             person_id=person_id,
             kind=kind,
             key=key,
@@ -198,7 +195,6 @@ class OutboxRepository(Repository):
             expires_at=expires_at,
             priority=priority,
             is_chat_only=int(is_chat_only),
-            skips_access_check=kind in _KINDS_WITHOUT_ACCESS_CHECK,
         )
 
     def enqueue_all(self, messages: Iterable[NewMessage], now: datetime) -> None:

@@ -209,20 +209,9 @@ class Context:
             if recipient.person_id != exclude_id
         )
 
-    def notify_organisers(
-        self,
-        screen: Screen,
-        *,
-        kind: MessageKind,
-        key: str,
-        mentions_id: int | None = None,
-        exclude_id: int = 0,
-    ) -> None:
-        """Queue a message for every organiser except the person `exclude_id`; see `notify`."""
-        organisers = self.store.organisers.list_all()
-        self.notify_all(
-            organisers, screen, kind=kind, key=key, mentions_id=mentions_id, exclude_id=exclude_id
-        )
+    def notify_organisers(self, screen: Screen, *, kind: MessageKind, key: str) -> None:
+        """Queue a message for every organiser; see `notify`."""
+        self.notify_all(self.store.organisers.list_all(), screen, kind=kind, key=key)
 
 
 @dataclass(frozen=True)
@@ -261,7 +250,7 @@ class Request(Context):
     def savepoint(self) -> Iterator[None]:
         """Roll back the block's changes if it raises.
 
-        Also clears `receipt_ids`: the outbox rows of queued confirmations may have been rolled
+        Also clears `receipt_ids`: the outbox rows of queued receipts may have been rolled
         back, so they must not be cancelled after the reply.
         """
         try:
@@ -309,19 +298,12 @@ class Request(Context):
 
         return self.app.renderer.render(screen, language, viewport, is_available)
 
-    def queue_receipt(
-        self,
-        screen: Screen,
-        *,
-        key: str,
-        mentions_id: int | None = None,
-        is_chat_only: bool = False,
-    ) -> Screen:
+    def queue_receipt(self, screen: Screen, *, key: str, is_chat_only: bool = False) -> Screen:
         """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
 
         The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
-        delivered. Only one copy is queued per user and `key`. For `mentions_id`, see `notify`.
-        With `is_chat_only` the copy is never emailed.
+        delivered. Only one copy is queued per user and `key`. With
+        `is_chat_only` the copy is never emailed.
         """
         if self.actor.link_subject is not None:  # the page is the receipt
             return screen
@@ -333,7 +315,6 @@ class Request(Context):
             body=rendered.to_json(),
             now=self.now,
             not_before=self.now + RECEIPT_FALLBACK_DELAY,
-            mentions_id=mentions_id,
             is_chat_only=is_chat_only,
         )
         if delivery_id is not None:

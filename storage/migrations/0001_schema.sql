@@ -215,7 +215,7 @@ CREATE INDEX live_cards_dormant_by_age ON live_cards (opened_at) WHERE is_dorman
 --   priority: 0 for direct messages, 1 for broadcasts, 2 for messages on hold.
 --   held_priority: the original priority of a message put on hold by restoring a backup.
 --   channel, preferred_channel: the channel that was used, and the one to try first.
---   min_level: the access level that the recipient must still have; see access_levels.
+--   needs_access: its recipient was in `insiders` when it was queued, and must still be when it is sent.
 CREATE TABLE outbox (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
@@ -245,7 +245,7 @@ CREATE TABLE outbox (
     channel TEXT NOT NULL DEFAULT '',
     preferred_channel TEXT NOT NULL DEFAULT '',
     is_chat_only BIGINT NOT NULL DEFAULT 0 CHECK (is_chat_only IN (0, 1)),
-    min_level BIGINT NOT NULL DEFAULT 0,
+    needs_access BIGINT NOT NULL DEFAULT 0 CHECK (needs_access IN (0, 1)),
     UNIQUE (kind, key, person_id)
 );
 CREATE INDEX outbox_expiring ON outbox (expires_at) WHERE state = 'ready' AND expires_at IS NOT NULL;
@@ -651,14 +651,6 @@ WHERE EXISTS (
     )
     OR EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = p.id AND g.ended_at IS NULL)
     OR EXISTS (SELECT 1 FROM group_chats c WHERE c.id = p.id);
-
--- 2 for an insider, 0 for anyone else.
-CREATE VIEW access_levels AS
-SELECT p.id AS person_id, CASE
-    WHEN EXISTS (SELECT 1 FROM insiders i WHERE i.person_id = p.id) THEN 2
-    ELSE 0
-END AS level
-FROM people p;
 
 -- =============================================================================
 -- Bodies and meetings

@@ -1,10 +1,8 @@
 -- name: insert_delivery$
 -- Queue a message; returns no row if the person already has one with this kind and key.
-INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, is_chat_only, min_level)
-VALUES (:person_id, :mentions_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, :is_chat_only, CASE
-    WHEN :skips_access_check = 1 THEN 0
-    ELSE (SELECT level FROM access_levels WHERE person_id = :person_id)
-END)
+INSERT INTO outbox (person_id, kind, key, body, state, created_at, due_at, not_before, expires_at, priority, is_chat_only, needs_access)
+VALUES (:person_id, :kind, :key, :body, 'ready', :created_at, :due_at, :due_at, :expires_at, :priority, :is_chat_only,
+    (SELECT count(*) FROM insiders WHERE person_id = :person_id))
 ON CONFLICT (kind, key, person_id) DO NOTHING
 RETURNING id;
 
@@ -13,7 +11,7 @@ RETURNING id;
 -- :messages is {body: [message]}, so that the text shared by thousands of them is passed once.
 -- Full scan: reads its JSON parameter.
 INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at,
-    subject_type, subject_id, replaces_message_id, is_deletion, is_chat_only, priority, min_level)
+    subject_type, subject_id, replaces_message_id, is_deletion, is_chat_only, priority, needs_access)
 SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' AS BIGINT), m.value ->> 'kind', m.value ->> 'key',
     shared.key, 'ready', :now,
     COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now), COALESCE(CAST(m.value ->> 'not_before' AS BIGINT), :now),
@@ -21,7 +19,7 @@ SELECT CAST(m.value ->> 'person_id' AS BIGINT), CAST(m.value ->> 'mentions_id' A
     CAST(m.value ->> 'replaces_message_id' AS BIGINT), CAST(m.value ->> 'is_deletion' AS BIGINT),
     CASE WHEN m.value ->> 'replaces_message_id' IS NULL THEN 0 ELSE 1 END, CAST(m.value ->> 'priority' AS BIGINT), CASE
         WHEN CAST(m.value ->> 'skips_access_check' AS BIGINT) = 1 THEN 0
-        ELSE (SELECT level FROM access_levels WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
+        ELSE (SELECT count(*) FROM insiders WHERE person_id = CAST(m.value ->> 'person_id' AS BIGINT))
     END
 FROM json_each(:messages) AS shared, json_each(shared.value) AS m
 ORDER BY CAST(m.value ->> 'position' AS BIGINT)
@@ -42,7 +40,7 @@ UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHE
 -- Messages to people without an address go to the first channel, which fails them.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        (SELECT g.topic_id FROM group_chats g WHERE g.id = d.person_id) AS topic_id,
-       d.min_level <= (SELECT level FROM access_levels WHERE person_id = d.person_id) AS has_access,
+       (d.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = d.person_id)) AS has_access,
        CASE WHEN d.uncertain_attempts < :min_crashes THEN 0
             ELSE (SELECT count(*) FROM outbox_attempts AS a WHERE a.outbox_id = d.id AND a.outcome = 'crashed')
        END AS crash_count

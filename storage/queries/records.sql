@@ -46,7 +46,7 @@ ORDER BY p.id;
 -- Not the edits and deletions of other messages.
 SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.due_at,
     EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id) AS is_group,
-    o.min_level <= (SELECT level FROM access_levels WHERE person_id = o.person_id) AS has_access
+    (o.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = o.person_id)) AS has_access
 FROM outbox o JOIN people p ON p.id = o.person_id
 WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL AND o.replaces_message_id IS NULL
     AND (:only_groups = 0 OR EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id))
