@@ -43,7 +43,7 @@ class JournalRepository(Repository):
     ) -> str:
         """Append an entry and return its hash in hex.
 
-        `actor_ref` is a person's pseudonymous ref, or "clock", "settings" or "console".
+        `actor_ref` is a person's pseudonymous ref, "system" for a job, or "console".
         """
         last = self._sql.one("find_last_journal_entry")
         number, previous_hash = (last["id"] + 1, last["hash"]) if last else (1, GENESIS_HASH)
@@ -63,19 +63,13 @@ class JournalRepository(Repository):
             entry=entry,
             previous_hash=previous_hash,
             hash=entry_hash,
-            **_subject_columns(details),
+            ballot_id=details.get("ballot") or None,
         )
         return entry_hash
 
     def list_for_ballot(self, ballot_id: int) -> list[JournalEntry]:
         """Return the entries with this `ballot` detail, oldest first."""
         return self._sql.list_of("list_ballot_journal_entries", _parse_entry, ballot_id=ballot_id)
-
-    def list_for_meeting(self, meeting_id: int) -> list[JournalEntry]:
-        """Return the entries with this `meeting` detail, oldest first."""
-        return self._sql.list_of(
-            "list_meeting_journal_entries", _parse_entry, meeting_id=meeting_id
-        )
 
     def find_last_restore_hash(self) -> str | None:
         """Return the hash of the latest "database restored" entry. Scans the journal."""
@@ -108,15 +102,8 @@ class JournalRepository(Repository):
 def _has_columns_of_its_entry(row: Any) -> bool:  # noqa: ANN401 - untyped database row
     """Compare the columns that the hash does not cover. Changing one would hide the entry."""
     entry = json.loads(row["entry"])
-    expected = {"id": entry["number"], **_subject_columns(entry["details"])}
+    expected = {"id": entry["number"], "ballot_id": entry["details"].get("ballot") or None}
     return all(row[column] == value for column, value in expected.items())
-
-
-def _subject_columns(details: Mapping[str, object]) -> dict[str, object]:
-    return {
-        "ballot_id": details.get("ballot") or None,
-        "meeting_id": details.get("meeting") or None,
-    }
 
 
 def _parse_entry(row: Any) -> JournalEntry:  # noqa: ANN401 - untyped database row

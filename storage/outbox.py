@@ -371,9 +371,7 @@ class AttemptRepository(Repository):
             return False
         is_updated = self._update_delivery(delivery, result, now)
         for message_id in result.part_ids:
-            self._sql.change(
-                "insert_outbox_part", delivery_id=delivery.id, message_id=message_id, now=now
-            )
+            self._sql.change("insert_outbox_part", delivery_id=delivery.id, message_id=message_id)
         if not is_updated:
             return False
         if delivery.is_reworded and result.state is DeliveryState.SENT:

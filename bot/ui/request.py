@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 
 RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
-SYSTEM_ACTOR_REF = "clock"
+SYSTEM_ACTOR_REF = "system"
 """The actor recorded in the journal for actions that no person performed."""
 
 

@@ -8,8 +8,7 @@
 --     In SQLite, an insert that ends in ON CONFLICT uses up an id: avoid that where users see ids as numbers.
 --   * Timestamps are integer microseconds since 1970 UTC, dates are ISO text, flags are 0 or 1.
 --   * An enum is stored as its value, without a CHECK that repeats the labels.
---   * finished_at, settled_at: when a row reached its final state; NULL while it is pending.
---   * superseded_at: when a newer row replaced this one; NULL for the current row.
+--   * finished_at: when a row reached its final state; NULL while it is pending.
 --   * not_before: the earliest time of the next attempt.
 --   * Comments stay outside the statements: SQLite stores a statement's text and edits it on ALTER TABLE.
 
@@ -18,7 +17,7 @@
 -- =============================================================================
 
 -- Users, people whom others have entered, and group chats. Erasure clears the name and keeps the row.
---   ref: a random pseudonym, used in the journal and in other tables' `ref` and `by_ref` columns.
+--   ref: a random pseudonym, which stands for the person in the journal.
 --   signed_in_at: when they first signed in and consented.
 --   welcomed_at: when their welcome email was last queued.
 --   merged_into_id: the person whom they proved to be, by the emailed code.
@@ -154,8 +153,6 @@ CREATE TABLE pending_replies (
 -- Unfinished forms. Only the open one receives answers.
 --   answers, initial_answers: JSON objects keyed by question.
 --   version: changes with every step, which invalidates earlier buttons.
---   interruption_order: the position among interrupted forms, of which the highest resumes first; else 0.
---   messages: a JSON object from the id of a chat message to the question that it answered.
 CREATE TABLE drafts (
     person_id BIGINT NOT NULL REFERENCES people (id),
     form TEXT NOT NULL,
@@ -258,7 +255,6 @@ CREATE INDEX outbox_by_subject ON outbox (subject_type, subject_id, kind) WHERE 
 CREATE INDEX outbox_given_up ON outbox (finished_at) WHERE state = 'quarantined' OR reason = 'payload';
 CREATE INDEX outbox_ready ON outbox (priority, not_before, id) WHERE state = 'ready';
 CREATE INDEX outbox_sending_by_person ON outbox (person_id) WHERE state = 'sending';
-CREATE INDEX outbox_held ON outbox (due_at) WHERE held_priority IS NOT NULL AND state = 'ready';
 
 -- Attempts to send a message, each recorded before the channel is called.
 --   detail: the channel's own error text.
@@ -277,7 +273,6 @@ CREATE INDEX outbox_attempts_by_end ON outbox_attempts (ended_at) WHERE ended_at
 CREATE TABLE outbox_parts (
     outbox_id BIGINT NOT NULL REFERENCES outbox (id) ON DELETE CASCADE,
     message_id BIGINT NOT NULL,
-    sent_at BIGINT NOT NULL,
     PRIMARY KEY (outbox_id, message_id)
 );
 
@@ -348,17 +343,15 @@ CREATE TABLE channel_files (
 );
 
 -- The append-only audit log: JSON entries in a hash chain, numbered without gaps.
---   ballot_id, meeting_id: copied from the entry, to find it without reading the whole journal.
+--   ballot_id: copied from the entry, to find it without reading the whole journal.
 CREATE TABLE journal (
     id INTEGER PRIMARY KEY,
     entry TEXT NOT NULL,
     previous_hash TEXT NOT NULL,
     hash TEXT NOT NULL UNIQUE,
-    ballot_id BIGINT,
-    meeting_id BIGINT
+    ballot_id BIGINT
 );
 CREATE INDEX journal_by_ballot ON journal (ballot_id) WHERE ballot_id IS NOT NULL;
-CREATE INDEX journal_by_meeting ON journal (meeting_id) WHERE meeting_id IS NOT NULL;
 
 -- This also blocks REPLACE, which would bypass the delete trigger.
 CREATE TRIGGER journal_is_only_continued BEFORE INSERT ON journal
@@ -1087,6 +1080,7 @@ CREATE INDEX reports_by_organisation ON reports (organisation_id);
 -- Documents
 -- =============================================================================
 
+-- Documents, such as the charter.
 --   drafter_id: NULL for the staff.
 CREATE TABLE documents (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
@@ -1096,6 +1090,7 @@ CREATE TABLE documents (
 );
 CREATE INDEX documents_by_drafter ON documents (drafter_id);
 
+-- The uploaded versions of a document.
 --   is_sent: all participants get its notice.
 --   readability: NULL until a worker has read the file, and again once what it is compared with may have changed.
 --   comparison: JSON of its changes since the version compared_id.
@@ -1118,6 +1113,7 @@ CREATE TABLE document_versions (
 );
 CREATE INDEX document_versions_unread ON document_versions (id) WHERE readability IS NULL AND cancel_reason IS NULL;
 
+-- Requests for comments on a version.
 --   due: the last local day for comments.
 --   asked_ids: a JSON array of organisations. Their answers are in responses.
 CREATE TABLE document_reviews (

@@ -4,8 +4,8 @@ SELECT id, hash FROM journal ORDER BY id DESC LIMIT 1;
 
 -- name: insert_journal_entry!
 -- Append an entry; the caller computes its number and hash.
-INSERT INTO journal (id, entry, previous_hash, hash, ballot_id, meeting_id)
-VALUES (:id, :entry, :previous_hash, :hash, :ballot_id, :meeting_id);
+INSERT INTO journal (id, entry, previous_hash, hash, ballot_id)
+VALUES (:id, :entry, :previous_hash, :hash, :ballot_id);
 
 -- name: list_journal_entries
 -- A batch of entries after the given number, in order.
@@ -22,10 +22,6 @@ SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDE
 -- name: list_ballot_journal_entries
 -- The entries about a ballot, in order.
 SELECT id, entry FROM journal WHERE ballot_id = :ballot_id ORDER BY id;
-
--- name: list_meeting_journal_entries
--- The entries about a meeting, in order.
-SELECT id, entry FROM journal WHERE meeting_id = :meeting_id ORDER BY id;
 
 -- name: list_journal_ballot_ids
 -- Every ballot that the journal or the table of ballots knows.

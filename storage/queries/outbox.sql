@@ -111,7 +111,7 @@ UPDATE outbox SET body = :body WHERE id = :id AND body <> '';
 
 -- name: insert_outbox_part!
 -- Record a chat message sent ahead of a delivery's main one, such as one of several files.
-INSERT INTO outbox_parts (outbox_id, message_id, sent_at) VALUES (:delivery_id, :message_id, :now)
+INSERT INTO outbox_parts (outbox_id, message_id) VALUES (:delivery_id, :message_id)
 ON CONFLICT DO NOTHING;
 
 -- name: postpone_later_deliveries!

@@ -102,15 +102,15 @@ async def test_rollback_leaves_no_gap(db: DatabaseHarness):
         "DELETE FROM journal WHERE id = 3",
         "DELETE FROM journal",
         pytest.param(
-            "REPLACE INTO journal VALUES (2, '{}', '', 'x', 1, 1)", marks=pytest.mark.sqlite_only
+            "REPLACE INTO journal VALUES (2, '{}', '', 'x', 1)", marks=pytest.mark.sqlite_only
         ),
         pytest.param(
-            "REPLACE INTO journal SELECT 4, '{}', '', hash, 1, 1 FROM journal WHERE id = 1",
+            "REPLACE INTO journal SELECT 4, '{}', '', hash, 1 FROM journal WHERE id = 1",
             marks=pytest.mark.sqlite_only,
         ),
-        "INSERT INTO journal VALUES (2, '', '', 'x', 1, 1) ON CONFLICT (id) DO UPDATE SET id = 9",
-        "INSERT INTO journal VALUES (5, '{}', '', 'x', 1, 1)",
-        "INSERT INTO journal VALUES (0, '{}', '', 'x', 1, 1)",
+        "INSERT INTO journal VALUES (2, '', '', 'x', 1) ON CONFLICT (id) DO UPDATE SET id = 9",
+        "INSERT INTO journal VALUES (5, '{}', '', 'x', 1)",
+        "INSERT INTO journal VALUES (0, '{}', '', 'x', 1)",
         "INSERT INTO journal (entry, previous_hash, hash) VALUES ('{}', '', 'x')",
     ],
 )
