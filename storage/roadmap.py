@@ -17,7 +17,7 @@ class ActionItemRepository(Repository):
     def update(self, item: ActionItem) -> None:
         flags = {
             "is_for_everybody": int(item.is_for_everybody),
-            "is_assignee_told": int(item.is_assignee_told),
+            "is_assignee_notified": int(item.is_assignee_notified),
             "has_owner_left_project": int(item.has_owner_left_project),
         }
         self._sql.change("update_action_item", **asdict(item) | flags)

@@ -215,7 +215,7 @@ def _milestone(context: Context, item: ActionItem) -> Screen | None:
 
 def _is_fresh_milestone(context: Context, item: ActionItem) -> bool:
     """The group hears of it with the members, by when a mistaken press has been undone."""
-    is_told = item.told_stage is item.stage(context.today) and not item.is_backdated
+    is_told = item.notified_stage is item.stage(context.today) and not item.is_backdated
     return is_told and item.done_on is not None and context.today - item.done_on <= NEWS_TTL
 
 

@@ -18,7 +18,7 @@ from bot.ui.screen import Button, Screen, Text, screen
 RESTORE_NOTICE_DELAY = timedelta(seconds=10)
 """Lets overdue jobs run first, so that their messages are counted too."""
 
-RESTORE_NOTICE_JOB = "restore notice"
+RESTORE_NOTICE_JOB = "notify of restore"
 RESTORE_NOTICE = MessageKind("restore notice")
 
 routes = Routes(Permission.MANAGE)

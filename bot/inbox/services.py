@@ -25,7 +25,7 @@ from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Screen, Text, screen
 from storage.inbox import InboxRepository
 
-NOTIFY_JOB = "tell of inbox item"
+NOTIFY_JOB = "notify of inbox item"
 DAILY_ITEMS = 30
 """It stops a loop with an autoresponder."""
 STRANGER_DAILY_ITEMS = 5

@@ -63,10 +63,10 @@ class ActionItem:
     published_on: date | None = None
     """None while only those who run its meeting see it, until the minutes are issued."""
 
-    is_assignee_told: bool = False
-    told_stage: Stage | None = None
-    """With `told_due`, what people last heard. The difference from now is their next message."""
-    told_due: date | None = None
+    is_assignee_notified: bool = False
+    notified_stage: Stage | None = None
+    """With `notified_due`, what people last heard. The difference from now is their next message."""
+    notified_due: date | None = None
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""
 

@@ -22,7 +22,7 @@ from bot.ui.records.models import CORRECTION_WINDOW, Action, Audience, Subject
 from bot.ui.request import Context, JobContext, Notification
 from bot.ui.screen import Screen, Text, screen
 
-JOB = "tell of action items"
+JOB = "notify of action items"
 MILESTONES, OTHER_ITEMS = "milestones", "other items"
 """The keys of the job."""
 
@@ -103,11 +103,13 @@ def _collect(
         event, events = rules.find_event(item, context.today), {}
         if event and rules.is_news_for_everybody(item, event):
             events = dict.fromkeys(everybody(), event)
-        elif event is Event.DONE and item.told_stage is Stage.REPORTED:
+        elif event is Event.DONE and item.notified_stage is Stage.REPORTED:
             events = dict.fromkeys(context.store.organisers.list_ids(), event)
-        elif event and item.is_assignee_told:
+        elif event and item.is_assignee_notified:
             events = _for_assignees(context, item, event)
-        if item.is_open and not (item.is_assignee_told or item.is_backdated or item.is_reported):
+        if item.is_open and not (
+            item.is_assignee_notified or item.is_backdated or item.is_reported
+        ):
             events |= dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED)
         for person_id, own_event in events.items():
             if person_id != item.changed_by or own_event in {Event.SOON, Event.OVERDUE}:
@@ -140,9 +142,9 @@ def _mark_told(context: Context, items: Sequence[ActionItem]) -> None:
     for item in items:
         told = replace(
             item,
-            is_assignee_told=not item.is_backdated,
-            told_stage=item.stage(context.today),
-            told_due=item.due,
+            is_assignee_notified=not item.is_backdated,
+            notified_stage=item.stage(context.today),
+            notified_due=item.due,
         )
         if told != item:
             context.store.action_items.update(told)
@@ -160,20 +162,20 @@ def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
     for item in items:
         for person_id in _list_assignee_ids(context, item):
             by_person[person_id].append(item)
-    _mark_told(context, [item for item in items if item.told_stage is None])
+    _mark_told(context, [item for item in items if item.notified_stage is None])
     return {id_: views.news_paragraph(Event.ASSIGNED, own) for id_, own in by_person.items()}
 
 
 def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> None:
     """Tell those who knew of it as theirs. A deleted text is not quoted: it may be the mistake."""
-    if not (item.is_open and item.is_assignee_told):
+    if not (item.is_open and item.is_assignee_notified):
         return
     text = Text.of("news-reassigned", text=item.text)
     context.notify_all(
         context.store.copies.list_addressees(
             Audience(person_ids=_list_assignee_ids(context, item))
         ),
-        screen(Text.of("news-deleted", due=item.told_due) if is_deleted else text),
+        screen(Text.of("news-deleted", due=item.notified_due) if is_deleted else text),
         kind=WITHDRAWN,
         key=context.app.new_ref(),
         about=ROADMAP if is_deleted else item,

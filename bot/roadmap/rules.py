@@ -118,14 +118,14 @@ def find_event(item: ActionItem, today: date) -> Event | None:
 
     Only the cluster's own milestones announce their dates. Owners have their reminders.
     """
-    stage, told = item.stage(today), item.told_stage
+    stage, told = item.stage(today), item.notified_stage
     if item.is_backdated or told is None or stage is Stage.REPORTED:
         return None
     if not item.is_open:
         return None if stage is told else Event(stage)
     if told in {Stage.REPORTED, Stage.DONE, Stage.CANCELLED}:
         return Event.REOPENED
-    if item.due != item.told_due and stage is not Stage.OVERDUE:
+    if item.due != item.notified_due and stage is not Stage.OVERDUE:
         return Event.MOVED
     return Event(stage) if item.phase and stage not in {told, Stage.PLANNED} else None
 
@@ -133,7 +133,7 @@ def find_event(item: ActionItem, today: date) -> Event | None:
 def is_news_for_everybody(item: ActionItem, event: Event) -> bool:
     """Of a project's milestone, the others hear only that it was reached, or after all was not."""
     if event is Event.REOPENED:
-        return item.is_milestone and item.told_stage is Stage.DONE
+        return item.is_milestone and item.notified_stage is Stage.DONE
     if event is Event.DONE:
         return item.is_milestone
     return item.phase is not None and event is not Event.CANCELLED

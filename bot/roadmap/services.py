@@ -26,7 +26,9 @@ def create(request: Request, item: ActionItem, *, is_published: bool = True) -> 
     """
     if is_published:
         stage = item.stage(request.today)
-        item = replace(item, published_on=request.today, told_stage=stage, told_due=item.due)
+        item = replace(
+            item, published_on=request.today, notified_stage=stage, notified_due=item.due
+        )
     item = lifecycle.save(
         request, replace(item, id=request.store.action_items.add(item)), is_new=True
     )
@@ -59,15 +61,15 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
     )
     if not has_same_owner or new.person_id != old.person_id:
         news.tell_withdrawn(request, old, is_deleted=False)
-        new = replace(new, is_assignee_told=False)
+        new = replace(new, is_assignee_notified=False)
     if new.is_open and not has_same_owner:
         request.store.responses.delete_all(Subject.of(old))
         new = replace(new, is_reported=False, has_owner_left_project=False)
-        if new.told_stage is Stage.REPORTED:
-            new = replace(new, told_stage=new.stage(request.today))
+        if new.notified_stage is Stage.REPORTED:
+            new = replace(new, notified_stage=new.stage(request.today))
     is_moved_to_past = new.due != old.due and new.stage(request.today) is Stage.OVERDUE
-    if is_moved_to_past and new.told_stage in {Stage.PLANNED, Stage.SOON}:
-        new = replace(new, told_stage=Stage.OVERDUE)  # a correction of the record is no news
+    if is_moved_to_past and new.notified_stage in {Stage.PLANNED, Stage.SOON}:
+        new = replace(new, notified_stage=Stage.OVERDUE)  # a correction of the record is no news
     lifecycle.save(request, new)
 
 
@@ -126,7 +128,9 @@ def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> 
     responses.mark_answered(request, item, acting_for)
     item = repository.get(item.id)
     if item.is_reported:
-        item = replace(item, told_stage=Stage.REPORTED, told_due=item.due, is_assignee_told=True)
+        item = replace(
+            item, notified_stage=Stage.REPORTED, notified_due=item.due, is_assignee_notified=True
+        )
         repository.update(item)
         if not item.is_milestone:
             lifecycle.close(request, item)
@@ -172,6 +176,6 @@ def delete_report(request: Request, report: Report) -> None:
         responses.undo_entry(request, item, organisation_id)
         request.store.responses.clear(Subject.of(item), [organisation_id])
         item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
-        if item.told_stage in {Stage.REPORTED, Stage.DONE}:
-            item = replace(item, told_stage=item.stage(request.today))
+        if item.notified_stage in {Stage.REPORTED, Stage.DONE}:
+            item = replace(item, notified_stage=item.stage(request.today))
         lifecycle.save(request, item)

@@ -158,7 +158,7 @@ def news_paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
             event=str(event),
             text=item.text,
             due=item.due,
-            old=item.told_due or item.due,
+            old=item.notified_due or item.due,
             who=assignee_text(replace(item, person=None)),
         )
         for item in items

@@ -378,7 +378,7 @@ END;
 -- The history of every record. A deleted record's entries stay, and explain its old buttons.
 --   subject_type, subject_id: the record.
 --   field, old_value, new_value: for an edit, the question and its answers; for a cancellation, new_value is the reason.
---   is_to_tell: the message about this edit has yet to be queued.
+--   needs_notice: the message about this edit has yet to be queued.
 CREATE TABLE changes (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     subject_type TEXT NOT NULL,
@@ -388,7 +388,7 @@ CREATE TABLE changes (
     old_value TEXT,
     new_value TEXT,
     is_erased BIGINT NOT NULL DEFAULT 0 CHECK (is_erased IN (0, 1)),
-    is_to_tell BIGINT NOT NULL DEFAULT 0 CHECK (is_to_tell IN (0, 1)),
+    needs_notice BIGINT NOT NULL DEFAULT 0 CHECK (needs_notice IN (0, 1)),
     author_id BIGINT REFERENCES people (id),
     at BIGINT NOT NULL
 );
@@ -1006,18 +1006,18 @@ CREATE INDEX project_participants_by_organisation ON project_participants (organ
 -- Road map
 -- =============================================================================
 
--- Action items for an organisation, a person (given_to), everybody or else the staff. A milestone has a phase or a project.
+-- Action items for an organisation, a person (assignee_id), everybody or else the staff. A milestone has a phase or a project.
 --   code: the entry of the template from which it was made, or another domain's name for it.
 --   has_owner_left_project: its organisation was in the project and no longer is. One that never was can own it too.
 --   published_on: NULL until the minutes of its meeting are issued.
---   is_assignee_told, told_stage, told_due: what people last heard of it.
+--   is_assignee_notified, notified_stage, notified_due: what people last heard of it.
 CREATE TABLE action_items (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     text TEXT NOT NULL CHECK (text <> ''),
     due TEXT NOT NULL,
     result TEXT,
     organisation_id BIGINT REFERENCES organisations (id),
-    given_to BIGINT REFERENCES people (id),
+    assignee_id BIGINT REFERENCES people (id),
     is_for_everybody BIGINT NOT NULL DEFAULT 0 CHECK (is_for_everybody IN (0, 1)),
     phase TEXT,
     project_id BIGINT REFERENCES projects (id),
@@ -1028,9 +1028,9 @@ CREATE TABLE action_items (
     done_on TEXT,
     decision_id BIGINT REFERENCES decisions (id),
     published_on TEXT,
-    is_assignee_told BIGINT NOT NULL DEFAULT 0 CHECK (is_assignee_told IN (0, 1)),
-    told_stage TEXT,
-    told_due TEXT,
+    is_assignee_notified BIGINT NOT NULL DEFAULT 0 CHECK (is_assignee_notified IN (0, 1)),
+    notified_stage TEXT,
+    notified_due TEXT,
     changed_by BIGINT REFERENCES people (id),
     CHECK ((done_on IS NOT NULL) = (state = 'done'))
 );
@@ -1038,15 +1038,15 @@ CREATE INDEX action_items_open ON action_items (due, id) WHERE state = 'open';
 CREATE INDEX action_items_by_item ON action_items (agenda_item_id);
 CREATE INDEX action_items_by_project ON action_items (project_id);
 CREATE INDEX action_items_by_organisation ON action_items (organisation_id);
-CREATE INDEX action_items_by_person ON action_items (given_to);
+CREATE INDEX action_items_by_person ON action_items (assignee_id);
 CREATE INDEX action_items_by_editor ON action_items (changed_by);
 
 -- Action items with their assignees. If the person has left, the organisation keeps the item.
 CREATE VIEW action_items_with_assignees AS
 SELECT a.*, i.meeting_id, i.number AS item_number, m.body_id, o.short_name AS organisation, p.name AS person, j.title AS project,
-CASE WHEN a.organisation_id IS NULL THEN a.given_to ELSE (
+CASE WHEN a.organisation_id IS NULL THEN a.assignee_id ELSE (
     SELECT r.person_id FROM listings r
-    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.given_to
+    WHERE r.organisation_id = a.organisation_id AND r.person_id = a.assignee_id
         AND r.role <> 'contact' AND r.ended_at IS NULL
 ) END AS person_id,
 CASE WHEN o.status = 'former' THEN 1 ELSE a.has_owner_left_project END AS has_owner_left,
@@ -1059,7 +1059,7 @@ FROM action_items a
 LEFT JOIN agenda_items i ON i.id = a.agenda_item_id
 LEFT JOIN meetings m ON m.id = i.meeting_id
 LEFT JOIN organisations o ON o.id = a.organisation_id
-LEFT JOIN people p ON p.id = a.given_to
+LEFT JOIN people p ON p.id = a.assignee_id
 LEFT JOIN projects j ON j.id = a.project_id;
 
 -- What organisations have reported on action items.

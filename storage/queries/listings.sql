@@ -77,7 +77,7 @@ UPDATE people SET welcomed_at = :at WHERE id IN (SELECT CAST(value AS BIGINT) FR
 
 -- name: move_person_action_items!
 -- Only open ones.
-UPDATE action_items SET given_to = :target_id WHERE given_to = :source_id AND state = 'open';
+UPDATE action_items SET assignee_id = :target_id WHERE assignee_id = :source_id AND state = 'open';
 
 -- name: move_person_offices!
 -- The chair and the secretary of meetings that are not closed.

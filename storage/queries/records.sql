@@ -1,7 +1,7 @@
 -- name: insert_change!
 -- Add an entry to a record's history.
-INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, is_to_tell, author_id, at)
-VALUES (:type, :id, :action, :field, :old_value, :new_value, :is_to_tell, :author_id, :at);
+INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_value, needs_notice, author_id, at)
+VALUES (:type, :id, :action, :field, :old_value, :new_value, :needs_notice, :author_id, :at);
 
 -- name: list_changes
 -- Newest first.
@@ -16,11 +16,11 @@ WHERE c.subject_type = :type AND c.subject_id = :id AND c.action = :action ORDER
 -- name: list_changes_to_tell
 -- Oldest first.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
-WHERE c.subject_type = :type AND c.subject_id = :id AND c.is_to_tell = 1 ORDER BY c.id;
+WHERE c.subject_type = :type AND c.subject_id = :id AND c.needs_notice = 1 ORDER BY c.id;
 
 -- name: mark_changes_told!
 -- The message about them has been queued.
-UPDATE changes SET is_to_tell = 0 WHERE subject_type = :type AND subject_id = :id AND is_to_tell = 1;
+UPDATE changes SET needs_notice = 0 WHERE subject_type = :type AND subject_id = :id AND needs_notice = 1;
 
 -- name: erase_change_values!
 -- The reason of a cancellation stays.

@@ -5,9 +5,9 @@ VALUES (:text, :due, :agenda_item_id, :project_id, :code) RETURNING id;
 
 -- name: update_action_item!
 -- Overwrite every column that can change.
-UPDATE action_items SET text = :text, due = :due, result = :result, organisation_id = :organisation_id, given_to = :person_id,
+UPDATE action_items SET text = :text, due = :due, result = :result, organisation_id = :organisation_id, assignee_id = :person_id,
     is_for_everybody = :is_for_everybody, phase = :phase, state = :state, done_on = :done_on, decision_id = :decision_id,
-    published_on = :published_on, is_assignee_told = :is_assignee_told, told_stage = :told_stage, told_due = :told_due,
+    published_on = :published_on, is_assignee_notified = :is_assignee_notified, notified_stage = :notified_stage, notified_due = :notified_due,
     changed_by = :changed_by, has_owner_left_project = :has_owner_left_project
 WHERE id = :id;
 
@@ -50,7 +50,7 @@ ORDER BY due, id;
 -- By due date.
 -- Full scan: by a job, after a change and once a day.
 SELECT * FROM action_items_with_assignees
-WHERE published_on IS NOT NULL AND (state = 'open' OR state <> COALESCE(told_stage, '')) ORDER BY due, id;
+WHERE published_on IS NOT NULL AND (state = 'open' OR state <> COALESCE(notified_stage, '')) ORDER BY due, id;
 
 -- name: has_issued_minutes$
 -- Of any edition.

@@ -19,9 +19,9 @@ class ChangeRepository(Repository):
         field: str | None = None,
         old_value: str | None = None,
         new_value: str | None = None,
-        is_to_tell: bool = False,
+        needs_notice: bool = False,
     ) -> None:
-        """Add an entry. With `is_to_tell`, `take_to_tell` returns it once."""
+        """Add an entry. With `needs_notice`, `take_to_tell` returns it once."""
         self._sql.change(
             "insert_change",
             **subject._asdict(),
@@ -31,7 +31,7 @@ class ChangeRepository(Repository):
             field=field,
             old_value=old_value,
             new_value=new_value,
-            is_to_tell=int(is_to_tell),
+            needs_notice=int(needs_notice),
         )
 
     def list_for(self, subject: Subject) -> list[Change]:

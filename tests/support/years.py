@@ -140,9 +140,9 @@ def _hold(secretary: Request, chair: Request, texts: _Texts) -> None:
             phase="development" if item_id == item_ids[0] else None,
             agenda_item_id=item_id,
             state="done",
-            told_stage="done",
-            is_assignee_told=1,
-            **dict.fromkeys(("due", "told_due", "published_on", "done_on"), today),
+            notified_stage="done",
+            is_assignee_notified=1,
+            **dict.fromkeys(("due", "notified_due", "published_on", "done_on"), today),
         )
 
 

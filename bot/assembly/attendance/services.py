@@ -49,7 +49,9 @@ def save_rsvp(
     answered = replace(seat, rsvp=answer, rsvp_by=request.actor.id)
     if answered != seat:
         request.store.seats.save(meeting.id, [answered])
-        request.audit("rsvp", meeting=meeting.id, organisation=seat.organisation_id, answer=answer)
+        request.audit(
+            "rsvp saved", meeting=meeting.id, organisation=seat.organisation_id, answer=answer
+        )
     responses.mark_answered(request, meeting, acting_for, Text(f"rsvp-{answer}"))
 
 

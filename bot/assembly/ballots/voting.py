@@ -24,7 +24,7 @@ from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
 VOTE_ENTERED = MessageKind("vote entered")
 VOTE_REPLACED = MessageKind("vote replaced")
 VOTING_CANCELLED = MessageKind("voting cancelled")
-TELL_ENTRIES_JOB = "tell entered votes"
+TELL_ENTRIES_JOB = "notify of entered votes"
 NEXT_ENTRY_WAIT = timedelta(minutes=10)
 """How long the message about a phoned vote waits for the answers to the remaining questions."""
 

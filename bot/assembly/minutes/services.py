@@ -41,7 +41,7 @@ REMINDER = MessageKind(
 SIGNED = MessageKind("minutes signed")
 SCANNED = MessageKind("minutes scanned", is_bulk=True)
 
-REMIND_JOB = "minutes reminder"
+REMIND_JOB = "remind of minutes"
 SIGNING_WORKING_DAYS = 5
 """The person asked is reminded twice in this time; after it, staff are asked to telephone."""
 

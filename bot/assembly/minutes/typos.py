@@ -97,5 +97,5 @@ def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
     store.seats.save(meeting.id, map(fix_record, store.seats.list_for(meeting.id)))
     for ballot in list_mended_ballots(context, meeting, wrong, right):
         ballots.save_wording(context, ballot)
-    context.audit("minutes typo mended", meeting=meeting.id)
+    context.audit("minutes typo corrected", meeting=meeting.id)
     return meeting

@@ -16,7 +16,7 @@ from bot.roadmap.lifecycle import close as close_milestone
 from bot.ui.records import copies
 from bot.ui.request import Context
 
-RESULT_JOB = "absentee result"
+RESULT_JOB = "send absentee result"
 """Scheduled, with the absentee vote's id, when one of its ballots is recounted or cancelled."""
 
 

@@ -24,7 +24,7 @@ from storage.documents import DocumentRepository, ReviewRepository
 
 DEFAULT_WORKING_DAYS = 10
 DEADLINE_TIME = time(23, 59)
-DEADLINE_JOB = "review deadline"
+DEADLINE_JOB = "notify of review deadline"
 MAX_COMMENTS = 300
 """From one organisation in one review."""
 MAX_DAILY_UPLOADS = 20

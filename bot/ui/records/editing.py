@@ -24,7 +24,7 @@ from bot.ui.screen import Button, Heading, Screen, Text, screen
 
 MAX_REASON_CHARS = 500
 TELL_KEY, REASON_KEY = "record_tell", "record_reason"
-TELL_CHANGES_JOB = "tell changes"
+TELL_CHANGES_JOB = "notify of changes"
 
 
 def edit_form(record_type: RecordType[Any]) -> Form:
@@ -147,8 +147,8 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     is_told = False
     for question in (q for q in record_type.form.questions if q.key in changed):
         is_wanted = question.tell is Tell.ON_REQUEST and draft.answers.get(TELL_KEY) == YES
-        is_to_tell = bool(old_addressees) and (question.tell is Tell.ALWAYS or is_wanted)
-        is_told |= is_to_tell
+        needs_notice = bool(old_addressees) and (question.tell is Tell.ALWAYS or is_wanted)
+        is_told |= needs_notice
         request.store.changes.add(
             subject,
             Action.EDITED,
@@ -157,7 +157,7 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
             field=question.key,
             old_value=pickers.in_words(request, question, current[question.key]),
             new_value=pickers.in_words(request, question, changed[question.key]),
-            is_to_tell=is_to_tell,
+            needs_notice=needs_notice,
         )
     _audit(request, subject, Action.EDITED, changed)
     if is_told:

@@ -35,7 +35,7 @@ from bot.ui.screen import (
 )
 
 FIRST_REMINDER_WORKING_DAYS = 3
-REMIND_JOB = "remind"
+REMIND_JOB = "remind of request"
 MAX_CALLS_ON_CARD = 12
 OVERDUE_TASK_TTL = timedelta(days=60)
 """Later a request is nobody's task. Its card still takes answers and has the call list."""

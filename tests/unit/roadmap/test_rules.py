@@ -18,8 +18,8 @@ MILESTONE = ActionItem(
     due=DUE,
     phase=Phase.STRATEGY,
     published_on=date(2016, 7, 5),
-    told_stage=Stage.PLANNED,
-    told_due=DUE,
+    notified_stage=Stage.PLANNED,
+    notified_due=DUE,
 )
 
 
@@ -68,13 +68,13 @@ def test_months_are_thinned_out_to_the_limit():
     [
         ({}, 8, None),
         ({}, 7, Event.SOON),
-        ({"told_stage": Stage.SOON}, 1, None),
-        ({"told_stage": Stage.SOON}, -1, Event.OVERDUE),
-        ({"told_stage": Stage.OVERDUE}, -300, None),
-        ({"told_due": DUE - timedelta(1)}, 30, Event.MOVED),
+        ({"notified_stage": Stage.SOON}, 1, None),
+        ({"notified_stage": Stage.SOON}, -1, Event.OVERDUE),
+        ({"notified_stage": Stage.OVERDUE}, -300, None),
+        ({"notified_due": DUE - timedelta(1)}, 30, Event.MOVED),
         ({"state": State.DONE}, 30, Event.DONE),
-        ({"state": State.DONE, "told_stage": Stage.DONE}, 30, None),
-        ({"told_stage": Stage.DONE}, 30, Event.REOPENED),
+        ({"state": State.DONE, "notified_stage": Stage.DONE}, 30, None),
+        ({"notified_stage": Stage.DONE}, 30, Event.REOPENED),
         ({"is_reported": True}, -1, None),
         ({"published_on": DUE + timedelta(1)}, -1, None),
         ({"phase": None}, -1, None),

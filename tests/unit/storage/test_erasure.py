@@ -10,7 +10,7 @@ from tests.support.database import MINUTE, NOW, DatabaseHarness
 
 # Rows of an organisation or the cluster. They stay, and name a person who has no name.
 KEPT = """
-action_items.changed_by action_items.given_to activity.actor_id activity.person_id
+action_items.changed_by action_items.assignee_id activity.actor_id activity.person_id
 changes.author_id dissents.author_id group_chats.id inbox_answers.author_id invitations.made_by
 listings.listed_by meetings.chair_id meetings.secretary_id minutes.asked_id minutes.issued_by
 minutes.scanned_by minutes.signed_by people.merged_into_id responses.answered_by
