@@ -12,7 +12,6 @@ from storage.outbox import DeliveryState
 from storage.sql import Repository
 
 _MESSAGE_ID_PATTERN = re.compile(r"(\d{1,15})\.[0-9a-f]{20}", re.ASCII)
-_KEY_PATTERN = re.compile(r"(\d{1,15})(:.*)?", re.ASCII)
 
 
 @dataclass(frozen=True)
@@ -91,25 +90,16 @@ class EmailRepository(Repository):
         first one to the same person about the same meeting, ballot or the like, with "" as the
         subject.
         """
-        if email.subject_type:
-            subject = {"subject_type": email.subject_type, "subject_id": email.subject_id}
-            if row := self._sql.one("find_answered_email", **subject, person_id=email.person_id):
-                return row["email_ids"].split()[-1].removeprefix("-"), row["email_subject"]
-            first = self._sql.find(
-                "find_first_email_about",
-                OutboxEmail,
-                **subject,
-                person_id=email.person_id,
-                id=email.id,
-            )
-            return (first.message_id if first else ""), ""
-        key_match = _KEY_PATTERN.fullmatch(email.key)
-        if key_match is None:
+        if not email.subject_type:
             return "", ""
-        recipient = {"person_id": email.person_id}
-        kind_prefix = email.kind.partition(" ")[0]
-        params = {"kind_prefix": kind_prefix, "subject": key_match[1], "id": email.id}
-        first = self._sql.find("find_first_email_in_thread", OutboxEmail, **recipient, **params)
+        params = {
+            "subject_type": email.subject_type,
+            "subject_id": email.subject_id,
+            "person_id": email.person_id,
+        }
+        if row := self._sql.one("find_answered_email", **params):
+            return row["email_ids"].split()[-1].removeprefix("-"), row["email_subject"]
+        first = self._sql.find("find_first_email_about", OutboxEmail, **params, id=email.id)
         return (first.message_id if first else ""), ""
 
     def prefer_channel(self, person_id: int, channel: str, kind: str, key: str) -> None:

@@ -7,7 +7,6 @@ from dataclasses import replace
 from bot.base.address import Address
 from bot.ui.forms import engine
 from bot.ui.forms.engine import Draft
-from bot.ui.forms.fields import file_reference
 from bot.ui.forms.views import resume_draft_button
 from bot.ui.messages import MessageKind
 from bot.ui.request import Context, Recipient
@@ -42,7 +41,7 @@ def _without_file(context: Context, draft: Draft, reference: str) -> Draft | Non
     form = context.app.forms[draft.form].form
     for question in form.questions:
         entries = draft.answers.get(question.key, "").split()
-        kept = [entry for entry in entries if file_reference(entry) != reference]
+        kept = [entry for entry in entries if entry != reference]
         if kept == entries:
             continue
         if kept or question.is_file_list:

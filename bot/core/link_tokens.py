@@ -47,8 +47,7 @@ class EmailLink:
 class LinkTokens:
     """Makes tokens of the form `<person>.<subject type>.<subject id>.<last day>.key<signature>`.
 
-    The signature also covers the person's address and, if there is a subject, how many of their
-    listings have ended. So a link stops working with the address, a listing or the person.
+    The signature also covers the person's ref and address, so a link stops working with either.
     """
 
     def __init__(self, load_secret: Callable[[Store], str], now: Callable[[], datetime]) -> None:

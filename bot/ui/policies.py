@@ -80,11 +80,6 @@ class Policy:
             raise Refusal(condition.refusal_key)
 
 
-def has_permission(permission: Permission) -> Condition:
-    """Return the condition that the user holds another permission as well."""
-    return Condition(lambda request, _object_id: request.has_permission(permission))
-
-
 def authorise(request: Request, permission: Permission, objects: ObjectIds) -> None:
     """Raise Refusal unless the user may use the permission on all the objects."""
     if not objects and not request.has_permission(permission):

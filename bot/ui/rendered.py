@@ -52,7 +52,7 @@ class RenderedRow:
     """Encoded callback data, or ""."""
     buttons: tuple[RenderedButton, ...] = ()
     styles: tuple[Style, ...] = ()
-    """One for each cell; empty in messages that were stored without them."""
+    """One for each cell, or none."""
 
 
 @dataclass(frozen=True)

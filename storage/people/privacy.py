@@ -58,8 +58,7 @@ _TITLES = {
 def list_references() -> dict[tuple[str, str], list[str]]:
     """Map each (table, column) that names a person to all the columns of its table.
 
-    These are the foreign keys to `people`, and the columns `ref` and `*_ref`, which hold the
-    person's pseudonym in the journal. The schema is the same in both engines.
+    These are `people.id` and the foreign keys to it. The schema is the same in both engines.
     """
     references: dict[tuple[str, str], list[str]] = {}
     with closing(sqlite3.connect(":memory:", isolation_level=None)) as schema:
@@ -71,22 +70,13 @@ def list_references() -> dict[tuple[str, str], list[str]]:
             naming = [key[3] for key in keys if key[2] == "people"]
             if table == "people":
                 naming = ["id", *naming]
-            elif table != "meetings":  # its `ref` is the meeting's own
-                naming += filter(_is_pseudonym, columns)
             references |= {(table, column): columns for column in naming}
     return references
 
 
-def _is_pseudonym(column: str) -> bool:
-    return column == "ref" or column.endswith("_ref")
-
-
 def _from_where(table: str, column: str) -> str:
     """Return the SQL that selects the rows of the people in the JSON array `:ids`."""
-    people = "SELECT CAST(value AS BIGINT) FROM json_each(:ids)"
-    if _is_pseudonym(column):
-        people = f"SELECT p.ref FROM people p WHERE p.id IN ({people})"  # noqa: S608 - a constant
-    return f"FROM {table} t WHERE t.{column} IN ({people})"
+    return f"FROM {table} t WHERE t.{column} IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))"  # noqa: S608 - from the schema
 
 
 class PrivacyRepository(Repository):

@@ -19,14 +19,6 @@ WHERE i.channel = 'email' AND i.unreachable_since IS NOT NULL
     AND l.person_id = i.person_id AND l.ended_at IS NULL AND o.id = l.organisation_id AND o.status <> 'former'
 ORDER BY l.id;
 
--- name: find_first_email_in_thread^
--- The first earlier email to the person whose kind starts with :kind_prefix and whose key starts with :subject.
-SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
-FROM outbox d JOIN people p ON p.id = d.person_id
-WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.state = 'sent' OR d.uncertain_attempts > 0)
-    AND (d.kind = :kind_prefix OR d.kind LIKE :kind_prefix || ' %') AND (d.key = :subject OR d.key LIKE :subject || ':%')
-ORDER BY d.id LIMIT 1;
-
 -- name: find_first_email_about^
 -- The first earlier email to the person about the same record.
 SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language

@@ -6,23 +6,12 @@ from bot.assembly import callbacks
 from bot.assembly.attendance import rules, views
 from bot.assembly.attendance.seats import count_quorum
 from bot.assembly.attendance.sign_in_sheet import build_sign_in_sheet
-from bot.assembly.attendance.views import rsvp_buttons
 from bot.assembly.models import Meeting, Stage
 from bot.assembly.policies import runs_meeting
 from bot.assembly.services.roll import list_seats
 from bot.ui.records.models import Response
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Progress, Screen, Text, screen
-
-__all__ = [
-    "DOWNLOADS",
-    "card_part",
-    "entry_button",
-    "projector_button",
-    "quorum_line",
-    "rsvp_buttons",
-    "who_came_button",
-]
 
 DOWNLOADS = {views.SIGN_IN_SHEET: build_sign_in_sheet}
 
@@ -41,7 +30,7 @@ def card_part(request: Request, meeting: Meeting) -> Screen:
     if any(seat.organisation_id in acting_ids and not seat.is_in_hall for seat in own):
         buttons += views.check_in_buttons(meeting)
     elif rules.takes_rsvps(meeting, request.now) and not all(seat.is_present for seat in own):
-        buttons += rsvp_buttons(meeting, own[0].rsvp if len(own) == 1 else None)
+        buttons += views.rsvp_buttons(meeting, own[0].rsvp if len(own) == 1 else None)
 
     label = Text(views.list_label(stage, is_runner=is_runner))
     show_list = Button(label, callbacks.ShowAttendance(meeting.id))

@@ -11,7 +11,7 @@ from bot.ui.rendered import RenderedScreen
 
 
 class SendOutcome(StrEnum):
-    """The result of a call to a channel. The values are stored in `attempts.outcome`."""
+    """The result of a call to a channel, as stored in `outbox_attempts.outcome`."""
 
     DONE = "done"
     SURELY_NOT_SENT = "surely_not_sent"

@@ -122,9 +122,7 @@ class _Submission:
 
     def _apply_files(self, question: Question) -> None:
         entries = self.draft.answers.get(question.key, "").split()
-        remaining = [
-            each for each in entries if fields.file_reference(each) not in self.post.removed
-        ]
+        remaining = [each for each in entries if each not in self.post.removed]
         self._set(question.key, " ".join(remaining) if remaining or question.optional else None)
         for reference in self._accepted_uploads(question):
             self._set(question.key, question.parse(reference, self._context()))

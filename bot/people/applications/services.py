@@ -177,9 +177,9 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
 
 
 def tell_applicant(
-    request: Request, application: Application, notice: Screen, kind: MessageKind, key: str = ""
+    request: Request, application: Application, notice: Screen, kind: MessageKind
 ) -> None:
     applicant = request.store.people.get(application.person_id)
     request.notify_all(
-        [applicant], notice, kind=kind, key=key, about=application, exclude_id=request.actor.id
+        [applicant], notice, kind=kind, about=application, exclude_id=request.actor.id
     )

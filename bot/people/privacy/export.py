@@ -20,13 +20,11 @@ from bot.ui.screen import Text, TextFile, Value
 from storage.people.privacy import PrivacyRepository, list_references
 from storage.sql import from_micros
 
-_OWN_ROW_COLUMNS = {"id", "person_id", "ref", "asker_id", "author_id", "by_person_id", "owner_id"}
+_OWN_ROW_COLUMNS = {"id", "person_id", "author_id", "owner_id"}
 _COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
 """Their rows mean nothing in print, or may hold other people's data."""
-_HIDDEN = {
-    ("listings", "name"),  # typed by a member, who may have meant somebody else
-    ("milestone_reports", "answer"),
-}
+_HIDDEN = {("listings", "name")}
+"""Typed by a member, who may have meant somebody else."""
 _VALUE_MESSAGES = {
     "choice": ["ballot-choice-"],
     "language": ["language-"],

@@ -47,13 +47,8 @@ def saved_content(question: Question, draft: Draft) -> RichText:
     """Return the text and file references saved so far for a question that accepts files."""
     answer = draft.answers.get(question.key, "")
     if question.input_kind is InputKind.FILE:
-        return RichText("", " ".join(map(file_reference, answer.split())))
+        return RichText("", answer)
     return RichText.from_json(answer or "{}")
-
-
-def file_reference(entry: str) -> str:
-    """Strip the "@<agenda item>" that an entry of a file answer may end with."""
-    return entry.partition("@")[0]
 
 
 def as_typed(question: Question, text: str) -> str:

@@ -128,7 +128,7 @@ class Copy:
 
     @property
     def is_lost_post(self) -> bool:
-        """Whether it failed in a group, was deleted there, or dates from before an upgrade."""
+        """Whether it failed in a group, was deleted there, or predates its new chat id."""
         return self.is_group and self.state not in {"ready", "sending"} and not self.message_id
 
 
