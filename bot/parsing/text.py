@@ -37,8 +37,6 @@ _LIST_MARKER = re.compile(
 )
 """A bullet or an item's number, but not a minus sign or the start of "1.5" or "12.03"."""
 
-_VOTE_WORDS = re.compile(r"\b(?:за|против|возд\w*|for|against|abst\w*)\b", re.IGNORECASE)
-
 
 def normalise_text(text: str) -> str:
     """Return the text as one NFC-normalised line with single spaces; it may be empty.
@@ -150,15 +148,12 @@ def _parse_name(text: str, *, limit: int) -> str:
 
 
 def reason_parser(limit: int) -> Callable[[str], str]:
-    """Return a parser of an explanation of up to `limit` characters that must contain words.
-
-    A vote count typed by mistake, such as "9 2 1" or "for 9, against 2", is refused.
-    """
+    """Return a parser of an explanation of up to `limit` characters that must contain words."""
     parse = paragraph_parser(limit)
 
     def validate(text: str) -> str:
         value = parse(text)
-        if not any(map(str.isalpha, _VOTE_WORDS.sub("", value))):
+        if not any(map(str.isalpha, value)):
             raise Refusal("answers-reason-words")
         return value
 

@@ -65,7 +65,7 @@ class ActionItem:
 
     is_assignee_notified: bool = False
     notified_stage: Stage | None = None
-    """With `notified_due`, what people last heard. The difference from now is their next message."""
+    """With `notified_due`, what people last heard. Their next message tells the difference."""
     notified_due: date | None = None
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""

@@ -302,8 +302,8 @@ class Request(Context):
         """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
 
         The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
-        delivered. Only one copy is queued per user and `key`. With
-        `is_chat_only` the copy is never emailed.
+        delivered. Only one copy is queued per user and `key`. With `is_chat_only` the copy is
+        never emailed.
         """
         if self.actor.link_subject is not None:  # the page is the receipt
             return screen

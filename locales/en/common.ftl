@@ -67,5 +67,5 @@ daily-quota = You have reached the daily limit for this ({ $limit }). Try again 
 
 confirm-changed = Something has changed in the meantime. Please check again.
 acting-which = For which organisation?
-acting-entered = An answer for another organisation is marked as entered by staff.
+acting-entered = An answer for another organisation is marked as entered by an organiser.
 acting-for-nobody = No answer is needed from your organisation here, or you may not answer for it.

@@ -97,7 +97,7 @@ answers-date-day = There is no such date: { $month ->
         [one] day
        *[other] days
     }, but you entered { $day }. Check it and send it again.
-answers-reason-words = Explain why the meeting is deciding this item.
+answers-reason-words = Give the reason in words.
 
 # Date and time errors. $offer is the suggested value, or "none".
 

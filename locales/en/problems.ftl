@@ -42,4 +42,3 @@ problem-no-organiser =
         [none] {""}
        *[other] {" "}at { $link }
     }, or run “veche organiser”.
-ballot-for-participants = Only accepted participants can vote. If your application is under review, wait for the decision; if you have not applied yet, please do so.

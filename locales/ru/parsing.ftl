@@ -101,7 +101,7 @@ answers-date-day = Такой даты нет: { $month ->
         [one] день
        *[other] дней
     }, а вы ввели { $day }. Проверьте и отправьте ещё раз.
-answers-reason-words = Напишите словами, почему собрание решает этот вопрос.
+answers-reason-words = Напишите причину словами.
 
 # Date and time errors. $offer is the suggested value, or "none".
 

@@ -149,6 +149,5 @@ cluster-role-distribution = Sales and service
 cluster-role-finance = Finance
 cluster-role-authority = Public authority
 cluster-role-association = Industry association
-history = { $at }: { $what }.{ $why }{ $by }
 organisation-none = You do not represent this organisation. Your own organisation: /organisation.
 activity-by-organiser = { $at }, organiser { $name }

@@ -139,10 +139,3 @@ table-missing = Table not found. Choose another one.
 
 table-task = Task
 table-until = Due
-table-number = Number
-table-done = Done on
-table-phase = Phase
-table-milestone = Milestone
-table-due = Due
-table-owner = Responsible
-table-status = Status

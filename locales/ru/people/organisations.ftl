@@ -149,6 +149,5 @@ cluster-role-distribution = Сбыт и сервис
 cluster-role-finance = Финансы
 cluster-role-authority = Орган власти
 cluster-role-association = Отраслевое объединение
-history = { $at }: { $what }.{ $why }{ $by }
 organisation-none = Эту организацию вы не представляете. Ваша организация: /organisation.
 activity-by-organiser = { $at }, организатор { $name }

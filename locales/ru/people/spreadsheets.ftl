@@ -139,10 +139,3 @@ table-missing = Такой таблицы нет. Выберите другую.
 
 table-task = Задача
 table-until = Срок
-table-number = Номер
-table-done = Выполнена
-table-phase = Этап
-table-milestone = Веха
-table-due = Срок
-table-owner = Ответственный
-table-status = Состояние

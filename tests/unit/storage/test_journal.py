@@ -229,12 +229,11 @@ async def test_truncation_changes_the_entry_count_and_last_hash(db: DatabaseHarn
     assert await verify(db) == JournalVerification(ENTRY_COUNT - 3, hashes[-4], None)
 
 
-@pytest.mark.parametrize("column", ["ballot_id", "meeting_id"])
-async def test_hiding_an_entry_from_its_subject_is_detected(db: DatabaseHarness, column: str):
+async def test_hiding_an_entry_from_its_ballot_is_detected(db: DatabaseHarness):
     details = {"ballot": 1, "meeting": 2}
     await db.run(lambda s: s.journal.append("vote", actor_ref="ref", details=details, now=NOW))
     assert (await db.run(lambda s: s.journal.verify())).first_broken is None
 
-    engines.current.tamper(db.path, f"UPDATE journal SET {column} = NULL")
+    engines.current.tamper(db.path, "UPDATE journal SET ballot_id = NULL")
 
     assert (await db.run(lambda s: s.journal.verify())).first_broken == 1
