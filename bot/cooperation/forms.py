@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 
@@ -37,10 +36,6 @@ def _list_possible_leads(context: Context) -> dict[int, str]:
     return {id_: name for id_, name in names.items() if id_ in own_ids}
 
 
-def _optional(key: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
-    return replace(questions.text_question(key, parse, widget, optional=True), default="")
-
-
 def _optional_date(key: str) -> Question:
     return Question(
         key,
@@ -68,7 +63,7 @@ LINK_FORM = Form(
         questions.choice_question(
             "link_status", (ACTIVE, PLANNED), default=ACTIVE, tell=Tell.ALWAYS
         ),
-        _optional("link_contract", line_parser(100)),
+        questions.optional_text("link_contract", line_parser(100)),
     ),
 )
 
@@ -79,14 +74,16 @@ PROJECT_FORM = Form(
         questions.text_question("project_goal", paragraph_parser(500), Widget.TEXTAREA),
         questions.pick_organisation(LEAD, options=_list_possible_leads, tell=Tell.ALWAYS),
         questions.pick_organisation(PARTICIPANTS, many=True, optional=True, tell=Tell.NEVER),
-        _optional("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
+        questions.optional_text("project_roles", paragraph_parser(1000), Widget.TEXTAREA),
         questions.choice_question("project_stage", tuple(Stage), default=Stage.IDEA),
-        _optional("project_budget", line_parser(60)),
+        questions.optional_text("project_budget", line_parser(60)),
         _optional_date("project_start"),
         _optional_date(END),
-        _optional("project_result", paragraph_parser(500), Widget.TEXTAREA),
-        _optional("project_needs", paragraph_parser(MAX_NEEDS_CHARS), Widget.TEXTAREA),
-        _optional(PRIORITY, _parse_priority),
+        questions.optional_text("project_result", paragraph_parser(500), Widget.TEXTAREA),
+        questions.optional_text(
+            "project_needs", paragraph_parser(MAX_NEEDS_CHARS), Widget.TEXTAREA
+        ),
+        questions.optional_text(PRIORITY, _parse_priority),
     ),
 )
 

@@ -24,24 +24,20 @@ def _parse_minutes(text: str) -> str:
     return number
 
 
-def _optional(question: Question) -> Question:
-    return replace(question, optional=True, default="")
-
-
 def _notes_question(key: str) -> Question:
-    question = text_question(key, paragraph_parser(MAX_NOTES_CHARS), Widget.TEXTAREA)
-    return replace(_optional(question), max_page_chars=MAX_NOTES_CHARS, tell=Tell.NEVER)
+    question = questions.optional_text(key, paragraph_parser(MAX_NOTES_CHARS), Widget.TEXTAREA)
+    return replace(question, max_page_chars=MAX_NOTES_CHARS, tell=Tell.NEVER)
 
 
 ITEM_FORM = Form(
     "agenda_item",
     (
         text_question(TITLE, name_parser(parser.MAX_ITEM_TITLE_CHARS)),
-        _optional(text_question(SPEAKER, line_parser(parser.MAX_SPEAKER_CHARS))),
+        questions.optional_text(SPEAKER, line_parser(parser.MAX_SPEAKER_CHARS)),
         questions.files(FILES),
         *map(_notes_question, (HEARD, SPOKE, DECIDED)),
         questions.switch(REACHED, default=False, tell=Tell.NEVER),
-        _optional(text_question(MINUTES, _parse_minutes)),
+        questions.optional_text(MINUTES, _parse_minutes),
     ),
 )
 

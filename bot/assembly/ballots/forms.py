@@ -204,9 +204,7 @@ _has_options = _is_kind(BallotKind.CHOICE, BallotKind.RANKING)
 _is_election = _is_kind(ELECTION)
 
 TEXT_QUESTION = questions.text_question(QUESTION, parse_question, Widget.TEXTAREA)
-CORRECTION_QUESTION = replace(
-    questions.text_question(CORRECTION, parse_question, Widget.TEXTAREA, optional=True), default=""
-)
+CORRECTION_QUESTION = questions.optional_text(CORRECTION, parse_question, Widget.TEXTAREA)
 CONTENT_QUESTIONS = (
     _limit_choice(
         questions.choice_question(

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 from bot.assembly.minutes import signers
 from bot.assembly.minutes.content import collect
 from bot.parsing.text import line_parser
@@ -29,7 +27,7 @@ _TELL = questions.switch(TELL, default=False)
 
 ISSUE_FORM = Form(
     "minutes_issue",
-    (_SIGNER, replace(questions.text_question(COUNTERS, _line, optional=True), default=""), _TELL),
+    (_SIGNER, questions.optional_text(COUNTERS, _line), _TELL),
     is_irreversible=True,
 )
 TYPO_FORM = Form(

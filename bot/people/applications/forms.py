@@ -6,7 +6,7 @@ No question reads the database, so the form cannot reveal which organisations ar
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.base.refusal import Refusal
@@ -143,10 +143,6 @@ def _parse_phone(text: str, context: ParseContext) -> str:
     return parse_phone(text, region="RU" if context.answers.get(IS_RUSSIAN) else None)
 
 
-def _optional(key: str, parse: Callable[[str], str]) -> Question:
-    return replace(questions.text_question(key, parse, optional=True), default="")
-
-
 def _pasted(question: Question) -> Question:
     """Show a question only if pasted details have answered it."""
     return replace(question, when=lambda answers: bool(answers.get(question.key)))
@@ -160,27 +156,27 @@ APPLICATION_FORM = Form(
             parse_many=_read_organisation,
             prompt_key=lambda answers: "applicant_short_name" if INN in answers else ORGANISATION,
         ),
-        _pasted(_optional(FULL_NAME, _parse_full_name)),
+        _pasted(questions.optional_text(FULL_NAME, _parse_full_name)),
         replace(
             questions.text_question(INN, parse_inn),
             parse_many=_read_inn,
             when=lambda answers: bool(answers.get(IS_RUSSIAN) or answers.get(INN)),
         ),
         _pasted(Question(OGRN, _parse_ogrn, optional=True, default="")),
-        _pasted(_optional(KPP, parse_kpp)),
-        _optional(ADDRESS, line_parser(requisites.MAX_ADDRESS_CHARS)),
+        _pasted(questions.optional_text(KPP, parse_kpp)),
+        questions.optional_text(ADDRESS, line_parser(requisites.MAX_ADDRESS_CHARS)),
         replace(
             questions.choice_question(ROLE, CLUSTER_ROLES),
             label_prefix="cluster-role",
             display=lambda role: Text(f"cluster-role-{role}"),
         ),
-        _optional(SPECIALISATION, line_parser(_MAX_SPECIALISATION_CHARS)),
+        questions.optional_text(SPECIALISATION, line_parser(_MAX_SPECIALISATION_CHARS)),
         replace(
             questions.text_question(NAME, _parse_person),
             parse_many=_read_name_and_position,
             suggest=_suggest_head,
         ),
-        _optional(POSITION, name_parser(MAX_POSITION_CHARS)),
+        questions.optional_text(POSITION, name_parser(MAX_POSITION_CHARS)),
         Question(
             PHONE,
             _parse_phone,

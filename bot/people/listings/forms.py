@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 
@@ -56,10 +55,6 @@ def _has_power(answers: Answers) -> bool:
     return answers.get(HAS_POWER) == YES
 
 
-def _optional(key: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
-    return replace(questions.text_question(key, parse, widget, optional=True), default="")
-
-
 def _power_date(key: str) -> Question:
     def parse(text: str, context: ParseContext) -> str:
         day = parse_document_date(text, context.today).isoformat()
@@ -88,8 +83,8 @@ LISTING_FORM = Form(
             when=lambda answers: answers.get(KNOWN_EMAIL) == answers.get(EMAIL, ""),
         ),
         questions.choice_question(ROLE, tuple(ListingRole), default=ListingRole.REPRESENTATIVE),
-        _optional(POSITION, _parse_position),
-        replace(_optional(PHONE, parse_phone, Widget.PHONE), display=phone_text),
+        questions.optional_text(POSITION, _parse_position),
+        replace(questions.optional_text(PHONE, parse_phone, Widget.PHONE), display=phone_text),
         questions.switch(HAS_POWER, default=False),
         questions.text_question(POWER_NUMBER, line_parser(50), when=_has_power, optional=True),
         _power_date(POWER_DATE),

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
 from dataclasses import asdict, replace
 
 from bot.base.refusal import Refusal
@@ -55,12 +54,6 @@ def _parse_percent(text: str) -> str:
     return str(int(match[1]))
 
 
-def _optional(field: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
-    return replace(
-        questions.text_question(PREFIX + field, parse, widget, optional=True), default=""
-    )
-
-
 def _choice(field: str, choices: tuple[str, ...]) -> Question:
     label_prefix = field.replace("_", "-")
     return replace(
@@ -78,17 +71,19 @@ ORGANISATION_FORM = Form(
             questions.text_question(f"{PREFIX}short_name", _parse_short_name),
             parse_many=_parse_name_or_details,
         ),
-        _optional("full_name", name_parser(300)),
-        _optional("inn", parse_inn),
+        questions.optional_text(f"{PREFIX}full_name", name_parser(300)),
+        questions.optional_text(f"{PREFIX}inn", parse_inn),
         _choice("cluster_role", rules.CLUSTER_ROLES),
-        _optional("specialisation", line_parser(200)),
-        _optional("offers", paragraph_parser(500), Widget.TEXTAREA),
-        _optional("needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA),
-        _optional("partner_contact", line_parser(150)),
-        _optional("cluster_share", _parse_percent),
-        _optional("address", line_parser(300)),
-        _optional("ogrn", parse_ogrn),
-        _optional("kpp", parse_kpp),
+        questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
+        questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
+        questions.optional_text(
+            f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
+        ),
+        questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
+        questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),
+        questions.optional_text(f"{PREFIX}address", line_parser(300)),
+        questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
+        questions.optional_text(f"{PREFIX}kpp", parse_kpp),
         _choice("legal_form", rules.LEGAL_FORMS),
     ),
 )
@@ -97,7 +92,7 @@ STATUS_FORM = Form(
     "status",
     (
         questions.choice_question(STATUS, tuple(OrganisationStatus)),
-        _optional("reason", reason_parser(500), Widget.TEXTAREA),
+        questions.optional_text(REASON, reason_parser(500), Widget.TEXTAREA),
     ),
 )
 

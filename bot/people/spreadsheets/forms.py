@@ -104,7 +104,7 @@ LAYOUT_FORM = Form(
         questions.pick(
             _MEANING, options=_list_meanings, when=lambda answers: bool(answers.get(_COLUMN))
         ),
-        replace(questions.text_question(_EXCLUDED, _parse_row_numbers, optional=True), default=""),
+        questions.optional_text(_EXCLUDED, _parse_row_numbers),
     ),
 )
 

@@ -63,6 +63,11 @@ def text_question(
     )
 
 
+def optional_text(key: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
+    """Build a free-text question that starts empty, and so appears only in the review."""
+    return replace(text_question(key, parse, widget, optional=True), default="")
+
+
 def single_question_form(
     name: str,
     parse: Callable[[str], str],
