@@ -325,6 +325,3 @@ class ShowEverybody(Callback, tag="everybody"):
 
 class ErasePerson(Callback, tag="erase"):
     person_id: int
-
-
-# Those who have not responded

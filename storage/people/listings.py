@@ -85,7 +85,7 @@ class ListingRepository(Repository):
         return self._sql.list_of("list_participant_listings", _listing_from_row)
 
     def count_places(self, person_id: int) -> int:
-        """Return how many listings, staff roles and roles at meetings a person has now."""
+        """Return how many listings, terms as an organiser and places as a guest a person has."""
         return int(self._sql.value("count_places_of_person", id=person_id))
 
     def has_been_listed(self, person_id: int) -> bool:

@@ -3,7 +3,7 @@
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id AND is_open = 1;
 
 -- name: find_draft^
--- A draft in any state: open or closed.
+-- Open or closed.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 

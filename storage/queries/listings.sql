@@ -50,7 +50,7 @@ SELECT * FROM current_listings WHERE person_id = :id ORDER BY id;
 SELECT * FROM current_listings ORDER BY organisation_id, role <> 'main', role = 'contact', id;
 
 -- name: count_places_of_person$
--- Present listings, staff roles and roles at meetings.
+-- Present listings and terms as an organiser, and places as a guest.
 SELECT (SELECT COUNT(*) FROM listings WHERE person_id = :id AND ended_at IS NULL)
     + (SELECT COUNT(*) FROM organisers WHERE person_id = :id AND ended_at IS NULL)
     + (SELECT COUNT(*) FROM meeting_guests WHERE person_id = :id);

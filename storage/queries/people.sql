@@ -41,7 +41,7 @@ SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE ref = :ref
 SELECT ref FROM people WHERE erased_at >= :since;
 
 -- name: insert_person^
--- A user who has just given consent, or a contact entered by someone else.
+-- Somebody who has just consented, or whom others have entered.
 INSERT INTO people (ref, name, language, created_at, is_shared_mailbox)
 VALUES (:ref, :name, :language, :created_at, :is_shared_mailbox)
 RETURNING *, 0 AS has_signed_in;

@@ -44,10 +44,10 @@ class RoleFacts:
     person: Person
     is_organiser: bool
     votes: bool | None
-    """Whether any active organisation of theirs has a voting right; None if they have none."""
+    """Whether any participant for which they are listed votes; None if there is none."""
     has_applied: bool
     is_guest: bool = False
-    """Whether they were given a role at any meeting. It counts only while they keep access."""
+    """Whether they are a guest of any meeting."""
     is_unreachable: bool = False
     """Whether delivery to the address has been failing."""
 
@@ -107,11 +107,6 @@ def extract_link_code(text: str) -> str:
     """Return the code if the whole text is a code or a `?start=<code>` link, else ""."""
     match = _CODE_OR_LINK_PATTERN.fullmatch(text.strip())
     return match[1] if match else ""
-
-
-def hash_link_code(code: str) -> str:
-    """Return the hexadecimal SHA-256 that is stored in place of a code."""
-    return sha256(code.encode()).hexdigest()
 
 
 def hash_text(text: str) -> str:

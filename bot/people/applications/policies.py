@@ -17,12 +17,8 @@ def _is_applicant_or_staff(request: Request, application: Application) -> bool:
     return request.actor.is_organiser or application.person_id == request.actor.id
 
 
-_APPLICANT_OR_STAFF = Condition(_is_applicant_or_staff, "application-none")
-
 POLICY = Policy(
     any_object={Permission.MANAGE},
-    only_if={
-        Permission.USE_OWN_DATA: _APPLICANT_OR_STAFF,
-    },
+    only_if={Permission.USE_OWN_DATA: Condition(_is_applicant_or_staff, "application-none")},
     load=_load,
 )

@@ -143,7 +143,7 @@ def close(
 
 
 def complete(request: Request, organisation: Organisation, application: Application) -> None:
-    """Fill in what an existing organisation's card lacks, and readmit it if it has left."""
+    """Fill in what an existing organisation's card lacks, and give a former one its vote back."""
     details = fill_missing(organisation.details, forms.to_organisation(application.answers))
     update_details(request, organisation, details)
     if not organisation.is_participant:

@@ -10,7 +10,7 @@ from bot.base.address import EMAIL
 from bot.base.refusal import Refusal
 from bot.home.views import menu_button
 from bot.people import activity, callbacks
-from bot.people.accounts.rules import generate_link_code, hash_link_code
+from bot.people.accounts.rules import generate_link_code, hash_text
 from bot.people.listings import services, views
 from bot.people.listings.handlers import show_listing
 from bot.people.models import Act, Invitation, Listing
@@ -31,7 +31,7 @@ routes = Routes(Permission.MANAGE_PEOPLE)
 def make_invitations(request: Request, listings: Sequence[Listing]) -> list[Text]:
     """Make an invitation for each listing, and return the texts to pass on, in the same order."""
     app, codes = request.app, {listing.id: generate_link_code() for listing in listings}
-    hashes = {listing_id: hash_link_code(code) for listing_id, code in codes.items()}
+    hashes = {listing_id: hash_text(code) for listing_id, code in codes.items()}
     request.store.use(InvitationRepository).add_all(
         hashes, request.actor.id, request.now + LIFETIME
     )
@@ -64,7 +64,7 @@ def invite(request: Request, listing: Listing) -> Screen:
 def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
     """Return an invitation that the user can take, with its listing, or raise Refusal."""
     store = request.store
-    invitation = store.use(InvitationRepository).find(hash_link_code(code))
+    invitation = store.use(InvitationRepository).find(hash_text(code))
     listing = store.listings.find(invitation.listing_id) if invitation else None
     if listing and listing.person_id == request.actor.id:
         raise Refusal("invitation-is-yours")
@@ -80,7 +80,7 @@ def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
 
 def open_invitation(request: Request, code: str) -> Screen | None:
     """Ask before taking it: whoever passes a link on often tries it first."""
-    if request.store.use(InvitationRepository).find(hash_link_code(code)) is None:
+    if request.store.use(InvitationRepository).find(hash_text(code)) is None:
         return None
     try:
         return show_invitation(request, code)

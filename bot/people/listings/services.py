@@ -124,18 +124,6 @@ def add_listing(
     already listed there keeps their listing, with the higher role and any missing details.
     `details.name` and `details.email` are not used.
     """
-    return _add(context, organisation_id, person_id, role, details, shown_name=shown_name)
-
-
-def _add(
-    context: Context,
-    organisation_id: int,
-    person_id: int,
-    role: ListingRole | None,
-    details: ListingDetails,
-    *,
-    shown_name: str | None,
-) -> int:
     repository = context.store.listings
     colleagues = repository.list_for(organisation_id)
     role = role or rules.default_role(colleagues)
@@ -301,17 +289,14 @@ def replace_person(
         and not repository.list_for_person(listing.person_id)
     ):
         repository.move_tasks(listing.person_id, repository.get(listing_id).person_id, request.now)
-    if listing.power and listing.power.scan:
-        request.store.files.delete_unused([listing.power.scan])
     return listing_id
 
 
 def move_listing(context: Context, listing: Listing, organisation_id: int, person_id: int) -> int:
     """End a listing without a message, and open the same one for another organisation or person."""
-    # Before the listing ends, so that somebody who moves with it keeps their roles.
     _end(context, listing)
     keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
-    return _add(
+    return add_listing(
         context,
         organisation_id,
         person_id,

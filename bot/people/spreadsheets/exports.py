@@ -56,10 +56,10 @@ def export_file_screen(table: Sheet) -> Screen:
     return Screen((text, file), (menu_button(),))
 
 
-def participants_table(context: Context, language: Language, *, everybody: bool = False) -> Sheet:
+def participants_table(context: Context, language: Language) -> Sheet:
     """Return a row per participant with its first person. Importing it again changes nothing.
 
-    With `everybody`, each further person has a row that repeats what identifies the organisation.
+    Each further person has a row that repeats what identifies the organisation.
     """
     translate, rows = _translator(context, language), []
     for organisation, people in _list_participants(context):
@@ -67,8 +67,7 @@ def participants_table(context: Context, language: Language, *, everybody: bool 
         first |= vars(people[0]) if people else {}
         rows.append(_to_cells(COLUMNS, first, translate))
         identity = {key: first[key] for key in ("short_name", "inn", "ogrn")}
-        if everybody:
-            rows += [_to_cells(COLUMNS, identity | vars(each), translate) for each in people[1:]]
+        rows += [_to_cells(COLUMNS, identity | vars(each), translate) for each in people[1:]]
     choices = {
         COLUMNS.index(column): tuple(translate(Text(label)) for label in labels.values())
         for column, labels in CHOICES.items()
@@ -123,7 +122,7 @@ def _to_cells(
 FEATURE = routes.feature(
     hooks=Feature(
         exports={
-            "participants": partial(participants_table, everybody=True),
+            "participants": participants_table,
             "tasks": organisation_tasks_table,
         }
     )

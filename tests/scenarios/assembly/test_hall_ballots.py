@@ -20,7 +20,7 @@ from tests.support.world import World
 
 NUMBERS = range(1, 8)
 PRESENT = range(1, 7)
-MEMBER, LATECOMER = VOTER_BASE + 1, VOTER_BASE + 7
+MEMBER = VOTER_BASE + 1
 NAMES = {number: participant(number).short_name for number in NUMBERS}
 FIRST, SECOND = sorted(PRESENT, key=NAMES.__getitem__)[:2]
 LAST = max(PRESENT, key=NAMES.__getitem__)

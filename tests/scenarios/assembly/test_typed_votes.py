@@ -10,7 +10,7 @@ from tests.support.steps.meetings import call_meeting
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
 
-FIRST_MEMBER, SECOND_MEMBER = VOTER_BASE + 2, VOTER_BASE + 3
+FIRST_MEMBER = VOTER_BASE + 2
 
 
 @pytest.fixture

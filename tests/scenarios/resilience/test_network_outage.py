@@ -40,12 +40,6 @@ def start_outage(world: World) -> None:
     world.telegram.faults.add(Fault("unreachable", method="sendMessage", times=1_000_000))
 
 
-async def pass_hours(world: World, hours: int) -> None:
-    for _ in range(hours * 4):
-        world.clock.tick(minutes=15)
-        await world.settle()
-
-
 async def pass_days(world: World, days: int) -> None:
     for _ in range(days * 8):
         world.clock.tick(hours=3)

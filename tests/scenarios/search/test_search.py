@@ -23,7 +23,7 @@ from tests.support.users import ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
-MEMBER, STERILISER, OBSERVER = 502, 507, 524
+MEMBER, OBSERVER = 502, 524
 DECISIONS = (
     "Купить томограф для общего центра",
     "Утвердить правила работы на томографе",
