@@ -78,7 +78,7 @@ def test_no_picture_is_missing_or_unused():
     assert referenced == {path.name for path in (DOCS / "pictures").iterdir()}
 
 
-@pytest.mark.parametrize("guide", ["members", "organisers", "operators"])
+@pytest.mark.parametrize("guide", ["members", "organisers", "operators", "limits", "first-hour"])
 def test_guide_has_the_same_outline_in_both_languages(guide):
     russian, english = (outline(read(DOCS / f"{guide}.{language}.md")) for language in ("ru", "en"))
     assert russian == english != []
@@ -89,7 +89,7 @@ def outline(text: str) -> list[str]:
     return re.findall(r"^#+ |^\d+\. |!\[", text, re.MULTILINE)
 
 
-@pytest.mark.parametrize("guide", ["members", "organisers"])
+@pytest.mark.parametrize("guide", ["members", "organisers", "first-hour"])
 @pytest.mark.parametrize(("language", "quote_pattern"), [("ru", "«([^»]+)»"), ("en", '"([^"]+)"')])
 def test_guide_quotes_existing_button_labels(guide, language, quote_pattern):
     """These guides quote only labels; what the reader types is in backticks."""

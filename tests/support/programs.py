@@ -12,6 +12,7 @@ DEBIAN_PACKAGES = {
     "nginx": "nginx-light",
     "soffice": "libreoffice-writer",
     "pdfimages": "poppler-utils",
+    "pdftoppm": "poppler-utils",
     "pdftotext": "poppler-utils",
     "promtool": "prometheus",
 }
