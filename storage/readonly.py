@@ -5,6 +5,7 @@ from __future__ import annotations
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager
+from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
@@ -13,7 +14,6 @@ from storage.database import load_queries
 from storage.files import FileRepository
 from storage.migrate import SchemaError, UnsupportedSchemaError, check_schema
 from storage.people.accounts import AccountRepository
-from storage.people.people import PersonRepository
 from storage.sql import EPOCH, RawConnection, Sql
 from storage.store import Store
 
@@ -55,11 +55,32 @@ def has_unsupported_schema(path: Path) -> bool:
     return False
 
 
-def list_erased_refs(path: Path) -> list[str]:
-    """Return the pseudonymous refs of all erased people; [] if the database is unreadable."""
+def read_cluster_uid(connection: RawConnection) -> str:
+    """Return the cluster's random id as eight hexadecimal digits, whatever the schema version."""
+    value = connection.execute("SELECT random_value FROM cluster_identity").fetchone()[0]
+    return sha256(value.encode()).hexdigest()[:8]
+
+
+def find_cluster_uid(path: Path) -> str:
+    """Return `read_cluster_uid` of a database file; "" if it is unreadable."""
     try:
         with connect_read_only(path) as connection:
-            return PersonRepository(Sql(connection, load_queries())).list_erased_refs(EPOCH)
+            return read_cluster_uid(connection)
+    except sqlite3.Error:
+        return ""
+
+
+def read_log_entries(connection: RawConnection) -> list[str]:
+    """Return the erasure log's entries for all erased people and stopped addresses."""
+    store = Store(Sql(connection, load_queries()))
+    return [*store.people.list_erased_refs(EPOCH), *store.email_stops.list_log_entries()]
+
+
+def list_log_entries(path: Path) -> list[str]:
+    """Return `read_log_entries` of a database file; [] if it is unreadable."""
+    try:
+        with connect_read_only(path) as connection:
+            return read_log_entries(connection)
     except sqlite3.Error:
         return []
 

@@ -1,7 +1,7 @@
 """Writing, verifying and unpacking backup archives.
 
 A backup is a ZIP archive with an SQLite database, the stored files, and a manifest holding the
-cluster's name, the database's SHA-256 and the totals. Both engines use the same format.
+time, the database's SHA-256 and the totals. Both engines use the same format.
 """
 
 from __future__ import annotations
@@ -20,7 +20,6 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, is_zipfile
 
-from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from storage.database import is_unavailable
@@ -40,7 +39,7 @@ FILES_DIR = "files"
 SQLITE_MAGIC = b"SQLite format 3\0"
 ZIP_MAGIC = b"PK\x03\x04"
 UNSAVED_MESSAGE = "nothing was restored, because the present data cannot be saved"
-_BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}\.zip")
+_BACKUP_NAME = re.compile(r"veche-(\d{4}-\d\d-\d\d)-\d{6}(?:-[0-9a-f]*)?\.zip")
 _CHUNK_BYTES = 1024 * 1024
 _READ_ERRORS = (OSError, EOFError, ValueError, KeyError, BadZipFile, zlib.error, sqlite3.Error)
 
@@ -78,25 +77,22 @@ class UnpackedBackup:
     path: Path
     made_at: datetime
     totals: Totals
-    cluster_name: str | None
-    """None for a bare database."""
 
 
-def list_backups(settings: Settings) -> dict[Path, date]:
-    """Return the archives in the backups folder with their local dates, newest first."""
-    paths = (settings.data_dir / BACKUPS_DIR).glob("veche-*.zip")
-    matches = {path: _BACKUP_NAME.fullmatch(path.name) for path in sorted(paths, reverse=True)}
+def name_archive(now: datetime, cluster_uid: str) -> str:
+    """Return a file name with the time in UTC, so that no setting of the cluster affects it."""
+    return f"veche-{now.astimezone(UTC):%Y-%m-%d-%H%M%S}-{cluster_uid}.zip"
+
+
+def list_backups(settings: Settings, cluster_uid: str | None = None) -> dict[Path, date]:
+    """Return the backups folder's archives, or one cluster's, with UTC dates, newest first."""
+    pattern = "*.zip" if cluster_uid is None else f"*-{cluster_uid}.zip"
+    paths = sorted(settings.backups_dir.glob(pattern), reverse=True)
+    matches = {path: _BACKUP_NAME.fullmatch(path.name) for path in paths}
     return {path: date.fromisoformat(match[1]) for path, match in matches.items() if match}
 
 
-def write_archive(
-    database: Path,
-    files_dir: Path,
-    target: Path,
-    now: datetime,
-    *,
-    cluster_name: str | None = None,
-) -> Archive:
+def write_archive(database: Path, files_dir: Path, target: Path, now: datetime) -> Archive:
     """Write the database and stored files to a new ZIP archive.
 
     It appears at `target` only after being read back and verified.
@@ -114,8 +110,7 @@ def write_archive(
             if damage := find_corruption(snapshot):
                 raise sqlite3.DatabaseError(damage)
             digests = set(list_file_digests(snapshot))
-            origin = {"made_at": now.isoformat(), "cluster_name": cluster_name}
-            totals, files = _pack_and_verify(snapshot, files_dir, temp_archive, origin)
+            totals, files = _pack_and_verify(snapshot, files_dir, temp_archive, now)
             missing = digests - {file.name for file in files}
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
@@ -134,11 +129,11 @@ def unpack_backup(file: Path, folder: Path) -> UnpackedBackup:
     """
     snapshot = folder / DATABASE_NAME
     try:
-        made_at, cluster_name = _extract(file, snapshot)
+        made_at = _extract(file, snapshot)
         if damage := find_corruption(snapshot):
             raise FatalError(f"{file} is damaged ({damage}): use another backup")
         totals = _count(snapshot, _list_files(folder / FILES_DIR))
-        return UnpackedBackup(snapshot, made_at, totals, cluster_name)
+        return UnpackedBackup(snapshot, made_at, totals)
     except _READ_ERRORS as error:
         raise FatalError(f"{file} cannot be read ({error}): use another backup") from None
 
@@ -161,10 +156,7 @@ def _count(database: Path, files: list[Path]) -> Totals:
 
 
 def _pack_and_verify(
-    snapshot: Path,
-    files_dir: Path,
-    temp_archive: Path,
-    origin: dict[str, str | None],
+    snapshot: Path, files_dir: Path, temp_archive: Path, now: datetime
 ) -> tuple[Totals, list[Path]]:
     with ZipFile(temp_archive, "w", ZIP_DEFLATED) as archive:
         with (
@@ -175,7 +167,7 @@ def _pack_and_verify(
         files = [file for file in _list_files(files_dir) if _pack_if_sound(archive, file)]
         totals = _count(snapshot, files)
         manifest = {
-            **origin,
+            "made_at": now.isoformat(),
             "sha256": {DATABASE_NAME: _sha256(snapshot)},
             "totals": asdict(totals),
         }
@@ -198,10 +190,10 @@ def _pack_if_sound(archive: ZipFile, file: Path) -> bool:
     return is_sound
 
 
-def _extract(file: Path, snapshot: Path) -> tuple[datetime, str | None]:
-    """Write the database to `snapshot` and the files beside it; return the time and cluster."""
+def _extract(file: Path, snapshot: Path) -> datetime:
+    """Write the database to `snapshot` and the files beside it; return the backup's time."""
     if not is_zipfile(file):
-        return _copy_bare_database(file, snapshot), None
+        return _copy_bare_database(file, snapshot)
     with ZipFile(file) as archive:
         manifest = json.loads(archive.read(MANIFEST_NAME))
         with archive.open(DATABASE_NAME) as packed, snapshot.open("wb") as unpacked:
@@ -216,7 +208,7 @@ def _extract(file: Path, snapshot: Path) -> tuple[datetime, str | None]:
         raise ValueError(
             f"its {totals.rows} rows and {totals.files} files differ from the manifest"
         )
-    return datetime.fromisoformat(manifest["made_at"]), manifest["cluster_name"]
+    return datetime.fromisoformat(manifest["made_at"])
 
 
 def _extract_stored_file(archive: ZipFile, name: str, folder: Path) -> None:

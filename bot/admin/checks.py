@@ -10,12 +10,14 @@ import os
 import sqlite3
 from collections.abc import Callable
 from contextlib import suppress
-from datetime import datetime, time, timedelta
+from datetime import UTC, datetime, time, timedelta
+from pathlib import Path
 from typing import TypeVar
 
 from bot.admin.archives import list_backups
 from bot.admin.database_errors import describe_database_error
 from bot.admin.engine import Engine, select_engine, select_unchecked_engine
+from bot.admin.erasure_log import LOST_LOG_MARKER
 from bot.app.registry import build_app_context
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.smtp import SmtpClient
@@ -38,7 +40,7 @@ from storage.store import Store
 T = TypeVar("T")
 
 BACKUP_OVERDUE_AT = time(2)
-"""Local time by which a day's backup should exist: the bot starts it within an hour of midnight."""
+"""UTC time by which a day's backup should exist: the bot starts it within an hour of midnight."""
 
 
 class NoDatabaseError(FatalError):
@@ -119,14 +121,18 @@ def find_folder_problems(settings: Settings) -> list[Problem]:
 
 
 def find_backup_problems(settings: Settings, now: datetime) -> list[Problem]:
-    """Check that the backups folder has a recent archive."""
-    newest_day = max(list_backups(settings).values(), default=None)
-    if newest_day is None:
-        return [Problem(Text("problem-backup-missing"))]
-    due_at = datetime.combine(newest_day + timedelta(days=1), BACKUP_OVERDUE_AT, settings.time_zone)
-    if now < due_at:
-        return []
-    return [Problem(Text.of("problem-backup-overdue", day=newest_day), since=due_at)]
+    """Check that there is a recent archive, and that no restore went without the erasure log."""
+    problems = []
+    if os.path.exists(marker := settings.data_dir / LOST_LOG_MARKER):  # noqa: PTH110 - never raises
+        problems.append(lost_log_problem(marker))
+    today = now.astimezone(UTC).date()
+    days = [day for day in list_backups(settings).values() if day <= today]
+    if not days:
+        return [*problems, Problem(Text("problem-backup-missing"))]
+    due_at = datetime.combine(max(days) + timedelta(days=1), BACKUP_OVERDUE_AT, UTC)
+    if now >= due_at:
+        problems.append(Problem(Text.of("problem-backup-overdue", day=max(days)), since=due_at))
+    return problems
 
 
 def find_damage(settings: Settings, app: AppContext, now: datetime) -> list[Problem]:
@@ -170,6 +176,10 @@ def settings_problem(detail: str) -> Problem:
 
 def database_problem(detail: str) -> Problem:
     return Problem(Text.of("problem-database-unusable", detail=detail))
+
+
+def lost_log_problem(marker: Path) -> Problem:
+    return Problem(Text.of("problem-erasures-unknown", marker=marker))
 
 
 def lost_files_problem(count: int) -> Problem:

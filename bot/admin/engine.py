@@ -18,7 +18,7 @@ from bot.admin.archives import (
     write_archive,
 )
 from bot.admin.database_errors import check_folder_is_unused, check_sqlite_file
-from bot.admin.erasure_log import append_erased_refs
+from bot.admin.erasure_log import append_to_log, read_log
 from bot.config import data_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -40,16 +40,22 @@ class Engine(Protocol):
     def exists(self) -> bool:
         """Return whether a first start or a restore has created the database."""
 
+    def find_cluster_uid(self) -> str:
+        """Return the random id that was made with the database; "" if it is missing or damaged."""
+
     def read(self, unit: Callable[[Store], T]) -> T:
         """Run `unit` on a snapshot and return its result. Safe while the bot is running."""
 
     def back_up(self, target: Path, now: datetime) -> Archive:
         """Write a snapshot as `write_archive` does."""
 
-    def log_erasures(self, refs: Collection[str]) -> bool:
-        """Durably add pseudonyms to the erasure log; return False if none were new.
+    def read_erasure_log(self) -> set[str]:
+        """Return the entries of the erasure log, wherever the engine keeps them."""
 
-        Afterwards the data folder's log has all that the engine's log has.
+    def log_erasures(self, entries: Collection[str]) -> bool:
+        """Durably add entries to the erasure log; return False if none were new.
+
+        Afterwards the backups folder's log has all that the engine's log has.
         """
 
     def discard_old_rows(self) -> None:
@@ -59,7 +65,7 @@ class Engine(Protocol):
         """Keep the bot from starting; raise DataDirLockedError or ClusterOwnedError if it runs."""
 
     def list_withdrawals(self) -> tuple[list[str], list[RemovedAddress]]:
-        """Return the refs of erased people and the removed addresses; empty if unreadable."""
+        """Return the entries for the erasure log and the removed addresses; empty if unreadable."""
 
     def save_unarchived(self, target: Path, error: FatalError, /) -> None:
         """Save the bare database after `back_up` failed with `error`, or refuse with FatalError."""
@@ -91,31 +97,31 @@ def select_unchecked_engine(settings: Settings) -> Engine:
 
 
 class SqliteEngine:
-    """A database file, with the stored files and the erasure log in the data folder."""
+    """A database file, with the stored files in the data folder."""
 
     def __init__(self, settings: Settings) -> None:
         self._path = settings.database_path
         self._folder = settings.data_dir
-        self._cluster_name = settings.cluster_name
+        self._backups_dir = settings.backups_dir
         self.name = str(self._path)
 
     def exists(self) -> bool:
         return self._path.exists()
 
+    def find_cluster_uid(self) -> str:
+        return readonly.find_cluster_uid(self._path)
+
     def read(self, unit: Callable[[Store], T]) -> T:
         return readonly.read_database(self._path, unit)
 
     def back_up(self, target: Path, now: datetime) -> Archive:
-        return write_archive(
-            self._path,
-            self._folder / FILES_DIR,
-            target,
-            now,
-            cluster_name=self._cluster_name,
-        )
+        return write_archive(self._path, self._folder / FILES_DIR, target, now)
 
-    def log_erasures(self, refs: Collection[str]) -> bool:
-        return append_erased_refs(self._folder, refs)
+    def read_erasure_log(self) -> set[str]:
+        return set(read_log(self._backups_dir))
+
+    def log_erasures(self, entries: Collection[str]) -> bool:
+        return append_to_log(self._backups_dir, entries)
 
     def discard_old_rows(self) -> None:
         """Do nothing: `secure_delete` has overwritten them."""
@@ -124,7 +130,7 @@ class SqliteEngine:
         return data_dir.exclusive_lock(self._folder)
 
     def list_withdrawals(self) -> tuple[list[str], list[RemovedAddress]]:
-        return readonly.list_erased_refs(self._path), readonly.list_removed_addresses(self._path)
+        return readonly.list_log_entries(self._path), readonly.list_removed_addresses(self._path)
 
     def save_unarchived(self, target: Path, error: FatalError, /) -> None:
         """Leave the main file, so that a start after a crash never creates an empty database."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sqlite3
 from collections.abc import Callable, Collection, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -12,7 +12,7 @@ from typing import TypeVar
 
 from bot.admin.archives import DATABASE_NAME, FILES_DIR, UNSAVED_MESSAGE, Archive, write_archive
 from bot.admin.database_errors import check_folder_is_unused, unsupported_schema_message
-from bot.admin.erasure_log import append_erased_refs, read_erased_refs
+from bot.admin.erasure_log import append_to_log, read_log
 from bot.config.data_dir import ensure_private_dir
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
@@ -29,7 +29,8 @@ from storage.postgresql.ownership import (
     release_ownership,
     take_ownership,
 )
-from storage.sql import EPOCH, Sql
+from storage.readonly import read_cluster_uid, read_log_entries
+from storage.sql import Sql
 from storage.store import Store
 
 T = TypeVar("T")
@@ -76,12 +77,17 @@ class PostgresEngine:
     def __init__(self, settings: Settings) -> None:
         self._location = locate(settings)
         self._folder = settings.data_dir
-        self._cluster_name = settings.cluster_name
+        self._backups_dir = settings.backups_dir
         self.name = f"PostgreSQL schema {settings.postgres_schema}"
 
     def exists(self) -> bool:
         with self._connect() as connection:
             return schema_version(connection) > 0
+
+    def find_cluster_uid(self) -> str:
+        with self._connect() as connection, suppress(SqlError):
+            return read_cluster_uid(connection)
+        return ""
 
     def read(self, unit: Callable[[Store], T]) -> T:
         with self._connect() as connection, connection.transaction(BEGIN_SNAPSHOT):
@@ -89,26 +95,27 @@ class PostgresEngine:
             return unit(Store(Sql(connection, load_queries())))
 
     def back_up(self, target: Path, now: datetime) -> Archive:
-        self.log_erasures(())  # the cluster may be about to move to SQLite
         try:
             with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
                 database, files_dir = Path(folder, DATABASE_NAME), Path(folder, FILES_DIR)
                 with self._connect() as connection:
                     transfer.dump(connection, database, files_dir)
-                return write_archive(
-                    database, files_dir, target, now, cluster_name=self._cluster_name
-                )
+                return write_archive(database, files_dir, target, now)
         except (OSError, sqlite3.Error) as error:
             raise FatalError(f"cannot write the backup {target} ({error})") from None
 
-    def log_erasures(self, refs: Collection[str]) -> bool:
+    def read_erasure_log(self) -> set[str]:
+        with self._connect() as connection:
+            return erasures.read_log(connection) | read_log(self._backups_dir)
+
+    def log_erasures(self, entries: Collection[str]) -> bool:
         with self._connect() as connection:
             erasures.ensure_erasure_log(connection)
-            is_new = erasures.append_erased_refs(connection, refs)
-            erasures.append_erased_refs(connection, read_erased_refs(self._folder))
-            all_refs = erasures.read_erased_refs(connection)
+            is_new = erasures.append_to_log(connection, entries)
+            erasures.append_to_log(connection, read_log(self._backups_dir))
+            all_entries = erasures.read_log(connection)
         ensure_private_dir(self._folder)
-        append_erased_refs(self._folder, all_refs)
+        append_to_log(self._backups_dir, all_entries)
         return is_new
 
     def discard_old_rows(self) -> None:
@@ -130,8 +137,7 @@ class PostgresEngine:
         try:
             with self._connect() as connection:
                 store = Store(Sql(connection, load_queries()))
-                erased_refs = store.people.list_erased_refs(EPOCH)
-                return erased_refs, store.accounts.list_removed_addresses()
+                return read_log_entries(connection), store.accounts.list_removed_addresses()
         except FatalError as error:
             raise self._unsaved_error(error) from None
 

@@ -5,9 +5,11 @@ from __future__ import annotations
 import asyncio
 import sqlite3
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import UTC, datetime
 from pathlib import Path
 from tempfile import TemporaryDirectory
+
+from pydantic import SecretStr
 
 from bot.admin.archives import (
     DATABASE_NAME,
@@ -17,10 +19,10 @@ from bot.admin.archives import (
     extract_database,
     unpack_backup,
 )
-from bot.admin.checks import count_missing_files
+from bot.admin.checks import count_missing_files, find_damage
 from bot.admin.database_errors import unsupported_schema_message
-from bot.admin.engine import Engine, select_unchecked_engine
-from bot.admin.erasure_log import read_erased_refs
+from bot.admin.engine import Engine, SqliteEngine, select_unchecked_engine
+from bot.admin.erasure_log import LOST_LOG_MARKER, cluster_entry, read_log
 from bot.app.registry import build_app_context
 from bot.assembly.ballots.restore import cancel_open_ballots
 from bot.config import data_dir
@@ -30,45 +32,78 @@ from bot.core.clock import make_clock
 from bot.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
 from bot.people.accounts.rules import RemovedAddress
 from bot.people.privacy.services import erase_person
+from bot.ui.problems import Problem
 from bot.ui.request import Context
 from storage.database import ClusterOwnedError
 from storage.migrate import NewerSchemaError, SchemaError
-from storage.readonly import has_unsupported_schema, list_erased_refs, list_removed_addresses
+from storage.readonly import find_cluster_uid, has_unsupported_schema, list_removed_addresses
+from storage.sql import EPOCH
 from storage.sqlite import open_database
 from storage.store import Store
 
 
 @dataclass(frozen=True)
-class RestoreResult:
-    """The outcome of a restore. Field names appear in `--json` output."""
+class RestoreReport:
+    """What a restore did, or would do. Field names appear in `--json` output."""
 
+    cluster_name: str
     made_at: datetime
-    """When the backup was made, in the cluster's time zone."""
-    kept: Path | None
-    """Where the replaced data were saved; None if there were none."""
+    """When the backup was made, in UTC."""
     totals: Totals
     """What the backup held, before the restore added its own journal entry and notices."""
+    organisations: int
+    erased_again: int
+    """People who were erased after the backup."""
+    stopped_again: int
+    """Addresses whose mail was stopped after the backup."""
+    cancelled_ballots: int
+    has_erasure_log: bool
+    """False if later erasures and stops are unknown."""
+
+
+@dataclass(frozen=True)
+class RestoreResult(RestoreReport):
+    kept: Path | None
+    """Where the replaced data were saved; None if there were none."""
     missing_files: int
     """How many stored files the restored database needs that are not there."""
 
 
-def restore_backup(settings: Settings, file: Path) -> RestoreResult:
+def rehearse_restore(
+    settings: Settings, file: Path, *, force: bool = False
+) -> tuple[RestoreReport, list[Problem]]:
+    """Restore a backup into a temporary folder; return the report and the damage found there.
+
+    Changes nothing, so the bot may be running. Raises the other errors of `restore_backup`.
+    """
+    engine, now = select_unchecked_engine(settings), make_clock(settings.test_clock_file)()
+    parent = settings.database_path.parent
+    with TemporaryDirectory(dir=parent if parent.exists() else None, prefix=".restoring-") as name:
+        backup = _unpack_own_backup(engine, file, Path(name), force=force)
+        entries, removed = _list_withdrawals(engine, settings, file, Path(name))
+        copy = settings.model_copy(update={"data_dir": Path(name), "database_url": SecretStr("")})
+        report = asyncio.run(_prepare_database(backup, copy, entries, removed, {}, now))
+        return report, find_damage(copy, build_app_context(copy), now)
+
+
+def restore_backup(settings: Settings, file: Path, *, force: bool = False) -> RestoreResult:
     """Replace the database with a backup, saving the current one in a file that can be restored.
 
-    Also restores stored files, repeats later erasures, and holds overdue messages until an
-    organiser decides whether to send them. All sessions, signed links, codes and invitations end,
-    because the backup does not know which of them were used or revoked later. Removed
-    addresses stay removed, and ids given out since the backup are not used again, if the current
-    database is readable. Open ballots are cancelled.
+    Also restores stored files, repeats later erasures and mail stops (from the cluster's erasure
+    log and the one beside `file`), and holds overdue messages until an organiser decides whether
+    to send them. All sessions, signed links, codes and invitations end, because the backup does
+    not know which of them were used or revoked later. Removed addresses stay removed, and ids
+    given out since the backup are not used again, if the current database is readable. Open
+    ballots are cancelled.
 
     Raises:
         FatalError: If the bot is running, or the backup is corrupt, of an unsupported version or
-            of a cluster with another name.
+            (unless `force`) of another cluster than the present one.
     """
     engine = select_unchecked_engine(settings)
     try:
         with engine.lock():
-            return _restore_locked(engine, settings, file, make_clock(settings.test_clock_file)())
+            return _restore_locked(engine, settings, file, force=force)
     except data_dir.DataDirLockedError as error:
         raise FatalError(
             f'the bot is running (process {error.pid}): stop it, for example with "systemctl stop '
@@ -80,36 +115,60 @@ def restore_backup(settings: Settings, file: Path) -> RestoreResult:
         ) from None
 
 
-def _restore_locked(engine: Engine, settings: Settings, file: Path, now: datetime) -> RestoreResult:
-    database = settings.database_path
-    # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
-    engine.log_erasures(list_erased_refs(database))
-    with TemporaryDirectory(dir=database.parent, prefix=".restoring-") as name:
+def _restore_locked(
+    engine: Engine, settings: Settings, file: Path, *, force: bool
+) -> RestoreResult:
+    now = make_clock(settings.test_clock_file)()
+    data_dir.ensure_private_dir(settings.data_dir)
+    with TemporaryDirectory(dir=settings.database_path.parent, prefix=".restoring-") as name:
         folder = Path(name)
-        backup = _unpack_supported_backup(file, folder)
-        if backup.cluster_name not in {None, settings.cluster_name}:
-            raise FatalError(
-                f'nothing was restored: {file} is a backup of "{backup.cluster_name}", and this '
-                f'cluster is "{settings.cluster_name}"; if it is the same cluster, set '
-                "CLUSTER_NAME to the name in the backup for the time of the restore"
-            )
-        erased_refs, removed = engine.list_withdrawals()
-        engine.log_erasures(erased_refs)
-        removed += _list_earlier_removed_addresses(database, folder)
-        asyncio.run(_prepare_database(backup, settings, removed, _list_last_ids(engine), now))
+        backup = _unpack_own_backup(engine, file, folder, force=force)
+        entries, removed = _list_withdrawals(engine, settings, file, folder)
+        engine.log_erasures(entries)
+        last_ids = _list_last_ids(engine)
+        report = asyncio.run(_prepare_database(backup, settings, entries, removed, last_ids, now))
         previous = _save_present_data(engine, settings, now) if engine.exists() else None
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
         engine.replace(backup.path, folder / FILES_DIR)
-    made_at = backup.made_at.astimezone(settings.time_zone)
-    return RestoreResult(made_at, previous, backup.totals, count_missing_files(engine, settings))
+    if report.has_erasure_log:
+        (settings.data_dir / LOST_LOG_MARKER).unlink(missing_ok=True)
+    else:
+        (settings.data_dir / LOST_LOG_MARKER).touch()
+    missing_files = count_missing_files(engine, settings)
+    return RestoreResult(**vars(report), kept=previous, missing_files=missing_files)
 
 
-def _unpack_supported_backup(file: Path, folder: Path) -> UnpackedBackup:
+def _unpack_own_backup(engine: Engine, file: Path, folder: Path, *, force: bool) -> UnpackedBackup:
     try:
-        return unpack_backup(file, folder)
+        backup = unpack_backup(file, folder)
     finally:  # such a backup may also fail to unpack, with a less helpful message
         if has_unsupported_schema(folder / DATABASE_NAME):
             raise FatalError(unsupported_schema_message("the backup")) from None
+    present_uid, backup_uid = engine.find_cluster_uid(), find_cluster_uid(backup.path)
+    if present_uid not in {"", backup_uid} and not force:
+        raise FatalError(
+            f"nothing was restored: {file} is a backup of another cluster ({backup_uid}) than the "
+            f"one in {engine.name} ({present_uid}); to replace that one, for example because it "
+            "was started empty, add --force"
+        )
+    return backup
+
+
+def _list_withdrawals(
+    engine: Engine, settings: Settings, file: Path, folder: Path
+) -> tuple[set[str], list[RemovedAddress]]:
+    """Return the erasure log's entries and the removed addresses from everywhere that has any."""
+    entries = engine.read_erasure_log() | read_log(file.parent)
+    removed = _list_earlier_removed_addresses(settings.database_path, folder)
+    is_log_whole = not (settings.data_dir / LOST_LOG_MARKER).exists()
+    # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
+    for source in [engine, SqliteEngine(settings)] if settings.uses_postgres else [engine]:
+        own_entries, own_removed = source.list_withdrawals()
+        entries.update(own_entries)
+        removed += own_removed
+        if is_log_whole and (cluster_uid := source.find_cluster_uid()):
+            entries.add(cluster_entry(cluster_uid))
+    return entries, removed
 
 
 def _list_last_ids(engine: Engine) -> dict[str, int]:
@@ -125,7 +184,7 @@ def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Pat
 
     Returns the archive, or the bare database if it is too damaged for one.
     """
-    name = f"{settings.database_path}.replaced-{now.astimezone(settings.time_zone):%Y-%m-%d-%H%M%S}"
+    name = f"{settings.database_path}.replaced-{now.astimezone(UTC):%Y-%m-%d-%H%M%S}"
     while Path(name).exists() or Path(f"{name}.zip").exists():  # two restores in one second
         name += "-2"
     try:
@@ -136,30 +195,36 @@ def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Pat
 
 
 def _list_earlier_removed_addresses(database: Path, folder: Path) -> list[RemovedAddress]:
-    """Read the databases that restores replaced, and the SQLite file. `folder` is for unpacking."""
+    """Read the databases that restores replaced. `folder` is for unpacking."""
     replaced = database.parent.glob(f"{database.name}.replaced-*[0-9]")
     archives = database.parent.glob(f"{database.name}.replaced-*.zip")
     unpacked = [extract_database(archive, folder / archive.stem) for archive in archives]
-    paths = (database, *replaced, *unpacked)
+    paths = (*replaced, *unpacked)
     return [address for path in paths for address in list_removed_addresses(path)]
 
 
 async def _prepare_database(
     backup: UnpackedBackup,
     settings: Settings,
+    entries: set[str],
     removed: list[RemovedAddress],
     last_ids: dict[str, int],
     now: datetime,
-) -> None:
+) -> RestoreReport:
     """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
-    app_context, erased_refs = build_app_context(settings), read_erased_refs(settings.data_dir)
+    app_context = build_app_context(settings)
+    has_erasure_log = cluster_entry(find_cluster_uid(backup.path)) in entries
 
-    def prepare(store: Store) -> None:
+    def prepare(store: Store) -> RestoreReport:
+        app_context.cluster.load(store)
         context = Context(now, store, app_context)
         store.ids.reserve(last_ids)
-        for ref in sorted(erased_refs):
+        erased_before = set(store.people.list_erased_refs(EPOCH))
+        for ref in sorted(entries):
             if person := store.people.find_by_ref(ref):
                 erase_person(context, person)
+        erased_again = len(set(store.people.list_erased_refs(EPOCH)) - erased_before)
+        stopped_again = store.email_stops.repeat_logged(entries, since=backup.made_at)
         store.accounts.repeat_removals(removed)
         store.accounts.revoke_all_credentials()
         store.held_messages.start_hold(backup.made_at, now)
@@ -167,14 +232,25 @@ async def _prepare_database(
         entry_hash = store.journal.append(
             "database restored", actor_ref="console", details=details, now=now
         )
+        open_ballots = sum(ballot.is_open for ballot in store.ballots.list_unfinished())
         cancel_open_ballots(context)
         store.jobs.schedule(RESTORE_NOTICE_JOB, entry_hash, now + RESTORE_NOTICE_DELAY)
+        return RestoreReport(
+            cluster_name=app_context.cluster_name,
+            made_at=backup.made_at.astimezone(UTC),
+            totals=backup.totals,
+            organisations=len(store.organisations.list_all()),
+            erased_again=erased_again,
+            stopped_again=stopped_again,
+            cancelled_ballots=open_ballots,
+            has_erasure_log=has_erasure_log,
+        )
 
     try:
         database = await open_database(backup.path)
     except NewerSchemaError:
         raise FatalError("the backup is from a newer version: upgrade the bot first") from None
     try:
-        await database.transaction(prepare)
+        return await database.transaction(prepare)
     finally:
         await database.close()

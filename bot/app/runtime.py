@@ -38,7 +38,6 @@ from bot.channels.web.projector import ProjectorPage
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.routes import WebRoutes, show_login_by_chat
 from bot.channels.web.sessions import Authenticator, SessionGuard
-from bot.config.data_dir import BACKUPS_DIR
 from bot.config.errors import SettingsError
 from bot.config.keys import web_signing_key
 from bot.config.settings import Settings
@@ -181,7 +180,7 @@ def build_app(
         metrics or Metrics(),
         settings.cluster_id,
         database,
-        backups_dir=settings.data_dir / BACKUPS_DIR,
+        backups_dir=settings.backups_dir,
         now=now,
     )
     limiter = rate_limiter or RateLimiter(settings.messages_per_second)

@@ -18,9 +18,9 @@ import click
 from bot.admin import checks, exports
 from bot.admin.backups import create_backup
 from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
-from bot.admin.erasure_log import read_erased_refs
+from bot.admin.erasure_log import LOST_LOG_MARKER
 from bot.admin.organiser_link import make_organiser_link
-from bot.admin.restore import restore_backup
+from bot.admin.restore import rehearse_restore, restore_backup
 from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
 from bot.app.registry import ALL_FEATURES
 from bot.base.version import VERSION
@@ -45,14 +45,17 @@ TOTALS_TEMPLATE = (
     "Verified: {totals[rows]} rows, {totals[files]} files, journal head {totals[journal_head]:.16}"
 )
 BACKED_UP_TEMPLATE = "{path}\nSHA-256 {sha256}\n" + TOTALS_TEMPLATE
-RESTORED_TEMPLATE = (
-    "The backup of {made_at:%d.%m.%Y %H:%M} is restored. Any open ballots are cancelled.\n"
+RESTORE_TEMPLATE = (
+    'Backup of "{cluster_name}", {made_at:%d.%m.%Y %H:%M} UTC, {organisations} organisations.\n'
     f"{TOTALS_TEMPLATE}\n"
-    "Start the bot. It asks the organisers whether messages that were due are to be sent."
+    "People to erase again: {erased_again}. Addresses to stop again: {stopped_again}. "
+    "Open ballots to cancel: {cancelled_ballots}.\n"
 )
-NEW_SERVER_ADVICE = (
-    '\nOn a new server, DATA_DIR must have the old file "erased", or people who were erased after '
-    "the backup are back. If it is missing, copy it and restore again."
+RESTORED_ADVICE = (
+    "It is restored. Start the bot: it asks the organisers whether to send messages that were due."
+)
+DRY_RUN_ADVICE = (
+    "Nothing was changed. A restore would set any present data aside and return to that moment."
 )
 
 json_option = click.option("--json", "as_json", is_flag=True, help="Print JSON.")
@@ -187,18 +190,32 @@ def backup(*, file: Path | None, as_json: bool) -> int:
 
 @veche.command()
 @click.argument("file", type=click.Path(path_type=Path, exists=True, dir_okay=False))
+@click.option("--dry-run", is_flag=True, help="Only test the archive. Safe while the bot runs.")
+@click.option("--force", is_flag=True, help="Accept the archive of another cluster.")
 @json_option
-def restore(*, file: Path, as_json: bool) -> int:
+def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
     """Replace the database with the one in a backup archive. Stop the bot first.
 
-    Messages that were due are held until an organiser decides in the chat whether to send them.
+    Later erasures are repeated from the file "erased" beside the archive. Messages that were due
+    are held until an organiser decides in the chat whether to send them.
     """
     settings = _cluster_settings()
-    result = restore_backup(settings, file)
-    advice = "" if read_erased_refs(settings.data_dir) else NEW_SERVER_ADVICE
-    previous = "\nThe previous data are saved as {kept}" if result.kept else advice
-    _print_rows([asdict(result)], as_json=as_json, template=RESTORED_TEMPLATE + previous)
+    if dry_run:
+        report, damage = rehearse_restore(settings, file, force=force)
+        _print_rows([asdict(report)], as_json=as_json, template=RESTORE_TEMPLATE + DRY_RUN_ADVICE)
+        if not report.has_erasure_log:
+            click.echo('Warning: the erasure log "erased" is not beside the archive.', err=True)
+        for problem in damage:
+            click.echo(f"The archive is damaged: {problem.describe()}", err=True)
+        return 1 if damage else 0
+    result = restore_backup(settings, file, force=force)
+    previous = "\nThe previous data are saved as {kept}" if result.kept else ""
+    template = RESTORE_TEMPLATE + RESTORED_ADVICE + previous
+    _print_rows([asdict(result)], as_json=as_json, template=template)
     _warn_of_missing_files(result.missing_files)
+    if not result.has_erasure_log:
+        problem = checks.lost_log_problem(settings.data_dir / LOST_LOG_MARKER)
+        click.echo(f"Warning: {problem.describe()}", err=True)
     return 0
 
 

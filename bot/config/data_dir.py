@@ -16,7 +16,6 @@ NETWORK_FILESYSTEMS = frozenset(
     {"nfs", "nfs4", "cifs", "smb3", "smbfs", "fuse.sshfs", "fuse.glusterfs"}
 )
 FOLDER_HINT = "use another folder, for example DATA_DIR=~/veche-data make run"
-BACKUPS_DIR = "backups"
 LOCK_NAME = "lock"
 MOUNTS = Path("/proc/mounts")
 

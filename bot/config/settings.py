@@ -289,6 +289,11 @@ class Settings(BaseSettings):
         return Path(path) if path else self.data_dir / "veche.db"
 
     @property
+    def backups_dir(self) -> Path:
+        """The archives and the erasure log: with the settings, a complete copy of the cluster."""
+        return self.data_dir / "backups"
+
+    @property
     def webhook_path(self) -> str:
         return urlsplit(self.webhook_url).path or "/"
 

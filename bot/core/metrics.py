@@ -132,8 +132,9 @@ class ClusterMetrics:
 
 
 def _newest_archive_age_seconds(folder: Path) -> float:
-    modified_at = -math.inf
+    """Ignore archives from the future, which a wrong clock left."""
+    ages = []
     for path in folder.glob("veche-*.zip"):
         with suppress(OSError):  # an old archive may be deleted at this moment
-            modified_at = max(modified_at, path.stat().st_mtime)
-    return time.time() - modified_at
+            ages.append(time.time() - path.stat().st_mtime)
+    return min((age for age in ages if age >= 0), default=math.inf)

@@ -178,7 +178,7 @@ async def _bootstrap_and_print_status(app: App) -> str:
         show(
             f"WARNING: the data in {settings.database_path} are not served: DATABASE_URL names "
             "PostgreSQL, and nothing was restored there. Stop the bot and either clear "
-            f'DATABASE_URL or move the data with "python -m bot restore {settings.database_path}".'
+            f'DATABASE_URL or move the data with "veche restore --force {settings.database_path}".'
         )
     if app.context.public_url:
         show(f"The members' pages: {app.context.public_url}")

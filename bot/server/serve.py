@@ -14,7 +14,7 @@ from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 from starlette.applications import Starlette
 
-from bot.admin.backups import BackupExpiryWorker
+from bot.admin.backups import StandbyBackupWorker
 from bot.config.clusters import ClusterConfig
 from bot.config.errors import FatalError
 from bot.config.logs import Redactor, configure_logging, list_secret_values
@@ -71,7 +71,7 @@ async def _run(settings: Settings, configs: Sequence[ClusterConfig], redactor: R
         resources.push_async_callback(server.stop)
         workers: list[Worker] = [
             Watchdog(partial(_find_only_database, clusters)),
-            BackupExpiryWorker(partial(_list_owned_elsewhere, clusters), now=process.now),
+            StandbyBackupWorker(partial(_list_owned_elsewhere, clusters), now=process.now),
         ]
         if isinstance(process.now, SteadyClock):
             workers.append(ClockMonitor(process.now, partial(_alert_all_organisers, clusters)))

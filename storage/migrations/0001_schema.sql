@@ -81,6 +81,13 @@ CREATE TABLE email_stop_key (
     key TEXT NOT NULL
 );
 
+-- Tells this cluster's backups from another's, whatever its name. There is exactly one row.
+CREATE TABLE cluster_identity (
+    id INTEGER PRIMARY KEY CHECK (id = 1),
+    random_value TEXT NOT NULL
+);
+INSERT INTO cluster_identity VALUES (1, CAST(random() AS TEXT));
+
 -- Browser sessions, and the chat's single-use links that start one. Only the hash of a token is stored.
 --   identity_id: NULL until the visitor has consented; their address is then only in the cookie.
 CREATE TABLE sessions (

@@ -34,18 +34,24 @@ _CREATED_MEANWHILE = (
 def ensure_erasure_log(connection: Adapter) -> None:
     """Create the shared schema and the table unless they exist. Call it outside a transaction."""
     ensure_schema(connection, "veche")
-    if connection.execute("SELECT to_regclass('veche.erasures') IS NULL").fetchone()[0]:
+    if not _has_log(connection):
         with suppress(*_CREATED_MEANWHILE):
             connection.execute(_CREATE)
 
 
-def append_erased_refs(connection: Adapter, refs: Iterable[str]) -> bool:
-    """Add pseudonyms to the cluster's log; return False if none were new."""
-    params = {"schema": connection.location.schema, "refs": json.dumps(sorted(refs))}
+def append_to_log(connection: Adapter, entries: Iterable[str]) -> bool:
+    """Add entries to the cluster's log; return False if none were new."""
+    params = {"schema": connection.location.schema, "refs": json.dumps(sorted(entries))}
     return connection.execute(_INSERT, params).rowcount > 0
 
 
-def read_erased_refs(connection: Adapter) -> set[str]:
+def _has_log(connection: Adapter) -> bool:
+    return bool(connection.execute("SELECT to_regclass('veche.erasures')").fetchone()[0])
+
+
+def read_log(connection: Adapter) -> set[str]:
+    if not _has_log(connection):
+        return set()
     return {row[0] for row in connection.execute(_SELECT, {"schema": connection.location.schema})}
 
 

@@ -23,3 +23,11 @@ WHERE channel = 'email' AND address = :address AND EXISTS (SELECT 1 FROM email_s
 -- After a stop or a bounce.
 UPDATE identities SET is_stopped = 0, unreachable_since = NULL
 WHERE channel = 'email' AND address = :address AND unreachable_since IS NOT NULL;
+
+-- name: list_email_stops
+-- Full scan: one short row for each stop.
+SELECT k.key, s.address_hash, s.stopped_at FROM email_stops s JOIN email_stop_key k ON k.id = 1;
+
+-- name: list_email_addresses
+-- Full scan: only on restore.
+SELECT address FROM identities WHERE channel = 'email';

@@ -189,13 +189,12 @@ def make_synchronous_standby(standby: PostgresServer, primary: PostgresServer) -
     primary.run("pg_ctl", "reload")
 
 
-async def test_former_owner_deletes_its_expired_backups(prepared: Prepared, tmp_path: Path) -> None:
-    old_backup = tmp_path / "former" / "backups" / "veche-2026-01-01-000000.zip"
-    old_backup.parent.mkdir(parents=True)
-    old_backup.touch()
+async def test_a_standby_keeps_its_own_backups(prepared: Prepared, tmp_path: Path) -> None:
+    backups = tmp_path / "standby" / "backups"
     with run_postgres() as server:
         async with three_workers(prepared, tmp_path, server.url, webhook_path="") as workers:
             await workers.wait_for_owner()
-            own = {"HTTP_PORT": str(free_port()), "DATA_DIR": str(tmp_path / "former")}
+            own = {"HTTP_PORT": str(free_port()), "DATA_DIR": str(tmp_path / "standby")}
             workers.harness.start(**workers.settings | own)
-            await wait_until(lambda: not old_backup.exists())
+            await wait_until(lambda: any(backups.glob("veche-*.zip")))
+            assert (backups / "erased").exists()

@@ -163,7 +163,7 @@ def test_a_move_to_postgres_and_back_equals_two_restores_on_sqlite(
     archive = cluster.folder / moved["path"]
     assert moved["totals"] == unmoved["totals"]
     assert read_archive(archive) == read_archive(reference.folder / unmoved["path"])
-    assert {path.name for path in cluster.settings.data_dir.iterdir()} <= {"backups", "erased"}
+    assert {path.name for path in cluster.settings.data_dir.iterdir()} == {"backups"}
 
     back = Cluster(cluster.folder / "back", minutes_passed=reference.minutes_passed)
     shown = "{rows} rows, {files} files, journal head {journal_head:.16}".format_map(
@@ -230,6 +230,7 @@ def test_reading_commands_print_the_same_as_on_sqlite_while_a_worker_owns_the_cl
         [problem] = json.loads(demo.run("check", "--json", exit_code=1))
         assert problem["code"] == "jobs-late"  # the lock is held, but no bot is running
         assert "Verified" in demo.run("backup")
+        assert "Nothing was changed" in demo.run("restore", "--dry-run", demo_backup)
         assert "stop all workers" in demo.run("restore", demo_backup, exit_code=1)
     assert (demo.folder / "list.csv").read_text() == (reference.folder / "list.csv").read_text()
 
@@ -277,6 +278,55 @@ def test_an_erasure_outlives_the_schema_and_the_data_folder(demo: Cluster, demo_
     assert is_erased(demo, ref)
 
 
+@pytest.mark.parametrize("uses_postgres", [True, False])
+def test_a_copy_of_the_backups_folder_is_complete(
+    cluster: Cluster, demo_backup: Path, uses_postgres: bool
+):
+    """O3: with the erasure and the stop that came after the newest archive."""
+    cluster = cluster if uses_postgres else Cluster(cluster.folder)
+    cluster.run("restore", demo_backup)
+    archive = cluster.back_up()
+    settings, before = cluster.settings, read_archive(archive)
+
+    def withdraw(store: Store) -> tuple[str, str]:
+        person = store.people.get(store.listings.get(1).person_id)
+        store.use(PrivacyRepository).erase(person.id, NOW, scans=[])
+        address = next(
+            each.email for each in store.use(PrivacyRepository).list_known() if each.email
+        )
+        store.email_stops.add(address, NOW + timedelta(hours=1))
+        return person.ref, address
+
+    async def serve() -> tuple[str, str]:
+        database = await open_configured_database(settings)
+        try:
+            withdrawn = await database.transaction(withdraw)
+            files = FileStore(open_file_contents(settings), database, None, now=lambda: NOW)
+            await BackupWorker(settings, database, files, now=lambda: NOW).finish_erasures()
+            return withdrawn
+        finally:
+            await database.close()
+
+    ref, address = asyncio.run(serve())
+    copy = shutil.copytree(settings.backups_dir, cluster.folder / "elsewhere")
+    shutil.rmtree(settings.data_dir)
+    if uses_postgres:
+        cluster.sql("DROP SCHEMA veche_default, veche CASCADE")
+
+    assert "Warning" not in cluster.run("restore", copy / archive.name)
+
+    assert is_erased(cluster, ref)
+    restored = cluster.back_up()
+    stopped = "SELECT address FROM identities WHERE is_stopped = 1"
+    with closing(sqlite3.connect(edit_database(restored, cluster.folder, ""))) as connection:
+        assert (address,) in connection.execute(stopped).fetchall()
+    after = read_archive(restored)
+    assert any(name.startswith("files/") for name in before)
+    assert after.keys() == before.keys()
+    for table in ("organisations", "votes", "minutes", "documents"):
+        assert after[table] == before[table]
+
+
 @pytest.mark.parametrize("starts_on_postgres", [True, False])
 def test_an_erasure_on_one_engine_is_repeated_on_the_other(
     cluster: Cluster, demo_backup: Path, starts_on_postgres: bool
@@ -321,7 +371,7 @@ async def test_a_start_notices_sqlite_data_that_were_not_moved(cluster: Cluster,
     assert not await is_left_behind()
     Cluster(cluster.folder).run("restore", demo_backup)
     assert await is_left_behind()
-    cluster.run("restore", cluster.settings.database_path)
+    cluster.run("restore", "--force", cluster.settings.database_path)
     assert not await is_left_behind()
 
 

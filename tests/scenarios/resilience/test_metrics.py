@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 from prometheus_client import generate_latest
 
-from bot.admin.backups import new_backup_path
+from bot.admin.archives import name_archive
 from bot.app.runtime import build_app
 from bot.base.version import VERSION
 from bot.core.metrics import Metrics
@@ -125,8 +125,10 @@ async def test_scrape_does_not_use_the_database(cluster: World, metrics: Metrics
 
 async def test_backup_age_is_that_of_the_newest_archive(world: World, metrics: Metrics) -> None:
     assert value(metrics, "veche_backup_age_seconds") == math.inf
-    for days in (5, 2, 9):
-        path = new_backup_path(world.settings, world.clock.now() + timedelta(days=days))
+    world.settings.backups_dir.mkdir()
+    for days in (5, 2, 9, -365):
+        made_at = world.clock.now() - timedelta(days=days)
+        path = world.settings.backups_dir / name_archive(made_at, "0a")
         path.touch()
         os.utime(path, (0, time.time() - days * 86400))
     assert value(metrics, "veche_backup_age_seconds") // 86400 == 2

@@ -13,10 +13,10 @@ import pytest
 from click.testing import CliRunner
 
 from bot.admin.archives import write_archive
-from bot.admin.backups import create_backup
-from bot.admin.checks import check_cluster, verify_journal
+from bot.admin.backups import create_backup, ensure_daily_backup
+from bot.admin.checks import check_cluster, find_backup_problems, verify_journal
 from bot.admin.engine import select_engine
-from bot.admin.restore import restore_backup
+from bot.admin.restore import rehearse_restore, restore_backup
 from bot.base.threads import run_in_thread
 from bot.cli import main as cli
 from bot.config import data_dir
@@ -27,6 +27,7 @@ from storage.file_contents import FolderContents
 from storage.migrate import migrate
 from storage.readonly import read_database
 from storage.sqlite import open_database
+from tests.support.engines import SqliteEngine
 from tests.support.problems import by_code
 from tests.support.stopped_cluster import add_numbered_organiser, appoint, list_organisers
 from tests.support.world import START_TIME, make_settings
@@ -84,13 +85,85 @@ def test_restore_saves_the_database_that_it_replaces(settings: Settings) -> None
     assert list_organisers(settings) == [7, 8]
 
 
-def test_the_backup_of_another_cluster_is_refused(settings: Settings) -> None:
-    appoint(settings, 7)
-    backup = create_backup(settings.model_copy(update={"cluster_name": "Север"}), None)
+def test_the_backup_of_another_cluster_is_refused_unless_forced(
+    settings: Settings, tmp_path: Path
+) -> None:
+    (tmp_path / "other").mkdir()
+    other = make_settings(tmp_path / "other")
+    appoint(other, 7)
+    backup = create_backup(other, None)
     appoint(settings, 8)
-    with pytest.raises(FatalError, match=r'nothing was restored.*"Север".*CLUSTER_NAME'):
-        restore_backup(settings, backup.path)
-    assert list_organisers(settings) == [7, 8]
+    for attempt in (rehearse_restore, restore_backup):
+        with pytest.raises(FatalError, match=r"nothing was restored.*another cluster.*--force"):
+            attempt(settings, backup.path)
+    assert list_organisers(settings) == [8]
+    restore_backup(settings, backup.path, force=True)
+    assert list_organisers(settings) == [7]
+
+
+def test_a_renamed_cluster_restores_its_backups(settings: Settings) -> None:
+    """O4."""
+    appoint(settings, 7)
+    backup = create_backup(settings, None)
+    appoint(settings, 8)
+    restore_backup(settings.model_copy(update={"cluster_name": "Север"}), backup.path)
+    assert list_organisers(settings) == [7]
+
+
+def test_a_restore_without_the_erasure_log_is_a_problem_until_it_is_repeated_with_it(
+    settings: Settings, tmp_path: Path
+) -> None:
+    """O3: also if an empty cluster was started first, and has made a log of its own."""
+    appoint(settings, 7)
+    archive = Path(shutil.copy(create_backup(settings, None).path, tmp_path))
+    (tmp_path / "new").mkdir(mode=0o700)
+    new = make_settings(tmp_path / "new")
+    appoint(new, 8)
+    for _ in range(2):
+        ensure_daily_backup(new, START_TIME)
+        assert not restore_backup(new, archive, force=True).has_erasure_log
+        ensure_daily_backup(new, START_TIME)
+        assert "erasures-unknown" in by_code(find_backup_problems(new, START_TIME))
+    shutil.copy(settings.backups_dir / "erased", tmp_path)
+    assert restore_backup(new, archive).has_erasure_log
+    assert find_backup_problems(new, START_TIME) == []
+
+
+def read_folder(folder: Path) -> dict[Path, bytes | None]:
+    return {path: path.read_bytes() if path.is_file() else None for path in folder.rglob("*")}
+
+
+def test_a_dry_run_describes_an_archive_and_changes_nothing_while_the_bot_runs(
+    settings: Settings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    appoint(settings, 7)
+    asyncio.run(store_file(settings, b"agenda"))
+    backup = create_backup(settings, None).path
+    with (settings.backups_dir / "erased").open("a") as log:
+        log.write("ref7\n")
+    monkeypatch.setattr(cli, "_cluster_settings", lambda: settings)
+    with data_dir.exclusive_lock(settings.data_dir):
+        before = read_folder(settings.data_dir)
+        result = CliRunner().invoke(cli.veche, ["restore", "--dry-run", str(backup)])
+        assert read_folder(settings.data_dir) == before
+    for part in ("1 files", "People to erase again: 1", "Nothing was changed"):
+        assert part in result.output
+    assert "Warning" not in result.output
+    assert "damaged" not in result.output
+
+
+def test_a_dry_run_finds_an_altered_journal_and_a_file_that_the_archive_lacks(
+    settings: Settings,
+) -> None:
+    appoint(settings, 7)
+    restore_backup(settings, create_backup(settings, None).path)  # for an entry in the journal
+    digest = asyncio.run(store_file(settings, b"minutes"))
+    (settings.data_dir / "files" / digest).unlink()
+    SqliteEngine().tamper(settings.database_path, "UPDATE journal SET entry = entry || ' '")
+    backup = create_backup(settings, settings.data_dir / "copy.zip").path
+    open_file_contents(settings).write(digest, b"minutes")
+    _, damage = rehearse_restore(settings, backup)
+    assert by_code(damage).keys() == {"journal-broken", "files-lost"}
 
 
 async def test_undoing_a_restore_brings_back_later_files(settings: Settings) -> None:
@@ -103,7 +176,7 @@ async def test_undoing_a_restore_brings_back_later_files(settings: Settings) -> 
     assert open_file_contents(settings).read(digest) == b"minutes"
 
 
-def test_replaced_data_are_named_in_cluster_time_and_never_overwritten(
+def test_replaced_data_are_named_by_the_time_and_never_overwritten(
     settings: Settings, tmp_path: Path
 ) -> None:
     (tmp_path / "clock").write_text(START_TIME.isoformat())
@@ -111,7 +184,7 @@ def test_replaced_data_are_named_in_cluster_time_and_never_overwritten(
     appoint(settings, 7)
     backup = create_backup(settings, None).path
     first, second = (restore_backup(settings, backup).kept for _ in range(2))
-    assert first.name == backup.name.replace("veche-", "veche.db.replaced-")
+    assert first.name == "veche.db.replaced-2026-03-02-030000.zip"
     assert second != first
 
 
@@ -246,10 +319,11 @@ def test_corrupt_backup_is_refused_and_changes_nothing(
     ).path
     appoint(settings, 8)
     corrupt(backup)
-    with pytest.raises(FatalError, match="use another backup"):
-        restore_backup(settings, backup)
+    for attempt in (rehearse_restore, restore_backup):
+        with pytest.raises(FatalError, match="use another backup"):
+            attempt(settings, backup)
     assert list_organisers(settings) == [7, 8]
-    assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock", "erased"}
+    assert {path.name for path in settings.data_dir.iterdir()} <= {"veche.db", "lock"}
 
 
 def test_restore_is_refused_with_instructions_while_the_bot_runs(
