@@ -35,6 +35,7 @@ from tests.support.records import samples
 from tests.support.records.clients import ChatClient, Client, PageClient
 from tests.support.records.samples import SAMPLE_WORD, Sample
 from tests.support.records.setup import MEMBERS, set_up_cluster
+from tests.support.snapshots import cached_step
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
@@ -56,6 +57,7 @@ MEMBER, OTHER_MEMBER, *_ = MEMBERS
 IS_DELETED = "Эта запись удалена"
 
 Connect = Callable[[int], Awaitable[Client]]
+Create = Callable[..., Awaitable[tuple[int, dict[str, str]]]]
 
 every_type = pytest.mark.parametrize(
     "record_type", ALL_FEATURES.record_types.values(), ids=ALL_FEATURES.record_types
@@ -72,25 +74,61 @@ every_field = pytest.mark.parametrize(
 
 
 @pytest.fixture(params=[ChatClient, PageClient], ids=["chat", "page"])
-async def connect(request: pytest.FixtureRequest, world: World) -> Connect:
+def channel(request: pytest.FixtureRequest) -> type[Client]:
+    return request.param
+
+
+@pytest.fixture
+async def connect(world: World, channel: type[Client], record_type: RecordType) -> Connect:
     """Gives the channel's client for a Telegram account."""
     await set_up_cluster(world)
-    if request.node.callspec.params["record_type"].name == "link":
+    if record_type.name == "link":
         await add_voters(world, 5)  # so that each of its two sides has two samples
-    return partial(request.param.connect, world)
+    return partial(channel.connect, world)
+
+
+@pytest.fixture
+def create(
+    world: World,
+    channel: type[Client],
+    connect: Connect,
+    record_type: RecordType,
+    question: Question,
+) -> Create:
+    """Creates a record to which the question applies; gives its id and its editable answers.
+
+    Call it before `connect`: with a new session in the database, the cached step would run again.
+    """
+    return partial(create_with, world, channel, record_type, question)
 
 
 async def create_with(
-    client: Client, record_type: RecordType, question: Question, *, is_full: bool
-) -> int:
-    """Create a record to which a question applies."""
-    form = record_type.form
+    world: World,
+    channel: type[Client],
+    record_type: RecordType,
+    question: Question,
+    *,
+    is_full: bool,
+) -> tuple[int, dict[str, str]]:
+    client, form = ChatClient(world, ORGANISER), record_type.form
     plan = await client.read(partial(samples.plan_answers, form=form, is_full=is_full, given={}))
     answers = {
         q.key: plan[q.key].value if q.key in plan else q.default or "" for q in form.questions
     }
     given = samples.plan_choices_for(form, question, answers)
-    return await client.create(record_type, is_full=is_full, given=given)
+    record_id = await create_once(world, channel, record_type.name, *given.items(), is_full=is_full)
+    return record_id, await client.read_answers(record_type, record_id)
+
+
+@cached_step
+async def create_once(
+    world: World, channel: type[Client], type_name: str, *given: tuple[str, Sample], is_full: bool
+) -> int:
+    author, record_type = (
+        await channel.connect(world, ORGANISER),
+        ALL_FEATURES.record_types[type_name],
+    )
+    return await author.create(record_type, is_full=is_full, given=dict(given))
 
 
 async def list_other_answers(
@@ -134,41 +172,49 @@ def list_changed_keys(before: dict[str, str], after: dict[str, str]) -> set[str]
 
 
 @every_field
+@pytest.mark.parametrize("is_full", [False, True], ids=["defaults", "full"])
 async def test_field_of_the_create_form_can_be_edited(
-    connect: Connect, record_type: RecordType, question: Question
+    world: World,
+    create: Create,
+    connect: Connect,
+    record_type: RecordType,
+    question: Question,
+    *,
+    is_full: bool,
 ) -> None:
     """A record with all defaults and one with none are in different states, such as "sent"."""
-    author, key, was_edited = await connect(ORGANISER), question.key, False
-    for is_full in (False, True):
-        record_id = await create_with(author, record_type, question, is_full=is_full)
-        before = await author.read_answers(record_type, record_id)
-        if key not in before:
-            continue
-        [new, *_] = await list_other_answers(author, question, before)
-        await author.edit(
-            record_type, record_id, await plan_change(author, record_type, before, key, new)
+    key, empty = question.key, await world.take_snapshot()
+    record_id, before = await create(is_full=is_full)
+    if key not in before:
+        await world.restore_snapshot(empty)
+        _, other = await create(is_full=not is_full)
+        assert (key in other) != (key in FIXED_FIELDS), (
+            "Only a rule in FIXED_FIELDS may fix a field."
         )
+        return
+    assert key not in FIXED_FIELDS
+    author = await connect(ORGANISER)
+    [new, *_] = await list_other_answers(author, question, before)
+    await author.edit(
+        record_type, record_id, await plan_change(author, record_type, before, key, new)
+    )
 
-        after = await author.read_answers(record_type, record_id)
-        assert after[key] == new.value
-        dependent = {q.key for q in record_type.form.questions if q.when(before) != q.when(after)}
-        assert list_changed_keys(before, after) - dependent == {key}
-        await author.send(record_type.show(record_id))
-        shown = await author.press(ShowHistory)
-        was, now = [await in_words(author, question, each[key]) for each in (before, after)]
-        assert f"Было: {was} Стало: {now}" in shown
-        was_edited = True
-        await author.delete(record_type, record_id)  # or the next one would be its duplicate
-    assert was_edited != (key in FIXED_FIELDS), "Only a rule in FIXED_FIELDS may fix a field."
+    after = await author.read_answers(record_type, record_id)
+    assert after[key] == new.value
+    dependent = {q.key for q in record_type.form.questions if q.when(before) != q.when(after)}
+    assert list_changed_keys(before, after) - dependent == {key}
+    await author.send(record_type.show(record_id))
+    shown = await author.press(ShowHistory)
+    was, now = [await in_words(author, question, each[key]) for each in (before, after)]
+    assert f"Было: {was} Стало: {now}" in shown
 
 
 @every_field
 async def test_edits_of_different_fields_both_survive(
-    connect: Connect, record_type: RecordType, question: Question
+    create: Create, connect: Connect, record_type: RecordType, question: Question
 ) -> None:
+    record_id, before = await create(is_full=True)
     first, second = await connect(ORGANISER), await connect(SECOND_ORGANISER)
-    record_id = await create_with(first, record_type, question, is_full=True)
-    before = await first.read_answers(record_type, record_id)
     others = [
         q
         for q in record_type.form.questions
@@ -193,11 +239,10 @@ async def test_edits_of_different_fields_both_survive(
 
 @every_field
 async def test_field_that_somebody_changed_meanwhile_is_asked_again(
-    connect: Connect, record_type: RecordType, question: Question
+    create: Create, connect: Connect, record_type: RecordType, question: Question
 ) -> None:
+    record_id, before = await create(is_full=True)
     first, second, key = await connect(ORGANISER), await connect(SECOND_ORGANISER), question.key
-    record_id = await create_with(first, record_type, question, is_full=True)
-    before = await first.read_answers(record_type, record_id)
     if key not in before:
         pytest.skip("The field is fixed.")
     others = await list_other_answers(first, question, before)
