@@ -15,15 +15,16 @@ RUN /opt/veche/bin/pip install --no-cache-dir --no-deps .
 FROM ${BASE_IMAGE}
 RUN groupadd --gid 10001 veche \
     && useradd --uid 10001 --gid veche --home-dir /var/lib/veche --shell /usr/sbin/nologin veche \
-    && install -d -o veche -g veche -m 700 /var/lib/veche
+    && install -d -o veche -g veche -m 700 /etc/veche /var/lib/veche
 COPY --from=build /opt/veche /opt/veche
 ENV PATH=/opt/veche/bin:$PATH \
     DATA_DIR=/var/lib/veche \
     HTTP_HOST=0.0.0.0 \
     HTTP_PORT=8080
 USER 10001:10001
-WORKDIR /var/lib/veche
-VOLUME /var/lib/veche
+# `veche init` writes .env here.
+WORKDIR /etc/veche
+VOLUME /etc/veche /var/lib/veche
 EXPOSE 8080
 
 # Not /readyz: it also fails while Telegram is unreachable, which a restart does not correct.

@@ -1,25 +1,29 @@
-# Two workers on PostgreSQL behind Caddy. See "Containers and systemd" in docs/scaling.en.md.
+# Two workers on PostgreSQL behind Caddy. See "Containers" in docs/scaling.en.md.
 name: veche
 
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 10m, max-file: "5"}
+
 x-environment: &environment
-  # These override .env, whose defaults are meant for a run without a container.
-  DATA_DIR: /var/lib/veche
-  HTTP_HOST: 0.0.0.0
-  HTTP_PORT: 8080
   DATABASE_URL: postgresql://veche:${DATABASE_PASSWORD:?add it to .env}@postgres/veche
-  SECRET_KEY: ${SECRET_KEY:?add it to .env}
   # Take the client's address from Caddy. Safe only while the workers publish no port.
   FORWARDED_ALLOW_IPS: "*"
+  VECHE_START_COMMAND: docker compose up -d
 
 x-worker: &worker
+  # Built from this clone, unless VECHE_IMAGE names a released image.
+  image: ${VECHE_IMAGE:-}
   build:
     context: ..
     dockerfile: deploy/Dockerfile
-  env_file: .env
   volumes:
+    - settings:/etc/veche
     # Shared, so that the daily backups are in one place whichever worker made them.
     - data:/var/lib/veche
-    - ./clusters:/etc/veche/clusters:ro
+  networks:
+    default:
+      aliases: [veche] # whichever worker is running
   depends_on:
     postgres:
       condition: service_healthy
@@ -28,6 +32,7 @@ x-worker: &worker
   security_opt: ["no-new-privileges:true"]
   stop_grace_period: 15s
   restart: unless-stopped
+  logging: *logging
 
 services:
   worker1:
@@ -55,11 +60,12 @@ services:
       interval: 5s
       start_period: 60s
     restart: unless-stopped
+    logging: *logging
 
   caddy:
     image: docker.io/library/caddy:2
     environment:
-      DOMAINS: ${DOMAINS:?add the host names to .env, separated by spaces}
+      BOT_ADDRESS: veche:8080
       UPSTREAMS: worker1:8080 worker2:8080
     ports:
       - "80:80"
@@ -68,8 +74,10 @@ services:
       - ./Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
     restart: unless-stopped
+    logging: *logging
 
 volumes:
+  settings:
   data:
   postgres:
   certificates:

@@ -1,32 +1,37 @@
-# One process on SQLite behind Caddy. See "Containers and systemd" in docs/scaling.en.md.
+# One process on SQLite behind Caddy. See "Containers" in docs/scaling.en.md.
+#   docker compose run --rm veche init
+#   docker compose up -d
 name: veche
+
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 10m, max-file: "5"}
 
 services:
   veche:
+    # Built from this clone, unless VECHE_IMAGE names a released image.
+    image: ${VECHE_IMAGE:-}
     build:
       context: ..
       dockerfile: deploy/Dockerfile
-    env_file: .env
     environment:
-      # These override .env, whose defaults are meant for a run without a container.
-      DATA_DIR: /var/lib/veche
-      HTTP_HOST: 0.0.0.0
-      HTTP_PORT: 8080
       # Take the client's address from Caddy. Safe only while this service publishes no port.
       FORWARDED_ALLOW_IPS: "*"
+      VECHE_START_COMMAND: docker compose up -d
     volumes:
+      - settings:/etc/veche
       - data:/var/lib/veche
-      - ./clusters:/etc/veche/clusters:ro
     init: true
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     stop_grace_period: 15s
     restart: unless-stopped
+    logging: *logging
 
   caddy:
     image: docker.io/library/caddy:2
     environment:
-      DOMAINS: ${DOMAINS:?add the host names to .env, separated by spaces}
+      BOT_ADDRESS: veche:8080
       UPSTREAMS: veche:8080
     ports:
       - "80:80"
@@ -35,7 +40,9 @@ services:
       - ./Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
     restart: unless-stopped
+    logging: *logging
 
 volumes:
+  settings:
   data:
   certificates:

@@ -39,6 +39,10 @@ class ClusterRouter:
 
     def _find_app(self, request: Request) -> ASGIApp:
         host, path = host_name(f"//{request.headers.get('host', '')}"), request.scope["path"]
+        if path == "/healthz" and "domain" in request.query_params:
+            # Caddy asks this before it obtains a certificate; see deploy/Caddyfile.
+            is_ours = host_name(f"//{request.query_params['domain']}") in self._public_hosts
+            return self._health if is_ours else NOT_FOUND
         if path in RESERVED_PATHS:
             is_hidden = host in self._public_hosts and path != "/healthz"
             return NOT_FOUND if is_hidden else self._health

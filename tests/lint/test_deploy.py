@@ -15,7 +15,8 @@ VARIABLES_OF_OTHER_PROGRAMS = {
     "BASE_IMAGE",
     "PATH",
     "FORWARDED_ALLOW_IPS",
-    "DOMAINS",
+    "VECHE_START_COMMAND",
+    "BOT_ADDRESS",
     "UPSTREAMS",
     "POSTGRES_PASSWORD",
 }
@@ -32,9 +33,9 @@ def assigned_variables(name: str) -> set[str]:
 @pytest.mark.parametrize("name", ["Dockerfile", *COMPOSE_FILES])
 def test_only_existing_settings_are_set(name):
     """The bot ignores an unknown environment variable, so a misspelt one would go unnoticed."""
-    settings = assigned_variables(name) - VARIABLES_OF_OTHER_PROGRAMS
-    assert settings
-    assert settings - set(allowed_env_names()) == set()
+    variables = assigned_variables(name)
+    assert variables
+    assert variables - VARIABLES_OF_OTHER_PROGRAMS - set(allowed_env_names()) == set()
 
 
 @pytest.mark.parametrize("name", COMPOSE_FILES)
@@ -42,3 +43,32 @@ def test_compose_file_sets_the_variables_of_the_caddyfile(name):
     variables = set(re.findall(r"\{\$(\w+)", read("Caddyfile")))
     assert variables
     assert variables <= assigned_variables(name)
+
+
+@pytest.mark.parametrize("name", COMPOSE_FILES)
+def test_every_container_rotates_its_log(name):
+    """O5."""
+    text = read(name)
+    assert re.search(r"&logging\n.*\n.*max-size.*max-file", text)
+    assert text.count("logging: *logging") == len(re.findall(r"^ +image:", text, re.MULTILINE))
+
+
+@pytest.mark.parametrize("name", COMPOSE_FILES)
+def test_settings_and_data_are_in_volumes_that_the_bots_user_owns(name):
+    """A new named volume takes its owner from the image; a folder of the host would be root's."""
+    dockerfile = read("Dockerfile")
+    owned = re.search(r"install -d -o veche -g veche -m 700 (.+)", dockerfile)[1].split()
+    settings_dir = re.findall(r"WORKDIR (\S+)", dockerfile)[-1]
+    data_dir = re.search(r"DATA_DIR=(\S+)", dockerfile)[1]
+    assert owned == [settings_dir, data_dir]
+    assert f"- settings:{settings_dir}\n" in read(name)
+    assert f"- data:{data_dir}\n" in read(name)
+
+
+@pytest.mark.parametrize("language", ["en", "ru"])
+def test_guide_runs_commands_as_the_service_does(language):
+    """Otherwise `init` would write settings that the service does not read."""
+    unit = dict(re.findall(r"^(\w+)=(\S+)", read("veche.service"), re.MULTILINE))
+    guide = (ROOT / "docs" / f"operators.{language}.md").read_text(encoding="utf-8")
+    assert "sudo -u {User} env -C {WorkingDirectory} {ExecStart}'".format_map(unit) in guide
+    assert "DATA_DIR=/var/lib/{StateDirectory}".format_map(unit) in guide

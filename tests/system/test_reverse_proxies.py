@@ -47,8 +47,8 @@ def prepare_caddy(folder: Path, port: int, bot_port: int) -> list[str]:
     replacements = {
         "servers {": "admin off\nservers {",
         "read_header 15s": "read_header 3s",
-        r"\{\$DOMAINS\} \{": f"http://:{port} {{\nbind 127.0.0.1",
-        r"\{\$UPSTREAMS\}": f"127.0.0.1:{bot_port}",
+        r"https:// \{\s+tls \{[^}]+\}": f"http://:{port} {{\nbind 127.0.0.1",
+        "127.0.0.1:8080": f"127.0.0.1:{bot_port}",
     }
     copy_shipped_file("Caddyfile", folder, replacements)
     return [require_program("caddy"), "run"]
