@@ -5,7 +5,9 @@
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
-#   make ci            the four above, without repeating what one of them has checked
+#   make ci            the four above, without repeating what one of them has checked; its parts
+#                      are check, test-engines and test-system
+#   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
 #   make docs          regenerate .env.example and the references of settings and commands
@@ -16,7 +18,7 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run test test-system test-postgres ci coverage check audit bench screenshots lock
+.PHONY: run test test-system test-postgres ci test-engines wheel coverage check audit bench screenshots lock
 
 # Without cached bytecode, each start and each subprocess of a test compiles the product again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -49,12 +51,17 @@ test-system: .venv/.dev
 test-postgres: .venv/.dev
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
 
+ci:
+	@$(MAKE) --no-print-directory --jobs=1 check test-engines test-system
+
 # `check` runs RULES_TESTS. tests/support/query_coverage.py selects the scenarios for PostgreSQL.
-ci: check
+test-engines: .venv/.dev
 	@rm -f $(QUERY_RECORD)
 	@$(PYTEST) $(FAST_TESTS) $(addprefix --ignore=,$(RULES_TESTS)) --query-record=$(QUERY_RECORD)
 	@$(PYTEST) --postgres $(POSTGRES_TESTS) --query-record=$(QUERY_RECORD)
-	@$(MAKE) --no-print-directory test-system
+
+wheel: .venv/.run
+	@$(IN_VENV) pip wheel --quiet --no-deps --disable-pip-version-check --wheel-dir dist .
 
 # The empty configuration replaces the one in pyproject.toml, which measures only the rules.
 coverage: .venv/.dev

@@ -9,9 +9,17 @@ permissions:
 
 jobs:
   test:
+    name: ${{ matrix.target }}, Python ${{ matrix.python }}
+    strategy:
+      fail-fast: false
+      matrix:
+        python: ["3.11", "3.13"]
+        target: [check, test-engines, test-system]
     runs-on: ubuntu-latest
-    container: python:3.13-bookworm # .ci/run installs Debian packages
-    timeout-minutes: 120
+    container: python:${{ matrix.python }}-bookworm # .ci/run installs Debian packages
+    timeout-minutes: 90
+    env:
+      PYTHON: python${{ matrix.python }}
     steps:
       - uses: actions/checkout@v5
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.target }}
