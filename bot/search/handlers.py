@@ -42,7 +42,7 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     The results stay in the chat, so that several of them can be opened in turn. A text that may
     be a statement gets the offer under its section too.
     """
-    if message.content.file or message.forwarded_from:
+    if message.content.file or message.forwarded_from is not None:
         return None
     html, sections = sanitise_html(message.content.html).strip(), list_sections(request)
     section = _open_section(request, strip_html(html), sections)

@@ -17,7 +17,7 @@ from bot.ui.permissions import Permission, is_allowed
 from bot.ui.policies import ObjectIds, Policy
 from bot.ui.problems import Problem
 from bot.ui.records.models import Subject
-from bot.ui.request import Context, ForwardedFrom, JobContext, Request
+from bot.ui.request import Context, JobContext, Request
 from bot.ui.screen import Button, Screen, Text
 
 if TYPE_CHECKING:
@@ -72,14 +72,13 @@ class Quote:
 class FreeMessage:
     """A message from a user that is not an answer to an open form."""
 
-    message_id: int
-    """The id of the message in the chat; 0 for an email."""
     content: RichText
     file_name: str = ""
     quote: Quote | None = None
     """Set for a reply to a notice, and for every email."""
     email: SourceEmail | None = None
-    forwarded_from: ForwardedFrom | None = None
+    forwarded_from: str | None = None
+    """The name of the original author."""
     is_from_field: bool = False
     """Whether the text was typed into the web field of a `TextInput`, so its purpose is certain."""
 

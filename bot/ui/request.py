@@ -96,14 +96,6 @@ class Sender:
 
 
 @dataclass(frozen=True)
-class ForwardedFrom:
-    """The original author of a forwarded message; `address` is None if Telegram withholds it."""
-
-    name: str
-    address: Address | None = None
-
-
-@dataclass(frozen=True)
 class Context:
     """One database transaction, with helpers to write the journal and queue messages."""
 

@@ -148,7 +148,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
     ):
         return None
     if message.forwarded_from:
-        text = f"{message.forwarded_from.name}: {text}"
+        text = f"{message.forwarded_from}: {text}"
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
     undo = callbacks.UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))

@@ -40,7 +40,7 @@ from bot.core.inbound.events import (
 from bot.groups.models import ChatMembership, ChatUpgrade, GroupCommand, GroupPress
 from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
 from bot.ui.feature import Command
-from bot.ui.request import ForwardedFrom, Sender
+from bot.ui.request import Sender
 
 MAX_NAME_CHARS = 64
 MAX_UPDATE_DEPTH = 16
@@ -218,19 +218,18 @@ def _message_event(message: Message) -> InboundEvent | None:
         replied_to = _replied_to(message)
         markup = _message_html(message)
         author = _forwarded_from(message)
-        return TextMessage(text, message.date, markup, message.message_id, replied_to, author)
+        return TextMessage(text, message.date, markup, replied_to, author)
     has_content = message.effective_attachment or message.checklist
     return _file_event(message) or (UnsupportedMessage() if has_content else None)
 
 
-def _forwarded_from(message: Message) -> ForwardedFrom | None:
-    """Return the original author; the address is missing if they hide their account."""
+def _forwarded_from(message: Message) -> str | None:
+    """Return the name of the person who wrote a forwarded message."""
     origin = message.forward_origin
     if isinstance(origin, MessageOriginUser):
-        sender = _to_sender(origin.sender_user)
-        return ForwardedFrom(sender.name, sender.address)
+        return _to_sender(origin.sender_user).name
     if isinstance(origin, MessageOriginHiddenUser):
-        return ForwardedFrom(normalise_text(origin.sender_user_name)[:MAX_NAME_CHARS])
+        return normalise_text(origin.sender_user_name)[:MAX_NAME_CHARS]
     return None
 
 
@@ -263,7 +262,6 @@ def _file_event(message: Message) -> FileMessage | None:
                 file.file_size or int(kind != "document"),
                 _message_html(message),
                 message.media_group_id or "",
-                message.message_id,
                 replied_to=_replied_to(message),
             )
     return None

@@ -6,7 +6,7 @@ import html
 import secrets
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from functools import partial
 
 from starlette.requests import Request
@@ -56,7 +56,6 @@ class WebActions:
     pages: PageRenderer
     sessions: SessionGuard
     file_store: FileStore
-    _last_message_id: int = field(default=0, init=False)
 
     async def redirect_with_alert(
         self, request: Request, visitor: Visitor, message: Text, *, path: str = ""
@@ -93,7 +92,7 @@ class WebActions:
         target = await read_form_field(request, "target")
         if target and (text := await read_form_field(request, "typed")):
             markup, now = html.escape(text, quote=False), self.sessions.now()
-            message = TextMessage(text, now, markup, self.next_message_id(), target=target)
+            message = TextMessage(text, now, markup, target=target)
             reply = await self.handle(request, visitor, message)
             is_accepted = not reply.refused and (reply.takes_text or reply.rendered.source)
             if is_accepted and data in {"", target}:
@@ -124,12 +123,6 @@ class WebActions:
             response = await self.redirect_to_reply(request, arrived, reply, visitor.next_path)
         self.sessions.auth.set_session_cookie(response, arrived)
         return response
-
-    def next_message_id(self) -> int:
-        """Return an increasing synthetic id, since web input has no message ids."""
-        microseconds = int(self.sessions.now().timestamp() * 1_000_000)
-        self._last_message_id = max(self._last_message_id + 1, microseconds)
-        return self._last_message_id
 
     async def _dispatch(self, request: Request, visitor: Visitor, event: InboundEvent) -> Response:
         reply = await self.handle(request, visitor, event)

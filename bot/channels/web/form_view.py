@@ -78,10 +78,6 @@ def _load_field(
     labels = pickers.list_options(request, question, draft.subject)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
     options |= {choice: Text(f"{question.label_prefix}-{choice}") for choice in question.choices}
-    if (
-        question.widget is Widget.DATETIME and value and value == answer
-    ):  # not a time: an agenda item
-        options.setdefault(value, Text.of("as-is", text=question.display(value)))
     if question.widget is Widget.PHONE and value:
         translator = request.app.renderer.translator
         value = translator.to_plain_text(spell_out_extension(value), request.language)

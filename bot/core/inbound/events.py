@@ -12,7 +12,7 @@ from bot.parsing.rich_text import strip_html
 from bot.ui.callbacks import is_marked_permanent
 from bot.ui.feature import Command, Quote, SourceEmail
 from bot.ui.forms.engine import Draft
-from bot.ui.request import ForwardedFrom, Sender
+from bot.ui.request import Sender
 
 
 @dataclass(frozen=True)
@@ -65,11 +65,10 @@ class TextMessage:
     sent_at: datetime = field(default=datetime.min.replace(tzinfo=UTC), compare=False)
     html: str = field(default="", compare=False)
     """The same text with its formatting."""
-    message_id: int = field(default=0, compare=False)
     target: str = field(default="", compare=False, kw_only=True)
     """The encoded `TextInput.target` if it was entered in a screen's own web field."""
     replied_to: RepliedTo | None = field(default=None, compare=False)
-    forwarded_from: ForwardedFrom | None = field(default=None, compare=False)
+    forwarded_from: str | None = field(default=None, compare=False)
     paste: Paste | None = field(default=None, compare=False, kw_only=True)
     """Set if this is a later part of a long text that the client has cut."""
 
@@ -87,7 +86,6 @@ class FileMessage:
     """Telegram HTML."""
     album: str = field(default="", compare=False)
     """The id shared by the files of an album, which arrive separately; otherwise ""."""
-    message_id: int = field(default=0, compare=False)
     rejection_key: str | None = None
     """The locale key of the reason why a file from a web form is not accepted."""
     replied_to: RepliedTo | None = field(default=None, compare=False)

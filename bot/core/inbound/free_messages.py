@@ -39,13 +39,12 @@ def to_free_message(event: InboundEvent) -> FreeMessage | None:
     match event:
         case EmailReceived():
             content = RichText(html.escape(event.text, quote=False), event.files)
-            return FreeMessage(0, content, quote=event.quote, email=event.source)
+            return FreeMessage(content, quote=event.quote, email=event.source)
         case FileMessage():
             content = RichText(event.caption, event.reference)
-            return FreeMessage(event.message_id, content, event.name)
+            return FreeMessage(content, event.name)
         case TextMessage():
             return FreeMessage(
-                event.message_id,
                 RichText(event.html),
                 forwarded_from=event.forwarded_from,
                 is_from_field=bool(event.target),

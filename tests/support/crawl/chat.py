@@ -307,7 +307,7 @@ class ChatCrawler:
             return forms.SubmitForm(draft.version, draft.subject, draft.form)
         if question.accepts_files:
             extension = next(iter(question.file_extensions), ".pdf")
-            return FileMessage("document:new", f"new{extension}", 100, message_id=1)
+            return FileMessage("document:new", f"new{extension}", 100)
         return find_answer(form, draft, self._now.astimezone(self._app.zone))
 
     def _send(self, role: Role, action: Action, route: str, *, is_repeat: bool = False) -> Visit:

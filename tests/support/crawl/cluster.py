@@ -151,7 +151,7 @@ class Cluster(World):
         if isinstance(action, Callback):
             return ButtonPress(self.app.context.renderer.codec.encode(action), "")
         if isinstance(action, str):
-            return TextMessage(action, self.clock.now(), action, next(_update_ids))
+            return TextMessage(action, self.clock.now(), action)
         return action
 
     def name_confirmed_route(self, action: Action) -> str:
@@ -182,7 +182,7 @@ class Cluster(World):
         reference = await self.app.file_store.add(
             name, content or name.encode(), "document", owner_id=self.person_ids.get(owner)
         )
-        return FileMessage(reference, name, len(name), message_id=next(_update_ids))
+        return FileMessage(reference, name, len(name))
 
     @contextmanager
     def rolled_back(self) -> Iterator[None]:
