@@ -20,9 +20,6 @@ class OutboxEmail:
 
     id: int
     person_id: int
-    kind: str
-    key: str
-    """The deduplication key of the message."""
     body: str
     """The rendered screen as JSON."""
     ref: str

@@ -559,7 +559,6 @@ class Decision:
     correction: str | None
     winners: str
     """The titles of the options that won, one on each line; "" for a motion."""
-    subject_kind: str | None
     repealed_by_id: int | None
 
 

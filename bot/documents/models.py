@@ -91,18 +91,9 @@ class DocumentVersion:
 class AdoptedDocument:
     """A version that a final decision adopted."""
 
-    document_id: int
-    version_id: int
     title: str
-    edition: int
     file: str
     """The reference."""
-    name: str
-    """Of the file."""
-    sha256: str
-    """Of the file; "" while there is no local copy."""
-    ballot_id: int
-    decision_id: int
     decision_number: int
     decided_on: date
     is_in_force: bool

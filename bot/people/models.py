@@ -146,8 +146,6 @@ class Listing:
     id: int
     organisation_id: int
     person_id: int
-    ref: str
-    """The person's pseudonym in the journal."""
     name: str | None
     """The person's name or, if a member listed a known address, the name that the member typed."""
     language: str

@@ -70,9 +70,8 @@ class ActionItem:
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""
 
-    meeting_id: int | None = None
-    """Read only, like the fields below."""
     body_id: int | None = None
+    """That of its meeting. Read only, like the fields below."""
     organisation: str | None = None
     person: str | None = None
     """The name of the person to whom it was given, even if they have left since."""

@@ -561,7 +561,7 @@ CREATE UNIQUE INDEX listings_one_main ON listings (organisation_id) WHERE role =
 CREATE VIEW current_listings AS
 SELECT r.id, r.organisation_id, r.person_id, r.role, r.position, r.phone, r.listed_by, r.listed_at,
     r.power_number, r.power_date, r.power_until, r.power_scan,
-    p.ref, p.language, COALESCE(r.name, p.name) AS name, p.signed_in_at IS NOT NULL AS has_signed_in,
+    p.language, COALESCE(r.name, p.name) AS name, p.signed_in_at IS NOT NULL AS has_signed_in,
     (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
     COALESCE((
         SELECT d.channel FROM reachable_identities d WHERE d.person_id = p.id ORDER BY d.channel <> 'telegram' LIMIT 1
@@ -917,7 +917,7 @@ CREATE TABLE decisions (
 );
 
 CREATE VIEW worded_decisions AS
-SELECT d.*, b.question, b.correction, b.subject_kind, b.meeting_id, m.body_id
+SELECT d.*, b.question, b.correction, b.meeting_id, m.body_id
 FROM decisions d JOIN ballots b ON b.id = d.ballot_id JOIN meetings m ON m.id = b.meeting_id;
 
 -- The editions of minutes. All those of a meeting have the same number.

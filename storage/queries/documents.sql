@@ -21,10 +21,8 @@ SELECT d.*, o.short_name AS drafter FROM documents d LEFT JOIN organisations o O
 
 -- name: list_adopted_documents
 -- Oldest decision first.
-SELECT a.*, v.title, v.file, COALESCE(f.name, '') AS name, COALESCE(f.sha256, '') AS sha256, 1 - v.is_outdated AS is_in_force
-FROM document_adoptions a
-JOIN titled_document_versions v ON v.id = a.version_id
-LEFT JOIN files f ON f.reference = v.file
+SELECT v.title, v.file, a.decision_number, a.decided_on, 1 - v.is_outdated AS is_in_force
+FROM document_adoptions a JOIN titled_document_versions v ON v.id = a.version_id
 ORDER BY a.decided_on, a.decision_id;
 
 -- name: insert_document_version$

@@ -1,6 +1,6 @@
 -- name: find_outbox_email^
 -- An outbox message with its recipient's ref and language.
-SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
+SELECT d.id, d.person_id, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
 -- name: find_email_recipient^
@@ -21,7 +21,7 @@ ORDER BY l.id;
 
 -- name: find_first_email_about^
 -- The first earlier email to the person about the same record.
-SELECT d.id, d.person_id, d.kind, d.key, d.body, d.subject_type, d.subject_id, p.ref, p.language
+SELECT d.id, d.person_id, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id
 WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.state = 'sent' OR d.uncertain_attempts > 0)
     AND d.subject_type = :subject_type AND d.subject_id = :subject_id

@@ -71,7 +71,7 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
 def _load_field(
     request: Request, draft: Draft, question: Question, entered: Mapping[str, str]
 ) -> Field:
-    form, answer = request.app.forms[draft.form].form, draft.answers.get(question.key)
+    form = request.app.forms[draft.form].form
     prompt = views.prompt_name(form, question, draft.answers)
     label_key = request.app.renderer.translator.choose_key(f"field-{prompt}", f"question-{prompt}")
     value = fields.field_text(question, draft, request.app.zone)

@@ -22,7 +22,7 @@ SEAT = Seat(1, "Лад", votes=True)
 
 def listing(person_id: int, role: ListingRole) -> Listing:
     missing = dict.fromkeys(("name", "position", "phone", "email", "power", "listed_by"))
-    known = {"ref": "", "language": "ru", "listed_at": START, "channel": "none"}
+    known = {"language": "ru", "listed_at": START, "channel": "none"}
     return Listing(person_id, 1, person_id, role=role, has_signed_in=False, **missing, **known)
 
 

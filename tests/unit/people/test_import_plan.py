@@ -25,7 +25,6 @@ ORLOVA = Listing(
     1,
     1,
     1,
-    "ref",
     "Орлова Анна",
     "ru",
     ListingRole.MAIN,
