@@ -11,7 +11,7 @@ file-too-large-to-keep = “{ $name }” is larger than 20 MB. The bot can pass 
 file-not-sent = “{ $name }” could not be sent in Telegram, so a message went without it. Attach the file again, or pass it on in another way.
 file-not-sent-to-you = “{ $name }” could not be sent to you here. Ask its author or the organisers to send it again.
 file-reply-not-sent = The file that you asked for could not be sent. Ask for it again; if that does not help, tell the organisers.
-flood-warning = Too many requests. Wait a minute and try again.
+flood-warning = Too many actions in a row. Wait a minute: there will be no answer until then.
 error-reply = Something went wrong on our side. Nothing was changed or lost. Try again; if that does not help, give the organisers this code: { $code }.
 error-notice = <b>Error in the bot, code { $code }. Pass it on to whoever maintains the bot.</b>
     Type of error: <code>{ $kind }</code>. Details are in the log under this code. The bot could not answer one person and apologised to them; no data was changed. Errors of this type will not be reported again today.
