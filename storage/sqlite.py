@@ -26,6 +26,8 @@ T = TypeVar("T")
 
 _BUSY_TIMEOUT_SECONDS = 10
 """How long a transaction waits for another process to release the write lock."""
+_CACHED_STATEMENTS = 1024
+"""Room for every named query. With the default of 128, they would be compiled again and again."""
 _PRAGMAS = (
     "PRAGMA journal_mode = WAL",
     "PRAGMA synchronous = FULL",
@@ -146,7 +148,12 @@ async def open_database(path: Path) -> SqliteDatabase:
 
 async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:
     """Connect, and close again on failure: the thread would keep the process alive."""
-    driver = await aiosqlite.connect(path, isolation_level=None, timeout=_BUSY_TIMEOUT_SECONDS)
+    driver = await aiosqlite.connect(
+        path,
+        isolation_level=None,
+        timeout=_BUSY_TIMEOUT_SECONDS,
+        cached_statements=_CACHED_STATEMENTS,
+    )
     driver.row_factory = sqlite3.Row
     try:
         for statement in pragmas:
