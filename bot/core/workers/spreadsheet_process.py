@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import structlog
 
 from bot.base.limited_process import LimitExceededError, ProcessFailedError, run_limited
-from bot.people.spreadsheets.cells import RowParser
+from bot.people.spreadsheets.cells import RowParser, Spellings, list_choice_spellings
 from bot.people.spreadsheets.models import Layout, ParsedList
 from bot.people.spreadsheets.parser import parse_sheets
 from bot.reports.spreadsheet_reader import UnreadableReason, UnreadableSpreadsheetError, read_sheets
@@ -20,8 +20,10 @@ async def parse_in_subprocess(
     content: bytes, layout: Layout, *, phone_region: str | None = "RU"
 ) -> ParsedList:
     """Parse a file of participants. A bad file, a crash or a timeout sets the result's `fault`."""
+    spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))  # a child would parse all texts
     try:
-        return ParsedList.from_json(await run_limited(_parse, content, layout, phone_region))
+        output = await run_limited(_parse, content, layout, spellings, phone_region)
+        return ParsedList.from_json(output)
     except LimitExceededError:
         return ParsedList(fault=UnreadableReason.TOO_LARGE)
     except ProcessFailedError as error:
@@ -29,8 +31,8 @@ async def parse_in_subprocess(
         return ParsedList(fault=UnreadableReason.BROKEN)
 
 
-def _parse(content: bytes, layout: Layout, phone_region: str | None) -> str:
-    parser = RowParser(Translator(ZoneInfo("UTC")), phone_region)
+def _parse(content: bytes, layout: Layout, spellings: Spellings, phone_region: str | None) -> str:
+    parser = RowParser(spellings, phone_region)
     try:
         return parse_sheets(read_sheets(content), layout, parser).to_json()
     except UnreadableSpreadsheetError as error:

@@ -25,6 +25,9 @@ from bot.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS
 from bot.people.spreadsheets.models import COLUMNS, Entry, Note
 from bot.ui.i18n import Language, Translator
 
+Spellings = Mapping[str, Mapping[str, str]]
+"""{column key: {case-folded text of a cell: stored value}}."""
+
 CHOICES: Mapping[str, Mapping[str, str]] = {
     "legal_form": {form: f"legal-form-{form}" for form in LEGAL_FORMS},
     "cluster_role": {role: f"cluster-role-{role}" for role in CLUSTER_ROLES},
@@ -77,21 +80,26 @@ def excerpt(text: str) -> str:
     return line if len(line) <= _MAX_QUOTED_CHARS else f"{line[:_MAX_QUOTED_CHARS].rstrip()}…"
 
 
+def list_choice_spellings(texts: Translator) -> Spellings:
+    """Return the labels of CHOICES in every language, and their synonyms."""
+    return {
+        column: {
+            fold_case(texts.for_language(language)(label)): value
+            for value, label in labels.items()
+            for language in Language
+        }
+        | dict(_CHOICE_SYNONYMS.get(column, {}))
+        for column, labels in CHOICES.items()
+    }
+
+
 class RowParser:
     """Parses rows whose choices, such as the status, are written in any supported language."""
 
-    def __init__(self, texts: Translator, phone_region: str | None) -> None:
+    def __init__(self, spellings: Spellings, phone_region: str | None) -> None:
         self._parsers = dict(_PARSERS)
         self._parsers["phone"] = partial(parse_phone, region=phone_region)
-        self._choices = {
-            column: {
-                fold_case(texts.for_language(language)(label)): value
-                for value, label in labels.items()
-                for language in Language
-            }
-            | dict(_CHOICE_SYNONYMS.get(column, {}))
-            for column, labels in CHOICES.items()
-        }
+        self._choices = spellings
 
     def find_choice(self, column: str, cell: str) -> str | None:
         """Return the stored value that a cell of one of the CHOICES columns stands for."""

@@ -10,7 +10,7 @@ from bot.people.listings import services as listings
 from bot.people.listings.rules import is_same_name
 from bot.people.organisations import services as organisations
 from bot.people.spreadsheets import rules, views
-from bot.people.spreadsheets.cells import RowParser
+from bot.people.spreadsheets.cells import RowParser, list_choice_spellings
 from bot.people.spreadsheets.models import Entry, Import, ParsedList
 from bot.people.spreadsheets.parser import parse_pasted
 from bot.people.spreadsheets.rules import Holder, PersonPlan, Plan
@@ -33,7 +33,7 @@ def read_again(request: Request, pending: Import) -> Screen:
     parsed = None
     if not pending.file:
         region = request.store.cluster_settings.get().phone_region
-        parser = RowParser(request.app.renderer.translator, region)
+        parser = RowParser(list_choice_spellings(request.app.renderer.translator), region)
         parsed = parse_pasted(pending.messages, pending.layout, parser)
     pending = replace(pending, parsed=parsed, revision=pending.revision + 1)
     request.store.imports.save(pending)

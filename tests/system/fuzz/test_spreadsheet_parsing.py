@@ -16,7 +16,7 @@ from bot.people.callbacks import (
     DiscardImport,
     ShowImport,
 )
-from bot.people.spreadsheets.cells import RowParser
+from bot.people.spreadsheets.cells import RowParser, list_choice_spellings
 from bot.people.spreadsheets.headers import HEADING_SYNONYMS
 from bot.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
 from bot.people.spreadsheets.parser import parse_pasted, parse_sheets
@@ -35,7 +35,7 @@ RENDERER = Renderer(
         [ShowImport, ConfirmImport, DiscardImport, ChangeImportLayout, AnswerAboutAddress, ShowPage]
     ),
 )
-PARSER = RowParser(TEXTS, "RU")
+PARSER = RowParser(list_choice_spellings(TEXTS), "RU")
 NOW = datetime(2026, 3, 2, tzinfo=UTC)
 WORKBOOK = participants_xlsx(2, 3)
 VALUES = ("", "-", "1", "ООО «Лад»", "5499000018", "549900018", "1165499000017", "#Н/Д", "Итого")

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.people.models import ListingRole, OrganisationStatus
-from bot.people.spreadsheets.cells import CHOICES, RowParser
+from bot.people.spreadsheets.cells import CHOICES, RowParser, list_choice_spellings
 from bot.people.spreadsheets.headers import HEADING_SYNONYMS
 from bot.people.spreadsheets.models import COLUMNS, Entry, Layout, ParsedList
 from bot.people.spreadsheets.parser import MAX_ROWS, parse_pasted, parse_sheets
@@ -27,7 +27,7 @@ def texts() -> Translator:
 
 @cache
 def row_parser() -> RowParser:
-    return RowParser(texts(), "RU")
+    return RowParser(list_choice_spellings(texts()), "RU")
 
 
 def parse_rows(*rows: tuple[str, ...], layout: Layout | None = None) -> ParsedList:
