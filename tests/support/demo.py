@@ -14,7 +14,10 @@ from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.content import load_content
 from bot.ui.i18n import Language
 from tests.support.web_client import PUBLIC_URL, FakeMailer
-from tests.support.world import START_TIME, Clock, World, make_settings
+from tests.support.world import START_TIME, Clock, Snapshot, World, make_settings
+
+_SEEDED: dict[tuple[Language, datetime], Snapshot] = {}
+"""Seeding takes seconds, so a process does it once for each language and time."""
 
 
 @asynccontextmanager
@@ -32,9 +35,14 @@ async def open_demo(
     )
     world.language, world.telegram.bot_name = language, load_content(language).bot_name
     try:
-        demo.create_accounts(world)
-        await demo.seed_cluster(world, clock)
-        world.clock = Clock(clock.now())
+        if snapshot := _SEEDED.get((language, now)):
+            world.clock = Clock()
+            await world.restore_snapshot(snapshot)
+        else:
+            demo.create_accounts(world)
+            await demo.seed_cluster(world, clock)
+            world.clock = Clock(clock.now())
+            _SEEDED[language, now] = await world.take_snapshot()
         yield world
     finally:
         await world.close()

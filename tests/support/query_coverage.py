@@ -67,6 +67,8 @@ def find_redundant_tests(path: Path) -> set[str]:
 def _reporting(method: Callable[..., object]) -> Callable[..., object]:
     @wraps(method)
     def wrapper(sql: Sql, name: str, /, *args: object, **params: object) -> object:
+        if not _collections:
+            return method(sql, name, *args, **params)
         outcome = "error"
         try:
             result = method(sql, name, *args, **params)

@@ -8,6 +8,7 @@ import pytest
 
 from bot.assembly import callbacks
 from bot.assembly.models import Meeting
+from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import list_items, move, open_item, send_callback
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -20,6 +21,7 @@ TITLES = ("Открытие", "О взносах", "Разное")
 
 
 @pytest.fixture
+@cached_step
 async def meeting(world: World) -> Meeting:
     await add_voters(world, 1, 2, 3)
     meeting = await assembly.add_meeting(world, *TITLES)

@@ -17,6 +17,7 @@ from bot.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.records.callbacks import GetGeneratedFile
 from tests.support import users
+from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.attendance import (
     call_meeting,
@@ -37,6 +38,7 @@ PARK, IMPLANT, CERAMICS, CARDIO = 501, 502, 503, 504
 
 
 @pytest.fixture
+@cached_step
 async def meeting(world: World) -> Meeting:
     """It starts in two hours."""
     await add_voters(world, 1, 2, 3, 4, until=date(2026, 12, 31))

@@ -9,6 +9,7 @@ import pytest
 from bot.assembly import callbacks
 from bot.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
 from bot.assembly.services.meetings import close_meeting
+from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item, send_callback
 from tests.support.steps.counting import CountedChat
@@ -28,6 +29,7 @@ LAST = max(PRESENT, key=NAMES.__getitem__)
 
 
 @pytest.fixture
+@cached_step
 async def meeting(world: World) -> Meeting:
     await add_voters(world, *NUMBERS)
     meeting = await assembly.add_meeting(world, "Утвердить план", "О взносах")

@@ -20,6 +20,7 @@ from tests.support import users
 from tests.support.samples import minutes as samples
 from tests.support.samples.files import file_content
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
+from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.documents import last_file
@@ -44,6 +45,7 @@ QUESTION = "Утвердить плам работы"
 
 
 @pytest.fixture
+@cached_step
 async def meeting(world: World) -> Meeting:
     """Seven of eight organisations came, and adopted ballot 1 by a show of hands."""
     await samples.add_members(world)

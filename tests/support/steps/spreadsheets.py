@@ -8,8 +8,6 @@ from typing import Any
 from python_calamine import CalamineWorkbook
 from xlsxwriter import Workbook
 
-from bot.core.workers.spreadsheet_process import parse_in_subprocess
-from bot.people.spreadsheets.models import Layout, ParsedList
 from bot.sandbox.demo.cluster import DemoParticipant
 from tests.support import users
 from tests.support.world import START_TIME, World
@@ -46,17 +44,6 @@ def participant_row(participant: DemoParticipant, **overrides: str) -> tuple[Any
         participant.email,
         values["address"],
     )
-
-
-_PARSED_SHEETS: dict[object, ParsedList] = {}
-
-
-async def parse_once(content: bytes, layout: Layout, *, phone_region: str | None) -> ParsedList:
-    """Run `parse_in_subprocess` once for each input, because starting its process is slow."""
-    key = (content, repr(layout), phone_region)
-    if key not in _PARSED_SHEETS:
-        _PARSED_SHEETS[key] = await parse_in_subprocess(content, layout, phone_region=phone_region)
-    return _PARSED_SHEETS[key]
 
 
 def make_xlsx(*rows: tuple[Any, ...], **other_sheets: list[tuple[Any, ...]]) -> bytes:
