@@ -24,7 +24,7 @@ problem-backup-failed = The daily backup failed and is retried every hour. Remov
 
 ## Channels and queues
 
-problem-telegram-down = Telegram cannot be used ({ $detail }). Check BOT_TOKEN, the network and PROXY_URL, and that no other program uses the token.
+problem-telegram-down = Telegram cannot be used ({ $detail }). If that does not name the cause, check the network, PROXY_URL and BOT_TOKEN, and that no other program uses the token.
 problem-email-down = Email cannot be sent ({ $detail }). Check the host, port, user and password in MAIL_URL, and MAIL_FROM.
 problem-mailbox-down = Replies and bounces cannot be read ({ $detail }). Check the host, user and password in MAILBOX_URL, and the server’s certificate.
 problem-messages-late = Messages have been waiting for over { $minutes } minutes. Check that the bot is running and can reach Telegram and the mail server.

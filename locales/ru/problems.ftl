@@ -24,7 +24,7 @@ problem-backup-failed = Не удалось сделать ежедневную 
 
 ## Channels and queues
 
-problem-telegram-down = Нет связи с Telegram ({ $detail }). Проверьте BOT_TOKEN, сеть и PROXY_URL и убедитесь, что токеном не пользуется другая программа.
+problem-telegram-down = Нет связи с Telegram ({ $detail }). Если причина не названа, проверьте сеть, PROXY_URL и BOT_TOKEN и убедитесь, что токеном не пользуется другая программа.
 problem-email-down = Письма не отправляются ({ $detail }). Проверьте сервер, порт, имя и пароль в MAIL_URL, а также MAIL_FROM.
 problem-mailbox-down = Не удаётся прочитать ответы и возвраты писем ({ $detail }). Проверьте сервер, имя и пароль в MAILBOX_URL, а также сертификат сервера.
 problem-messages-late = Сообщения ждут отправки дольше { $minutes } минут. Проверьте, работает ли бот и доступны ли ему Telegram и почтовый сервер.

@@ -80,7 +80,8 @@ class BotApiRequest(HTTPXRequest):
         """Return (status, body) of a success or of Telegram's own refusal.
 
         Raises:
-            NotSentError: If no connection was made, or a relay or proxy refused the request.
+            NotSentError: If no connection was made, a relay or proxy refused the request, or the
+                address is not the Bot API's.
             RetryAfter: If Telegram asks us to wait; the delay is between 1 and 900 seconds.
             NetworkError: On any other failure, after which the call may have been executed.
         """
@@ -159,6 +160,8 @@ def _check_refusal(status: int, body: bytes) -> None:
         response = None
     match response:
         case {"ok": False, "error_code": code, "description": str()} if code == status:
+            if status == HTTPStatus.NOT_FOUND:  # the library would blame the token, which gives 401
+                raise NotSentError("HTTP 404, so the address in TELEGRAM_API_URL is wrong")
             if status == HTTPStatus.TOO_MANY_REQUESTS:
                 seconds = (response.get("parameters") or {}).get("retry_after")
                 raise RetryAfter(timedelta(seconds=clamp_retry_after(seconds)))

@@ -84,7 +84,6 @@ API_ERRORS = [
     (400, "Bad Request: chat not found", SendOutcome.RECIPIENT_GONE),
     (400, "Bad Request: private chat not found", SendOutcome.RECIPIENT_GONE),
     (401, "Unauthorized", SendOutcome.TOKEN_BAD),
-    (404, "Not Found", SendOutcome.TOKEN_BAD),
     (409, "Conflict: terminated by other getUpdates request", SendOutcome.SECOND_INSTANCE),
 ]
 
@@ -102,6 +101,16 @@ async def test_api_error_is_classified(
     assert failure.outcome is outcome
     assert failure.detail.lower() in description.lower()
     assert len(server.calls) == 1
+
+
+async def test_a_wrong_path_is_blamed_on_the_address_and_retried(
+    server: StubHttpServer, sender: TelegramSender
+) -> None:
+    """O6: the library takes Telegram's own 404 for a refusal of the token."""
+    server.queue_error(404, "Not Found")
+    failure = await expect_send_failure(sender)
+    assert (failure.outcome, failure.reason) == (SendOutcome.SURELY_NOT_SENT, "")
+    assert "TELEGRAM_API_URL" in failure.detail
 
 
 async def test_migrated_group_reports_its_new_id(
