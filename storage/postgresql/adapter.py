@@ -51,6 +51,9 @@ Source: PostgreSQL manual, appendix A.
 """
 _LITERAL_COMMENT_OR_PARAMETER = re.compile(r"'[^']*'|--.*|(?<!:):(\w+)")
 
+_urls_with_sessions: set[str] = set()
+"""Those that have passed `_has_session`, which behind a pooler takes a second connection."""
+
 
 @dataclass(frozen=True)
 class Location:
@@ -86,10 +89,16 @@ class Adapter:
         except (psycopg.ProgrammingError, UnicodeError):  # their messages quote the URL
             raise DatabaseUnavailableError("the address is malformed") from None
         try:
-            self._driver = driver = psycopg.connect(
-                **options, autocommit=True, prepare_threshold=None, cursor_factory=psycopg.RawCursor
-            )
+            self._driver = driver = _open(options)
+            if self.location.url not in _urls_with_sessions and not _has_session(driver, options):
+                self.close()
+                raise DatabaseUnavailableError(
+                    "a pooler in transaction mode loses the cluster's lock; "
+                    "connect directly or in session mode"
+                )
+            _urls_with_sessions.add(self.location.url)
         except psycopg.Error as error:
+            self.close()
             raise DatabaseUnavailableError(_describe(error)) from None
         except UnicodeError:
             raise DatabaseUnavailableError("the host name is malformed") from None
@@ -202,6 +211,30 @@ class Adapter:
         if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
             return DatabaseUnavailableError(_describe(error))
         return type(error)(_describe(error))
+
+
+def _open(options: Mapping[str, Any]) -> psycopg.Connection[Any]:
+    return psycopg.connect(
+        **options, autocommit=True, prepare_threshold=None, cursor_factory=psycopg.RawCursor
+    )
+
+
+def _has_session(driver: psycopg.Connection[Any], options: Mapping[str, Any]) -> bool:
+    """Return whether a connection has a server process to itself.
+
+    A pooler reports a made-up process id. In transaction mode it then gives each statement another
+    process, or gives an idle client's process to the next client.
+    """
+
+    def ask_process_id(connection: psycopg.Connection[Any]) -> int:
+        [(process_id,)] = connection.execute("SELECT pg_backend_pid()").fetchall()
+        return int(process_id)
+
+    process_id = ask_process_id(driver)
+    if process_id == driver.info.backend_pid:
+        return True
+    with _open(options) as other:
+        return ask_process_id(driver) == process_id != ask_process_id(other)
 
 
 def _check(result: PGresult) -> PGresult:

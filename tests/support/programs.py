@@ -14,7 +14,9 @@ DEBIAN_PACKAGES = {
     "pdfimages": "poppler-utils",
     "pdftoppm": "poppler-utils",
     "pdftotext": "poppler-utils",
+    "pgbouncer": "pgbouncer",
     "promtool": "prometheus",
+    "restic": "restic",
 }
 
 

@@ -11,8 +11,9 @@ import shutil
 import signal
 import socket
 import sqlite3
+import subprocess
 from collections.abc import Iterator
-from contextlib import closing
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from hashlib import sha256
@@ -30,15 +31,17 @@ from bot.admin.startup import is_sqlite_data_left_behind, open_configured_databa
 from bot.config.errors import FatalError
 from bot.config.settings import Settings, allowed_env_names
 from bot.core.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
-from storage.database import DatabaseUnavailableError
+from storage.database import ClusterOwnedError, DatabaseUnavailableError
 from storage.files import NewFile
 from storage.people.privacy import PrivacyRepository
 from storage.readonly import list_tables
 from storage.store import Store
 from tests.support import fork_server
+from tests.support.bot_process import free_port
 from tests.support.demo import open_demo
-from tests.support.postgres_server import PostgresServer, run_postgres
-from tests.support.stopped_cluster import appoint, list_organisers
+from tests.support.postgres_server import SERVER_ACCOUNT, PostgresServer, run_postgres
+from tests.support.programs import require_program
+from tests.support.stopped_cluster import add_numbered_organiser, appoint, list_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import START_TIME, make_settings
 
@@ -59,7 +62,7 @@ class Cluster:
     def settings(self) -> Settings:
         return make_settings(self.folder / "data", database_url=SecretStr(self.url))
 
-    def run(self, *arguments: object, exit_code: int = 0) -> str:
+    def run(self, *arguments: object, exit_code: int = 0, **environment: str) -> str:
         """Run a command a minute after the previous one; return all that it printed."""
         self.folder.mkdir(exist_ok=True)
         self.minutes_passed += 1
@@ -72,7 +75,7 @@ class Cluster:
         process = fork_server.start(
             *(fork_server.run_cli, *map(str, arguments)),
             folder=self.folder,
-            environment=inherited | settings,
+            environment=inherited | settings | environment,
             output=output,
         )
         process.join(HANG_TIMEOUT_SECONDS)
@@ -451,6 +454,66 @@ def test_a_wrong_url_gets_one_line_without_the_password(
         report = cluster.run("check", exit_code=1)
     assert re.search("database-unusable: .*: DATABASE_URL", report)
     assert PASSWORD not in report
+
+
+@contextmanager
+def behind_pgbouncer(cluster: Cluster, server: PostgresServer, options: str) -> Iterator[Cluster]:
+    """Yield the cluster as it is reached through a PgBouncer with these lines of settings."""
+    port = free_port()
+    users, settings = server.folder / f"{port}.users", server.folder / f"{port}.ini"
+    users.write_text(f'"operator" "{PASSWORD}"\n')
+    settings.write_text(
+        f"[databases]\n* = host=127.0.0.1 port={server.port}\n[pgbouncer]\n"
+        f"listen_addr = 127.0.0.1\nlisten_port = {port}\nunix_socket_dir =\n"
+        f"auth_type = scram-sha-256\nauth_file = {users}\n{options}\n"
+    )
+    for path in (users, settings):
+        path.chmod(0o644)
+    command = [require_program("pgbouncer"), settings]
+    with subprocess.Popen(
+        command, user=SERVER_ACCOUNT, stderr=subprocess.PIPE, text=True
+    ) as pooler:
+        try:
+            assert any("process up" in line for line in pooler.stderr)
+            yield replace(cluster, url=cluster.url.replace(f":{server.port}/", f":{port}/"))
+        finally:
+            pooler.kill()
+
+
+@pytest.mark.parametrize("round_robin", [0, 1])
+def test_pooling_by_transaction_is_refused_in_one_line(
+    cluster: Cluster, server: PostgresServer, round_robin: int
+):
+    """O6."""
+    options = f"pool_mode = transaction\nserver_round_robin = {round_robin}"
+    with behind_pgbouncer(cluster, server, options) as pooled:
+        with pooled_transaction(pooled), pooled_transaction(pooled):
+            pass  # the pool now has two server processes to choose from
+        start = {"BOT_TOKEN": "1:a", "TELEGRAM_API_URL": "http://127.0.0.1:9"}
+        for output in (pooled.run("run", exit_code=1, **start), pooled.run("check", exit_code=1)):
+            [line] = [line for line in output.splitlines() if "alert" not in line]
+            assert "connect directly or in session mode" in line
+
+
+@contextmanager
+def pooled_transaction(cluster: Cluster) -> Iterator[None]:
+    with psycopg.connect(cluster.url) as connection:
+        connection.execute("SELECT 1")
+        yield
+
+
+async def test_pooling_by_session_works(cluster: Cluster, server: PostgresServer):
+    """O6."""
+    with behind_pgbouncer(cluster, server, "pool_mode = session") as pooled:
+        database = await open_configured_database(pooled.settings)
+        try:
+            await database.transaction(lambda store: add_numbered_organiser(store, 7))
+            with pytest.raises(ClusterOwnedError):
+                await open_configured_database(pooled.settings)
+        finally:
+            await database.close()
+        pooled.run("restore", pooled.back_up())
+        assert list_organisers(pooled.settings) == [7]
 
 
 async def test_the_largest_file_is_stored_repaired_and_in_the_daily_backup(cluster: Cluster):
