@@ -88,6 +88,8 @@ def veche(context: click.Context) -> int:
 
     The default command is `run`. Settings come from the environment and .env, which `init` writes.
     """
+    if context.invoked_subcommand not in {None, "run"}:
+        _end_with_the_terminal()
     return 0 if context.invoked_subcommand else int(context.invoke(run))
 
 
@@ -100,11 +102,12 @@ def run() -> int:
     settings = read_settings()
     if not (settings.clusters_dir or settings.has_bot_token or settings.has_email):
         check_sandbox_fallback_allowed(settings)
+        _end_with_the_terminal()
         return _start_sandbox(settings, empty=False, fresh=False)
     settings.check_secret_key()
     clusters = read_clusters(settings, _cluster_name())
     with nullcontext() if settings.uses_postgres else exclusive_lock(settings.data_dir):
-        return serve.run(settings, clusters)
+        return serve.run(settings, clusters, _cluster_name())
 
 
 @veche.command()
@@ -381,6 +384,11 @@ def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template
 def _warn_of_missing_files(count: int) -> None:
     if count:
         click.echo(f"Warning: {checks.lost_files_problem(count).describe()}", err=True)
+
+
+def _end_with_the_terminal() -> None:
+    """Let SIGHUP through, which the entry point has blocked for the bot's sake."""
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGHUP})
 
 
 def _exit_on_signal(_signal_number: int, _frame: object) -> NoReturn:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -75,11 +75,38 @@ def read_clusters(process: Settings, name: str | None = None) -> list[ClusterCon
         urls = {"public_url": process.public_url, "webhook_url": process.webhook_url}
         clusters = [ClusterConfig(process.cluster_id, process, **urls)]
     else:
-        clusters = _read_folder(process.clusters_dir, process)
+        clusters = _reject_conflicts(_read_folder(process.clusters_dir, process))
     if selected := [cluster for cluster in clusters if name in {None, cluster.name}]:
         return selected
     names = ", ".join(cluster.name for cluster in clusters)
     raise SettingsError(f"--cluster: CLUSTERS_DIR has no such cluster; allowed: {names}")
+
+
+def reread_clusters(
+    process: Settings, present: Sequence[ClusterConfig], name: str | None = None
+) -> tuple[list[ClusterConfig], dict[str, str]]:
+    """Return the clusters to serve from now on, and by name the problem of each refused file.
+
+    A `present` cluster with valid settings keeps them if its file has become invalid, and wins a
+    conflict with a new or changed file. `name` is as in `read_clusters`.
+
+    Raises:
+        SettingsError: If there is no CLUSTERS_DIR, or it has no clusters.
+    """
+    if process.clusters_dir is None:
+        raise SettingsError("there is no CLUSTERS_DIR; restart the bot to apply new settings")
+    running = {each.name: each for each in present if each.settings}
+    wanted = {each.name: each for each in _read_folder(process.clusters_dir, process)}
+    problems: dict[str, str] = {}
+    while True:  # a cluster that keeps its old settings may conflict with another new file
+        checked = _reject_conflicts(list(wanted.values()))
+        refused = {each.name: each.problem for each in checked if each.problem}
+        problems = refused | problems
+        kept = {each: running[each] for each in refused if each in running}
+        if all(wanted[each] == kept[each] for each in kept):
+            clusters = [kept.get(each.name, each) for each in checked]
+            return [each for each in clusters if name in {None, each.name}], problems
+        wanted |= kept
 
 
 def find_cluster(process: Settings, name: str | None) -> Settings:
@@ -128,7 +155,7 @@ def _read_folder(folder: Path, process: Settings) -> list[ClusterConfig]:
         raise SettingsError(
             "CLUSTERS_DIR: no clusters found; allowed: a readable folder with <name>.env files"
         )
-    return _reject_conflicts([_read_cluster(path, process) for path in paths])
+    return [_read_cluster(path, process) for path in paths]
 
 
 def _read_cluster(path: Path, process: Settings) -> ClusterConfig:

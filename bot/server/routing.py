@@ -22,6 +22,10 @@ class ClusterRouter:
     """
 
     def __init__(self, clusters: Sequence[Supervisor], health: ASGIApp) -> None:
+        self.update(clusters, health)
+
+    def update(self, clusters: Sequence[Supervisor], health: ASGIApp) -> None:
+        """Route the following requests to these."""
         self._health = health
         self._only = next((cluster for cluster in clusters if cluster.is_only), None)
         # Where addresses coincide, a cluster with valid settings replaces one without.
@@ -46,5 +50,7 @@ class ClusterRouter:
         if path in RESERVED_PATHS:
             is_hidden = host in self._public_hosts and path != "/healthz"
             return NOT_FOUND if is_hidden else self._health
-        cluster = self._only or self._by_host.get(host) or self._by_webhook.get((host, path))
-        return cluster or NOT_FOUND
+        webhook = self._by_webhook.get((host, path))
+        if webhook and webhook.config.settings:  # a file added later may claim the whole host
+            return webhook
+        return self._only or self._by_host.get(host) or webhook or NOT_FOUND

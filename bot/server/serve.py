@@ -4,112 +4,134 @@ from __future__ import annotations
 
 import asyncio
 import resource
+import signal
 from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from functools import partial
-from typing import TYPE_CHECKING
 
+import structlog
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
 from starlette.applications import Starlette
 
 from bot.admin.backups import StandbyBackupWorker
-from bot.config.clusters import ClusterConfig
-from bot.config.errors import FatalError
-from bot.config.logs import Redactor, configure_logging, list_secret_values
+from bot.base.threads import run_in_thread, wait_for_first
+from bot.config.clusters import ClusterConfig, reread_clusters
+from bot.config.errors import SettingsError
+from bot.config.logs import Redactor, configure_logging
 from bot.config.settings import Settings
 from bot.core.clock import SteadyClock, make_clock
 from bot.core.http_server import start_http_server
 from bot.core.metrics import Metrics
 from bot.core.workers.base import Worker
 from bot.core.workers.watchdog import ClockMonitor, Watchdog, create_stop_event
+from bot.server.cluster_set import ClusterSet
 from bot.server.health import can_serve, clusters_readiness_route, health_routes
 from bot.server.routing import ClusterRouter
-from bot.server.supervisor import Process, Supervisor
+from bot.server.supervisor import Supervisor
+from bot.ui.problems import Problem
 from bot.ui.screen import Text
 from storage.database import Database
-
-if TYPE_CHECKING:
-    from bot.server.owners import Owners
 
 MAX_OPEN_FILES = 65536
 """A cluster keeps about ten files and sockets open, and the usual limit is 1024."""
 
+log = structlog.get_logger("veche.serve")
 
-def run(settings: Settings, clusters: Sequence[ClusterConfig]) -> int:
+
+def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | None) -> int:
     """Serve the clusters until SIGTERM or SIGINT, then return exit code 0.
+
+    SIGHUP reads CLUSTERS_DIR again; `only_name` is the value of `--cluster`.
 
     Raises:
         FatalError: If the port or the process's PostgreSQL server cannot be used at the start, or
             if there is no CLUSTERS_DIR and the cluster fails.
     """
     redactor = configure_logging(settings)
-    for cluster in clusters:
-        for secret in list_secret_values(cluster.settings) if cluster.settings else ():
-            redactor.add_secret(secret)
     soft_limit, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     if 0 < soft_limit < hard_limit:
         limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
-    asyncio.run(_run(settings, clusters, redactor))
+    asyncio.run(_run(settings, clusters, only_name, redactor))
     return 0
 
 
-async def _run(settings: Settings, configs: Sequence[ClusterConfig], redactor: Redactor) -> None:
-    stop, metrics = create_stop_event(), Metrics()
-    # Threads start on demand. Clusters whose mail servers hang must not occupy all of them.
-    asyncio.get_running_loop().set_default_executor(ThreadPoolExecutor(8 + 2 * len(configs)))
+async def _run(
+    settings: Settings, configs: Sequence[ClusterConfig], only_name: str | None, redactor: Redactor
+) -> None:
+    stop, hangup = create_stop_event(), _create_hangup_event()
+    now, metrics = make_clock(settings.test_clock_file), Metrics()
+    cluster_set = ClusterSet(settings, now, metrics, redactor)
+    clusters = cluster_set.supervisors
+    metrics.registry.register(_ProblemCollector(clusters))
+    workers: list[Worker] = [
+        Watchdog(partial(_find_only_database, clusters)),
+        StandbyBackupWorker(partial(_list_owned_elsewhere, clusters), now=now),
+    ]
+    if isinstance(now, SteadyClock):
+        workers.append(ClockMonitor(now, partial(_alert_all_organisers, clusters)))
+
+    async def reload_on_hangup() -> None:
+        while await hangup.wait():
+            hangup.clear()
+            await _reload(cluster_set, settings, only_name)
+            router.update(clusters, _build_health_app(settings, clusters, metrics))
+
     async with AsyncExitStack() as resources:
-        owners = await _connect_to_postgres(settings, configs, resources)
-        process = Process(stop, make_clock(settings.test_clock_file), metrics, redactor, owners)
-        resources.push_async_callback(process.forwarder.close)
-        clusters = [Supervisor(config, process) for config in configs]
-        metrics.registry.register(_ProblemCollector(clusters))
+        resources.push_async_callback(cluster_set.close)
+        await cluster_set.replace(configs)
+        await cluster_set.connect()
         router = ClusterRouter(clusters, _build_health_app(settings, clusters, metrics))
         server = await start_http_server(router, settings.http_host, settings.http_port)
         resources.push_async_callback(server.stop)
-        workers: list[Worker] = [
-            Watchdog(partial(_find_only_database, clusters)),
-            StandbyBackupWorker(partial(_list_owned_elsewhere, clusters), now=process.now),
-        ]
-        if isinstance(process.now, SteadyClock):
-            workers.append(ClockMonitor(process.now, partial(_alert_all_organisers, clusters)))
-        background = asyncio.gather(
-            *(worker.run(stop) for worker in workers), *(each.run(stop) for each in owners.values())
-        )
+        background = asyncio.gather(*(worker.run(stop) for worker in workers))
+        cluster_set.start()
         try:
-            await asyncio.gather(stop.wait(), *(cluster.run() for cluster in clusters))
+            await wait_for_first(stop.wait(), cluster_set.has_failed.wait(), reload_on_hangup())
         finally:
             stop.set()
             for worker in workers:
                 worker.wake()
-            await background
+            await asyncio.gather(cluster_set.stop(), background)
 
 
-async def _connect_to_postgres(
-    settings: Settings, configs: Sequence[ClusterConfig], resources: AsyncExitStack
-) -> dict[str, Owners]:
-    """Return the `Owners` by DATABASE_URL; raise FatalError if the process's server is unusable."""
-    owners: dict[str, Owners] = {}
-    for each in (settings, *(config.settings for config in configs)):
-        if each and each.uses_postgres and each.database_url.get_secret_value() not in owners:
-            from bot.server.owners import Owners  # noqa: PLC0415 - optional driver
+def _create_hangup_event() -> asyncio.Event:
+    """Return an event that SIGHUP sets, also one that the entry point has held back."""
+    hangup = asyncio.Event()
+    asyncio.get_running_loop().add_signal_handler(signal.SIGHUP, hangup.set)
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGHUP})
+    return hangup
 
-            url = each.database_url.get_secret_value()
-            owners[url] = Owners(url)
-            resources.push_async_callback(owners[url].close)
-    if shared := owners.get(settings.database_url.get_secret_value()):
-        await shared.refresh()
-        if shared.problem:
-            raise FatalError(shared.problem)
-    return owners
+
+async def _reload(cluster_set: ClusterSet, settings: Settings, only_name: str | None) -> None:
+    """Apply the present files of CLUSTERS_DIR, and log the outcome in one line."""
+    before = [each.config for each in cluster_set.supervisors]
+    try:
+        after, refused = await run_in_thread(reread_clusters, settings, before, only_name)
+    except (SettingsError, OSError) as error:
+        log.warning("SIGHUP changed nothing", reason=str(error))
+        return
+    await cluster_set.replace(after)
+    cluster_set.start()
+    names_before = {each.name for each in before}
+    new = {each.name for each in after if each.settings and each not in before}
+    (log.warning if refused else log.info)(
+        "CLUSTERS_DIR was read again",
+        started=sorted(new - names_before),
+        restarted=sorted(new & names_before),
+        stopped=sorted(names_before - {each.name for each in after}),
+        refused=refused,
+    )
 
 
 def _build_health_app(
     settings: Settings, clusters: Sequence[Supervisor], metrics: Metrics
 ) -> Starlette:
-    routes = health_routes(find_problems=clusters[0].problems, metrics=metrics.registry)
+    def find_problems() -> list[Problem]:
+        return [problem for cluster in clusters for problem in cluster.problems()]
+
+    routes = health_routes(find_problems=find_problems, metrics=metrics.registry)
     if settings.clusters_dir:
         checks = {cluster.config.name: cluster.problems for cluster in clusters}
         routes.insert(0, clusters_readiness_route(checks))
@@ -139,7 +161,7 @@ class _ProblemCollector(Collector):
 
 def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:
     """Return nothing with CLUSTERS_DIR: one stuck database must not end the other clusters."""
-    return clusters[0].database if clusters[0].is_only else None
+    return clusters[0].database if clusters and clusters[0].is_only else None
 
 
 def _list_owned_elsewhere(clusters: Sequence[Supervisor]) -> list[Settings]:

@@ -40,6 +40,7 @@ FIRST_RETRY_SECONDS = 0.5
 MAX_RETRY_SECONDS = 60.0
 START_WAIT_SECONDS = 5.0
 """How long a request waits for a cluster that is starting."""
+REFUSAL_LOG_INTERVAL_SECONDS = 3600.0
 
 log = structlog.get_logger("veche.supervisor")
 
@@ -48,7 +49,6 @@ log = structlog.get_logger("veche.supervisor")
 class Process:
     """What the clusters of one process share."""
 
-    stop: asyncio.Event
     now: Callable[[], datetime]
     metrics: Metrics
     redactor: Redactor
@@ -76,6 +76,8 @@ class Supervisor:
 
     def __init__(self, config: ClusterConfig, process: Process) -> None:
         self.config = config
+        self.stop = asyncio.Event()
+        """Ends `run`."""
         self.instance: Instance | None = None
         """None unless this process is serving the cluster."""
         self.database: Database | None = None
@@ -88,6 +90,7 @@ class Supervisor:
         self._failure = config.problem
         self._is_not_starting = asyncio.Event()
         self._is_not_starting.set()
+        self._next_refusal_log_at = 0.0
 
     def problems(self) -> list[Problem]:
         """Return the cluster's problems; those of one that another worker owns are not known."""
@@ -126,12 +129,12 @@ class Supervisor:
         return "no worker owns the cluster"
 
     async def run(self) -> None:
-        """Serve the cluster until the process stops, retrying with back-off after a failure.
+        """Serve the cluster until `stop` is set, retrying with back-off after a failure.
 
         Raises the failure instead if the cluster `is_only` and waiting cannot help.
         """
         self._label_logs()
-        settings, stop = self.config.settings, self._process.stop
+        settings, stop = self.config.settings, self.stop
         if settings is None:
             log.error("the cluster's settings are invalid", reason=self._failure)
             return
@@ -162,13 +165,13 @@ class Supervisor:
         return bool(self._owners and (self._owners.is_cut_off or self.find_other_owner()))
 
     async def _serve(self, settings: Settings) -> None:
-        """Start the cluster and serve it until the process stops or ownership is lost."""
+        """Start the cluster and serve it until `stop` is set or ownership is lost."""
         async with AsyncExitStack() as resources:
             instance = await self._start(settings, resources)
             if instance is None:
                 return
             serving = asyncio.create_task(instance.serve())
-            stop, lost = self._process.stop, instance.app.database.lost
+            stop, lost = self.stop, instance.app.database.lost
             ends = [stop.wait(), lost.wait(), instance.stop.wait(), asyncio.wait([serving])]
             if self._owners:
                 ends.append(self._owners.wait_until(self._is_evicted))
@@ -186,7 +189,7 @@ class Supervisor:
         self._is_not_starting.clear()
         try:
             async with process.start_slot():
-                if process.stop.is_set() or not self._is_free():
+                if self.stop.is_set() or not self._is_free():
                     return None
                 self.instance = await open_instance(
                     settings, resources, process.now, process.metrics, process.redactor
@@ -204,6 +207,12 @@ class Supervisor:
             log.error("the cluster failed", reason=failure, exc_info=None if is_expected else error)
         self._failure = failure
 
+    def _log_refusal(self) -> None:
+        """Anybody can send the header, so this is logged rarely."""
+        if time.monotonic() >= self._next_refusal_log_at:
+            self._next_refusal_log_at = time.monotonic() + REFUSAL_LOG_INTERVAL_SECONDS
+            log.warning("a forwarded request is refused: do the workers' keys or clocks differ?")
+
     def _label_logs(self) -> None:
         """Add the cluster's name to what this task, its subtasks and their threads log."""
         if not self.is_only:
@@ -215,7 +224,7 @@ class Supervisor:
         request, settings = Request(scope, receive), self.config.settings
         is_forwarded = FORWARDED_HEADER in request.headers
         if is_forwarded and settings and not restore_client(request, settings):
-            log.warning("a forwarded request is refused: do the workers' keys or clocks differ?")
+            self._log_refusal()
             await PlainTextResponse("forbidden\n", 403)(scope, receive, send)
             return
         if not self.instance and not self.find_other_owner():

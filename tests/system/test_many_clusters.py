@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
 import re
+import signal
+import sys
 import time
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack
@@ -19,6 +22,9 @@ import structlog
 from starlette.applications import Starlette
 from starlette.routing import Mount
 
+from bot import __main__ as entry_point
+from bot.cli import main as cli
+from bot.config.data_dir import exclusive_lock
 from bot.core.inbound.router import Router
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
@@ -56,6 +62,7 @@ class Centre:
             "TELEGRAM_API_URL": f"{self.api_url}/{name if name in NAMES else 'north'}",
             "PUBLIC_URL": f"https://{name}.example",
             "CLUSTER_NAME": f"Cluster {name}",
+            "ORGANISERS": "100",
         }
         path = self.folder / "clusters" / f"{name}.env"
         path.write_text("".join(f"{key}={value}\n" for key, value in (defaults | settings).items()))
@@ -83,6 +90,17 @@ class Centre:
 
     async def wait_for_output(self, text: str) -> None:
         await wait_until(lambda: text in self.output.read_text())
+
+    async def reload(self) -> dict:
+        """Send SIGHUP, and return the line that the process logs about it."""
+
+        def list_reports() -> list[str]:
+            return re.findall(r".*(?:was read again|changed nothing).*\n", self.output.read_text())
+
+        count = len(list_reports())
+        os.kill(self.processes[-1].pid, signal.SIGHUP)
+        await wait_until(lambda: len(list_reports()) > count)
+        return json.loads(list_reports()[count])
 
     async def greeting(self, name: str) -> str:
         telegram = self.telegrams[name]
@@ -206,6 +224,79 @@ async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
         centre.output.write_text("")
         assert await wait_for_exit(centre.start(*arguments)) == 2
         assert centre.output.read_text().endswith("allowed: north, south\n")
+
+
+async def test_sighup_starts_restarts_and_stops_only_what_changed(centre: Centre) -> None:
+    """O5."""
+    south = centre.folder / "clusters" / "south.env"
+    south.unlink()
+    process = centre.start("run")
+    await centre.wait_for_output("north: The bot is online")
+
+    centre.write("south")
+    assert (await centre.reload())["started"] == ["south"]
+    assert "Cluster south" in await centre.greeting("south")
+    assert (await centre.request("localhost", "/readyz?cluster=south")).status_code == 200
+
+    centre.write("south", PUBLIC_URL="https://moved.example")
+    assert (await centre.reload())["restarted"] == ["south"]
+    assert "Cluster south" in await centre.greeting("south")
+    assert (await centre.request("moved.example", "/login")).status_code == 200
+    assert (await centre.request("south.example", "/login")).status_code == 404
+
+    south.unlink()
+    assert (await centre.reload())["stopped"] == ["south"]
+    assert (await centre.request("moved.example", "/login")).status_code == 404
+    assert "no such cluster" in (await centre.request("localhost", "/readyz?cluster=south")).text
+    metrics = (await centre.request("localhost", "/metrics")).text
+    assert re.findall(r'veche_cluster_ready{cluster="(\w+)"}', metrics) == ["north"]
+    with exclusive_lock(centre.folder / "data" / "clusters" / "south"):  # as `restore` does
+        assert "Cluster north" in await centre.greeting("north")
+    assert centre.output.read_text().count("north: Veche serves") == 1
+    process.terminate()
+    assert await wait_for_exit(process) == 0
+
+
+async def test_sighup_with_wrong_files_takes_no_cluster_down(centre: Centre) -> None:
+    """O5."""
+    await centre.serve()
+    centre.write("south", MESSAGES_PER_SECOND="many")
+    centre.write("twin", BOT_TOKEN=TOKENS["north"], PUBLIC_URL="https://north.example")
+    report = await centre.reload()
+    assert "MESSAGES_PER_SECOND" in report["refused"]["south"]
+    assert "the same in north and twin" in report["refused"]["twin"]
+    assert report["started"] == report["restarted"] == report["stopped"] == []
+    assert "the same in" in (await centre.request("localhost", "/readyz?cluster=twin")).text
+
+    (centre.folder / "clusters").rename(centre.folder / "unmounted")
+    assert "no clusters found" in (await centre.reload())["reason"]
+    for name in NAMES:
+        assert f"Cluster {name}" in await centre.greeting(name)
+        assert (await centre.request(f"{name}.example", "/login")).status_code == 200
+        assert centre.output.read_text().count(f"{name}: Veche serves") == 1
+
+
+def run_with_sighup_during_the_start(*arguments: str) -> int:
+    read_settings = cli.read_settings
+    patch = pytest.MonkeyPatch()
+    patch.setattr(sys, "argv", ["veche", *arguments])
+    patch.setattr(
+        cli, "read_settings", lambda: signal.raise_signal(signal.SIGHUP) or read_settings()
+    )
+    return entry_point.main()
+
+
+async def test_a_single_cluster_outlasts_sighup_and_forged_headers(centre: Centre) -> None:
+    """O5."""
+    single = {"BOT_TOKEN": TOKENS["north"], "TELEGRAM_API_URL": f"{centre.api_url}/north"}
+    centre.start("run", target=run_with_sighup_during_the_start, CLUSTERS_DIR="", **single)
+    await centre.wait_for_output("restart the bot to apply")
+    assert "restart the bot" in (await centre.reload())["reason"]
+    for _ in range(3):
+        url, headers = f"http://127.0.0.1:{centre.port}/", {"Veche-Forwarded": "forged"}
+        assert (await centre.client.get(url, headers=headers)).status_code == 403
+    assert await centre.greeting("north")
+    assert centre.output.read_text().count("a forwarded request is refused") == 1
 
 
 def run_with_a_handler_that_hangs(*arguments: str) -> int:

@@ -11,7 +11,13 @@ import pytest
 from bot.base.address import telegram_address
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.config import keys
-from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, find_cluster, read_clusters
+from bot.config.clusters import (
+    INHERITED_SETTINGS,
+    PROCESS_SETTINGS,
+    find_cluster,
+    read_clusters,
+    reread_clusters,
+)
 from bot.config.errors import SettingsError
 from bot.config.logs import list_secret_values
 from bot.config.settings import Settings, allowed_env_names, read_settings
@@ -168,3 +174,16 @@ def test_odd_name_and_password_can_be_reported(monkeypatch: pytest.MonkeyPatch) 
     write("north", "BOT_TOKEN=1:a\nDATABASE_URL=postgresql://veche:a[hunter22]b@db/veche")
     assert list(list_problems()) == ["north", r"\xfe\xe3"]
     assert "a[hunter22]b" in list_secret_values(find_cluster(read_settings(), "north"))
+
+
+def test_a_running_cluster_that_keeps_its_old_file_also_keeps_its_token() -> None:
+    """O5."""
+    write("north", "BOT_TOKEN=1:a\n")
+    write("south", "BOT_TOKEN=2:b\n")
+    running = read_clusters(read_settings())
+    write("north", "BOT_TOKEN=2:b\n")
+    write("west", "BOT_TOKEN=1:a\n")
+    (*kept, west), refused = reread_clusters(read_settings(), running)
+    assert kept == running
+    assert west.settings is None
+    assert {"north", "west"} <= refused.keys()
