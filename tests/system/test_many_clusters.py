@@ -62,7 +62,7 @@ class Centre:
             "TELEGRAM_API_URL": f"{self.api_url}/{name if name in NAMES else 'north'}",
             "PUBLIC_URL": f"https://{name}.example",
             "CLUSTER_NAME": f"Cluster {name}",
-            "ORGANISERS": "100",
+            "ORGANISERS": str(PERSON),
         }
         path = self.folder / "clusters" / f"{name}.env"
         path.write_text("".join(f"{key}={value}\n" for key, value in (defaults | settings).items()))
