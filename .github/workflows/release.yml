@@ -23,6 +23,7 @@ jobs:
 
       - name: Set up a cluster with the installed wheel
         run: |
+          sudo apt-get update && sudo apt-get install --yes --no-install-recommends caddy
           pipx install dist/*.whl
           VECHE_PROGRAM=$(command -v veche) make test-system ARGS=tests/system/test_first_start.py
 

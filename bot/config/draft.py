@@ -43,6 +43,12 @@ class SettingsDraft:
         """The cluster's own file."""
         if folder := (self._values | environment | given).get("clusters_dir"):
             self.path = cluster_file(Path(folder).expanduser(), cluster)
+            if "cluster_created" in self._values and "clusters_dir" not in self._values:
+                raise SettingsError(
+                    "CLUSTERS_DIR: the cluster of .env would no longer be served; allowed: after "
+                    "its settings are moved to a file in that folder, and its data to "
+                    "DATA_DIR/clusters/NAME"
+                )
             inherited = _select(environment, INHERITED_SETTINGS)  # the process's, so not saved
             self._values = _select(self._values, (*PROCESS_SETTINGS, *INHERITED_SETTINGS))
             self._values |= inherited | _read(self.path)

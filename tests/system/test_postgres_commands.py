@@ -71,7 +71,7 @@ class Cluster:
         clock.write_text((NOW + timedelta(minutes=self.minutes_passed)).isoformat())
         inherited = {k: v for k, v in os.environ.items() if k not in allowed_env_names()}
         settings = {"DATABASE_URL": self.url, "VECHE_ENV": "test", "TEST_CLOCK_FILE": str(clock)}
-        settings["SECRET_KEY"] = self.secret_key
+        settings |= {"SECRET_KEY": self.secret_key} if self.secret_key else {}
         process = fork_server.start(
             *(fork_server.run_cli, *map(str, arguments)),
             folder=self.folder,
@@ -589,3 +589,13 @@ async def test_earlier_versions_of_secret_votes_leave_the_tables_file(
         assert count_copies() == 1
     finally:
         await database.close()
+
+
+def test_init_generates_the_key_and_a_lost_schema_is_not_replaced(cluster: Cluster) -> None:
+    """O3, with no backups in the data folder to show the loss."""
+    cluster.secret_key = ""
+    values = ("BOT_TOKEN=1:a", "TELEGRAM_API_URL=http://127.0.0.1:1", f"HTTP_PORT={free_port()}")
+    assert "/start " in cluster.run("init", "--no-check", *(f"--set={each}" for each in values))
+    assert re.search(r"SECRET_KEY='\w{64}'", (cluster.folder / ".env").read_text())
+    cluster.sql("DROP SCHEMA veche_default CASCADE")
+    assert "`veche init` to start anew" in cluster.run("run", exit_code=1)

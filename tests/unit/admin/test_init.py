@@ -200,6 +200,13 @@ async def test_cluster_gets_its_own_file_and_folder():
             await init(*args, BOT_TOKEN=TOKEN)
 
 
+async def test_second_cluster_does_not_silently_replace_the_only_one():
+    await init(BOT_TOKEN=TOKEN)
+    with pytest.raises(SettingsError, match="no longer be served"):
+        await init("--cluster", "north", "--set", "CLUSTERS_DIR=clusters", BOT_TOKEN=TOKEN)
+    assert "CLUSTERS_DIR" not in saved()
+
+
 async def test_lost_data_folder_is_not_silently_replaced(answer):
     """O3."""
     await init(BOT_TOKEN=TOKEN)
