@@ -104,14 +104,15 @@ async def test_init_and_run_lead_to_a_signed_in_organiser_and_a_website(tmp_path
     telegram.add_person("Ольга", person_id=OPERATOR)
     telegram.open_chat(OPERATOR)
     bot_port, https_port = free_port(), free_port()
-    environment = {} if INSTALLED_PROGRAM else {"PYTHONPATH": str(ROOT)}
+    environment = {"HTTP_PORT": str(bot_port)}
+    if not INSTALLED_PROGRAM:
+        environment["PYTHONPATH"] = str(ROOT)
 
     def last_message() -> dict:
         return telegram.history(OPERATOR)[-1]
 
     async with serve_asgi(create_bot_api_app(telegram)) as api_url:
-        unasked = {"TELEGRAM_API_URL": api_url, "HTTP_PORT": str(bot_port)}
-        shown = await answer_init(tmp_path, environment | unasked)
+        shown = await answer_init(tmp_path, environment | {"TELEGRAM_API_URL": api_url})
         assert TOKEN not in shown
         telegram.start(OPERATOR, re.findall(r"\?start=([\w-]+)", shown)[0])
 
