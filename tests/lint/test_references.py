@@ -10,7 +10,13 @@ from bot.config.settings import allowed_env_names
 from tests.support import references
 from tests.support.paths import ROOT
 
-OTHER_UPPER_CASE_NAMES = {"CHAT_ID", "CONSENT_VERSION", "FORWARDED_ALLOW_IPS", "BASE_IMAGE"}
+OTHER_UPPER_CASE_NAMES = {
+    "VECHE_IMAGE",
+    "CHAT_ID",
+    "CONSENT_VERSION",
+    "FORWARDED_ALLOW_IPS",
+    "BASE_IMAGE",
+}
 
 
 def test_references_are_up_to_date():
