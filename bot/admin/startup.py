@@ -51,7 +51,7 @@ async def is_sqlite_data_left_behind(database: Database, settings: Settings) -> 
 
 
 def ensure_organisers(context: Context, addresses: Sequence[Address]) -> str:
-    """Load the cluster's description, store its initial values if they are new, apply ORGANISERS.
+    """Load the cluster's description, store any initial values of it, and apply ORGANISERS.
 
     Returns the code of a link for the first organiser if there is no organiser, otherwise "".
     """

@@ -112,8 +112,8 @@ class Settings(BaseSettings):
     """Who is told of problems: emails and Telegram ids, separated by commas. Press Start first.
     Кому сообщать о неполадках: почта и номера в Telegram через запятую. Сначала нажмите «Старт»."""
     cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
-    """The cluster's initial name. Once the database exists, organisers change it in /settings.
-    Начальное название кластера. Когда база создана, его меняют организаторы в /settings."""
+    """The cluster's initial name. Once an organiser has signed in, it is changed in /settings.
+    Начальное название кластера. После первого входа организатора его меняют в /settings."""
     time_zone: validators.TimeZone = Field(
         ZoneInfo("Asia/Novosibirsk"), description="a name of the tz database such as Europe/Moscow"
     )

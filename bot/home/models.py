@@ -11,7 +11,7 @@ class ClusterSettings:
 
     name: str
     time_zone: str
-    """A key of the tz database; "" in a new database, until the first start."""
+    """A key of the tz database."""
     country: str
     """An ISO 3166-1 code, for the working days."""
     language: str

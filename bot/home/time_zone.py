@@ -21,7 +21,7 @@ from bot.ui.records import copies, editing
 from bot.ui.records.declaration import RecordType, type_of
 from bot.ui.records.models import Record
 from bot.ui.request import Notification, Request
-from bot.ui.screen import Button, Heading, Screen, Text, screen
+from bot.ui.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
 
 MAX_SHOWN = 5
 
@@ -44,22 +44,20 @@ def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
     moves = _list_moves(request, zone)
     if not moves:
         return None
-    lines = (
-        Text.of(
-            "cluster-zone-was-now",
-            title=type_of(request, move.record).title(move.record),
-            old=move.old_times[move.first_key],
-            new=Translator(zone).format_datetime(move.new_times[move.first_key], request.language),
-        )
-        for move in moves[:MAX_SHOWN]
-    )
+
+    def to_row(move: _Move) -> Row:
+        old, new = move.old_times[move.first_key], move.new_times[move.first_key]
+        in_new_zone = Translator(zone).format_datetime(new, request.language)
+        title = type_of(request, move.record).title(move.record)
+        return Row(title, [Text.of("cluster-zone-was-now", old=old, new=in_new_zone)])
+
     hidden_count = len(moves) - MAX_SHOWN
     has_unmoved = any(move.new_times is move.old_times for move in moves)
     name = places.list_zones(request)[places.option_id(zone.key)]
-    blocks = [
+    blocks: list[Block | None] = [
         Heading(Text.of("cluster-zone-sure", zone=name)),
         Text("cluster-zone-effect"),
-        *lines,
+        Table(moves[:MAX_SHOWN], to_row),
         Text.of("cluster-zone-more", count=hidden_count) if hidden_count > 0 else None,
         Text("cluster-zone-unmoved") if has_unmoved else None,
         Text("cluster-zone-past"),

@@ -232,9 +232,10 @@ class Sandbox:
         (self._data_dir / "ready").write_bytes(b"empty" if self._is_empty else b"")
 
     def _save_cluster_settings(self, store: Store) -> None:
+        """Even the empty demo is open, so that the page's hints work in any order."""
         is_required = load_content(self._demo.language).requires_identifiers
         settings = replace(store.cluster_settings.get(), requires_identifiers=is_required)
-        store.cluster_settings.save(settings)
+        store.cluster_settings.save(replace(settings, has_had_organiser=True))
 
     async def _build_app(
         self,

@@ -24,9 +24,9 @@ class CurrentCluster:
         return _uncommitted.get(self._committed)
 
     def load(self, store: Store) -> None:
-        """Read the stored description. The initial values stand in for what was never stored."""
+        """Read the stored description; the initial one serves until an organiser has signed in."""
         stored, initial = store.cluster_settings.get(), self._initial
-        if not stored.time_zone:
+        if not stored.has_had_organiser:
             stored = initial
         self._committed = replace(
             stored,

@@ -128,6 +128,12 @@ async def test_settings_are_only_initial_values(world: World) -> None:
     assert load_app_context(world.settings).cluster.get() == stored
 
 
+async def test_settings_written_after_the_first_start_still_prefill(new_world: World) -> None:
+    new_world.settings = new_world.settings.model_copy(update={"cluster_name": "Север"})
+    world = await new_world.restart()
+    assert "Север" in await world.starts(ORGANISER, await make_link_code(world))
+
+
 async def test_a_change_that_is_rolled_back_leaves_the_description(world: World) -> None:
     cluster, database = world.app.context.cluster, world.app.database
     before = cluster.get()
