@@ -217,6 +217,7 @@ async def _prepare_database(
 
     def prepare(store: Store) -> RestoreReport:
         app_context.cluster.load(store)
+        app_context.cluster.load(store)
         context = Context(now, store, app_context)
         store.ids.reserve(last_ids)
         erased_before = set(store.people.list_erased_refs(EPOCH))
