@@ -46,8 +46,12 @@ async def test_a_refused_token_ends_the_process(
 
 
 async def test_start_up_prints_the_bot_link(
-    world: World, capsys: pytest.CaptureFixture[str]
+    world: World, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    async def stop_instead_of_waiting(stop: asyncio.Event, _seconds: float) -> None:
+        stop.set()
+
+    monkeypatch.setattr("bot.channels.telegram.startup.wait_for_event", stop_instead_of_waiting)
     await Instance(world.app, [])._start_telegram_or_stop()
     assert "https://t.me/" in capsys.readouterr().out
 
