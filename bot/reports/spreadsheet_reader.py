@@ -10,7 +10,7 @@ import io
 import re
 import zipfile
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, datetime
 from enum import StrEnum
 
@@ -99,8 +99,10 @@ def _check_unpacked_size(content: bytes) -> None:
         raise UnreadableSpreadsheetError(UnreadableReason.TOO_LARGE)
 
 
-def _non_empty_rows(rows: Iterable[Iterable[object]]) -> Iterator[Row]:
+def _non_empty_rows(rows: Iterable[Sequence[object]]) -> Iterator[Row]:
     for number, row in enumerate(rows, start=1):
+        if row.count("") == len(row):  # one stray cell can bring a million such rows
+            continue
         cells = tuple(map(_cell_text, row))
         if any(map(str.strip, cells)):
             yield number, cells
