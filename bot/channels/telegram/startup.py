@@ -46,7 +46,7 @@ class TelegramStartup:
         """Fetch the bot's username and set or delete the webhook, retrying until `stop`.
 
         Raises:
-            FatalError: If Telegram rejects the token.
+            FatalError: If Telegram rejects the token, and there is no website to keep serving.
         """
         await _retry_until_done(self._connect, stop, interval_seconds=CONNECT_RETRY_SECONDS)
 
@@ -69,14 +69,13 @@ class TelegramStartup:
             await wait_for_event(stop, RENAME_CHECK_SECONDS)
 
     async def watch_token(self, stop: asyncio.Event) -> None:
-        """With a webhook, notice a revoked token until `stop`: updates would merely cease."""
+        """With a webhook, notice a revoked token or an outage until `stop`: updates just cease."""
         while self.settings.webhook_url and not stop.is_set():
             await wait_for_event(stop, TOKEN_CHECK_SECONDS)
             try:
                 await self.sender.call_api(lambda client: client.get_me())
             except DeliveryError as error:
-                if error.failure.outcome is SendOutcome.TOKEN_BAD:
-                    self.update_receiver.record_failure(error.failure)
+                self.update_receiver.record_failure(error.failure)
             else:
                 self.update_receiver.mark_ready()
 
@@ -91,13 +90,15 @@ class TelegramStartup:
     async def _connect(self) -> None:
         try:
             me = await self.sender.call_api(lambda client: client.get_me())
+            self.app_context.identity.username = me.username or ""
+            self.app_context.identity.link = f"https://t.me/{me.username}"
+            await self._configure_webhook()
         except DeliveryError as error:
-            if error.failure.outcome is SendOutcome.TOKEN_BAD:
+            if error.failure.outcome is SendOutcome.TOKEN_BAD and not self.settings.public_url:
                 raise FatalError(UNAUTHORISED_HINT) from None
+            if self.settings.webhook_url:  # otherwise polling meets the same failure
+                self.update_receiver.record_failure(error.failure)
             raise
-        self.app_context.identity.username = me.username or ""
-        self.app_context.identity.link = f"https://t.me/{me.username}"
-        await self._configure_webhook()
 
     async def _publish_profile(self) -> None:
         """Publish in every supported language, and in the default one for all other users."""

@@ -252,9 +252,11 @@ class UpdateReceiver:
         If another instance polls with the same token, each poll interrupts the other's. Back off
         then, and log about once a minute.
         """
+        is_repeated = self._problem == _describe_poll_failure(failure)
         self._problem, self.is_failing = _describe_poll_failure(failure), True
         if failure.outcome is not SendOutcome.SECOND_INSTANCE:
-            log.warning(self._problem)
+            if not is_repeated:
+                log.warning(self._problem)
             return max(RETRY_DELAY_SECONDS, failure.retry_after or 0)
         if self._seconds_since_warning >= MAX_BACKOFF_SECONDS:
             log.warning(self._problem)
