@@ -200,7 +200,7 @@ class BackupWorker(SleepingWorker):
         now = self._now()
         try:
             ensure_daily_backup(self._settings, now)
-        except FatalError as error:
+        except (FatalError, OSError) as error:
             log.error("daily backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
             since = self._found_problems[0].since if self._found_problems else now
             text = Text.of("problem-backup-failed", detail=str(error))

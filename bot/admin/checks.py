@@ -234,6 +234,11 @@ def list_advice(settings: Settings) -> list[str]:
             f"SQLite {sqlite3.sqlite_version} can damage a database to which two programs write at "
             "once (fixed in 3.51.3, 3.50.7 and 3.44.6): only the bot and its commands may write"
         )
+    has_channel = settings.has_bot_token or settings.has_email
+    if has_channel and not any(to.channel in settings.channels for to in settings.operator_contact):
+        notes.append(
+            "nobody is told of problems: OPERATOR_CONTACT has no address that can be reached"
+        )
     if settings.has_mailbox and not settings.mailbox_authserv_id:
         notes.append("set MAILBOX_AUTHSERV_ID to verify the senders of replies")
     return notes

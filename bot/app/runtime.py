@@ -247,6 +247,7 @@ def build_app(
     )
     has_telegram = TELEGRAM in context.channels
     context.availability.up_since = now()
+    context.availability.has_operator_contact = bool(settings.operator_contact)
     context.availability.is_telegram_down = lambda: (
         has_telegram and (updates.is_failing or bool(outbox.readiness_problems()))
     )

@@ -34,6 +34,10 @@ class ShowTasks(Callback, tag="dd"):
     """Show "My tasks"."""
 
 
+class ShowStatus(Callback, tag="health"):
+    """Show the cluster's current problems."""
+
+
 class ShowHeldMessages(Callback, tag="yo"):
     """Show the outgoing messages held since a backup was restored."""
 

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.base.refusal import Refusal
-from bot.home import after_restore, callbacks, cluster_settings, my_tasks, views
+from bot.home import after_restore, callbacks, cluster_settings, my_tasks, status, views
 from bot.home.commands import list_commands_for_roles
 from bot.ui.feature import (
     URGENT,
@@ -151,5 +151,5 @@ def switch_language(request: Request, language: Language) -> Screen:
 
 _HOOKS = Feature(tasks=(_list_urgent_tasks, my_tasks.list_draft_tasks))
 FEATURE = merge_features(
-    [routes.feature(hooks=_HOOKS), cluster_settings.FEATURE, after_restore.FEATURE]
+    [routes.feature(hooks=_HOOKS), cluster_settings.FEATURE, after_restore.FEATURE, status.FEATURE]
 )

@@ -183,6 +183,7 @@ class Sandbox:
 
     async def _run_bot(self, app: App) -> None:
         backups = BackupWorker(app.settings, app.database, app.file_store, now=self._clock.now)
+        app.context.availability.list_problems = self._list_problems
         await app.serve(self._stop, use_polling=True, extra_workers=[backups])
 
     async def _stop_bot(self) -> None:

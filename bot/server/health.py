@@ -24,6 +24,10 @@ ProblemSource = Callable[[], list[Problem]]
 STARTING = Problem(Text("problem-cluster-starting"), stops_service=True)
 
 
+def cluster_down(detail: str) -> Problem:
+    return Problem(Text.of("problem-cluster-down", detail=detail), stops_service=True)
+
+
 def list_problems(app: App) -> list[Problem]:
     """Return the current problems of a cluster that this process serves.
 
@@ -101,7 +105,7 @@ def clusters_readiness_route(sources: Mapping[str, ProblemSource]) -> Route:
     The status is 200 while any cluster is served, so that one failing cluster does not take the
     process out of a load balancer. `?cluster=NAME` asks about that cluster alone.
     """
-    unknown = Problem(Text.of("problem-cluster-down", detail="no such cluster"), stops_service=True)
+    unknown = cluster_down("no such cluster")
 
     async def readyz(request: Request) -> Response:
         names = request.query_params.getlist("cluster") or sources

@@ -7,6 +7,7 @@ import sys
 from collections.abc import Callable, Sequence
 from contextlib import AsyncExitStack, suppress
 from datetime import datetime
+from functools import partial
 
 from starlette.applications import Starlette
 from starlette.routing import BaseRoute
@@ -28,6 +29,7 @@ from bot.config.settings import Settings
 from bot.core import http_server
 from bot.core.metrics import Metrics
 from bot.server.forwarding import UNAVAILABLE
+from bot.server.health import list_problems
 from storage.database import DatabaseUnavailableError
 
 NO_BOT_PLACEHOLDER = "0:none"
@@ -40,9 +42,10 @@ class Instance:
     def __init__(self, app: App, routes: Sequence[BaseRoute], first_code: str = "") -> None:
         """`first_code` is that of the first organiser's link, if one is needed."""
         self.app = app
+        app.context.availability.list_problems = partial(list_problems, app)
         self._first_code = first_code
         self.stop = asyncio.Event()
-        """Ends `serve`, which also sets it if Telegram refuses the token."""
+        """Ends `serve`, which also sets it if Telegram is the only way in and refuses the token."""
         self.is_online = TELEGRAM not in app.context.channels
         """False until Telegram, if it is used, has accepted the token."""
         self._requests: set[asyncio.Future[None]] = set()
@@ -54,24 +57,31 @@ class Instance:
         )
 
     async def serve(self) -> None:
-        """Run the workers until `stop` is set. Raises FatalError if Telegram refuses the token."""
+        """Run the workers until `stop` is set.
+
+        Raises:
+            FatalError: If Telegram refuses the token and there is no website.
+        """
         app, settings = self.app, self.app.settings
         has_telegram = TELEGRAM in app.context.channels
         backups = BackupWorker(settings, app.database, app.file_store, now=app.now)
         workers = filter(None, [backups, IntegrityWorker(app), build_mailbox_poller(app, app.now)])
-        if not has_telegram and app.smtp_client:
-            channel_task = asyncio.create_task(app.smtp_client.monitor())
-        else:
-            channel_task = asyncio.create_task(self._start_telegram_or_stop())
+        channel_tasks = (
+            [asyncio.create_task(self._start_telegram_or_stop())] if has_telegram else []
+        )
+        if app.smtp_client:
+            channel_tasks.append(asyncio.create_task(app.smtp_client.monitor()))
         use_polling = has_telegram and not settings.webhook_url
         try:
             await app.serve(self.stop, use_polling=use_polling, extra_workers=workers)
         finally:
-            channel_task.cancel()  # a hanging call must not delay shutdown
+            for task in channel_tasks:
+                task.cancel()  # a hanging call must not delay shutdown
         if self._requests:
             await asyncio.wait(self._requests, timeout=http_server.SHUTDOWN_TIMEOUT_SECONDS)
-        with suppress(asyncio.CancelledError):
-            await channel_task
+        for task in channel_tasks:
+            with suppress(asyncio.CancelledError):
+                await task
 
     async def discard(self, serving: asyncio.Task[None]) -> None:
         """Stop sending at once, because another worker may have taken over; await `serving`."""

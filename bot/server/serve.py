@@ -17,7 +17,7 @@ from starlette.applications import Starlette
 from bot.admin.backups import StandbyBackupWorker
 from bot.base.threads import run_in_thread, wait_for_first
 from bot.config.clusters import ClusterConfig, reread_clusters
-from bot.config.errors import SettingsError
+from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import Redactor, configure_logging
 from bot.config.settings import Settings
 from bot.core.clock import SteadyClock, make_clock
@@ -25,6 +25,7 @@ from bot.core.http_server import start_http_server
 from bot.core.metrics import Metrics
 from bot.core.workers.base import Worker
 from bot.core.workers.watchdog import ClockMonitor, Watchdog, create_stop_event
+from bot.server.alerts import report_failed_start
 from bot.server.cluster_set import ClusterSet
 from bot.server.health import can_serve, clusters_readiness_route, health_routes
 from bot.server.routing import ClusterRouter
@@ -53,7 +54,12 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
     if 0 < soft_limit < hard_limit:
         limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
-    asyncio.run(_run(settings, clusters, only_name, redactor))
+    try:
+        asyncio.run(_run(settings, clusters, only_name, redactor))
+    except FatalError as error:
+        for each in filter(None, (cluster.settings for cluster in clusters)):
+            asyncio.run(report_failed_start(each, error))
+        raise
     return 0
 
 

@@ -22,11 +22,17 @@ from bot.config.errors import FatalError
 from bot.config.logs import Redactor
 from bot.config.settings import Settings
 from bot.core.metrics import Metrics
+from bot.server.alerts import ProblemAlerts
 from bot.server.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
-from bot.server.health import STARTING, can_serve, find_database_blockage, list_problems
+from bot.server.health import (
+    STARTING,
+    can_serve,
+    cluster_down,
+    find_database_blockage,
+    list_problems,
+)
 from bot.server.instance import Instance, open_instance
 from bot.ui.problems import Problem
-from bot.ui.screen import Text
 from storage.database import ClusterOwnedError, Database, DatabaseUnavailableError
 
 if TYPE_CHECKING:
@@ -98,7 +104,7 @@ class Supervisor:
             problems = list_problems(self.instance.app)
             is_recovering = self._failure and not self.instance.is_online
             if is_recovering and not can_serve(problems):
-                return [_cluster_down(self._failure)]
+                return [cluster_down(self._failure)]
             return problems
         if self.database and (blockage := find_database_blockage(self.database)):
             return blockage
@@ -110,8 +116,8 @@ class Supervisor:
         if self._owners and self._is_not_starting.is_set():
             if self._owners.problem:
                 return replace(database_problem(self._owners.problem), stops_service=True)
-            return _cluster_down(self._failure or self._describe_missing_owner())
-        return _cluster_down(self._failure) if self._failure else STARTING
+            return cluster_down(self._failure or self._describe_missing_owner())
+        return cluster_down(self._failure) if self._failure else STARTING
 
     def find_other_owner(self) -> str | None:
         """Return the URL of the worker that owns the cluster, unless that is this one."""
@@ -138,6 +144,20 @@ class Supervisor:
         if settings is None:
             log.error("the cluster's settings are invalid", reason=self._failure)
             return
+        alerts = ProblemAlerts(
+            settings,
+            self.problems,
+            lambda: self.instance.app if self.instance else None,
+            now=self._process.now,
+        )
+        alerting = asyncio.create_task(alerts.run(stop))
+        try:
+            await self._keep_serving(settings, stop)
+        finally:
+            alerting.cancel()
+            await asyncio.wait([alerting])
+
+    async def _keep_serving(self, settings: Settings, stop: asyncio.Event) -> None:
         delay = FIRST_RETRY_SECONDS
         while not stop.is_set():
             if owners := self._owners:
@@ -237,7 +257,3 @@ class Supervisor:
             await self._process.forwarder.forward(request, send, settings, owner, replaced)
         else:
             await UNAVAILABLE(scope, receive, send)
-
-
-def _cluster_down(detail: str) -> Problem:
-    return Problem(Text.of("problem-cluster-down", detail=detail), stops_service=True)

@@ -14,6 +14,7 @@ from bot.ui.callbacks import Callback
 from bot.ui.current_cluster import CurrentCluster
 from bot.ui.feature import Feature, FormRoute, Handler, MenuEntry, Route
 from bot.ui.i18n import Language
+from bot.ui.problems import Problem
 from bot.ui.rendering import Renderer
 from bot.ui.screen import Text
 
@@ -33,6 +34,9 @@ class Availability:
     up_since: datetime | None = None
     """When the process started or, if later, its database last failed; None in console commands."""
     is_telegram_down: Callable[[], bool] = lambda: False
+    list_problems: Callable[[], list[Problem]] = list
+    """Returns what `/readyz` lists, without waiting for anything."""
+    has_operator_contact: bool = False
 
 
 @dataclass(frozen=True)

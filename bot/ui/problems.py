@@ -1,4 +1,4 @@
-"""A problem that the operator should know of, as `check`, `/readyz` and the metrics report it."""
+"""A problem that the operator should know of, for `check`, `/readyz`, metrics and alerts."""
 
 from __future__ import annotations
 

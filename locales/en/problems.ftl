@@ -43,3 +43,46 @@ problem-no-organiser =
         [none] {""}
        *[other] {" "}at { $link }
     }, or run “veche organiser”.
+
+## Messages to the operator
+
+alert-open = { $cluster }: a problem ({ $code })
+alert-over = { $cluster }: the problem is over ({ $code })
+alert-since = First seen: { $since }
+
+## The status page and the organisers’ notices
+
+status = System status
+status-well = All is well. The bot watches its data, backups, free space and delivery.
+status-operator-told = Whoever maintains the server is told of a problem after ten minutes.
+status-no-contact = Whoever maintains the server is not told of problems: they have not set OPERATOR_CONTACT.
+status-version = Veche { $version }
+status-since = Since { $since }
+status-for-operator = For whoever maintains the server: { $text }
+status-over = The problem is over
+status-was = { $effect }: this began on { $since }, and has ended.
+status-effect = { $code ->
+    [telegram-down] Telegram cannot be reached
+    [email-down] Emails are not being sent
+    [mailbox-down] Replies by email are not arriving
+    [messages-late] Messages are delayed
+    [messages-failed] Some messages could not be sent
+    [jobs-late] Reminders and the closing of ballots are delayed
+    [jobs-failed] A scheduled action failed
+    [ballot-altered] A ballot’s data have been altered
+    [files-lost] Some files cannot be opened
+    [database-unusable] The cluster’s data are unavailable
+    [database-blocked] The cluster’s data are unavailable
+    [cluster-down] The cluster’s data are unavailable
+   *[other] The server needs attention
+}
+status-advice = { $code ->
+    [telegram-down] Those with an email on their card get messages there. The others will get them later; telephone if it is urgent.
+    [email-down] The emails will be sent later. Until then nobody can sign in with an emailed code.
+    [mailbox-down] They wait in the mailbox and will come to the inbox later.
+    [messages-failed] The card of each notice shows who did not get it.
+    [jobs-failed] Check that the ballots that were due have opened and closed.
+    [ballot-altered] Its result cannot become final. The status page has its number.
+    [files-lost] They can be recovered from a backup.
+   *[other] Nothing is lost: the bot will catch up.
+}

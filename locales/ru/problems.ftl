@@ -43,3 +43,46 @@ problem-no-organiser =
         [none] {""}
        *[other] {" "}по ссылке { $link }
     } и даст согласие, или выполните «veche organiser».
+
+## Messages to the operator
+
+alert-open = { $cluster }: неполадка ({ $code })
+alert-over = { $cluster }: неполадка устранена ({ $code })
+alert-since = Впервые замечена: { $since }
+
+## The status page and the organisers’ notices
+
+status = Состояние
+status-well = Всё в порядке. Бот следит за данными, резервными копиями, свободным местом и доставкой.
+status-operator-told = Тот, кто обслуживает сервер, узнаёт о неполадке через десять минут.
+status-no-contact = Тот, кто обслуживает сервер, о неполадках не узнаёт: он не заполнил OPERATOR_CONTACT.
+status-version = Вече { $version }
+status-since = Началось { $since }
+status-for-operator = Для того, кто обслуживает сервер: { $text }
+status-over = Неполадка устранена
+status-was = { $effect }: это началось { $since } и уже закончилось.
+status-effect = { $code ->
+    [telegram-down] Нет связи с Telegram
+    [email-down] Письма не отправляются
+    [mailbox-down] Ответы по почте не приходят
+    [messages-late] Сообщения задерживаются
+    [messages-failed] Часть сообщений не удалось отправить
+    [jobs-late] Напоминания и закрытие голосований задерживаются
+    [jobs-failed] Не выполнено действие по расписанию
+    [ballot-altered] Данные голосования изменены
+    [files-lost] Часть файлов не открывается
+    [database-unusable] Данные кластера недоступны
+    [database-blocked] Данные кластера недоступны
+    [cluster-down] Данные кластера недоступны
+   *[other] Сервер требует внимания
+}
+status-advice = { $code ->
+    [telegram-down] Те, у кого в карточке есть почта, получают сообщения на неё. Остальные получат их позже; если дело срочное, позвоните.
+    [email-down] Письма уйдут позже. До тех пор войти по коду из письма нельзя.
+    [mailbox-down] Они ждут в почтовом ящике и придут во входящие позже.
+    [messages-failed] Кто не получил уведомление, видно в его карточке.
+    [jobs-failed] Проверьте, открылись и закрылись ли голосования, которым пришёл срок.
+    [ballot-altered] Его итог не может вступить в силу. Номер — на странице состояния.
+    [files-lost] Их можно вернуть из резервной копии.
+   *[other] Ничего не потеряно: бот всё наверстает.
+}

@@ -6,7 +6,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, suppress
-from datetime import datetime
+from datetime import datetime, timedelta
 from email.utils import parseaddr
 from urllib.parse import unquote, urlsplit
 
@@ -28,7 +28,7 @@ MAX_CONNECTIONS = 4
 """More than one, so that a slow delivery does not delay sign-in links."""
 
 IDLE_TIMEOUT_SECONDS = 10.0
-CHECK_INTERVAL_SECONDS = 60.0
+CHECK_INTERVAL = timedelta(minutes=1)
 
 _SERVICE_UNAVAILABLE_CODE = 421
 _MIN_PERMANENT_CODE = 500
@@ -58,7 +58,9 @@ class SmtpClient:
         while True:
             with suppress(DeliveryError):
                 await self.check_login()
-            await asyncio.sleep(CHECK_INTERVAL_SECONDS)
+            checked_at = self._now()
+            while abs(self._now() - checked_at) < CHECK_INTERVAL:  # noqa: ASYNC110 - the clock may be moved
+                await asyncio.sleep(1)
 
     async def send(self, to: Address, email: OutgoingEmail) -> None:
         """Send one email, reusing an idle connection if there is one.

@@ -107,7 +107,7 @@ class OutboxWorker(SleepingWorker):
 
     def readiness_problems(self) -> list[str]:
         """Return why the channel is down: it refuses our credentials or every send fails."""
-        if self._token_problem:
+        if self._token_problem and self._outages.has_failed_lately(self._channel.name, self._now()):
             return [self._token_problem]
         is_down = self._channel.name in self._outages.list_down(self._now())
         return ["every attempt to send fails"] if is_down else []

@@ -105,6 +105,11 @@ class OutageTracker:
         """Return when the channel began to fail, or None if its last attempt succeeded."""
         return self._first_failure_at.get(channel)
 
+    def has_failed_lately(self, channel: str, now: datetime) -> bool:
+        """Return whether a failure is too recent for the channel to be tried again."""
+        failed_at = self._last_failure_at.get(channel)
+        return failed_at is not None and now - failed_at < OUTAGE_RETRY_DELAY
+
     def list_down(self, now: datetime) -> list[str]:
         """Return the names of channels that have only failed for OUTAGE_THRESHOLD or longer.
 
@@ -114,5 +119,5 @@ class OutageTracker:
             channel
             for channel, first_failure_at in self._first_failure_at.items()
             if self._last_failure_at[channel] - first_failure_at >= OUTAGE_THRESHOLD
-            and now - self._last_failure_at[channel] < OUTAGE_RETRY_DELAY
+            and self.has_failed_lately(channel, now)
         ]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from datetime import timedelta
+from functools import partial
 
 import pytest
 from pydantic import SecretStr
@@ -12,11 +13,13 @@ from bot.admin.backups import BackupWorker
 from bot.admin.checks import check_cluster, find_backup_problems
 from bot.admin.integrity import IntegrityWorker
 from bot.base.threads import run_in_thread
+from bot.home.callbacks import ShowStatus
 from bot.sandbox.telegram.faults import Fault
 from bot.server.health import can_serve, list_problems
 from tests.support import engines, users
 from tests.support.problems import by_code
 from tests.support.running_workers import RunningWorkers, queue_message
+from tests.support.steps.minutes import press
 from tests.support.steps.people import register_organisers
 from tests.support.world import World
 
@@ -116,6 +119,20 @@ async def test_job_that_keeps_failing_is_listed_for_a_day(
 
     await workers.advance(DAY)
     await assert_both_list(cluster)
+
+
+async def test_staff_see_the_same_problems_on_the_status_page(
+    cluster: World, workers: RunningWorkers
+) -> None:
+    cluster.app.context.availability.list_problems = partial(list_problems, cluster.app)
+    assert "Всё в порядке" in await press(cluster, users.ORGANISER, ShowStatus())
+    now = cluster.clock.now()
+    await cluster.app.database.transaction(lambda store: store.jobs.schedule("unknown", "", now))
+    for _ in range(3):
+        await workers.advance(MINUTE)
+    page = await press(cluster, users.ORGANISER, ShowStatus())
+    assert "Не выполнено действие по расписанию" in page
+    assert "«job failed»" in page
 
 
 async def test_check_sees_that_nothing_runs_the_jobs(cluster: World) -> None:

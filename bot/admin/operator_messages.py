@@ -1,0 +1,45 @@
+"""Messages to OPERATOR_CONTACT, which need nothing but the settings."""
+
+from __future__ import annotations
+
+from bot.base.address import EMAIL, Address
+from bot.channels.email.rendering import OutgoingEmail
+from bot.channels.email.smtp import SmtpClient
+from bot.channels.telegram.client import create_client
+from bot.channels.telegram.sender import NO_LINK_PREVIEW, TelegramSender
+from bot.config.settings import Settings
+from bot.core.clock import make_clock
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+
+MAX_CHAT_CHARS = 4000
+
+
+async def send_to_operator(settings: Settings, to: Address, subject: str, body: str) -> None:
+    """Send a plain text once, on a connection of its own.
+
+    Raises:
+        DeliveryError: If that fails, or the address's channel is not set up.
+    """
+    if not (settings.has_email if to.channel == EMAIL else settings.has_bot_token):
+        raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="no such channel"))
+    if to.channel == EMAIL:
+        url, now = settings.mail_url.get_secret_value(), make_clock(settings.test_clock_file)
+        mailer = SmtpClient(url, settings.mail_from, now=now)
+        try:
+            await mailer.send(to, OutgoingEmail(subject, body))
+        finally:
+            await mailer.close()
+        return
+    token, proxy = settings.bot_token.get_secret_value(), settings.proxy_url.get_secret_value()
+    sender = TelegramSender(
+        create_client(token, api_url=settings.telegram_api_url, proxy_url=proxy)
+    )
+    text = f"{subject}\n\n{body}"[:MAX_CHAT_CHARS]
+    try:
+        await sender.call_api(
+            lambda client: client.send_message(
+                int(to.value), text, link_preview_options=NO_LINK_PREVIEW
+            )
+        )
+    finally:
+        await sender.close()
