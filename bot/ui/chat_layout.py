@@ -75,9 +75,7 @@ def _lay_out_table(table: RenderedBlock, max_rows: int) -> tuple[list[str], list
     first_labels = [row.buttons[0].label for row in table.rows if row.buttons]
     add_title = bool(table.columns) or _has_duplicates(first_labels)
     buttons = [_row_buttons(row, add_title=add_title) for row in table.rows]
-    if not table.columns and _has_duplicates(
-        [shorten_label(row[0].label) for row in buttons if row]
-    ):
+    if not table.columns and _are_cut_alike([row[0].label for row in buttons if row]):
         # Titles that are cut before they differ add nothing to the numbers.
         buttons = [_row_buttons(row, add_title=False) for row in table.rows]
     labels = [shorten_label(button.label) for row in buttons for button in row]
@@ -121,6 +119,14 @@ def _row_buttons(row: RenderedRow, *, add_title: bool) -> Sequence[RenderedButto
             title = title[len(prefix) :]
         return [first._replace(label=prefix + title), *others]
     return row.buttons
+
+
+def _are_cut_alike(labels: Sequence[str]) -> bool:
+    """Return whether a label is cut before the place where it differs from another."""
+    shown = [shorten_label(label) for label in labels]
+    starts = [label.rstrip("…") for label in shown if label.endswith("…")]
+    is_ambiguous = any(sum(each.startswith(start) for each in shown) > 1 for start in starts)
+    return is_ambiguous or _has_duplicates(shown)
 
 
 def _has_duplicates(labels: Sequence[str]) -> bool:

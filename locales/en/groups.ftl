@@ -32,7 +32,7 @@ group-connected = <b>Connected.</b>
 group-purpose = { $body }: its meetings, polls, ballots and their results will be posted.
 group-not-admin = Only an administrator of the group can connect it. Pass the link on to one.
 group-try-again = Could not check whether you are an administrator. Send the command again.
-group-code-refused = This link has been used or has expired. Ask an organiser for a new one.
+group-code-refused = This link is incomplete, used or expired. Copy all of it, or ask an organiser for a new one.
 
 ## Posts
 

@@ -50,8 +50,8 @@ MAX_ENTITIES = 200
 MAX_ENTITY_DEPTH = 8
 
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
-_START_CODE = re.compile(r"[\w-]+")
-"""Leaves out the quotes, full stop or words that were copied along with a code."""
+_START_CODE = re.compile(r"\d+-[\w-]+")
+"""Leaves out the link, quotes or words that were copied along with a code."""
 
 Json = dict[str, Any]
 
@@ -142,6 +142,8 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
     sender = Sender(telegram_address(chat.id), "")
     if message.migrate_to_chat_id:
         return IncomingUpdate(update_id, chat.id, sender, ChatUpgrade(message.migrate_to_chat_id))
+    if old_id := message.migrate_from_chat_id:  # either notice may be lost
+        return IncomingUpdate(update_id, old_id, sender, ChatUpgrade(chat.id))
     is_by_chat = message.sender_chat is not None and message.sender_chat.id == chat.id
     if not is_by_chat:
         if user is None or user.is_bot or message.sender_chat is not None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
+import re
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -55,6 +56,8 @@ IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue 
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
+_POST_IS_LOST = re.compile("message (to edit not found|can't be edited)", re.IGNORECASE)
+"""Somebody has deleted it, or another bot has sent it."""
 
 _LOG = logging.getLogger(__name__)
 
@@ -359,7 +362,7 @@ def _follow_group(context: Context, delivery: Delivery, result: AttemptResult) -
         groups.catch_up(context, chat_id)
     elif result.outcome == SendOutcome.RECIPIENT_GONE:
         groups.set_problem(context, chat_id, ChatProblem.REMOVED)
-    elif "message to edit not found" in result.detail.lower() and delivery.subject_type:
+    elif _POST_IS_LOST.search(result.detail) and delivery.subject_type:
         context.store.group_chats.mark_lost(chat_id, delivery.replaces_message_id or 0)
         schedule_posts(context, Subject(delivery.subject_type, delivery.subject_id or 0))
     elif is_post and result.state is DeliveryState.FAILED:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.groups.callbacks import ShowGroupChats
+from bot.sandbox.telegram.faults import Fault
 from tests.support.steps.announcements import ANNA, ORGANISER, SECOND_ORGANISER
 from tests.support.steps.assembly import add_body
 from tests.support.steps.groups import (
@@ -71,11 +72,17 @@ async def test_a_link_works_once_and_only_for_an_administrator(cluster: World) -
     assert len(await cluster.rows("SELECT 1 FROM group_chats")) == 1
 
 
-async def test_a_command_copied_with_stray_characters_connects(cluster: World) -> None:
-    code = (await get_link(cluster)).partition("=")[2]
+@pytest.mark.parametrize(
+    "command", ["/start «{code}». Спасибо", "/start {link}", "/start @bot {code}"]
+)
+async def test_a_command_copied_with_stray_characters_connects(
+    cluster: World, command: str
+) -> None:
+    link = await get_link(cluster)
+    text = command.format(link=link, code=link.partition("=")[2])
     chat = cluster.telegram.add_group(TITLE, [ORGANISER])
     await wait(cluster)
-    cluster.telegram.say(ORGANISER, f"/start «{code}». Спасибо", chat_id=chat.id)
+    cluster.telegram.say(ORGANISER, text, chat_id=chat.id)
     await cluster.settle()
     assert "Подключено" in list_messages(cluster, chat.id)[-1]["text"]
 
@@ -233,6 +240,36 @@ async def test_cards_follow_an_upgrade_to_a_supergroup(
     [card] = list_posts(cluster, supergroup, "Ответили")
     assert "Ответили: 1 из 2" in card
     assert not texts(cluster, SECOND_ORGANISER, FAILED)
+
+
+@pytest.mark.parametrize("lost", ["migrate_to_chat_id", "migrate_from_chat_id"])
+async def test_either_notice_of_an_upgrade_is_enough(
+    cluster: World, group: int, lost: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await call_meeting(cluster)
+    await wait(cluster)
+    queue = cluster.telegram.queue_update
+
+    def queue_unless_lost(kind: str, body: dict, **options: int) -> None:
+        if lost not in body:
+            queue(kind, body, **options)
+
+    monkeypatch.setattr(cluster.telegram, "queue_update", queue_unless_lost)
+    supergroup = cluster.telegram.upgrade_to_supergroup(group, by=ORGANISER).id
+    await wait(cluster)
+    assert len(list_posts(cluster, supergroup, "Ответили")) == 1
+
+
+async def test_a_card_that_cannot_be_edited_is_posted_anew(cluster: World, group: int) -> None:
+    """So it is with the cards of the previous bot."""
+    await call_meeting(cluster)
+    await wait(cluster)
+    refusal = "Bad Request: message can't be edited"
+    cluster.telegram.faults.add(Fault("400", "editmessagetext", group, description=refusal))
+    await cluster.presses(ANNA, "Буду очно")
+    for _ in range(2):
+        await wait(cluster)
+    assert "Ответили: 1 из 2" in list_posts(cluster, group, "Ответили")[-1]
 
 
 async def test_a_post_from_before_an_upgrade_is_listed_as_remaining(
