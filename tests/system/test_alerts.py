@@ -31,7 +31,7 @@ OPERATOR_ID, OPERATOR_EMAIL = users.STRANGER, "admin@example.org"
 FULL_DISK_FLAG = "full"
 
 
-def run_with_quick_checks(*command: str) -> None:
+def run_with_quick_checks(*command: str) -> int:
     """Run the bot, whose disk is full while there is a file FULL_DISK_FLAG beside its folder."""
     measure = shutil.disk_usage
 
@@ -45,7 +45,7 @@ def run_with_quick_checks(*command: str) -> None:
         "OVER_AFTER_START_SECONDS": 2,
     }
     with patch("shutil.disk_usage", disk_usage), patch.multiple("bot.server.alerts", **seconds):
-        fork_server.run_cli(*command)
+        return fork_server.run_cli(*command)
 
 
 class Server:

@@ -50,7 +50,7 @@ MAX_ENTITIES = 200
 MAX_ENTITY_DEPTH = 8
 
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
-_START_CODE = re.compile(r"\d+-[\w-]+")
+_START_CODE = re.compile(r"\d{1,9}-[\w-]+")
 """Leaves out the link, quotes or words that were copied along with a code."""
 
 Json = dict[str, Any]
