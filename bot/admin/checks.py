@@ -21,7 +21,7 @@ from bot.admin.erasure_log import LOST_LOG_MARKER
 from bot.app.registry import build_app_context
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.smtp import SmtpClient
-from bot.channels.telegram.client import create_client
+from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.config import data_dir
 from bot.config.errors import FatalError, SettingsError
@@ -188,12 +188,9 @@ def lost_files_problem(count: int) -> Problem:
 
 async def probe_telegram(settings: Settings, identity: BotIdentity) -> list[Problem]:
     """Ask Telegram whether it accepts the bot token, if there is one; set `identity.link`."""
-    token = settings.bot_token.get_secret_value()
-    if not token:
+    if not settings.has_bot_token:
         return []
-    client = create_client(
-        token, api_url=settings.telegram_api_url, proxy_url=settings.proxy_url.get_secret_value()
-    )
+    client = create_configured_client(settings)
     sender = TelegramSender(client)
     try:
         me = await sender.call_api(lambda c: c.get_me())

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.base.address import EMAIL, Address
 from bot.channels.email.rendering import OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
-from bot.channels.telegram.client import create_client
+from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import NO_LINK_PREVIEW, TelegramSender
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
@@ -14,13 +14,18 @@ from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 MAX_CHAT_CHARS = 4000
 
 
+def is_reachable(settings: Settings, to: Address) -> bool:
+    """Return whether the channel of an address is set up."""
+    return settings.has_email if to.channel == EMAIL else settings.has_bot_token
+
+
 async def send_to_operator(settings: Settings, to: Address, subject: str, body: str) -> None:
     """Send a plain text once, on a connection of its own.
 
     Raises:
         DeliveryError: If that fails, or the address's channel is not set up.
     """
-    if not (settings.has_email if to.channel == EMAIL else settings.has_bot_token):
+    if not is_reachable(settings, to):
         raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="no such channel"))
     if to.channel == EMAIL:
         url, now = settings.mail_url.get_secret_value(), make_clock(settings.test_clock_file)
@@ -30,10 +35,7 @@ async def send_to_operator(settings: Settings, to: Address, subject: str, body: 
         finally:
             await mailer.close()
         return
-    token, proxy = settings.bot_token.get_secret_value(), settings.proxy_url.get_secret_value()
-    sender = TelegramSender(
-        create_client(token, api_url=settings.telegram_api_url, proxy_url=proxy)
-    )
+    sender = TelegramSender(create_configured_client(settings))
     text = f"{subject}\n\n{body}"[:MAX_CHAT_CHARS]
     try:
         await sender.call_api(

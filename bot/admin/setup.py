@@ -9,30 +9,26 @@ import asyncio
 import socket
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, nullcontext
-from datetime import UTC, datetime
 
 import httpx
 
 from bot.admin import startup
 from bot.admin.checks import probe_email, read_database
 from bot.admin.engine import select_engine
+from bot.admin.operator_messages import is_reachable, send_to_operator
 from bot.admin.organiser_link import describe_use
 from bot.app.registry import build_app_context
 from bot.base.address import TELEGRAM, Address
-from bot.channels.email.rendering import render_email
-from bot.channels.email.smtp import SmtpClient
-from bot.channels.telegram.client import create_client
+from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.config import data_dir
 from bot.config.clusters import host_name
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
 from bot.core.clock import make_clock
-from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.people.staff import links
-from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context
-from bot.ui.screen import Heading, Text, screen
 from storage.store import Store
 
 HTTPS_TIMEOUT_SECONDS = 5
@@ -98,67 +94,56 @@ async def try_mail_servers(settings: Settings) -> str:
 async def try_contact(settings: Settings) -> str:
     """Send a test message to each address in OPERATOR_CONTACT."""
     app = build_app_context(settings)
-    content = screen(Heading(Text("contact-test-title")), Text("contact-test-text"))
-    message = app.renderer.render(content, app.default_language).as_permanent()
-    for address in settings.operator_contact:
-        send = _send_to_chat if address.channel == TELEGRAM else _send_email
-        await send(settings, address, message)
+    translate = app.renderer.translator.for_language(app.default_language)
+    subject, body = translate("contact-test-title"), translate("contact-test-text")
+    for to in settings.operator_contact:
+        if not is_reachable(settings, to):
+            sender = "bot" if to.channel == TELEGRAM else "mail server"
+            raise CheckFailedError(f"OPERATOR_CONTACT: there is no {sender} to write to {to.value}")
+        try:
+            await send_to_operator(settings, to, subject, body)
+        except DeliveryError as error:
+            raise await _explain_unsent(settings, to, error.failure) from None
     return "A test message was sent: see that it has arrived."
 
 
-async def _send_to_chat(settings: Settings, to: Address, message: RenderedScreen) -> None:
-    if not settings.has_bot_token:
-        raise CheckFailedError(f"OPERATOR_CONTACT: there is no bot to write to {to.value}")
-    async with _telegram(settings) as sender:
-        try:
-            await sender.send(int(to.value), message)
-        except DeliveryError as error:
-            if error.failure.outcome is not SendOutcome.RECIPIENT_GONE:
-                raise
-            raise CheckFailedError(
-                f"OPERATOR_CONTACT: Telegram refuses to write to {to.value}; check the id, open "
-                f"{await find_bot_link(settings)} and press Start"
-            ) from None
-
-
-async def _send_email(settings: Settings, to: Address, message: RenderedScreen) -> None:
-    if not settings.has_email:
-        raise CheckFailedError(f"OPERATOR_CONTACT: there is no mail server to write to {to.value}")
-    url = settings.mail_url.get_secret_value()
-    smtp = SmtpClient(url, settings.mail_from, now=lambda: datetime.now(UTC))
-    try:
-        await smtp.send(to, render_email(message, to_url=str, footer=""))
-    except DeliveryError as error:
-        raise CheckFailedError(
+async def _explain_unsent(
+    settings: Settings, to: Address, failure: SendFailure
+) -> CheckFailedError:
+    if to.channel != TELEGRAM:
+        return CheckFailedError(
             f"OPERATOR_CONTACT: the mail server did not accept an email to {to.value} "
-            f"({error.failure.detail}); check the address"
-        ) from None
-    finally:
-        await smtp.close()
+            f"({failure.detail}); check the address"
+        )
+    if failure.outcome is not SendOutcome.RECIPIENT_GONE:
+        return _explain_telegram_failure(failure)
+    return CheckFailedError(
+        f"OPERATOR_CONTACT: Telegram refuses to write to {to.value}; check the id, open "
+        f"{await find_bot_link(settings)} and press Start"
+    )
 
 
 @asynccontextmanager
 async def _telegram(settings: Settings) -> AsyncIterator[TelegramSender]:
     """Yield a sender; turn a DeliveryError in the block into a CheckFailedError."""
-    client = create_client(
-        settings.bot_token.get_secret_value(),
-        api_url=settings.telegram_api_url,
-        proxy_url=settings.proxy_url.get_secret_value(),
-    )
-    sender = TelegramSender(client)
+    sender = TelegramSender(create_configured_client(settings))
     try:
         yield sender
     except DeliveryError as error:
-        if error.failure.outcome is SendOutcome.TOKEN_BAD:
-            raise CheckFailedError(
-                "BOT_TOKEN: Telegram refuses it; copy it again from @BotFather (/mybots, API Token)"
-            ) from None
-        raise TelegramUnreachableError(
-            f"Telegram cannot be reached ({error.failure.detail}); check the network, or give a "
-            "proxy in PROXY_URL"
-        ) from None
+        raise _explain_telegram_failure(error.failure) from None
     finally:
         await sender.close()
+
+
+def _explain_telegram_failure(failure: SendFailure) -> CheckFailedError:
+    if failure.outcome is SendOutcome.TOKEN_BAD:
+        return CheckFailedError(
+            "BOT_TOKEN: Telegram refuses it; copy it again from @BotFather (/mybots, API Token)"
+        )
+    return TelegramUnreachableError(
+        f"Telegram cannot be reached ({failure.detail}); check the network, or give a "
+        "proxy in PROXY_URL"
+    )
 
 
 def create_database(settings: Settings) -> None:

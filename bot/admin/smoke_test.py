@@ -20,7 +20,7 @@ from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.mime import split_sender
 from bot.channels.email.rendering import Attachment, render_email
 from bot.channels.email.smtp import SmtpClient
-from bot.channels.telegram.client import BotApiClient, create_client
+from bot.channels.telegram.client import BotApiClient, create_configured_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.startup import DEFAULT_MENU_SCOPE, UNAUTHORISED_HINT
 from bot.config.logs import Redactor, list_secret_values
@@ -75,11 +75,7 @@ async def run_smoke_test(settings: Settings, chat_id: int | None) -> list[Findin
     """
     findings = []
     if settings.has_bot_token and chat_id is not None:
-        client = create_client(
-            settings.bot_token.get_secret_value(),
-            api_url=settings.telegram_api_url,
-            proxy_url=settings.proxy_url.get_secret_value(),
-        )
+        client = create_configured_client(settings)
         limiter = RateLimiter(settings.messages_per_second)
         try:
             findings += await _TelegramTest(settings, chat_id, client, limiter).run()

@@ -21,7 +21,7 @@ from bot.admin.organiser_link import describe_use
 from bot.app.runtime import App, build_app, build_mailbox_poller, build_web_routes
 from bot.base.address import TELEGRAM
 from bot.base.threads import run_in_thread
-from bot.channels.telegram.client import create_client
+from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.webhook import RawUpdate, webhook_route
 from bot.config import data_dir, keys
 from bot.config.logs import Redactor
@@ -31,9 +31,6 @@ from bot.core.metrics import Metrics
 from bot.server.forwarding import UNAVAILABLE
 from bot.server.health import list_problems
 from storage.database import DatabaseUnavailableError
-
-NO_BOT_PLACEHOLDER = "0:none"
-"""Used to build the client when Telegram is not configured; never sent anywhere."""
 
 
 class Instance:
@@ -150,11 +147,7 @@ async def open_instance(
 
 
 async def _open_app(settings: Settings, now: Callable[[], datetime], metrics: Metrics) -> App:
-    token = settings.bot_token.get_secret_value()
-    proxy = settings.proxy_url.get_secret_value()
-    client = create_client(
-        token or NO_BOT_PLACEHOLDER, api_url=settings.telegram_api_url, proxy_url=proxy
-    )
+    client = create_configured_client(settings)
     database = await startup.open_configured_database(settings, worker_url=settings.own_url)
     try:
         return build_app(settings, client, database, now=now, metrics=metrics)
