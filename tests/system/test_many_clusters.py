@@ -209,6 +209,8 @@ async def test_nothing_signed_for_one_cluster_works_in_another(centre: Centre, k
 
 
 async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
+    for name in NAMES:
+        centre.write(name, ORGANISERS="")
     await centre.serve()
     for arguments, name in (
         (["--cluster", "north", "organiser"], "north"),
@@ -217,8 +219,9 @@ async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
         assert await wait_for_exit(centre.start(*arguments)) == 0
         code = re.findall(r"become an organiser, open \S+start=([\w-]+)", centre.output.read_text())
         telegram = centre.telegrams[name]
-        await ask_for_website_link(telegram, PERSON)
         telegram.start(PERSON, code[-1])
+        await wait_until(lambda messages=telegram.data.messages: "Согласен(на)" in repr(messages))
+        telegram.press_label(PERSON, max(telegram.data.messages), "Согласен(на)")
         await wait_until(lambda messages=telegram.data.messages: "вы организатор" in repr(messages))
     for arguments in (["backup"], ["backup", "--cluster", "../north"]):
         centre.output.write_text("")

@@ -491,7 +491,7 @@ def test_pooling_by_transaction_is_refused_in_one_line(
             pass  # the pool now has two server processes to choose from
         start = {"BOT_TOKEN": "1:a", "TELEGRAM_API_URL": "http://127.0.0.1:9"}
         for output in (pooled.run("run", exit_code=1, **start), pooled.run("check", exit_code=1)):
-            [line] = [line for line in output.splitlines() if "alert" not in line]
+            [line] = output.splitlines()
             assert "connect directly or in session mode" in line
 
 
