@@ -77,9 +77,9 @@ async def wait_until_ready(client: httpx.AsyncClient, url: str) -> None:
 
 
 async def sign_in(workers: Workers, client: httpx.AsyncClient, url: str) -> dict[str, str]:
-    """Sign a guest in by the chat's link, and return the header with the session's cookie."""
+    """Sign an organiser in by the chat's link, and return the header with the session's cookie."""
     telegram = workers.harness.telegram
-    path = await ask_for_website_link(telegram, telegram.add_person("Гость").id)
+    path = await ask_for_website_link(telegram, telegram.add_person("Ольга", person_id=101).id)
     headers = {"Host": PUBLIC_HOST, "Origin": f"https://{PUBLIC_HOST}"}
     response = await client.post(url + path, headers=headers)
     return {"Cookie": response.headers["set-cookie"].partition(";")[0]}
