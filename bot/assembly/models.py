@@ -509,8 +509,6 @@ class Outcome:
     """A verdict and the figures behind it."""
 
     verdict: Verdict
-    reason: str
-    """Which rule gave the verdict, such as "too-few" or "last-seat-tied"."""
     eligible: int
     took_part: int
     quorum: int

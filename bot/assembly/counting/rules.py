@@ -35,7 +35,6 @@ _RUN_OFF_OPTIONS = 2
 
 class _Ruling(NamedTuple):
     verdict: Verdict
-    reason: str
     winners: tuple[str, ...] = ()
     leaders: tuple[str, ...] = ()
     tied: tuple[str, ...] = ()
@@ -69,9 +68,9 @@ def count_choices(
     """
     terms, voted = ballot.terms, sum(choices.values())
     quorum = quorum_needed(terms.quorum, eligible)
-    turnout = Outcome(Verdict.NO_QUORUM, "no-quorum", eligible, took_part, quorum, voted)
+    turnout = Outcome(Verdict.NO_QUORUM, eligible, took_part, quorum, voted)
     if ballot.is_secret and (took_part if ballot.is_on_paper else voted) < quorum:
-        return replace(turnout, reason="too-few-secret-votes")
+        return turnout
 
     is_ranking = ballot.kind is BallotKind.RANKING
     selections = [(selected_keys(ballot, choice), count) for choice, count in choices.items()]
@@ -112,9 +111,8 @@ def count_choices(
 
 def _rule_on_motion(tallies: Mapping[str, int], needed: int) -> _Ruling:
     if tallies[FOR] >= needed:
-        return _Ruling(Verdict.ADOPTED, "adopted-motion", winners=(FOR,))
-    is_equal = tallies[FOR] == tallies[AGAINST] > 0
-    return _Ruling(Verdict.NOT_ADOPTED, "equal" if is_equal else "too-few")
+        return _Ruling(Verdict.ADOPTED, winners=(FOR,))
+    return _Ruling(Verdict.NOT_ADOPTED)
 
 
 def _choose_one(
@@ -126,25 +124,23 @@ def _choose_one(
     """
     (leader, votes), (_rival, rival_votes), *others = ranked
     if votes >= needed:
-        return _Ruling(Verdict.ADOPTED, "adopted-choice", winners=(leader,))
+        return _Ruling(Verdict.ADOPTED, winners=(leader,))
     if votes <= against_all:
-        return _Ruling(Verdict.NOT_ADOPTED, "against-all" if against_all else "nothing-chosen")
+        return _Ruling(Verdict.NOT_ADOPTED)
     if threshold is Threshold.PLURALITY:
         return _tie(ranked, votes)
     if not (others and rival_votes):
-        reason = "lone-option" if others else "pair-equal" if votes == rival_votes else "pair"
-        return _Ruling(Verdict.NOT_ADOPTED, reason)
+        return _Ruling(Verdict.NOT_ADOPTED)
     leaders = tuple(option for option, option_votes in ranked if option_votes >= rival_votes)
     if len(leaders) > _RUN_OFF_OPTIONS:
         return _tie(ranked, rival_votes)
-    return _Ruling(Verdict.RUN_OFF, "run-off", leaders=leaders)
+    return _Ruling(Verdict.RUN_OFF, leaders=leaders)
 
 
 def _tie(ranked: Sequence[tuple[str, int]], votes: int) -> _Ruling:
     leaders = tuple(option for option, option_votes in ranked if option_votes > votes)
     tied = tuple(option for option, option_votes in ranked if option_votes == votes)
-    reason = "second-place-tied" if leaders else "first-place-tied"
-    return _Ruling(Verdict.TIE, reason, leaders=leaders, tied=tied)
+    return _Ruling(Verdict.TIE, leaders=leaders, tied=tied)
 
 
 def _order_by_marks(options: Sequence[str], marks: Mapping[str, int]) -> Ranking:
@@ -155,19 +151,18 @@ def _order_by_marks(options: Sequence[str], marks: Mapping[str, int]) -> Ranking
 def _fill_seats(ballot: Ballot, order: Ranking, qualified: Collection[str]) -> _Ruling:
     """Seat the `qualified` options place by place. A tie for the last seat is never broken."""
     if not qualified:
-        return _Ruling(Verdict.NOT_ADOPTED, "nobody-qualified")
+        return _Ruling(Verdict.NOT_ADOPTED)
     if not ballot.seats:
-        return _Ruling(Verdict.ORDERED, "ordered")
+        return _Ruling(Verdict.ORDERED)
     winners: tuple[str, ...] = ()
     for place in order:
         candidates = tuple(key for key in place if key in qualified)
         if len(winners) + len(candidates) > ballot.seats:
-            return _Ruling(Verdict.TIE, "last-seat-tied", winners, tied=candidates)
+            return _Ruling(Verdict.TIE, winners, tied=candidates)
         winners += candidates
         if len(winners) == ballot.seats:
-            reason = "adopted-ranking" if ballot.kind is BallotKind.RANKING else "adopted-marks"
-            return _Ruling(Verdict.ADOPTED, reason, winners)
-    return _Ruling(Verdict.ADOPTED, "seats-left", winners)
+            break
+    return _Ruling(Verdict.ADOPTED, winners)
 
 
 def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:

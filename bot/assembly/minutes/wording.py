@@ -180,10 +180,16 @@ def _verdict_text(result: Result) -> Text:
         verdict = Text.of(key, verdict=verdict, order=_order(result))
     elif _is_majority_in_doubt(result):
         verdict = Text.of("minutes-needed", verdict=verdict, count=outcome.needed)
-    if outcome.reason == "seats-left":
-        empty_seats = ballot.seats - len(outcome.winners)
+    if empty_seats := _count_empty_seats(result):
         verdict = Text.of("minutes-seats-left", verdict=verdict, count=empty_seats)
     return Text.of("minutes-sentence", text=verdict)
+
+
+def _count_empty_seats(result: Result) -> int:
+    """Return the seats for which no option qualified, in a ballot that filled the others."""
+    ballot, outcome = result.ballot, result.outcome
+    is_selected = ballot.has_selection and outcome.verdict is Verdict.ADOPTED
+    return ballot.seats - len(outcome.winners) if is_selected else 0
 
 
 def _is_majority_in_doubt(result: Result) -> bool:
@@ -194,4 +200,4 @@ def _is_majority_in_doubt(result: Result) -> bool:
     is_ordinary = (terms.threshold, terms.base) == (Threshold.MAJORITY, ThresholdBase.PARTICIPATING)
     leads = outcome.leader_votes == max(outcome.tallies.values())
     is_surprise = leads and outcome.verdict is Verdict.NOT_ADOPTED
-    return not is_ordinary or is_surprise or outcome.reason == "seats-left"
+    return not is_ordinary or is_surprise or _count_empty_seats(result) > 0

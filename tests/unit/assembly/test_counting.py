@@ -150,9 +150,8 @@ def test_tied_motion_is_not_adopted():
     outcome = motion_outcome((8, 8, 0))
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
-    assert outcome.reason == "equal"
     assert motion_outcome((8, 8, 0), PLURALITY).verdict is Verdict.NOT_ADOPTED
-    assert motion_outcome((0, 0, 16)).reason == "too-few"
+    assert motion_outcome((0, 0, 16)).verdict is Verdict.NOT_ADOPTED
 
 
 # Single choice
@@ -181,7 +180,6 @@ def test_tie_for_second_place_needs_a_repeat_vote():
     outcome = single_choice_outcome(a=8, b=4, c=4, d=2)
 
     assert outcome.verdict is Verdict.TIE
-    assert outcome.reason == "second-place-tied"
     assert (outcome.leaders, outcome.tied) == (("a",), ("b", "c"))
 
 
@@ -189,13 +187,10 @@ def test_three_way_tie_for_first_has_no_leader():
     outcome = single_choice_outcome(a=5, b=5, c=5, d=1)
 
     assert outcome.verdict is Verdict.TIE
-    assert outcome.reason == "first-place-tied"
     assert (outcome.leaders, outcome.tied) == ((), ("a", "b", "c"))
 
 
 def test_ballot_with_two_options_has_no_run_off():
-    assert single_choice_outcome(a=9, b=8, abstain=2).reason == "pair"
-    assert single_choice_outcome(a=9, b=9).reason == "pair-equal"
     assert (
         single_choice_outcome(a=9, b=9).verdict
         is single_choice_outcome(a=9, b=8, abstain=2).verdict
@@ -207,14 +202,12 @@ def test_option_without_votes_does_not_enter_a_run_off():
     outcome = single_choice_outcome(a=8, b=0, c=0, abstain=10)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
-    assert outcome.reason == "lone-option"
 
 
 def test_nothing_is_chosen_if_all_abstain():
     outcome = single_choice_outcome(a=0, b=0, c=0, abstain=16)
 
     assert outcome.verdict is Verdict.NOT_ADOPTED
-    assert outcome.reason == "nothing-chosen"
 
 
 def test_plurality_picks_the_top_option_or_reports_a_tie():
@@ -280,7 +273,6 @@ def test_option_order_does_not_affect_the_outcome(votes, abstain, terms):
     seen = {
         (
             result.verdict,
-            result.reason,
             result.winners,
             frozenset(result.leaders),
             frozenset(result.tied),
@@ -340,7 +332,7 @@ def test_meeting_turnout_is_those_on_the_roll_who_are_present_or_voted():
 def test_against_all_elects_nobody_and_starts_no_run_off(terms: VotingTerms, against_all: int):
     outcome = single_choice_outcome(terms, roll_size=24, a=6, b=3, c=1, against_all=against_all)
 
-    assert (outcome.verdict, outcome.reason) == (Verdict.NOT_ADOPTED, "against-all")
+    assert outcome.verdict is Verdict.NOT_ADOPTED
     assert outcome.winners == outcome.leaders == outcome.tied == ()
 
 

@@ -13,6 +13,8 @@ from hypothesis import strategies as st
 from bot.assembly.counting.choices import check_choice, choice_from_keys, selected_keys
 from bot.assembly.counting.majorities import quorum_needed
 from bot.assembly.counting.rules import count_box, count_choices, next_round
+from bot.assembly.minutes.models import Result
+from bot.assembly.minutes.wording import numbers_line
 from bot.assembly.models import (
     Ballot,
     BallotKind,
@@ -64,7 +66,7 @@ def test_certain_winners_are_seated_and_ties_reported(
 def test_a_seat_can_require_a_majority():
     ballot = replace(ELECTION, terms=VotingTerms())
     outcome = count(ballot, ["AB", "AB", "AC", "D"])
-    assert (outcome.winners, outcome.reason) == (("a",), "seats-left")
+    assert (outcome.verdict, outcome.winners) == (Verdict.ADOPTED, ("a",))
 
 
 def test_nobody_is_seated_without_a_quorum():
@@ -181,3 +183,11 @@ def test_a_seat_needs_more_support_than_against_all(ballot, choices, winners):
 
 def test_options_that_are_only_ordered_have_no_against_all():
     assert "against_all" not in replace(ELECTION, seats=0).keys
+
+
+@pytest.mark.parametrize(("choices", "has_empty_seat"), [("AB AB AC D", True), ("AB AB AB", False)])
+def test_minutes_mention_only_a_seat_that_stays_empty(choices: str, *, has_empty_seat: bool):
+    ballot = replace(ELECTION, terms=VotingTerms())
+    result = Result(ballot, count(ballot, choices.split()))
+
+    assert ("minutes-seats-left" in repr(numbers_line(result, [result]))) is has_empty_seat
