@@ -18,8 +18,14 @@ CLOSING_GRACE = timedelta(seconds=1)
 FOR, AGAINST, ABSTAIN, AGAINST_ALL = "for", "against", "abstain", "against_all"
 BUILT_IN_CHOICES = (FOR, AGAINST, ABSTAIN, AGAINST_ALL)
 LEGAL_FORM_KEYS = (
-    *("association", "ano", "ooo", "nao", "fund", "hoz_partnership"),
-    *("existing_org", "other"),
+    "association",
+    "ano",
+    "ooo",
+    "nao",
+    "fund",
+    "economic_partnership",
+    "existing_organisation",
+    "other",
 )
 """The option keys of the ready-made ballot on the legal form."""
 UNDISCLOSED = "secret"

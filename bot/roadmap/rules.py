@@ -13,12 +13,13 @@ from bot.base.work_calendar import WorkCalendar
 from bot.roadmap.models import ActionItem, Phase, Stage
 
 DEFAULT_DURATION = timedelta(days=14)
-ASSEMBLY_CODE, LEGAL_FORM_CODE = "m04", "m05"
+ASSEMBLY_CODE, LEGAL_FORM_CODE = "assembly", "legal_form"
 _CODES_BY_DOCUMENT_TITLE = {
-    r"(проект )?устава?\b|(draft )?charter\b": "m09",
-    r"(проект )?соглашени[ея] (об участии|участников)|(cluster )?participation agreement": "m10",
-    r"(проект )?(программ|стратеги)\w .*(развития|кластера)": "m13",
-    r"(cluster )?development (programme|strategy)": "m13",
+    r"(проект )?устава?\b|(draft )?charter\b": "charter",
+    r"(проект )?соглашени[ея] (об участии|участников)": "agreement",
+    r"(cluster )?participation agreement": "agreement",
+    r"(проект )?(программ|стратеги)\w .*(развития|кластера)": "programme",
+    r"(cluster )?development (programme|strategy)": "programme",
 }
 
 
@@ -41,20 +42,20 @@ class TemplateEntry:
 
 
 TEMPLATE = (
-    TemplateEntry("m01", Phase.INITIATION, -32, TemplateRole.AUTHORITY),
-    TemplateEntry("m02", Phase.INITIATION, -18, TemplateRole.HOST),
-    TemplateEntry("m03", Phase.INITIATION, -4, TemplateRole.CENTRE),
+    TemplateEntry("founding_decision", Phase.INITIATION, -32, TemplateRole.AUTHORITY),
+    TemplateEntry("initiative_group", Phase.INITIATION, -18, TemplateRole.HOST),
+    TemplateEntry("register", Phase.INITIATION, -4, TemplateRole.CENTRE),
     TemplateEntry(ASSEMBLY_CODE, Phase.ASSEMBLY, 0, TemplateRole.HOST),
     TemplateEntry(LEGAL_FORM_CODE, Phase.LEGAL_FORM, 24, TemplateRole.CENTRE),
-    TemplateEntry("m06", Phase.STRATEGY, 45, TemplateRole.CENTRE),
-    TemplateEntry("m07", Phase.STRATEGY, 52, TemplateRole.HOST),
-    TemplateEntry("m08", Phase.STRATEGY, 66, TemplateRole.CENTRE),
-    TemplateEntry("m09", Phase.LEGAL_FORM, 80, TemplateRole.HOST),
-    TemplateEntry("m10", Phase.AGREEMENT, 101, TemplateRole.CENTRE),
-    TemplateEntry("m11", Phase.LEGAL_FORM, 107, TemplateRole.HOST),
-    TemplateEntry("m12", Phase.LEGAL_FORM, 143, TemplateRole.HOST),
-    TemplateEntry("m13", Phase.FORMALISATION, 150, TemplateRole.AUTHORITY),
-    TemplateEntry("m14", Phase.FORMALISATION, 178, TemplateRole.AUTHORITY),
+    TemplateEntry("cluster_map", Phase.STRATEGY, 45, TemplateRole.CENTRE),
+    TemplateEntry("project_selection", Phase.STRATEGY, 52, TemplateRole.HOST),
+    TemplateEntry("draft_programme", Phase.STRATEGY, 66, TemplateRole.CENTRE),
+    TemplateEntry("charter", Phase.LEGAL_FORM, 80, TemplateRole.HOST),
+    TemplateEntry("agreement", Phase.AGREEMENT, 101, TemplateRole.CENTRE),
+    TemplateEntry("founding_meeting", Phase.LEGAL_FORM, 107, TemplateRole.HOST),
+    TemplateEntry("registration", Phase.LEGAL_FORM, 143, TemplateRole.HOST),
+    TemplateEntry("programme", Phase.FORMALISATION, 150, TemplateRole.AUTHORITY),
+    TemplateEntry("official_status", Phase.FORMALISATION, 178, TemplateRole.AUTHORITY),
 )
 """The typical steps in founding a cluster; day 0 is the general assembly."""
 

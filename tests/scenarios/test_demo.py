@@ -52,7 +52,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
         drafts = await world.rows("SELECT COUNT(*) FROM drafts")
         assert await world.rows("SELECT COUNT(*) FROM project_participants") == [(30,)]
         assert await world.rows("SELECT COUNT(budget) FROM projects") == [(8,)]
-        [(poll_due,)] = await world.rows("SELECT due FROM action_items WHERE code = 'm05'")
+        [(poll_due,)] = await world.rows("SELECT due FROM action_items WHERE code = 'legal_form'")
         [(poll_ends,)] = await world.rows(
             "SELECT ends_at FROM meetings WHERE is_remote = 1 AND closed_at IS NULL"
         )

@@ -25,7 +25,9 @@ def set_guests_present(
 ) -> None:
     repository = context.store.use(AttendanceRepository)
     if repository.set_guests_present(meeting.id, person_ids, is_present=is_present):
-        context.audit("guests checked in" if is_present else "guests absent", meeting=meeting.id)
+        context.audit(
+            "guests checked in" if is_present else "guest check-in removed", meeting=meeting.id
+        )
 
 
 def save_rsvp(

@@ -37,4 +37,4 @@ def _was_cancelled(context: Context, ballot_id: int) -> bool:
         entries = context.store.journal.list_for_ballot(ballot_id)
     except ValueError:  # an entry is damaged
         return False
-    return any(entry.action == "ballot annulled" for entry in entries)
+    return any(entry.action == "voting cancelled" for entry in entries)

@@ -159,7 +159,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     check_is_unfinished(ballot)
     ballot = replace(ballot, cancel_reason=reason)
     context.store.ballots.update(ballot)
-    context.audit("ballot annulled", ballot=ballot.id)
+    context.audit("voting cancelled", ballot=ballot.id)
     _refresh(context, ballot)
     _schedule_result(context, context.store.meetings.get(ballot.meeting_id))
     return ballot

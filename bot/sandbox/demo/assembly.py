@@ -38,7 +38,7 @@ COUNCIL_MARKS = ((0, 1, 2, 3, 4), (0, 1, 2, 3, 5), (0, 1, 3, 4, 6), (0, 1, 2, 4)
 """Positions in `CANDIDATES`. The voters take these sets in turn."""
 MOTION_VOTES = (FOR,) * 12 + (ABSTAIN,)
 RANKINGS = ("ABC",) * 6 + ("BCA",) * 3 + ("CAB",) * 2 + ("DAB", "BDA")
-LEGAL_FORM_VOTES = ("association",) * 5 + ("ano",) * 3 + ("ooo", "existing_org")
+LEGAL_FORM_VOTES = ("association",) * 5 + ("ano",) * 3 + ("ooo", "existing_organisation")
 RSVPS = ("coming",) * 9 + ("online",) * 3 + ("not_coming",) * 2
 POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,),) * 6
 """For each user, the positions of the dates that suit them."""

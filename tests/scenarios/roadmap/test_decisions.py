@@ -47,7 +47,7 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
     assert "Веха: Опрос об организационно-правовой форме" in review
     await hold_vote(planned, "АНО", "АНО", "Фонд")
 
-    assert await planned.rows(DONE) == [("m05",)]
+    assert await planned.rows(DONE) == [("legal_form",)]
     assert "Решение: № 1" in await open_milestone(planned, OWNER, 5)
     assert "АНО" in await planned.presses(OWNER, "Открыть решение")
     [messages] = await list_messages_of_days(planned, 30, OWNER)
@@ -56,7 +56,7 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
 
 
 @pytest.mark.parametrize(
-    ("votes", "done"), [(("За", "За"), [("m13",)]), (("Против", "Против"), []), (("За",), [])]
+    ("votes", "done"), [(("За", "За"), [("programme",)]), (("Против", "Против"), []), (("За",), [])]
 )
 async def test_only_adopting_a_document_completes_its_milestone(
     planned: World, votes: tuple[str, ...], done: list[tuple[str]]
@@ -78,5 +78,5 @@ async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World)
     assert await planned.rows(DONE) == []
 
     await minutes.sign_minutes(planned, meeting, OWNER)
-    assert await planned.rows(DONE) == [("m09",)]
+    assert await planned.rows(DONE) == [("charter",)]
     assert "Веха выполнена" in str(await list_messages_of_days(planned, 1, OWNER))

@@ -40,7 +40,7 @@ CHOICE_LABELS = {
     "association": "Ассоциация",
     "ano": "АНО",
     "ooo": "ООО",
-    "existing_org": "Действующая организация",
+    "existing_organisation": "Действующая организация",
 }
 
 

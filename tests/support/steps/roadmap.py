@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from bot.roadmap.rules import TEMPLATE
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
@@ -81,7 +82,8 @@ async def send_report(world: World, person: int, text: str = "Сделано, п
 
 async def open_milestone(world: World, person: int, number: int) -> str:
     """Open the milestone made from entry `number` (1 to 14) of the template; return its card."""
-    [(title,)] = await world.rows(f"SELECT text FROM action_items WHERE code = 'm{number:02}'")
+    code = TEMPLATE[number - 1].code
+    [(title,)] = await world.rows(f"SELECT text FROM action_items WHERE code = '{code}'")
     return await open_item(world, person, str(title))
 
 
