@@ -59,9 +59,6 @@ class ActionItemRepository(Repository):
         """Return the published items that are open, or of whose end nobody has been told."""
         return self._sql.list_of("list_action_items_to_tell", ActionItem)
 
-    def has_minutes(self, meeting_id: int) -> bool:
-        return bool(self._sql.value("has_issued_minutes", meeting_id=meeting_id))
-
     def find_citation(self, decision_id: int) -> Citation | None:
         return self._sql.find("find_decision_citation", Citation, id=decision_id)
 

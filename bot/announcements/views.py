@@ -66,10 +66,8 @@ def notice_buttons(announcement: Announcement, *, is_acknowledged: bool) -> list
     ]
 
 
-def acknowledge_button(
-    announcement: Announcement, place: Place, organisation_id: int = 0
-) -> Button:
-    callback = callbacks.Acknowledge(announcement.id, organisation_id, place)
+def acknowledge_button(announcement: Announcement, place: Place) -> Button:
+    callback = callbacks.Acknowledge(announcement.id, 0, place)
     return Button(Text("announcement-acknowledge"), callback).as_primary()
 
 

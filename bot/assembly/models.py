@@ -95,7 +95,7 @@ class Body:
 
     id: int = 0
     name: str | None
-    """None only for the general assembly, until staff name it."""
+    """None only for the general assembly, whose name is in the locales."""
     member_ids: tuple[int, ...] = ()
     """Its present members; empty for the general assembly, whose list is the register."""
     terms: VotingTerms = VotingTerms()

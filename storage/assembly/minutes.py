@@ -66,11 +66,6 @@ class MinutesRepository(Repository):
         """Return the closed ones whose minutes are still to be issued, reissued or signed."""
         return self._sql.list_of("list_meetings_with_unfinished_minutes", meeting_from_row)
 
-    def list_guests(self, meeting_id: int) -> dict[int, bool]:
-        """Return {person id: whether they came}."""
-        rows = self._sql.all("list_minutes_guests", meeting_id=meeting_id)
-        return {row["person_id"]: bool(row["is_present"]) for row in rows}
-
     def list_participants(
         self, person_ids: Collection[int]
     ) -> dict[int, dict[int | None, Participant]]:

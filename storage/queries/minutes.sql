@@ -62,10 +62,6 @@ WHERE m.closed_at IS NOT NULL AND m.cancel_reason IS NULL AND (
 )
 ORDER BY m.starts_at, m.id;
 
--- name: list_minutes_guests
--- Those who were invited to a meeting by name.
-SELECT person_id, is_present FROM meeting_guests WHERE meeting_id = :meeting_id ORDER BY person_id;
-
 -- name: list_minutes_participants
 -- A row for each listing of the people in :ids, a JSON array, or one without an organisation. Present listings come first.
 SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, r.organisation_id, o.short_name AS organisation, r.position,

@@ -52,10 +52,6 @@ ORDER BY due, id;
 SELECT * FROM action_items_with_assignees
 WHERE published_on IS NOT NULL AND (state = 'open' OR state <> COALESCE(notified_stage, '')) ORDER BY due, id;
 
--- name: has_issued_minutes$
--- Of any edition.
-SELECT EXISTS (SELECT 1 FROM minutes WHERE meeting_id = :meeting_id);
-
 -- name: find_decision_citation^
 -- For the card of the milestone that it completed.
 SELECT number, decided_on, ballot_id FROM decisions WHERE id = :id;

@@ -112,8 +112,4 @@ def _list_staff_tasks(request: Request) -> list[Task]:
     return tasks
 
 
-FEATURE = routes.feature(
-    hooks=Feature(
-        tasks=(_list_staff_tasks,),
-    )
-)
+FEATURE = routes.feature(hooks=Feature(tasks=(_list_staff_tasks,)))

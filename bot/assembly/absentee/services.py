@@ -135,7 +135,7 @@ def add_questions(request: Request, vote: AbsenteeVote, questions: Sequence[Ball
             raise Refusal("ballot-has-no-voters")
         item = store.agenda.add(AgendaItem(meeting_id=vote.id, number=number, title=vote.title))
         store.ballots.add(replace(ballot, meeting_id=vote.id, agenda_item_id=item.id))
-    absentee.follow_questions(request, vote)
+    absentee.sync_with_ballots(request, vote)
 
 
 def check_may_propose(context: Context, ballot: Ballot) -> None:
@@ -156,12 +156,12 @@ def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
     request.store.meetings.update(vote)
     if len(old.ballots) == 1:
         record.save_answers(request, old.ballots[0], answers)
-    absentee.follow_questions(request, vote)
+    absentee.sync_with_ballots(request, vote)
     if not old.called_at:
         _schedule_or_open(request, _reload(request, vote))
     elif vote.ends_at != old.ends_at:
         request.store.use(AbsenteeRepository).save_progress(replace(vote, down_minutes=0))
-        _watch(request, vote)
+        _schedule_watch(request, vote)
 
 
 def is_relied_on(context: Context, vote: AbsenteeVote) -> bool:
@@ -213,8 +213,8 @@ def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
     context.store.meetings.update(vote)
     for ballot in views.list_standing(vote):
         ballots.open_ballot(context, ballot)
-    absentee.follow_questions(context, vote)
-    _watch(context, vote)
+    absentee.sync_with_ballots(context, vote)
+    _schedule_watch(context, vote)
     return _reload(context, vote)
 
 
@@ -251,7 +251,7 @@ def catch_up(job: JobContext) -> None:
 # Closing
 
 
-def _watch(context: Context, vote: AbsenteeVote) -> None:
+def _schedule_watch(context: Context, vote: AbsenteeVote) -> None:
     next_check = max(context.now + rules.CHECK_INTERVAL, vote.ends_at - rules.LAST_DAY)
     closes_at = vote.ends_at + CLOSING_GRACE
     due_at = closes_at if vote.is_extended else min(next_check, closes_at)
@@ -273,7 +273,7 @@ def watch(job: JobContext) -> None:
     if lost_minutes:
         job.store.use(AbsenteeRepository).save_progress(vote)
     if vote.stage(job.now) is Stage.RUNNING:
-        _watch(job, vote)
+        _schedule_watch(job, vote)
     elif vote.down_minutes > rules.TOLERATED_DOWNTIME_MINUTES and not vote.is_extended:
         _extend(job, vote)
     else:
@@ -286,8 +286,8 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
     context.store.meetings.update(vote)
     context.store.use(AbsenteeRepository).save_progress(vote)
     context.audit("absentee vote extended", absentee_vote=vote.id, minutes=vote.down_minutes)
-    absentee.follow_questions(context, vote)
-    _watch(context, vote)
+    absentee.sync_with_ballots(context, vote)
+    _schedule_watch(context, vote)
     copies.update_copies(context, vote)
     context.notify_all(
         context.store.copies.list_addressees(_with_staff(context, audience(context, vote))),

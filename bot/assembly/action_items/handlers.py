@@ -54,7 +54,7 @@ def _check_may_add(request: Request, agenda_item: AgendaItem) -> Answers:
 def _add(request: Request, agenda_item: AgendaItem, item: ActionItem) -> Screen:
     """An item that is added after the minutes were issued is told at once."""
     _check_may_add(request, agenda_item)
-    is_published = request.store.action_items.has_minutes(agenda_item.meeting_id)
+    is_published = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
     return create(request, replace(item, agenda_item_id=agenda_item.id), is_published=is_published)
 
 
@@ -73,7 +73,7 @@ def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answ
     items = services.from_lines(request, answers[forms.LINES])
     for item in items:
         _add(request, agenda_item, item)
-    is_told = request.store.action_items.has_minutes(agenda_item.meeting_id)
+    is_told = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
     key = "action-given-notice" if is_told else "action-given"
     return show_action_items(request, agenda_item).prepend(Text.of(key, count=len(items)))
 

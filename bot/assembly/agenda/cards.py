@@ -37,7 +37,7 @@ def agenda_table(context: Context, meeting: Meeting) -> Table[AgendaItem]:
     """Return the agenda, each row of which opens its item."""
 
     def to_row(item: AgendaItem) -> Row:
-        details = [item.speaker, _remark(context, meeting, item)]
+        details = [item.speaker, _item_status(context, meeting, item)]
         return Row(item.title, details, link=callbacks.ShowAgendaItem(item.id))
 
     return Table(context.store.agenda.list_for(meeting.id), to_row, is_numbered=True)
@@ -86,7 +86,7 @@ def item_screen(request: Request, item: AgendaItem) -> Screen:
     action_lines = tuple(map(item_line, action_items))
     duration = Text.of("item-minutes", count=item.duration_minutes or 0)
     blocks: list[Block | None] = [
-        _remark(request, meeting, item),
+        _item_status(request, meeting, item),
         Text.of("item-now", item=_heading(current, items))
         if is_running and current.id != item.id
         else None,
@@ -156,7 +156,11 @@ def _running_buttons(
     else:
         onwards = Button(Text("item-issue"), callbacks.IssueMinutes(meeting.id))
     is_hall_empty = not any(seat.is_present for seat in list_seats(request, meeting))
-    first = attendance_cards.who_came_button(meeting) if is_hall_empty else _pending(ballots)
+    first = (
+        attendance_cards.who_came_button(meeting)
+        if is_hall_empty
+        else _pending_ballot_button(ballots)
+    )
     save_note = Button(Text("item-note-save"), callbacks.AddNote(item.id))
     return [
         (first or onwards).as_primary(),
@@ -167,7 +171,7 @@ def _running_buttons(
     ]
 
 
-def _pending(ballots: Sequence[Ballot]) -> Button | None:
+def _pending_ballot_button(ballots: Sequence[Ballot]) -> Button | None:
     """Return the way to an open ballot, or to the latest amendment, or to the first draft."""
     if open_ids := [ballot.id for ballot in ballots if ballot.is_open]:
         return Button(Text("item-to-vote"), callbacks.ShowHands(open_ids[-1]))
@@ -218,7 +222,7 @@ def _heading(item: AgendaItem, items: Sequence[AgendaItem]) -> Text:
     return Text.of("item-heading", number=item.number, total=len(items), title=item.title)
 
 
-def _remark(context: Context, meeting: Meeting, item: AgendaItem) -> Text | None:
+def _item_status(context: Context, meeting: Meeting, item: AgendaItem) -> Text | None:
     if meeting.cancel_reason:
         return Text("item-cancelled")
     if meeting.stage(context.now) is Stage.AFTER and not item.is_reached:

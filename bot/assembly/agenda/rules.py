@@ -109,8 +109,8 @@ def has_room(ballot: Ballot, choice: str | None, mark: str) -> bool:
     """Return whether a mark can be given without replacing or repeating one."""
     if choice is None:
         return True
-    is_open_ended = choice not in BUILT_IN_CHOICES and len(choice) < ballot.max_marks
-    return adds_up(ballot, mark) and is_open_ended and not has_mark(choice, mark)
+    has_marks_left = choice not in BUILT_IN_CHOICES and len(choice) < ballot.max_marks
+    return adds_up(ballot, mark) and has_marks_left and not has_mark(choice, mark)
 
 
 def apply_mark(ballot: Ballot, choice: str | None, mark: str, *, is_ticked: bool) -> str | None:

@@ -37,14 +37,14 @@ MAX_UNNAMED_LISTED = 3
 routes = Routes(Permission.RUN_MEETING)
 
 
-def _open(request: Request, callback: Callback) -> Screen:
+def _show_page(request: Request, callback: Callback) -> Screen:
     """Show the page of a button, as if it had been pressed."""
     authorise_callback(request, callback)
     return request.app.routes[type(callback)].handler(request, callback)
 
 
 def show_card(request: Request, meeting: Meeting) -> Screen:
-    return _open(request, callbacks.ShowMeeting(meeting.id))
+    return _show_page(request, callbacks.ShowMeeting(meeting.id))
 
 
 @routes.page(
@@ -133,7 +133,7 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
         if ballot.is_open and not ballot.is_on_paper:
             box = request.store.votes.load_part(ballot.id, ids, request.actor.id)
             if ids & {entry.organisation_id for entry in box.voters} - box.votes.keys():
-                return _open(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
+                return _show_page(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
     return show_card(request, meeting).prepend(receipt)
 
 
@@ -194,7 +194,7 @@ def _show_after_entry(request: Request, meeting: Meeting, before: Sequence[Seat]
         names = ", ".join(unnamed[:MAX_UNNAMED_LISTED])
         others = max(len(unnamed) - MAX_UNNAMED_LISTED, 0)
         lines.append(Text.of("attendance-unnamed", names=names, others=others))
-    following = _open(request, views.show_current_item(request, meeting))
+    following = _show_page(request, views.show_current_item(request, meeting))
     return following.prepend(Text.of("lines", lines=tuple(lines)))
 
 

@@ -45,7 +45,7 @@ def _save(request: Request, ballot: Ballot, answers: Answers) -> None:
 
 def _update_absentee_vote(context: Context, meeting: Meeting) -> None:
     if meeting.is_remote:
-        absentee.follow_questions(context, meeting)
+        absentee.sync_with_ballots(context, meeting)
         copies.update_copies(context, meeting)
 
 

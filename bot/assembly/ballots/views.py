@@ -201,7 +201,7 @@ def start_voting_button(vote: AbsenteeVote) -> Button:
     return Button(Text("ballot-go-vote"), callbacks.StartVoting(vote.id, 0)).as_primary()
 
 
-def entry_button(vote: AbsenteeVote, response: Response) -> Button | None:
+def entry_button(vote: AbsenteeVote, response: Response) -> Button:
     """Return the call list's button with which staff enter or correct a phoned vote."""
     label = Text("ballot-correct-entry" if response.answered_at else "ballot-enter-vote")
     return Button(label, callbacks.StartVoting(vote.id, response.organisation_id))

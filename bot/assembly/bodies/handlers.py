@@ -165,9 +165,4 @@ _ELECTION = BallotSubject(
     check_may_open=services.check_may_elect,
 )
 
-FEATURE = routes.feature(
-    BODY,
-    hooks=Feature(
-        ballot_subjects={"body": _ELECTION},
-    ),
-)
+FEATURE = routes.feature(BODY, hooks=Feature(ballot_subjects={"body": _ELECTION}))

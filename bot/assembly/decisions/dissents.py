@@ -76,13 +76,17 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
     return dissent
 
 
-def present_text(request: Request, ballot: Ballot, acting_for: ActingFor) -> Answers:
+def prefill_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Answers:
     dissent = _find_changeable(request, ballot, acting_for.organisation_id)
     return {"text": dissent.text} if dissent else {}
 
 
 @routes.form(
-    callbacks.AddDissent, DISSENT_FORM, refresh=show_ballot, initial=present_text, acting=_ON_ROLL
+    callbacks.AddDissent,
+    DISSENT_FORM,
+    refresh=show_ballot,
+    initial=prefill_dissent,
+    acting=_ON_ROLL,
 )
 def save_dissent(
     request: Request, ballot: Ballot, acting_for: ActingFor, answers: Answers

@@ -152,7 +152,5 @@ def export_decisions(context: Context, language: Language) -> spreadsheet_writer
     return spreadsheet_writer.Table(title, header, rows, context.local_now)
 
 
-_HOOKS = Feature(
-    exports={"decisions": export_decisions},
-)
+_HOOKS = Feature(exports={"decisions": export_decisions})
 FEATURE = merge_features([routes.feature(hooks=_HOOKS), dissents.FEATURE])

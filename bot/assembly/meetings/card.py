@@ -23,7 +23,7 @@ from bot.ui.screen import Button, ButtonKind, Facts, Heading, Screen, Text, scre
 
 def meeting_card(request: Request, meeting: Meeting) -> Screen:
     stage, is_staff = meeting.stage(request.now), request.actor.is_organiser
-    lead = _lead(request, meeting)
+    lead = _leading_part(request, meeting)
     facts = views.plan_facts(request, meeting, is_short=True) | views.people_facts(request, meeting)
     may_ask = not is_staff
     has_event = stage is Stage.BEFORE or (meeting.cancel_reason and meeting.called_at)
@@ -47,7 +47,7 @@ def meeting_card(request: Request, meeting: Meeting) -> Screen:
     return shown.prepend_buttons(*actions, agenda, *sections)
 
 
-def _lead(request: Request, meeting: Meeting) -> Screen:
+def _leading_part(request: Request, meeting: Meeting) -> Screen:
     """Return the replies before the meeting, the current item during it, the minutes after it."""
     stage, copy = meeting.stage(request.now), _copy_button(request, meeting)
     if meeting.cancel_reason:

@@ -14,12 +14,12 @@ from bot.assembly.meetings import forms, services, views
 from bot.assembly.meetings.card import meeting_card, next_meeting_screen
 from bot.assembly.models import Body, Meeting, Stage
 from bot.assembly.policies import MEETING_POLICY, runs_meeting
+from bot.assembly.services.meetings import has_final_result
 from bot.base.refusal import Refusal
 from bot.base.work_calendar import MIN_LEAD_TIME
 from bot.home.views import menu_button
 from bot.people.reachability import unreachable_lines
 from bot.reports.ical import CALENDAR_DOWNLOAD
-from bot.ui.feature import Feature
 from bot.ui.forms.engine import Answers, ParseContext
 from bot.ui.forms.services import open_form_with_defaults
 from bot.ui.permissions import Permission
@@ -62,7 +62,7 @@ MEETING = RecordType(
     is_relied_on=services.is_relied_on,
     cancel=services.cancel,
     cancel_wording="meeting",
-    is_permanent=services.is_permanent,
+    is_permanent=has_final_result,
     audience=services.audience,
     notice=views.notice,
     needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
@@ -203,7 +203,4 @@ def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> S
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
-FEATURE = routes.feature(
-    MEETING,
-    hooks=Feature(),
-)
+FEATURE = routes.feature(MEETING)

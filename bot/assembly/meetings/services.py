@@ -194,16 +194,8 @@ def _find_or_add_guest(request: Request, line: GuestLine, guests: Sequence[Guest
 
 
 def is_relied_on(context: Context, meeting: Meeting) -> bool:
-    return (
-        meetings.is_relied_on(context, meeting)
-        or context.store.minutes.find_latest(meeting.id) is not None
-        or bool(context.store.action_items.list_for_meeting(meeting.id))
-    )
-
-
-def is_permanent(context: Context, meeting: Meeting) -> bool:
-    is_signed = any(each.is_signed for each in context.store.minutes.list_editions(meeting.id))
-    return is_signed or meetings.has_final_result(context, meeting)
+    has_action_items = bool(context.store.action_items.list_for_meeting(meeting.id))
+    return has_action_items or meetings.is_relied_on(context, meeting)
 
 
 def delete(request: Request, meeting: Meeting) -> None:

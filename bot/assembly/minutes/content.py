@@ -41,7 +41,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
     seats = list_seats(context, meeting)
     if meeting.is_remote:
         seats = _mark_voters(seats, [box for ballot, box in boxes if not ballot.cancel_reason])
-    guest_ids = [id_ for id_, came in store.minutes.list_guests(meeting.id).items() if came]
+    guest_ids = [g.person_id for g in store.meetings.list_guests(meeting.id) if g.is_present]
     people = _People(context, meeting, seats, guest_ids, previous)
 
     assignments = _list_assignments(context, meeting)

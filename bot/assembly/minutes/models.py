@@ -111,7 +111,7 @@ class Content:
     time_zone: str
     """A key of the tz database, so that a later change of the cluster's moves no time."""
     body: str | None
-    """None for a general assembly without a name of its own."""
+    """None for the general assembly."""
     title: str
     is_remote: bool
     starts_at: datetime

@@ -125,7 +125,9 @@ def _add_edition(
         number = repository.find_next_number(body_id, year)
     issued_by = None if is_automatic else context.actor_id
     was_signed = bool(previous and previous.is_signed)
-    is_self_evident = meeting.is_remote and state.is_all_final and not (asked_id or was_signed)
+    is_final_without_signature = (
+        meeting.is_remote and state.is_all_final and not (asked_id or was_signed)
+    )
     edition = Edition(
         meeting_id=meeting.id,
         edition=previous.edition + 1 if previous else 1,
@@ -134,7 +136,7 @@ def _add_edition(
         number=number,
         issued_at=context.now,
         issued_by=issued_by,
-        needs_signature=not is_self_evident,
+        needs_signature=not is_final_without_signature,
         signer_ids=tuple(sorted(signers.list_signer_ids(context, content) - {issued_by})),
         asked_id=asked_id,
         typo=typo,
@@ -163,7 +165,8 @@ def _list_audience(
                 organisation_id
             ] = not listing.is_contact
     officers = (person.person_id for person in (content.chair, content.secretary) if person)
-    ids = {*organisations, *context.store.minutes.list_guests(edition.meeting_id)}
+    guests = context.store.meetings.list_guests(edition.meeting_id)
+    ids = {*organisations, *(guest.person_id for guest in guests)}
     ids |= {id_ for id_ in (*officers, *extra_ids) if id_}
     audience = Audience(person_ids=sorted(ids - {context.actor_id}))
     return context.store.copies.list_addressees(audience), organisations

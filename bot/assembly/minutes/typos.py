@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import replace
+from functools import partial
 from typing import TypeVar
 
 from bot.assembly.models import AgendaItem, Ballot, Meeting, Option, Seat
@@ -24,6 +25,10 @@ def _pattern(wrong: str) -> re.Pattern[str]:
     """Match whole words only, with any spaces between them: Word gives non-breaking ones."""
     words = r"\s+".join(map(re.escape, wrong.split()))
     return re.compile(rf"(?<!\w){words}(?!\w)")
+
+
+def _replace_words(wrong: str, right: str, text: str) -> str:
+    return _pattern(wrong).sub(lambda _match: right, text)
 
 
 def _list_fields(record: Meeting | AgendaItem | Seat) -> dict[str, str]:
@@ -55,10 +60,7 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
 
 def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: str) -> list[Ballot]:
     """Return the counted ballots that have `wrong`, as `mend` would save them."""
-
-    def fix(text: str) -> str:
-        return _pattern(wrong).sub(lambda _match: right, text)
-
+    fix = partial(_replace_words, wrong, right)
     mended = []
     for ballot in _list_counted(context, meeting):
         options = tuple(Option(option.key, fix(option.title)) for option in ballot.options)
@@ -82,10 +84,7 @@ def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
 
     A ballot whose words are fixed gets an editorial correction instead.
     """
-    store, pattern = context.store, _pattern(wrong)
-
-    def fix(text: str) -> str:
-        return pattern.sub(lambda _match: right, text)
+    store, fix = context.store, partial(_replace_words, wrong, right)
 
     def fix_record(record: T) -> T:
         return replace(record, **{key: fix(text) for key, text in _list_fields(record).items()})  # type: ignore[arg-type]

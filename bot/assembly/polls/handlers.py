@@ -96,7 +96,7 @@ def show_poll(request: Request, poll: Poll) -> Screen:
         return card(request, poll, reason, heading=views.heading(poll))
     answers, is_open = polls(request).list_answers(poll.id), poll.is_open(request.now)
     own = _list_own(request, answers) if is_open else []
-    results, starts = _count(request, poll, answers)
+    results, starts = _results_and_best_starts(request, poll, answers)
     body, is_staff = request.store.bodies.get(poll.body_id), request.actor.is_organiser
     close = Button(Text("poll-close"), callbacks.ClosePoll(poll.id))
     show_answers = callbacks.ShowPollAnswers(poll.id)
@@ -134,7 +134,7 @@ def _choose_own(poll: Poll, own: Sequence[PollAnswer]) -> list[Button]:
     ]
 
 
-def _count(
+def _results_and_best_starts(
     context: Context, poll: Poll, answers: Sequence[PollAnswer]
 ) -> tuple[list[Block | None], dict[int, datetime]]:
     """Return the results so far and, by key, the dates on which a meeting is worth calling."""
@@ -167,7 +167,11 @@ def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
     return screen(
         Heading(views.heading(poll)),
         Text.of("poll-answer-of", name=answer.name, answer=views.marks_text(poll, answer.keys)),
-        *(_count(request, poll, answers)[0] if is_own else [Text("acting-entered")]),
+        *(
+            _results_and_best_starts(request, poll, answers)[0]
+            if is_own
+            else [Text("acting-entered")]
+        ),
         buttons=[*views.option_buttons(poll, answer), Button(Text("form-back"), back).as_back()],
         source=callbacks.ShowPollFor(poll.id, organisation_id),
     )

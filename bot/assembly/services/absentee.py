@@ -34,7 +34,7 @@ def make_title(context: Context, ballots: Sequence[Ballot]) -> str:
     return f"{title} {translated}"
 
 
-def follow_questions(context: Context, vote: Meeting) -> None:
+def sync_with_ballots(context: Context, vote: Meeting) -> None:
     """Call after a question was added, reworded, cancelled or deleted."""
     store = context.store
     vote, ballots = store.meetings.get(vote.id), store.ballots.list_for_meeting(vote.id)

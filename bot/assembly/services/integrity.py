@@ -52,10 +52,10 @@ _PARTS: dict[str, Callable[[Ballot, BallotBox], object]] = {
 }
 
 
-def commit(context: Context, action: str, ballot: Ballot, *parts: str) -> None:
-    """Journal an action with the present state of these parts: "definition", "result", "final"."""
+def commit(context: Context, action: str, ballot: Ballot, part: str) -> None:
+    """Journal an action with the present state of one part: "definition", "result" or "final"."""
     box = context.store.votes.load_box(ballot)
-    details = {part + _SUFFIX: digest(_PARTS[part](ballot, box)) for part in parts}
+    details = {part + _SUFFIX: digest(_PARTS[part](ballot, box))}
     context.audit(action, ballot=ballot.id, **details)
 
 

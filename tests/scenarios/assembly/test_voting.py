@@ -142,7 +142,7 @@ async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster
     await assembly.add_ballot(cluster, meeting, "Первый вопрос", item=1)
     await assembly.add_ballot(cluster, meeting, "Чужой", item=2, left_out_ids=(1,))
     await assembly.add_ballot(cluster, meeting, "Третий вопрос", item=3)
-    await as_organiser(cluster, lambda request: absentee.follow_questions(request, meeting))
+    await as_organiser(cluster, lambda request: absentee.sync_with_ballots(request, meeting))
     answered = "SELECT organisation_id FROM responses WHERE answered_at IS NOT NULL"
 
     assert "Первый вопрос" in await press(cluster, FIRST, StartVoting(meeting.id, 0))
