@@ -28,7 +28,7 @@ ABSENT = "absent"
 """The mark of an organisation that was out of the hall during a ballot."""
 
 _SECTION_HEADING = re.compile(
-    r"(?:(?P<heard>слушали|heard)|(?P<spoke>выступили|spoke)"
+    r"(?:(?P<heard>слушали|report|heard)|(?P<spoke>выступили|discussion|spoke)"
     r"|(?P<decided>решили|постановили|decided|resolved)) ?: ?",
     re.IGNORECASE,
 )

@@ -20,12 +20,19 @@ RANKED = replace(CHOICE, kind=BallotKind.RANKING, max_marks=3)
 
 
 def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
-    item = rules.add_note(ITEM, "Second\nСЛУШАЛИ: Орлову\nо бюджете\nDecided:\nTo note")
+    item = rules.add_note(ITEM, "Second\nСЛУШАЛИ: Орлову\nо бюджете\nResolved:\nTo note")
     assert (item.heard, item.spoke, item.decided) == (
         "Орлову\nо бюджете",
         "First\nSecond",
         "To note",
     )
+
+
+def test_english_headings_are_those_that_the_minutes_print():
+    item = rules.add_note(ITEM, "Report: Budget\nResolved: To note\nDiscussion: Too high")
+
+    assert (item.heard, item.decided) == ("Budget", "To note")
+    assert item.spoke.splitlines()[-1] == "Too high"
 
 
 @pytest.mark.parametrize(
