@@ -141,7 +141,7 @@ async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None
 async def test_short_notice_is_said_and_does_not_wait_for_the_morning(cluster: World) -> None:
     cluster.clock.tick(hours=13)
     review = await fill_meeting_form(cluster, when="завтра в 9:00")
-    assert "извещают за 14 дн., а до этого осталось 1 дн." in review
+    assert "извещают за 14 дн., а до него осталось 1 дн." in review
     await cluster.presses(ORGANISER, "Созвать собрание")
     assert texts(cluster, FIRST, INVITATION)
 

@@ -195,7 +195,7 @@ async def test_new_owner_is_asked_and_the_old_one_released(cluster: World) -> No
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     await edit_fields(cluster, ORGANISER, {"Организация": OTHER_NAME})
     await wait(cluster, minutes=10)
-    assert "теперь отвечает другой" in cluster.screen(OWNER)
+    assert "Ответственный сменился" in cluster.screen(OWNER)
     assert "Вам дано поручение" in cluster.screen(OTHER)
     assert "Справка" not in await cluster.says(OWNER, "/desk")
     assert "Справка" in await cluster.says(OTHER, "/desk")
