@@ -27,7 +27,7 @@ from tests.support.steps.records import (
     announce,
     delete,
     list_person,
-    suspend,
+    make_former,
     texts,
     wait,
 )
@@ -67,7 +67,7 @@ async def test_a_person_of_two_organisations_gets_one_copy(cluster: World) -> No
 
 
 async def test_a_former_organisation_gets_nothing(cluster: World) -> None:
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     await announce(cluster)
     assert "Доставлено: 1 из 1" in cluster.screen(ORGANISER)
     assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)

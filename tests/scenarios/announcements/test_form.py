@@ -26,10 +26,10 @@ from tests.support.steps.records import (
     edit,
     file_names,
     formatting,
+    make_former,
     open_card,
     pdf,
     send_formatted,
-    suspend,
     texts,
     wait,
 )
@@ -256,7 +256,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
 
 
 async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     await compose_announcement(cluster)
     review = await cluster.presses(ORGANISER, "Кому", "Выбранным")
     assert f"Организации: {ANNAS_ORGANISATION}\n" in review
@@ -265,7 +265,7 @@ async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
 async def test_an_organisation_that_left_before_submission_is_asked_about(cluster: World) -> None:
     await compose_announcement(cluster)
     await cluster.presses(ORGANISER, *ONLY_ANNA, "Организации", BORISS_ORGANISATION, "Готово")
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     picker = await cluster.presses(ORGANISER, "Отправить")
     assert "Одного из выбранных вариантов больше нет" in picker
     assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}")

@@ -19,8 +19,8 @@ from tests.support.steps.records import (
     announce,
     file_names,
     formatting,
+    make_former,
     send_formatted,
-    suspend,
     texts,
     wait,
 )
@@ -95,7 +95,7 @@ async def test_ticks_are_checked_again_at_submission(cluster: World, page: WebCl
         announcement_confirm="yes",
     )
     assert f"{ANNAS_ORGANISATION}, Завод" in review
-    await suspend(cluster, "Завод")
+    await make_former(cluster, "Завод")
     assert "Одного из выбранных вариантов больше нет" in await page.presses("Отправить")
 
     assert "для 1 организации" in await page.fills()

@@ -41,7 +41,7 @@ from tests.support.steps.records import (
     ANNAS_ORGANISATION,
     BORISS_ORGANISATION,
     list_person,
-    suspend,
+    make_former,
     texts,
     wait,
 )
@@ -231,21 +231,21 @@ async def test_a_picker_of_one_takes_a_typed_name_once_it_is_clear(cluster: Worl
     assert "Подходит вариантов: 2" in await cluster.says(ORGANISER, "ООО")
     assert f"Кто принимает: {BORISS_ORGANISATION}" in await cluster.says(ORGANISER, "стери")
 
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     assert "вариантов больше нет" in await cluster.presses(ORGANISER, "Назначить")
     await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Назначить")
     assert VISITS[1].answers["visit_host"] == "1"
 
 
 async def test_a_picker_with_one_option_is_not_asked(cluster: World) -> None:
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     review = await cluster.says(ORGANISER, "/visit", "Экскурсия", "20.03.2026")
     assert f"Кто принимает: {ANNAS_ORGANISATION}" in review
 
 
 async def test_a_form_is_not_opened_if_a_picker_has_no_options(cluster: World) -> None:
     for name in (ANNAS_ORGANISATION, BORISS_ORGANISATION):
-        await suspend(cluster, name)
+        await make_former(cluster, name)
     assert "«Кто принимает» пока не из чего выбирать" in await cluster.says(ORGANISER, "/visit")
 
 
@@ -254,7 +254,7 @@ async def test_a_form_is_not_opened_if_a_picker_has_no_options(cluster: World) -
 
 async def test_only_changed_fields_are_checked_in_the_chat(cluster: World) -> None:
     await plan_visit(cluster, "03.03.2026")
-    await suspend(cluster, ANNAS_ORGANISATION)
+    await make_former(cluster, ANNAS_ORGANISATION)
     cluster.clock.tick(days=7)
     assert "Сохранено" in await change(cluster, "Название", "Осмотр")
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
@@ -265,7 +265,7 @@ async def test_only_changed_fields_are_checked_in_the_chat(cluster: World) -> No
 
 async def test_only_changed_fields_are_checked_on_the_page(cluster: World) -> None:
     await plan_visit(cluster, "03.03.2026")
-    await suspend(cluster, ANNAS_ORGANISATION)
+    await make_former(cluster, ANNAS_ORGANISATION)
     cluster.clock.tick(days=7)
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/visits/1")
@@ -353,7 +353,7 @@ async def test_the_right_to_act_is_checked_again_when_a_form_is_submitted(cluste
     await plan_visit(cluster)
     await list_person(cluster, ANNA, BORISS_ORGANISATION)
     await cluster.presses(ANNA, "Пожаловаться", BORISS_ORGANISATION)
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     assert "вы не можете отвечать за неё" in await cluster.says(ANNA, "Далеко")
 
 

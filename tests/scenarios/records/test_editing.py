@@ -25,8 +25,8 @@ from tests.support.steps.records import (
     edit,
     file_names,
     list_person,
+    make_former,
     open_card,
-    suspend,
     texts,
     wait,
 )
@@ -176,7 +176,7 @@ async def test_an_organisation_taken_off_by_mistake_gets_it_again(cluster: World
 
 
 async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: World) -> None:
-    await suspend(cluster, BORISS_ORGANISATION)
+    await make_former(cluster, BORISS_ORGANISATION)
     cluster.clock.tick(hours=13)
     await announce(cluster)
     await open_card(cluster, "Изменить", "Кому", "Выбранным", ANNAS_ORGANISATION, "Готово")

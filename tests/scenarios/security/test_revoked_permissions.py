@@ -173,7 +173,7 @@ MEMBER_FORMS = {
 
 
 @pytest.mark.parametrize("form", MEMBER_FORMS.values(), ids=MEMBER_FORMS)
-async def test_excluded_member_cannot_continue_a_form(world: World, form: FormCase) -> None:
+async def test_former_member_cannot_continue_a_form(world: World, form: FormCase) -> None:
     await meetings.set_up_members(world)
     await form.begin(world)
     await _exclude(world)
@@ -214,7 +214,7 @@ async def test_representative_role_does_not_unlock_organiser_forms(
 
 
 @pytest.mark.parametrize("form", MEMBER_FORMS.values(), ids=MEMBER_FORMS)
-async def test_second_organisation_does_not_unlock_an_excluded_ones_forms(
+async def test_second_organisation_does_not_unlock_a_former_ones_forms(
     world: World, form: FormCase
 ) -> None:
     await meetings.set_up_members(world)

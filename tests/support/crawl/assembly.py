@@ -45,8 +45,8 @@ from tests.support.steps.people import as_organiser
 if TYPE_CHECKING:
     from tests.support.crawl.cluster import Cluster
 
-COUNCIL, DISSOLVED_BODY = 2, 3
-"""Body ids."""
+COUNCIL = 2
+"""The id of a body."""
 SIGNED, ISSUED, FINISHED, RUNNING, FOREIGN, PLANNED, CANCELLED = range(1, 8)
 """Meeting ids. The minutes of FINISHED are a draft. FOREIGN, of the council, is running too."""
 SHARED = (ISSUED, FINISHED, RUNNING, PLANNED)
@@ -54,14 +54,10 @@ SHARED = (ISSUED, FINISHED, RUNNING, PLANNED)
 DECIDED_VOTE, PHONED_VOTE, OPEN_VOTE, UNSENT_VOTE = range(8, 12)
 """Absentee vote ids. The result of PHONED_VOTE awaits its minutes and a signature."""
 
-# Ballot ids. Each range of three is an open, a secret and a paper ballot.
-FINAL_BALLOTS = range(1, 4)
-COUNTED_BALLOTS = range(4, 7)
-REJECTED_BALLOT = 7
-CANCELLED_BALLOTS = range(8, 11)
+# Ballot ids; 1 to 10 are those of past meetings. A range is an open, a secret and a paper ballot.
 HALL_BALLOTS = range(11, 14)
 PREPARED_BALLOTS = range(14, 17)
-FOREIGN_BALLOT, FOREIGN_RANKING, FOREIGN_DRAFT = range(17, 20)
+FOREIGN_DRAFT = 19
 DECIDED_BALLOT, DECIDED_SECRET_BALLOT, PHONED_BALLOT = range(20, 23)
 REMOTE_BALLOT, REMOTE_SECRET_BALLOT, UNSENT_BALLOT = range(23, 26)
 

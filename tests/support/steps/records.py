@@ -119,7 +119,7 @@ async def list_person(
     await as_organiser(world, work)
 
 
-async def suspend(world: World, organisation: str) -> None:
+async def make_former(world: World, organisation: str) -> None:
     """End an organisation's part in the cluster, in the database."""
     await world.execute(
         "UPDATE organisations SET status = 'former' WHERE short_name = :name", name=organisation
