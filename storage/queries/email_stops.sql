@@ -29,5 +29,5 @@ WHERE channel = 'email' AND address = :address AND unreachable_since IS NOT NULL
 SELECT k.key, s.address_hash, s.stopped_at FROM email_stops s JOIN email_stop_key k ON k.id = 1;
 
 -- name: list_email_addresses
--- Full scan: only on restore.
+-- To close again, after a restore, those that were stopped.
 SELECT address FROM identities WHERE channel = 'email';
