@@ -26,7 +26,7 @@ async def send_to_operator(settings: Settings, to: Address, subject: str, body: 
         DeliveryError: If that fails, or the address's channel is not set up.
     """
     if not is_reachable(settings, to):
-        raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="no such channel"))
+        raise DeliveryError(SendFailure(SendOutcome.NOT_SENT, detail="no such channel"))
     if to.channel == EMAIL:
         url, now = settings.mail_url.get_secret_value(), make_clock(settings.test_clock_file)
         mailer = SmtpClient(url, settings.mail_from, now=now)

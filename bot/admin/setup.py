@@ -136,7 +136,7 @@ async def _telegram(settings: Settings) -> AsyncIterator[TelegramSender]:
 
 
 def _explain_telegram_failure(failure: SendFailure) -> CheckFailedError:
-    if failure.outcome is SendOutcome.TOKEN_BAD:
+    if failure.outcome is SendOutcome.UNAUTHORISED:
         return CheckFailedError(
             "BOT_TOKEN: Telegram refuses it; copy it again from @BotFather (/mybots, API Token)"
         )

@@ -99,7 +99,7 @@ class _StrictSender(TelegramSender):
         try:
             response = await super().call_api(call)
         except DeliveryError as error:
-            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+            if error.failure.outcome is not SendOutcome.REJECTED:
                 raise
             detail = error.failure.detail
             remedy = GROUP_HINT if _NO_RIGHT_TO_POST.search(detail) else REPORT_HINT
@@ -164,7 +164,7 @@ class _TelegramTest:
         return findings
 
     def _explain(self, failure: SendFailure) -> str:
-        if failure.outcome is SendOutcome.TOKEN_BAD:
+        if failure.outcome is SendOutcome.UNAUTHORISED:
             return UNAUTHORISED_HINT
         if failure.retry_after:
             remedy = f"try again in {failure.retry_after:.0f} seconds"

@@ -30,7 +30,7 @@ LOCAL_FILE_PREFIX = "kept-"
 FILE_HEADER_BYTES = 1024
 """How many leading bytes `content_matches_extension` needs."""
 
-_MISSING = SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is missing")
+_MISSING = SendFailure(SendOutcome.REJECTED, detail="file is missing")
 _ZIP_SIGNATURES = (b"PK\x03\x04", b"PK\x05\x06")
 _OLE_AND_RTF_SIGNATURES = (b"\xd0\xcf\x11\xe0", b"{\\rtf")
 _EXECUTABLE_SIGNATURES = (b"MZ", b"\x7fELF", b"#!", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe")
@@ -59,7 +59,7 @@ class WrongContentError(DeliveryError):
     """A downloaded file is not what its name says."""
 
     def __init__(self) -> None:
-        super().__init__(SendFailure(SendOutcome.PAYLOAD_BAD, detail="content does not fit name"))
+        super().__init__(SendFailure(SendOutcome.REJECTED, detail="content does not fit name"))
 
 
 @dataclass(frozen=True)
@@ -182,7 +182,7 @@ class FileStore:
         """
         file = await self._find(reference)
         if file and file.state == FileState.PENDING:
-            raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="file is pending"))
+            raise DeliveryError(SendFailure(SendOutcome.NOT_SENT, detail="file is pending"))
         if local_copy := await self.read(reference):
             return local_copy.content
         raise DeliveryError(_MISSING)

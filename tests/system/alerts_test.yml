@@ -91,7 +91,7 @@ tests:
   - name: lost recipients and one failure are tolerated
     interval: 1m
     input_series:
-      - series: 'veche_delivery_failures_total{cluster="a", channel="email", outcome="token_bad"}'
+      - series: 'veche_delivery_failures_total{cluster="a", channel="email", outcome="unauthorised"}'
         values: 0+1x20
       - series: 'veche_delivery_failures_total{cluster="b", channel="email", outcome="recipient_gone"}'
         values: 0+1x20

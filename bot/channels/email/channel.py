@@ -79,7 +79,7 @@ class EmailChannel:
         try:
             await self.mailer.send(to, replace(email, attachments=tuple(files)))
         except DeliveryError as error:
-            if not files or error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+            if not files or error.failure.outcome is not SendOutcome.REJECTED:
                 raise
             await self.mailer.send(to, email)
 
@@ -143,7 +143,7 @@ class EmailChannel:
         await self.mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
 
     async def edit(self, _to: Address, _message_id: int, _rendered: RenderedScreen) -> int:
-        raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="emails cannot be edited"))
+        raise DeliveryError(SendFailure(SendOutcome.REJECTED, detail="emails cannot be edited"))
 
     withdraw = edit
 

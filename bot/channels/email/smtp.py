@@ -184,7 +184,7 @@ def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailu
     is_refused = isinstance(error, errors.SMTPAuthenticationError | errors.SMTPSenderRefused)
     if is_refused and code >= _MIN_PERMANENT_CODE:
         reason = "the mail server refuses our name, password or sender"
-        return SendFailure(SendOutcome.TOKEN_BAD, detail=detail, reason=reason)
+        return SendFailure(SendOutcome.UNAUTHORISED, detail=detail, reason=reason)
     if isinstance(error, errors.SMTPRecipientRefused | errors.SMTPDataError):
         return SendFailure(
             _rejection_outcome(code, response[:_MAX_RESPONSE_CHARS]),
@@ -192,11 +192,11 @@ def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailu
             reason="no such address",
             is_recipient_refused=not is_sending_data and code != _SERVICE_UNAVAILABLE_CODE,
         )
-    outcome = SendOutcome.MAYBE_SENT if is_sending_data else SendOutcome.SURELY_NOT_SENT
+    outcome = SendOutcome.MAYBE_SENT if is_sending_data else SendOutcome.NOT_SENT
     return SendFailure(outcome, detail=detail)
 
 
 def _rejection_outcome(code: int, response: str) -> SendOutcome:
     if code < _MIN_PERMANENT_CODE or "5.2.2" in response:
-        return SendOutcome.SURELY_NOT_SENT
-    return SendOutcome.RECIPIENT_GONE if is_unknown_mailbox(response) else SendOutcome.PAYLOAD_BAD
+        return SendOutcome.NOT_SENT
+    return SendOutcome.RECIPIENT_GONE if is_unknown_mailbox(response) else SendOutcome.REJECTED

@@ -36,10 +36,10 @@ class NotSentError(NetworkError):
 
 
 _OUTCOMES_BY_ERROR_TYPE: tuple[tuple[type[BaseException], SendOutcome], ...] = (
-    (NotSentError, SendOutcome.SURELY_NOT_SENT),
+    (NotSentError, SendOutcome.NOT_SENT),
     (Forbidden, SendOutcome.RECIPIENT_GONE),
-    (InvalidToken, SendOutcome.TOKEN_BAD),
-    (Conflict, SendOutcome.SECOND_INSTANCE),
+    (InvalidToken, SendOutcome.UNAUTHORISED),
+    (Conflict, SendOutcome.CONFLICT),
 )
 _BAD_REQUEST_OUTCOMES = (
     ("message is not modified", SendOutcome.DONE),
@@ -59,11 +59,12 @@ def classify_error(error: BaseException) -> SendFailure:
     Telegram processed the call.
     """
     detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)[:_MAX_DETAIL_CHARS]
-    not_sent = SendOutcome.SURELY_NOT_SENT
     if isinstance(error, RetryAfter):
-        return SendFailure(not_sent, retry_after=_retry_after_seconds(error), detail=detail)
+        return SendFailure(
+            SendOutcome.NOT_SENT, retry_after=_retry_after_seconds(error), detail=detail
+        )
     if isinstance(error, ChatMigrated):
-        return SendFailure(not_sent, new_chat_id=error.new_chat_id, detail=detail)
+        return SendFailure(SendOutcome.NOT_SENT, new_chat_id=error.new_chat_id, detail=detail)
     outcome = _outcome_for(error)
     return SendFailure(outcome, detail=detail, reason=_failure_reason(outcome, detail.lower()))
 
@@ -104,14 +105,14 @@ def _outcome_for(error: BaseException) -> SendOutcome:
     if isinstance(error, BadRequest):
         message = str(error).lower()
         outcomes = (outcome for phrase, outcome in _BAD_REQUEST_OUTCOMES if phrase in message)
-        return next(outcomes, SendOutcome.PAYLOAD_BAD)
+        return next(outcomes, SendOutcome.REJECTED)
     is_too_large = "request entity too large" in str(error).lower()  # Telegram's status 413
-    return SendOutcome.PAYLOAD_BAD if is_too_large else SendOutcome.MAYBE_SENT
+    return SendOutcome.REJECTED if is_too_large else SendOutcome.MAYBE_SENT
 
 
 def _failure_reason(outcome: SendOutcome, detail: str) -> str:
     """Return the reason shown in delivery reports or to the operator; "" if there is none."""
-    if outcome is SendOutcome.TOKEN_BAD:
+    if outcome is SendOutcome.UNAUTHORISED:
         return "Telegram refuses the bot token"
     if outcome is not SendOutcome.RECIPIENT_GONE:
         return ""

@@ -177,7 +177,7 @@ class ReplySender:
         try:
             await self._retry(pending, lambda: self.sender.edit_text(chat_id, message_id, rendered))
         except DeliveryError as error:
-            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+            if error.failure.outcome is not SendOutcome.REJECTED:
                 raise
             return False
         self._remember_message(pending, message_id)

@@ -71,7 +71,7 @@ class TelegramSender:
         file_id = reference.partition(":")[2]
         content = await self.call_api(lambda client: client.read_file(file_id))
         if len(content) > MAX_FILE_BYTES:
-            raise DeliveryError(SendFailure(SendOutcome.PAYLOAD_BAD, detail="file is too big"))
+            raise DeliveryError(SendFailure(SendOutcome.REJECTED, detail="file is too big"))
         return content
 
     async def close(self) -> None:
@@ -175,7 +175,7 @@ class TelegramSender:
         except DeliveryError as error:
             if failures.is_already_deleted(error.failure):
                 return NO_MESSAGE_ID
-            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD or not rendered.html:
+            if error.failure.outcome is not SendOutcome.REJECTED or not rendered.html:
                 raise
             return await self.edit_text_or_caption(chat_id, message_id, rendered)
         return NO_MESSAGE_ID
@@ -264,7 +264,7 @@ class TelegramSender:
         try:
             return await self._send_once(chat_id, part)
         except DeliveryError as error:
-            if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+            if error.failure.outcome is not SendOutcome.REJECTED:
                 raise
             if part.parse_mode and failures.is_markup_error(error.failure):
                 return await self._send_part(chat_id, part.without_formatting())
@@ -289,7 +289,7 @@ class TelegramSender:
                 with self._report_to(self._rate_limiter.messages, chat_id):
                     return await self._send_attachment(chat_id, part, copy, kind)
             except DeliveryError as error:
-                if error.failure.outcome is not SendOutcome.PAYLOAD_BAD:
+                if error.failure.outcome is not SendOutcome.REJECTED:
                     raise
                 if part.parse_mode and failures.is_markup_error(error.failure):
                     return await self._send_part(chat_id, part.without_formatting())

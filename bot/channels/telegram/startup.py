@@ -94,7 +94,7 @@ class TelegramStartup:
             self.app_context.identity.link = f"https://t.me/{me.username}"
             await self._configure_webhook()
         except DeliveryError as error:
-            if error.failure.outcome is SendOutcome.TOKEN_BAD and not self.settings.public_url:
+            if error.failure.outcome is SendOutcome.UNAUTHORISED and not self.settings.public_url:
                 raise FatalError(UNAUTHORISED_HINT) from None
             if self.settings.webhook_url:  # otherwise polling meets the same failure
                 self.update_receiver.record_failure(error.failure)

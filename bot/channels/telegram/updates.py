@@ -254,7 +254,7 @@ class UpdateReceiver:
         """
         is_repeated = self._problem == _describe_poll_failure(failure)
         self._problem, self.is_failing = _describe_poll_failure(failure), True
-        if failure.outcome is not SendOutcome.SECOND_INSTANCE:
+        if failure.outcome is not SendOutcome.CONFLICT:
             if not is_repeated:
                 log.warning(self._problem)
             return max(RETRY_DELAY_SECONDS, failure.retry_after or 0)
@@ -310,9 +310,9 @@ async def _wait_for_reply(tasks: _UpdateTasks | None) -> None:
 
 
 def _describe_poll_failure(failure: SendFailure) -> str:
-    if failure.outcome is SendOutcome.TOKEN_BAD:
+    if failure.outcome is SendOutcome.UNAUTHORISED:
         return "the token is refused"
-    if failure.outcome is not SendOutcome.SECOND_INSTANCE:
+    if failure.outcome is not SendOutcome.CONFLICT:
         return f"no updates: {failure.detail}"
     if "webhook" in failure.detail:
         return f"no updates, a webhook is set for this token: {failure.detail}"

@@ -58,7 +58,7 @@ class UploadCache:
         if stored := await self._file_store.read(reference):
             return InputFile(stored.content, filename=stored.name)
         is_coming = file and file.state == FileState.PENDING and not file.refusals
-        outcome = SendOutcome.SURELY_NOT_SENT if is_coming else SendOutcome.PAYLOAD_BAD
+        outcome = SendOutcome.NOT_SENT if is_coming else SendOutcome.REJECTED
         raise DeliveryError(SendFailure(outcome, detail="the file has no local copy"))
 
     async def save_file_id(self, reference: str, message: Message) -> None:

@@ -14,20 +14,21 @@ class SendOutcome(StrEnum):
     """The result of a call to a channel, as stored in `outbox_attempts.outcome`."""
 
     DONE = "done"
-    SURELY_NOT_SENT = "surely_not_sent"
+    NOT_SENT = "not_sent"
+    """A temporary failure, after which the message has certainly not arrived."""
     MAYBE_SENT = "maybe_sent"
     """The message may have arrived, so a retry is marked as a possible duplicate."""
     RECIPIENT_GONE = "recipient_gone"
     """The recipient has blocked the bot, or the address does not exist."""
-    PAYLOAD_BAD = "payload_bad"
+    REJECTED = "rejected"
     """The request itself was rejected; a retry would not help."""
-    TOKEN_BAD = "token_bad"  # noqa: S105 - not a secret
+    UNAUTHORISED = "unauthorised"
     """The channel rejected the bot's credentials."""
-    SECOND_INSTANCE = "second_instance"
+    CONFLICT = "conflict"
     """Something else is receiving updates with the same bot token."""
 
 
-PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.PAYLOAD_BAD})
+PERMANENT_OUTCOMES = frozenset({SendOutcome.RECIPIENT_GONE, SendOutcome.REJECTED})
 """Failures of one message or recipient, which a retry would not change."""
 
 

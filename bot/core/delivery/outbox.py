@@ -212,7 +212,7 @@ class OutboxWorker(SleepingWorker):
             if store.people.is_reachable(delivery.person_id, self._app.channels):
                 result = replace(result, state=DeliveryState.READY, not_before=now)
         elif (
-            result.outcome == SendOutcome.PAYLOAD_BAD
+            result.outcome == SendOutcome.REJECTED
             and self._channel.name == EMAIL
             and TELEGRAM in self._app.channels
             and store.emails.route_by_telegram(delivery.id)
@@ -278,7 +278,7 @@ class OutboxWorker(SleepingWorker):
     async def _attempt(self, delivery: Delivery) -> AttemptResult:
         if wait := self._rate_limiter.remaining_pause(delivery.chat_id):  # paused after the claim
             failure = SendFailure(
-                SendOutcome.SURELY_NOT_SENT, retry_after=wait, detail="a pause had begun"
+                SendOutcome.NOT_SENT, retry_after=wait, detail="a pause had begun"
             )
             return decide_retry(delivery, failure, now=self._now(), jitter=self._jitter())
         try:
@@ -313,7 +313,7 @@ class OutboxWorker(SleepingWorker):
 
     def _handle_failure(self, delivery: Delivery, failure: SendFailure) -> AttemptResult:
         self._failure_counters[failure.outcome].inc()
-        if failure.outcome is SendOutcome.TOKEN_BAD:
+        if failure.outcome is SendOutcome.UNAUTHORISED:
             self._token_problem = failure.reason
             self._rate_limiter.pause_outbox(BAD_TOKEN_RETRY_SECONDS)
         self._outages.record_failure(self._channel.name, failure, self._now())

@@ -37,7 +37,7 @@ def decide_retry(
     match failure.outcome:
         case SendOutcome.RECIPIENT_GONE:
             return replace(failed, reason=failure.reason)
-        case SendOutcome.PAYLOAD_BAD:
+        case SendOutcome.REJECTED:
             return replace(failed, reason="payload")
         case SendOutcome.MAYBE_SENT:
             return replace(retry, added_uncertain_attempts=1, added_failed_attempts=1)
@@ -47,7 +47,7 @@ def decide_retry(
         if delivery.has_moved or not is_group:
             return replace(failed, reason="migrated")
         return replace(retry, reason="moved", not_before=now, new_chat_id=failure.new_chat_id)
-    has_fixed_delay = failure.retry_after or failure.outcome is SendOutcome.TOKEN_BAD
+    has_fixed_delay = failure.retry_after or failure.outcome is SendOutcome.UNAUTHORISED
     return retry if has_fixed_delay else replace(retry, added_failed_attempts=1)
 
 
@@ -71,7 +71,7 @@ def decide_after_crash(
 def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float) -> float:
     if failure.retry_after:
         return failure.retry_after
-    if failure.outcome is SendOutcome.TOKEN_BAD:
+    if failure.outcome is SendOutcome.UNAUTHORISED:
         return BAD_TOKEN_RETRY_SECONDS
     backoff = MIN_BACKOFF_SECONDS * (1 << min(delivery.failed_attempts, _MAX_BACKOFF_EXPONENT))
     return min(backoff, MAX_BACKOFF_SECONDS) * (1 - jitter / 4)

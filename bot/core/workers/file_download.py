@@ -103,7 +103,7 @@ class FileDownloadWorker(SleepingWorker):
             await self._database.transaction(partial(self._record_failure, file, error.failure))
 
     def _record_failure(self, file: FileRecord, failure: SendFailure, store: Store) -> None:
-        is_refusal = failure.outcome is SendOutcome.PAYLOAD_BAD
+        is_refusal = failure.outcome is SendOutcome.REJECTED
         refusals = file.refusals + is_refusal
         if is_refusal and "too big" in failure.detail.lower():
             self._give_up(store, file, FileState.LOST, "file-too-large-to-keep")

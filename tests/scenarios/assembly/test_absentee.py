@@ -697,7 +697,7 @@ async def test_outage_before_the_last_day_changes_nothing(cluster: World):
 async def test_outage_of_telegram_extends_the_vote(cluster: World):
     vote = await send_vote(cluster)
     await run_until(cluster, vote, hours=3)
-    cluster.app.update_receiver.record_failure(SendFailure(SendOutcome.SECOND_INSTANCE, "conflict"))
+    cluster.app.update_receiver.record_failure(SendFailure(SendOutcome.CONFLICT, "conflict"))
     for _ in range(13):
         await wait(cluster, minutes=5)
     cluster.app.update_receiver.mark_ready()

@@ -210,7 +210,7 @@ async def test_code_is_sent_when_the_mail_server_is_back(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def fail(_to: Address, _email: OutgoingEmail) -> None:
-        raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT))
+        raise DeliveryError(SendFailure(SendOutcome.NOT_SENT))
 
     await start_and_consent(world, VERA)
     with monkeypatch.context() as patch:

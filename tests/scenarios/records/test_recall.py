@@ -190,7 +190,7 @@ async def sending_to_anna(world: World, outcome: SendOutcome) -> AsyncIterator[N
             return await send_all(chat_id, rendered, preface=preface)
         started.set()
         await release.wait()
-        is_accepted = outcome is not SendOutcome.SURELY_NOT_SENT
+        is_accepted = outcome is not SendOutcome.NOT_SENT
         message_ids = await send_all(chat_id, rendered) if is_accepted else ()
         if outcome is not SendOutcome.DONE:
             raise DeliveryError(SendFailure(outcome))
@@ -214,7 +214,7 @@ async def sending_to_anna(world: World, outcome: SendOutcome) -> AsyncIterator[N
     await wait(world, minutes=2)
 
 
-OUTCOMES = [SendOutcome.DONE, SendOutcome.SURELY_NOT_SENT, SendOutcome.MAYBE_SENT]
+OUTCOMES = [SendOutcome.DONE, SendOutcome.NOT_SENT, SendOutcome.MAYBE_SENT]
 
 
 @pytest.mark.parametrize("outcome", OUTCOMES)
@@ -225,7 +225,7 @@ async def test_a_copy_deleted_on_its_way_is_not_retried(
     async with sending_to_anna(cluster, outcome):
         await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
     accepted = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == ANNA]
-    has_arrived = outcome is not SendOutcome.SURELY_NOT_SENT
+    has_arrived = outcome is not SendOutcome.NOT_SENT
     assert accepted.count(NOTICE) == len(texts(cluster, ANNA, RECALLED)) == has_arrived
     remains = outcome is SendOutcome.MAYBE_SENT
     assert bool(texts(cluster, ANNA, NOTICE)) == remains

@@ -82,7 +82,7 @@ async def test_retried_message_is_late_but_postponed_ones_are_not(
         await workers.advance(2 * MINUTE)
         assert value(metrics, "veche_outbox_messages") == 1
         assert value(metrics, "veche_outbox_oldest_age_seconds") == 120
-        labels = {"channel": "telegram", "outcome": "surely_not_sent"}
+        labels = {"channel": "telegram", "outcome": "not_sent"}
         assert value(metrics, "veche_delivery_failures_total", **labels) == 1
 
         await workers.advance(10 * MINUTE)

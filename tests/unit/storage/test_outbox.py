@@ -140,7 +140,7 @@ async def test_retried_message_blocks_later_messages(outbox: OutboxDriver) -> No
     first = await outbox.claim()
     assert first
     retry = AttemptResult(
-        DeliveryState.READY, "surely_not_sent", not_before=NOW + MINUTE, added_failed_attempts=1
+        DeliveryState.READY, "not_sent", not_before=NOW + MINUTE, added_failed_attempts=1
     )
     await outbox.finish(first, retry)
     assert await outbox.claim() is None
@@ -200,7 +200,7 @@ async def test_attempt_can_be_finished_only_once(outbox: OutboxDriver) -> None:
     claimed = await outbox.claim()
     assert claimed
     assert await outbox.finish(claimed, SENT)
-    assert not await outbox.finish(claimed, AttemptResult(DeliveryState.FAILED, "payload_bad"))
+    assert not await outbox.finish(claimed, AttemptResult(DeliveryState.FAILED, "rejected"))
     assert await outbox.states() == ["sent"]
     assert await outbox.rows("SELECT outcome FROM outbox_attempts") == [("done",)]
 

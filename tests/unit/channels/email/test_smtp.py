@@ -54,12 +54,12 @@ async def test_consecutive_emails_share_a_connection(
         ("550 5.1.1 no such user", SendOutcome.RECIPIENT_GONE),
         ("550 no such user", SendOutcome.RECIPIENT_GONE),
         ("550 5.1.1 User unknown in relay recipient table", SendOutcome.RECIPIENT_GONE),
-        ("550 spam message rejected", SendOutcome.PAYLOAD_BAD),
-        ("550 5.7.1 refused by relay.example.org", SendOutcome.PAYLOAD_BAD),
-        ("552 5.2.2 the mailbox is full", SendOutcome.SURELY_NOT_SENT),
-        ("450 4.2.1 try later", SendOutcome.SURELY_NOT_SENT),
-        ("550 5.7.1 looks like spam", SendOutcome.PAYLOAD_BAD),
-        ("554 5.7.1 Relay access denied", SendOutcome.PAYLOAD_BAD),
+        ("550 spam message rejected", SendOutcome.REJECTED),
+        ("550 5.7.1 refused by relay.example.org", SendOutcome.REJECTED),
+        ("552 5.2.2 the mailbox is full", SendOutcome.NOT_SENT),
+        ("450 4.2.1 try later", SendOutcome.NOT_SENT),
+        ("550 5.7.1 looks like spam", SendOutcome.REJECTED),
+        ("554 5.7.1 Relay access denied", SendOutcome.REJECTED),
     ],
 )
 async def test_recipient_rejection_is_classified(
@@ -72,8 +72,8 @@ async def test_recipient_rejection_is_classified(
 @pytest.mark.parametrize(
     ("response", "expected"),
     [
-        ("451 4.3.0 try later", SendOutcome.SURELY_NOT_SENT),
-        ("554 5.6.0 not these words", SendOutcome.PAYLOAD_BAD),
+        ("451 4.3.0 try later", SendOutcome.NOT_SENT),
+        ("554 5.6.0 not these words", SendOutcome.REJECTED),
         ("", SendOutcome.MAYBE_SENT),
         ("+", SendOutcome.MAYBE_SENT),
     ],
@@ -100,7 +100,7 @@ async def test_unreachable_server_means_not_sent() -> None:
     unreachable_client = SmtpClient(
         "smtp://127.0.0.1:9", "a@example.org", now=lambda: datetime.now(UTC)
     )
-    assert await try_send(unreachable_client) is SendOutcome.SURELY_NOT_SENT
+    assert await try_send(unreachable_client) is SendOutcome.NOT_SENT
 
 
 @pytest.mark.parametrize(("response", "down"), [("450 no such domain", []), ("421 bye", [EMAIL])])

@@ -66,7 +66,7 @@ async def test_editing_a_missing_message_raises(
     server.queue_error(400, "Bad Request: message to edit not found")
     with pytest.raises(DeliveryError) as caught:
         await sender.edit_text(7, 1, HELLO)
-    assert caught.value.failure.outcome is SendOutcome.PAYLOAD_BAD
+    assert caught.value.failure.outcome is SendOutcome.REJECTED
 
 
 async def test_answering_an_expired_callback_counts_as_success(
@@ -111,7 +111,7 @@ async def test_payload_rejected_twice_is_not_retried(
 ) -> None:
     server.queue_error(400, "Bad Request: BUTTON_DATA_INVALID")
     server.queue_error(400, "Bad Request: BUTTON_DATA_INVALID")
-    assert (await expect_send_failure(sender)).outcome is SendOutcome.PAYLOAD_BAD
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.REJECTED
     assert len(server.calls) == 2
 
 
@@ -180,7 +180,7 @@ async def test_unauthorised_error_does_not_leak_the_token(
     server.queue_error(401, "Unauthorized")
     with pytest.raises(DeliveryError) as caught:
         await sender.call_api(lambda client: client.initialize())
-    assert caught.value.failure.outcome is SendOutcome.TOKEN_BAD
+    assert caught.value.failure.outcome is SendOutcome.UNAUTHORISED
     assert TOKEN not in str(caught.value)
 
 
@@ -215,5 +215,5 @@ async def test_unreachable_proxy_means_not_sent(proxy: str) -> None:
     sender = TelegramSender(
         create_client(TOKEN, api_url="http://telegram.invalid", proxy_url=proxy)
     )
-    assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.NOT_SENT
     await sender.close()

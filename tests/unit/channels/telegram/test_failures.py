@@ -73,7 +73,7 @@ async def test_429_is_not_sent_and_retry_after_is_clamped(
 ) -> None:
     server.queue_error(429, "Too Many Requests: retry later", retry_after=retry_after)
     failure = await expect_send_failure(sender)
-    assert (failure.outcome, failure.retry_after) == (SendOutcome.SURELY_NOT_SENT, pause)
+    assert (failure.outcome, failure.retry_after) == (SendOutcome.NOT_SENT, pause)
 
 
 API_ERRORS = [
@@ -83,8 +83,8 @@ API_ERRORS = [
     (403, "Forbidden: bot can't initiate conversation with a user", SendOutcome.RECIPIENT_GONE),
     (400, "Bad Request: chat not found", SendOutcome.RECIPIENT_GONE),
     (400, "Bad Request: private chat not found", SendOutcome.RECIPIENT_GONE),
-    (401, "Unauthorized", SendOutcome.TOKEN_BAD),
-    (409, "Conflict: terminated by other getUpdates request", SendOutcome.SECOND_INSTANCE),
+    (401, "Unauthorized", SendOutcome.UNAUTHORISED),
+    (409, "Conflict: terminated by other getUpdates request", SendOutcome.CONFLICT),
 ]
 
 
@@ -109,7 +109,7 @@ async def test_a_wrong_path_is_blamed_on_the_address_and_retried(
     """O6: the library takes Telegram's own 404 for a refusal of the token."""
     server.queue_error(404, "Not Found")
     failure = await expect_send_failure(sender)
-    assert (failure.outcome, failure.reason) == (SendOutcome.SURELY_NOT_SENT, "")
+    assert (failure.outcome, failure.reason) == (SendOutcome.NOT_SENT, "")
     assert "TELEGRAM_API_URL" in failure.detail
 
 
@@ -118,7 +118,7 @@ async def test_migrated_group_reports_its_new_id(
 ) -> None:
     server.queue_error(400, "Bad Request: group chat was upgraded", migrate_to_chat_id=-1009)
     failure = await expect_send_failure(sender)
-    assert (failure.outcome, failure.new_chat_id) == (SendOutcome.SURELY_NOT_SENT, -1009)
+    assert (failure.outcome, failure.new_chat_id) == (SendOutcome.NOT_SENT, -1009)
 
 
 async def test_disconnect_during_the_request_is_maybe_sent(
@@ -150,7 +150,7 @@ async def test_read_timeout_is_maybe_sent(
 async def test_connection_failure_is_not_sent(target: str, server: StubHttpServer) -> None:
     api_url = server.url.replace("http", "https") if target == "tls" else target
     sender = TelegramSender(create_client(TOKEN, api_url=api_url))
-    assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.NOT_SENT
     await sender.close()
 
 
@@ -162,7 +162,7 @@ async def test_proxy_tunnel_failure_is_not_sent(
     sender = TelegramSender(
         create_client(TOKEN, api_url="https://nowhere.invalid", proxy_url=server.url)
     )
-    assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.NOT_SENT
     assert [path for path, _ in server.calls] == ["nowhere.invalid:443"]
     await sender.close()
 
@@ -195,7 +195,7 @@ async def test_socks_handshake_failure_is_not_sent(
     listener = await asyncio.start_server(fail_handshake, "127.0.0.1", 0)
     proxy = f"socks5://127.0.0.1:{listener.sockets[0].getsockname()[1]}"
     sender = TelegramSender(create_client(TOKEN, api_url="http://nowhere.invalid", proxy_url=proxy))
-    assert (await expect_send_failure(sender)).outcome is SendOutcome.SURELY_NOT_SENT
+    assert (await expect_send_failure(sender)).outcome is SendOutcome.NOT_SENT
     await sender.close()
     listener.close()
 
@@ -256,7 +256,7 @@ async def test_error_after_the_first_part_is_maybe_sent(
         (KeyError("result"), SendOutcome.MAYBE_SENT),
         (AttributeError("'str' object"), SendOutcome.MAYBE_SENT),
         (asyncio.CancelledError(), SendOutcome.MAYBE_SENT),
-        (Conflict("terminated by other getUpdates request"), SendOutcome.SECOND_INSTANCE),
+        (Conflict("terminated by other getUpdates request"), SendOutcome.CONFLICT),
     ],
 )
 def test_outcome_follows_the_exception(error: BaseException, outcome: SendOutcome) -> None:

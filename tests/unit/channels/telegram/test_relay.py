@@ -129,7 +129,7 @@ async def test_no_call_blames_the_token_or_passes_for_done(
             with pytest.raises(DeliveryError) as caught:
                 await outbox.sender.call_api(call)
             failure = caught.value.failure
-            assert failure.outcome in {SendOutcome.SURELY_NOT_SENT, SendOutcome.MAYBE_SENT}
+            assert failure.outcome in {SendOutcome.NOT_SENT, SendOutcome.MAYBE_SENT}
             assert (failure.retry_after, failure.new_chat_id) == (None, None)
 
 

@@ -44,7 +44,7 @@ class StubEmailChannel:
         self, to: Address, rendered: RenderedScreen, *, repeat_mark: str = "", delivery_id: int = 0
     ) -> tuple[int, ...]:
         if self.is_down:
-            raise DeliveryError(SendFailure(SendOutcome.SURELY_NOT_SENT, detail="no mail server"))
+            raise DeliveryError(SendFailure(SendOutcome.NOT_SENT, detail="no mail server"))
         if to.value not in self.valid_addresses:
             raise DeliveryError(SendFailure(SendOutcome.RECIPIENT_GONE, reason="no such address"))
         self.sent.append((to.value, repeat_mark + rendered.html))

@@ -138,7 +138,7 @@ async def test_pause_that_starts_after_the_claim_is_respected(outbox: OutboxHarn
     )
     assert (wait, tries, unconfirmed) == (30, 0, 0)
     assert await outbox.rows("SELECT outcome, detail FROM outbox_attempts") == [
-        ("surely_not_sent", "a pause had begun")
+        ("not_sent", "a pause had begun")
     ]
     outbox.new_worker()
     outbox.clock.seconds += 31

@@ -106,7 +106,7 @@ async def test_unreachable_server_sends_nothing(
     telegram.faults.add(Fault("unreachable"))
     with pytest.raises(NetworkError) as raised:
         await bot.send_message(anna.id, "x")
-    assert classify_error(raised.value).outcome is SendOutcome.SURELY_NOT_SENT
+    assert classify_error(raised.value).outcome is SendOutcome.NOT_SENT
     assert telegram.accepted_messages == []
 
 
