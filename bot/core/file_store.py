@@ -24,7 +24,7 @@ FILES_FOLDER = "files"
 MAX_FILE_BYTES = 20 * 1024 * 1024
 """Telegram's download limit for bots, also applied to web uploads and email attachments."""
 
-LOCAL_FILE_PREFIX = "kept-"
+LOCAL_FILE_PREFIX = "local-"
 """Starts the id in a file reference ("document:<id>") that Telegram did not issue."""
 
 FILE_HEADER_BYTES = 1024
