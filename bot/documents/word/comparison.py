@@ -15,7 +15,7 @@ from typing import NamedTuple
 from bot.documents.word.outline import find_headings, plain_title
 from bot.documents.word.package import Package, UnreadableError
 from bot.documents.word.paragraphs import Line, Text
-from bot.documents.word.rules import MAX_TEXT_CHARS, ChangedParagraph, Comparison, Section
+from bot.documents.word.rules import MAX_TEXT_CHARS, ChangedParagraph, Comparison
 
 MIN_SIMILARITY = 0.4
 """The share of common words from which a paragraph counts as edited rather than replaced."""
@@ -66,16 +66,16 @@ def compare_word(old: bytes, new: bytes) -> Comparison | None:
         if old_text != new_text:
             changed.append(ChangedParagraph(section, compare_words(old_text, new_text)))
     sizes = accumulate(len(each.section) + len(str(each.parts)) for each in changed)
-    kept = sum(size <= MAX_TEXT_CHARS for size in sizes)
+    listed_count = sum(size <= MAX_TEXT_CHARS for size in sizes)
     added, removed = _count(changed, "added"), _count(changed, "removed")
-    return Comparison(tuple(changed[:kept]), added, removed, len(changed) - kept)
+    return Comparison(tuple(changed[:listed_count]), added, removed, len(changed) - listed_count)
 
 
 def align(old: list[Line], new: list[Line]) -> list[Aligned]:
     """Return every line of both files in reading order, with its other version if it has one."""
     old_headings, new_headings = find_headings(old), find_headings(new)
     old_titles, new_titles = (
-        [plain_title(section.title) for section in headings.values()]
+        [plain_title(title) for title in headings.values()]
         for headings in (old_headings, new_headings)
     )
     old_places = {index: index for index in range(len(old_titles))}
@@ -91,12 +91,12 @@ def wordings(aligned: Aligned) -> tuple[str, str]:
 
 
 def _place_lines(
-    lines: list[Line], headings: dict[int, Section], places: dict[int, int]
+    lines: list[Line], headings: dict[int, str], places: dict[int, int]
 ) -> list[Passage]:
     passages, title, count = [], "", 0
     for index, line in enumerate(lines):
         if index in headings:
-            title, count = headings[index].title, count + 1
+            title, count = headings[index], count + 1
         place = places.get(count - 1) if count else -1
         passages.append(Passage(line, title, index in headings, place))
     return passages

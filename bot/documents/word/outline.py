@@ -8,11 +8,12 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
+from collections.abc import Collection
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from bot.documents.word.paragraphs import CELL_SEPARATOR, Line, Look
-from bot.documents.word.rules import MAX_TITLE_CHARS, Section, shorten
+from bot.documents.word.rules import MAX_TITLE_CHARS, shorten
 
 MIN_CHAPTERS = 2
 MIN_UNNUMBERED_HEADINGS = 3
@@ -52,19 +53,20 @@ class _Candidate:
         return (1 + sum(self.look)) / (10 if self.is_listed or self.is_in_table else 1)
 
 
-def find_headings(lines: list[Line]) -> dict[int, Section]:
-    """Return the headings in order, by the index of their line."""
+def find_headings(lines: list[Line]) -> dict[int, str]:
+    """Return the titles in order, by the index of their line."""
     indexes = _possible_headings(lines)
     styled = _styled_headings(lines, indexes)
     candidates = _list_candidates(lines, indexes)
     annexes = _find_annexes(lines, indexes, candidates)
     end = min(annexes, default=len(lines))
     chapters = _find_chapters([each for each in candidates if each.index < end])
+    headings: Collection[int]
     if not chapters or _is_within_styled_section(chapters, styled, len(lines)):
-        levels = styled if len(styled) > 1 else _unnumbered_headings(lines, indexes) or styled
+        headings = styled if len(styled) > 1 else _unnumbered_headings(lines, indexes) or styled
     else:
-        levels = dict.fromkeys(annexes, 1) | _combine(lines, chapters, styled)
-    return {index: Section(_title(lines, index, levels), levels[index]) for index in sorted(levels)}
+        headings = {*annexes, *_combine(lines, chapters, styled)}
+    return {index: _title(lines, index, headings) for index in sorted(headings)}
 
 
 def plain_title(title: str) -> str:
@@ -186,15 +188,15 @@ def _find_annexes(lines: list[Line], indexes: list[int], candidates: list[_Candi
     return annexes
 
 
-def _find_chapters(candidates: list[_Candidate]) -> dict[int, int]:
-    """Return the levels by line: the best series, one that encloses it, and named subdivisions."""
+def _find_chapters(candidates: list[_Candidate]) -> set[int]:
+    """Return the lines of the best series, of one that encloses it, and of named subdivisions."""
     by_series = defaultdict(list)
     for candidate in candidates:
         by_series[candidate.series].append(candidate)
     chains = [_best_chain(group) for group in by_series.values()]
     chains = [chain for chain in chains if len(chain) >= MIN_CHAPTERS]
     if not chains:
-        return {}
+        return set()
     best = max(chains, key=lambda chain: sum(each.weight for each in chain))
     enclosing = [chain for chain in chains if chain[0].index <= best[0].index < chain[-1].index]
     top = min(enclosing, key=lambda chain: chain[0].index)
@@ -205,9 +207,7 @@ def _find_chapters(candidates: list[_Candidate]) -> dict[int, int]:
         and each.index > top[0].index
         and not each.is_listed
     ]
-    headings = sorted({*top, *best, *subdivisions}, key=lambda each: each.index)
-    order = list(dict.fromkeys(each.series for each in headings))
-    return {each.index: order.index(each.series) + 1 for each in headings}
+    return {each.index for each in (*top, *best, *subdivisions)}
 
 
 def _best_chain(candidates: list[_Candidate]) -> list[_Candidate]:
@@ -248,30 +248,28 @@ def _fit(before: _Candidate, after: _Candidate) -> float:
     return 0.5 if is_alike and not is_list and (step == 0 or is_restart) else 0
 
 
-def _is_within_styled_section(chapters: dict[int, int], styled: dict[int, int], size: int) -> bool:
+def _is_within_styled_section(chapters: set[int], styled: dict[int, int], size: int) -> bool:
     """Whether the numbered lines are only a detail of a document that has proper headings."""
     start = min(chapters)
     end = min((index for index in styled if index > max(chapters)), default=size)
     return len(styled) > 1 and not styled.keys() & chapters and 2 * (end - start) <= size
 
 
-def _combine(lines: list[Line], chapters: dict[int, int], styled: dict[int, int]) -> dict[int, int]:
+def _combine(lines: list[Line], chapters: set[int], styled: dict[int, int]) -> set[int]:
     """Add to the chapters the other styled headings, except the lines of a title page."""
     first = min(chapters)
-    is_styled = chapters.keys() <= styled.keys()
-    top_level = styled[first] if is_styled else 1
-    levels = {
-        index: level
+    top_level = styled[first] if chapters.issubset(styled) else 1
+    return chapters | {
+        index
         for index, level in styled.items()
         if index >= first
         or level < top_level
         or lines[index + 1].level > level
         or not _stands_out(lines[index + 1])
     }
-    return levels if is_styled else levels | chapters
 
 
-def _unnumbered_headings(lines: list[Line], indexes: list[int]) -> dict[int, int]:
+def _unnumbered_headings(lines: list[Line], indexes: list[int]) -> list[int]:
     """Return the most frequent kind of short line that stands out above ordinary text."""
     by_look = defaultdict(list)
     for index in indexes:
@@ -281,15 +279,15 @@ def _unnumbered_headings(lines: list[Line], indexes: list[int]) -> dict[int, int
         if any(line.look) and is_short and is_above_text:
             by_look[line.look].append(index)
     found = max(by_look.values(), key=len, default=[])
-    return dict.fromkeys(found, 1) if len(found) >= MIN_UNNUMBERED_HEADINGS else {}
+    return found if len(found) >= MIN_UNNUMBERED_HEADINGS else []
 
 
-def _title(lines: list[Line], index: int, levels: dict[int, int]) -> str:
+def _title(lines: list[Line], index: int, headings: Collection[int]) -> str:
     """Return the heading's text with the next line, if that continues it."""
     line = lines[index]
     title = line.numbered_text
     for following in lines[index + 1 : index + 2]:
-        if index + 1 in levels or _is_numbered(following) or not any(following.look):
+        if index + 1 in headings or _is_numbered(following) or not any(following.look):
             continue
         is_wrapped = following.look.is_capitals or following.text[0].islower()
         if _NUMBER.fullmatch(title) or (is_wrapped and following.look == line.look):

@@ -22,7 +22,7 @@ log = structlog.get_logger("veche.documents")
 
 
 async def read_word_file(content: bytes, name: str) -> WordContent:
-    """Return the outline and the text of a file of any format."""
+    """Return the text of a file of any format."""
     return await _read(WordContent, read_word, content, name)
 
 

@@ -1,4 +1,4 @@
-"""Reads a DOCX file: its outline and text, or what a reviewer has added to the file sent out.
+"""Reads a DOCX file: its text, or what a reviewer has added to the file sent out.
 
 A crafted file can exhaust memory or CPU time, so use this only in a child process with limits.
 """
@@ -14,7 +14,6 @@ from typing import NamedTuple
 
 from bot.documents.word import rules
 from bot.documents.word.comparison import WORD, Aligned, align, compare_words, wordings
-from bot.documents.word.outline import find_headings
 from bot.documents.word.package import Element, Package, UnreadableError, W
 from bot.documents.word.paragraphs import CELL_SEPARATOR, Line, Text, wording
 from bot.documents.word.rules import (
@@ -47,19 +46,13 @@ class _Found(NamedTuple):
 
 
 def read_word(content: bytes, name: str) -> WordContent:
-    """Return the outline and the text with tracked changes accepted, within the limits."""
+    """Return the text with tracked changes accepted, within the limits."""
     try:
         lines = Text(Package(content, name)).read_body()
     except UnreadableError as error:
         return WordContent(error.readability)
-    sections = tuple(find_headings(lines).values())
     text = "\n".join(line.numbered_text for line in lines)
-    return WordContent(
-        Readability.READ,
-        sections[: rules.MAX_SECTIONS],
-        shorten(text, rules.MAX_TEXT_CHARS),
-        is_cut=len(sections) > rules.MAX_SECTIONS or len(text) > rules.MAX_TEXT_CHARS,
-    )
+    return WordContent(Readability.READ, shorten(text, rules.MAX_TEXT_CHARS))
 
 
 def read_returned(content: bytes, name: str, sent: bytes) -> ReturnedFile:
@@ -89,8 +82,8 @@ def read_returned(content: bytes, name: str, sent: bytes) -> ReturnedFile:
             place = -1 if index is None else places[index]
             found.append(_Found(place, RemarkKind.COMMENT, quotation, body))
     remarks = _to_remarks(found, [] if is_other_text else aligned)
-    kept = tuple(_limit(remarks))
-    return ReturnedFile(Readability.READ, kept, kept != remarks, is_other_text)
+    limited = tuple(_limit(remarks))
+    return ReturnedFile(Readability.READ, limited, is_cut=limited != remarks)
 
 
 def _is_edited_copy(aligned: list[Aligned]) -> bool:
@@ -106,7 +99,7 @@ def _to_remarks(found: list[_Found], aligned: list[Aligned]) -> tuple[Remark, ..
     """Sort what was found, and give it the section that it is in, or was inserted into."""
     sections: dict[int, tuple[int | None, str]] = {-1: (None, "")}
     for place, (before, _) in enumerate(aligned):
-        if before and before.place in range(rules.MAX_SECTIONS):
+        if before and before.section:
             sections[place] = before.place, before.section
         else:
             sections[place] = sections[-1 if before else place - 1]

@@ -9,7 +9,6 @@ import json
 from dataclasses import dataclass
 from enum import StrEnum
 
-MAX_SECTIONS = 500
 MAX_TITLE_CHARS = 200
 MAX_TEXT_CHARS = 400_000
 """About 200 pages. For the text of a file, and for a comparison."""
@@ -34,25 +33,12 @@ class Readability(StrEnum):
 
 
 @dataclass(frozen=True)
-class Section:
-    """A heading of a document."""
-
-    title: str
-    """With its automatic number, if it has one."""
-    level: int
-    """1 for a top-level heading."""
-
-
-@dataclass(frozen=True)
 class WordContent:
-    """The result of reading a file. Everything but `readability` is empty unless it is READ."""
+    """The result of reading a file. The text is empty unless it is READ."""
 
     readability: Readability
-    sections: tuple[Section, ...] = ()
     text: str = ""
-    """With tracked changes accepted; a line for each paragraph or table row."""
-    is_cut: bool = False
-    """Whether the file has more sections or text than the limits allow."""
+    """With tracked changes accepted; a line for each paragraph or table row. May be cut."""
 
 
 class RemarkKind(StrEnum):
@@ -84,8 +70,6 @@ class ReturnedFile:
     """In document order."""
     is_cut: bool = False
     """Whether remarks were shortened or left out, so that only the file has all of them."""
-    is_other_text: bool = False
-    """Whether it has too little in common with the file sent out for changes to be listed."""
 
 
 @dataclass(frozen=True)

@@ -9,7 +9,10 @@ import pytest
 from docx.enum.style import WD_STYLE_TYPE
 from docx.enum.text import WD_ALIGN_PARAGRAPH
 
-from bot.documents.word.reader import read_returned, read_word
+from bot.documents.word.outline import find_headings
+from bot.documents.word.package import Package
+from bot.documents.word.paragraphs import Text
+from bot.documents.word.reader import read_returned
 
 TEXT = "Ассоциация действует на основании закона, настоящего устава и решений общего собрания."
 TITLE_PAGE = [
@@ -47,9 +50,8 @@ def document(*lines: str) -> bytes:
 
 
 def outline(*lines: str) -> list[str]:
-    """Return the titles, indented by level."""
-    sections = read_word(document(*lines), "a.docx").sections
-    return [" " * (section.level - 1) + section.title for section in sections]
+    body = Text(Package(document(*lines), "a.docx")).read_body()
+    return list(find_headings(body).values())
 
 
 def with_text(flags: str, titles: list[str]) -> list[str]:
@@ -62,9 +64,7 @@ def test_three_bold_centred_lines_are_three_sections():
 
 @pytest.mark.parametrize("flags", ["b", "c", "u", "s", "bc", "tb", "1", "2"])
 def test_any_formatting_marks_a_chapter(flags):
-    assert [
-        title.strip() for title in outline(*TITLE_PAGE, *with_text(flags, CHAPTERS))
-    ] == CHAPTERS
+    assert outline(*TITLE_PAGE, *with_text(flags, CHAPTERS)) == CHAPTERS
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_text_pasted_with_line_breaks():
 )
 def test_typed_table_of_contents_is_skipped(contents):
     sent = document(*contents, *with_text("bc", CHAPTERS), "Срок — год.")
-    assert [section.title for section in read_word(sent, "a.docx").sections] == CHAPTERS
+    assert outline(*contents, *with_text("bc", CHAPTERS), "Срок — год.") == CHAPTERS
     returned = document(*contents, *with_text("bc", CHAPTERS), "Срок — месяц.")
     [remark] = read_returned(returned, "a.docx", sent).remarks
     assert (remark.section_index, remark.section) == (2, CHAPTERS[2])
@@ -156,15 +156,15 @@ def test_numbers_restart_under_a_new_title():
     assert outline(*chapters, "bc:ПОЛОЖЕНИЕ О СОВЕТЕ", *chapters) == CHAPTERS * 2
 
 
-def test_articles_are_nested_in_chapters_and_a_title_may_take_two_lines():
+def test_articles_and_chapters_are_sections_and_a_title_may_take_two_lines():
     first = ["bc:Глава I", "bc:Общие положения", *with_text("b", ["Статья 1. А", "Статья 2. Б"])]
     second = ["bc:Глава II. ОРГАНЫ", "bc:управления", *with_text("b", ["Статья 3. В"])]
     assert outline(*first, *second) == [
         "Глава I Общие положения",
-        " Статья 1. А",
-        " Статья 2. Б",
+        "Статья 1. А",
+        "Статья 2. Б",
         "Глава II. ОРГАНЫ управления",
-        " Статья 3. В",
+        "Статья 3. В",
     ]
 
 

@@ -13,7 +13,6 @@ from bot.documents.word.rules import (
     Remark,
     RemarkKind,
     ReturnedFile,
-    Section,
     WordContent,
 )
 from tests.support.samples import word
@@ -25,7 +24,7 @@ async def test_remarks_and_comparison_come_back_from_the_child():
     returned = word.with_comment(word.with_change(SENT, "100", "50"), "2027", "Позже")
     returned = word.with_inserted_paragraph(returned, "руб.", "Льгот нет.")
     assert await read_word_file(SENT, "a.docx") == WordContent(
-        Readability.READ, (Section("Взносы", 1),), "Взносы\nВзнос — 100 тыс. руб.\nГод | 2027"
+        Readability.READ, "Взносы\nВзнос — 100 тыс. руб.\nГод | 2027"
     )
     assert await read_returned_file(returned, "a.docx", SENT) == ReturnedFile(
         Readability.READ,

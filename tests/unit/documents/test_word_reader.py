@@ -14,8 +14,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.documents.word import package, rules
+from bot.documents.word.outline import find_headings
+from bot.documents.word.paragraphs import Line, Text
 from bot.documents.word.reader import read_returned, read_word
-from bot.documents.word.rules import Readability, RemarkKind, ReturnedFile, Section, WordContent
+from bot.documents.word.rules import Readability, RemarkKind, ReturnedFile, WordContent
 from tests.support.samples import word
 from tests.support.samples.word import FIXTURES, replace_parts
 
@@ -105,8 +107,12 @@ def comment(number: int, *lines: str) -> str:
     return tag("comment", *map(p, lines[:-1]), last, id=number)
 
 
+def lines_of(content: bytes) -> list[Line]:
+    return Text(package.Package(content, "a.docx")).read_body()
+
+
 def titles(body: str, **parts: str) -> list[str]:
-    return [section.title for section in read_word(build(body, **parts), "a.docx").sections]
+    return list(find_headings(lines_of(build(body, **parts))).values())
 
 
 def text_of(body: str, **parts: str) -> str:
@@ -133,13 +139,13 @@ def unpack(content: bytes) -> dict[str, bytes]:
 
 @pytest.mark.parametrize("content", [STRATEGY, REVIEWED], ids=["sent", "reviewed"])
 def test_saved_file_has_numbered_headings_without_title_and_contents(content):
-    assert read_word(content, "a.docx").sections == (
-        Section("1. Общие положения", 1),
-        Section("2. Цели и задачи", 1),
-        Section("2.1. Цели", 2),
-        Section("2.2. Показатели", 2),
-        Section("3. Финансирование", 1),
-    )
+    assert list(find_headings(lines_of(content)).values()) == [
+        "1. Общие положения",
+        "2. Цели и задачи",
+        "2.1. Цели",
+        "2.2. Показатели",
+        "3. Финансирование",
+    ]
 
 
 def test_saved_review_gives_every_open_comment_and_change():
@@ -194,8 +200,8 @@ def test_headings_are_found_by_name_inheritance_and_outline_level():
     )
     body = "".join(p(name, style=name) for name in ("1", "a3", "own", "third", "plain", "loop"))
     body += p("direct", properties=tag("outlineLvl", val=3)) + p(" ", style="1")
-    sections = read_word(build(body, styles=styles), "a.docx").sections
-    assert {section.title: section.level for section in sections} == {
+    lines = lines_of(build(body, styles=styles))
+    assert {title: lines[index].level for index, title in find_headings(lines).items()} == {
         "1": 1,
         "a3": 2,
         "own": 2,
@@ -464,7 +470,6 @@ def test_long_context_is_shortened_but_not_the_change_or_the_clause_number():
 def test_another_text_gives_its_comments_but_no_changes(sent):
     letter = build(p("Уважаемые ", start(1), "коллеги", end(1)), comments=comment(1, "Да"))
     result = read_returned(letter, "a.docx", sent)
-    assert result.is_other_text
     assert [(each.kind, each.section, each.text) for each in result.remarks] == [
         (RemarkKind.COMMENT, "", "Да")
     ]
@@ -538,13 +543,8 @@ def test_remarks_of_a_small_file_cannot_fill_the_database(count, length):
     assert size <= rules.MAX_TOTAL_REMARK_CHARS
 
 
-@pytest.mark.parametrize(
-    "body", [heading("Цели") * 600, p("слово " * 100_000)], ids=["sections", "text"]
-)
-def test_outline_and_text_of_a_small_file_cannot_fill_the_database(body):
-    result = read_word(build(body), "a.docx")
-    assert result.is_cut
-    assert len(result.sections) <= rules.MAX_SECTIONS
+def test_text_of_a_small_file_cannot_fill_the_database():
+    result = read_word(build(p("слово " * 100_000)), "a.docx")
     assert 0 < len(result.text) <= rules.MAX_TEXT_CHARS
 
 
