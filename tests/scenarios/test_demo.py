@@ -64,8 +64,8 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
         milestones = await world.app.database.read(lambda s: s.action_items.list_milestones())
 
     status_by_inn = {p.inn: p.status for p in demo.load_participants()}
-    assert {inn for (inn,) in members} == {i for i, s in status_by_inn.items() if s == "confirmed"}
-    assert {inn for (inn,) in pending} == {i for i, s in status_by_inn.items() if s == "pending"}
+    assert {inn for (inn,) in members} == {i for i, s in status_by_inn.items() if s == "listed"}
+    assert {inn for (inn,) in pending} == {i for i, s in status_by_inn.items() if s == "applied"}
     never_signed_in = ("votes", "main", True)
     assert {never_signed_in, ("votes", "contact", False), ("observes", "main", False)} < {*roles}
     assert "Заявка у организаторов" in world.screen(2011)

@@ -7,6 +7,7 @@ from dataclasses import dataclass, fields
 from datetime import date, datetime, time, timedelta
 from functools import partial
 from pathlib import Path
+from typing import Literal
 
 from bot.assembly.models import ASSEMBLY_ID
 from bot.base.address import email_address, telegram_address
@@ -30,8 +31,6 @@ from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.ui.i18n import Language
-from bot.ui.permissions import load_actor
-from bot.ui.request import Request, Sender
 from storage.store import Store
 
 ORGANISERS = (1001, 1002)
@@ -68,18 +67,16 @@ class DemoParticipant:
     address: str
     name: str
     """The representative's full name."""
-    head_position: str
     position: str
     phone: str
     email: str
-    authority: str
-    """Is "head" if the representative needs no power of attorney."""
-    proxy_number: str
-    proxy_date: str
-    proxy_until: str
-    status: str
-    """Is "confirmed" (a participant) or "pending" (has applied); anything else leaves a draft."""
+    status: Literal["listed", "applied", "draft"]
+    """A participant, an applicant, or somebody who has left an application unfinished."""
     voting: bool
+    power_number: str = ""
+    """Of the power of attorney; empty, like its ISO dates, for the head of the organisation."""
+    power_date: str = ""
+    power_until: str = ""
 
     @property
     def number(self) -> int:
@@ -90,11 +87,6 @@ class DemoParticipant:
     def person(self) -> int:
         """The representative's Telegram user id."""
         return REPRESENTATIVE_ID_BASE + self.number
-
-    @property
-    def title(self) -> str:
-        """The representative's position."""
-        return self.head_position if self.authority == "head" else self.position
 
     @property
     def details(self) -> OrganisationDetails:
@@ -141,28 +133,28 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     offset, now = clock.offset, clock.now().astimezone(driver.app.context.zone)
     dates = activities.plan_dates(now.date(), driver.app.context.calendar)
     participants = load_participants(driver.language)
-    listed = [p for p in participants if p.status == "confirmed"]
-    confirmed = [p for p in listed if p.id != EMAIL_ONLY_PARTICIPANT]
-    others = [p for p in participants if p.status != "confirmed"]
+    listed = [p for p in participants if p.status == "listed"]
+    in_telegram = [p for p in listed if p.id != EMAIL_ONLY_PARTICIPANT]
+    others = [p for p in participants if p.status != "listed"]
     listing_day = dates.first_assembly - BEFORE_FIRST_ASSEMBLY
     clock.offset -= now - datetime.combine(listing_day, time(10), now.tzinfo)
     driver.app.context.availability.up_since = clock.now()  # or the past would count as an outage
-    for user_id in (*ORGANISERS, *(p.person for p in confirmed), CONTACT):
+    for user_id in (*ORGANISERS, *(p.person for p in in_telegram), CONTACT):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
-    await driver.all_say(dict.fromkeys((*(p.person for p in confirmed), CONTACT), "/menu"))
-    members = {p.id: (p.person, p.short_name) for p in confirmed}
-    names = {p.id: p.name for p in confirmed}
+    await driver.all_say(dict.fromkeys((*(p.person for p in in_telegram), CONTACT), "/menu"))
+    members = {p.id: (p.person, p.short_name) for p in in_telegram}
+    names = {p.id: p.name for p in in_telegram}
     assembly = AssemblyScript(driver, clock, dates, ORGANISERS[0], members, names)
     await assembly.seed_past_meetings()
     await assembly.wait_until(dates.preparation, time(10))
     await seed_links(driver, members)
     await seed_projects(driver, ORGANISERS[0], members, year=now.year)
-    await _seed_activities(driver, confirmed, clock, dates)
+    await _seed_activities(driver, in_telegram, clock, dates)
     await assembly.call_second_assembly()
     await assembly.open_legal_form_ballot()
     await assembly.send_date_poll()
-    await _connect_group(driver, clock, confirmed[0].person)
+    await _connect_group(driver, clock, in_telegram[0].person)
     clock.offset = offset - timedelta(days=1)
     await driver.settle()
     clock.advance(timedelta(minutes=1))
@@ -172,7 +164,7 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
         driver.telegram.mark_read(user_id, find_group(driver.telegram))
     for participant in others:
         await start_and_consent(driver, participant.person)
-        user_id, submit = participant.person, participant.status == "pending"
+        user_id, submit = participant.person, participant.status == "applied"
         await apply_for(driver, participant, user_id=user_id, submit=submit)
         driver.telegram.mark_read(user_id)
         clock.advance(timedelta(hours=5))
@@ -180,18 +172,9 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     await driver.settle()  # or what fell due this morning would be reported as late
 
 
-def _as_organiser(driver: ChatDriver, store: Store) -> Request:
-    address, app = telegram_address(ORGANISERS[0]), driver.app.context
-    facts = store.people.find_role_facts(address)
-    if facts is None:
-        raise LookupError(address)
-    actor, now = load_actor(address, facts), driver.telegram.now()
-    return Request(now, store, app, actor, driver.language, Sender(address, ""))
-
-
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:
     """Add the participants as the first organiser. Most people have both Telegram and email."""
-    request, now = _as_organiser(driver, store), driver.telegram.now()
+    request, now = driver.request_of(store, ORGANISERS[0]), driver.telegram.now()
     for participant in listed:
         status = OrganisationStatus.VOTES if participant.voting else OrganisationStatus.OBSERVES
         organisation_id = add_organisation(request, participant.details, status)
@@ -208,29 +191,31 @@ def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store:
 
 def _listing_details(participant: DemoParticipant, today: date) -> ListingDetails:
     power = None
-    if participant.authority != "head":
-        power = PowerOfAttorney(participant.proxy_number, today, today + POWER_OF_ATTORNEY_DURATION)
+    if participant.power_number:
+        power = PowerOfAttorney(participant.power_number, today, today + POWER_OF_ATTORNEY_DURATION)
     phone = parse_phone(participant.phone)
-    return ListingDetails(participant.name, participant.email, participant.title, phone, power)
+    return ListingDetails(participant.name, participant.email, participant.position, phone, power)
 
 
 async def _seed_activities(
     driver: ChatDriver,
-    confirmed: list[DemoParticipant],
+    in_telegram: list[DemoParticipant],
     clock: SandboxClock,
     dates: activities.DemoDates,
 ) -> None:
     organiser_id = ORGANISERS[1]
     today = clock.now().astimezone(driver.app.context.zone)
-    user_ids = [participant.person for participant in confirmed]
-    owners = [p.short_name for p in confirmed if p.id in MILESTONE_OWNERS]
+    user_ids = [participant.person for participant in in_telegram]
+    owners = [p.short_name for p in in_telegram if p.id in MILESTONE_OWNERS]
     await driver.app.database.transaction(
-        lambda store: activities.seed_roadmap(_as_organiser(driver, store), owners, dates)
+        lambda store: activities.seed_roadmap(
+            driver.request_of(store, ORGANISERS[0]), owners, dates
+        )
     )
     await seed_strategy(driver, organiser_id, user_ids[1:], today=today.date())
     await activities.seed_announcement(driver, organiser_id)
     await driver.settle()
-    await activities.seed_inbox(driver, confirmed[3].person)
+    await activities.seed_inbox(driver, in_telegram[3].person)
 
 
 async def _connect_group(driver: ChatDriver, clock: SandboxClock, member_id: int) -> None:
@@ -240,7 +225,7 @@ async def _connect_group(driver: ChatDriver, clock: SandboxClock, member_id: int
     telegram.say(member_id, question, chat_id=chat_id)
     telegram.say(ORGANISERS[0], answer, chat_id=chat_id)
     code = await driver.app.database.read(
-        lambda store: make_code(_as_organiser(driver, store), ASSEMBLY_ID)
+        lambda store: make_code(driver.request_of(store, ORGANISERS[0]), ASSEMBLY_ID)
     )
     link = f"{driver.app.context.identity.link}?startgroup={code}"
     telegram.open_link(ORGANISERS[0], link, chat_id=chat_id)
@@ -272,7 +257,7 @@ async def apply_for(
     await driver.says(user_id, requisites_text(participant, driver.language))
     await driver.presses_keys(user_id, f"cluster-role-{participant.cluster_role}")
     if submit:
-        await driver.says(user_id, f"{participant.name}, {participant.title}")
+        await driver.says(user_id, f"{participant.name}, {participant.position}")
         await driver.says(user_id, participant.phone)
         await driver.presses_keys(user_id, "form-send-application")
 

@@ -10,7 +10,6 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
-from bot.base.address import telegram_address
 from bot.cooperation import services
 from bot.cooperation.handlers import LINK, PROJECT
 from bot.cooperation.models import Link, LinkKind, LinkState, Project, Stage
@@ -20,9 +19,8 @@ from bot.roadmap.services import create as create_item
 from bot.sandbox.demo.driver import ChatDriver
 from bot.ui.acting import ActingFor
 from bot.ui.i18n import Language
-from bot.ui.permissions import load_actor
 from bot.ui.records.editing import created
-from bot.ui.request import Request, Sender
+from bot.ui.request import Request
 from storage.store import Store
 
 DATA_YEAR = 2016
@@ -53,18 +51,9 @@ def load_links() -> DemoLinks:
     return DemoLinks.model_validate_json(Path(__file__).with_name("links.json").read_bytes())
 
 
-def _request_of(driver: ChatDriver, store: Store, user_id: int) -> Request:
-    address = telegram_address(user_id)
-    facts = store.people.find_role_facts(address)
-    if facts is None:
-        raise LookupError(address)
-    now, actor = driver.telegram.now(), load_actor(address, facts)
-    return Request(now, store, driver.app.context, actor, driver.language, Sender(address, ""))
-
-
 def _act_as(driver: ChatDriver, store: Store, user_id: int) -> tuple[Request, int]:
     """Return a request of a representative, and the id of their organisation."""
-    request = _request_of(driver, store, user_id)
+    request = driver.request_of(store, user_id)
     return request, request.list_acting_ids()[0]
 
 
@@ -134,7 +123,7 @@ async def seed_projects(
                 milestone = ActionItem(
                     text=text, due=due, organisation_id=lead_id, project_id=project_id
                 )
-                create_item(_request_of(driver, store, organiser_id), milestone)
+                create_item(driver.request_of(store, organiser_id), milestone)
 
     await driver.app.database.transaction(seed)
     await driver.settle()

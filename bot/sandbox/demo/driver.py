@@ -18,6 +18,7 @@ from bot.sandbox.telegram.models import Json, Now
 from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
 from bot.ui.chat_layout import MAX_ROWS, shorten_label
 from bot.ui.i18n import Language, html_to_plain_text, restore_links
+from bot.ui.permissions import load_actor
 from bot.ui.rendering import Viewport
 from bot.ui.request import Request, Sender
 from bot.ui.screen import Screen, Text
@@ -150,6 +151,15 @@ class ChatDriver:
         """Return the text of the last callback alert or toast that the user saw, or ""."""
         alerts = self.telegram.alerts(user_id)
         return str(alerts[-1]["text"]) if alerts else ""
+
+    def request_of(self, store: Store, user_id: int) -> Request:
+        """Return a request for calling services as a user; LookupError if they never consented."""
+        address = telegram_address(user_id)
+        facts = store.people.find_role_facts(address)
+        if facts is None:
+            raise LookupError(address)
+        now, actor = self.telegram.now(), load_actor(address, facts)
+        return Request(now, store, self.app.context, actor, self.language, Sender(address, ""))
 
     async def settle(self) -> None:
         """Process all pending updates, then run the jobs and deliveries that are due."""

@@ -115,7 +115,7 @@ function navigate(event, url) {
 // The URL selects the person and the chat; `start` is a deep link's payload.
 function applyUrl() {
   const params = new URLSearchParams(location.search);
-  state.person = Number(params.get("person")) || Number(location.hash.slice(1)) || null;
+  state.person = Number(params.get("person")) || null;
   state.chat = Number(params.get("chat")) || null;
   state.payload = params.get("start");
   state.hint = params.get("hint");

@@ -18,7 +18,7 @@ IDS_SKIPPED_ON_LOAD = 1000
 COUNTERS_SEEN_BY_BOT = frozenset({"update", "message", "press", "file"})
 _DATA_ADAPTER = TypeAdapter(TelegramData)
 _SCHEMA = """
-CREATE TABLE IF NOT EXISTS world (id INTEGER PRIMARY KEY CHECK (id = 1), state TEXT NOT NULL);
+CREATE TABLE IF NOT EXISTS telegram (id INTEGER PRIMARY KEY CHECK (id = 1), state TEXT NOT NULL);
 CREATE TABLE IF NOT EXISTS files (file_id TEXT PRIMARY KEY, content BLOB NOT NULL);
 """
 
@@ -38,7 +38,7 @@ class TelegramPersistence:
         if not self._path.exists():
             return False
         with closing(self._connect()) as connection:
-            row = connection.execute("SELECT CAST(state AS BLOB) FROM world").fetchone()
+            row = connection.execute("SELECT CAST(state AS BLOB) FROM telegram").fetchone()
             contents = dict(connection.execute("SELECT file_id, content FROM files").fetchall())
         if row is None:
             return False
@@ -80,7 +80,9 @@ class TelegramPersistence:
             saved_ids = {row[0] for row in connection.execute("SELECT file_id FROM files")}
             new = [item for item in contents.items() if item[0] not in saved_ids]
             connection.executemany("INSERT INTO files VALUES (?, ?)", new)
-            connection.execute("INSERT OR REPLACE INTO world VALUES (1, CAST(? AS TEXT))", (state,))
+            connection.execute(
+                "INSERT OR REPLACE INTO telegram VALUES (1, CAST(? AS TEXT))", (state,)
+            )
 
     def _connect(self) -> sqlite3.Connection:
         self._path.parent.mkdir(parents=True, exist_ok=True)

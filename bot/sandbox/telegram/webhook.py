@@ -67,8 +67,8 @@ class WebhookSender:
         self._wake.set()
 
     def _should_deliver(self, webhook: Webhook, pending: PendingUpdate) -> bool:
-        world = self._telegram.data
-        return pending.update_id in world.updates and webhook is world.webhook
+        data = self._telegram.data
+        return pending.update_id in data.updates and webhook is data.webhook
 
     async def _post(self, webhook: Webhook, pending: PendingUpdate) -> float | None:
         """Return None on success, else the Retry-After seconds (0 if there are none)."""

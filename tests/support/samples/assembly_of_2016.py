@@ -129,7 +129,7 @@ LEGAL_FORM_BALLOT = load_ballot("ballot-03")
 
 def members() -> list[DemoParticipant]:
     """Return the demo organisations of 2016: 20 voting members and 3 observers."""
-    return [p for p in load_participants() if p.status == "confirmed" and p.number <= LAST_NUMBER]
+    return [p for p in load_participants() if p.status == "listed" and p.number <= LAST_NUMBER]
 
 
 def rsvp_of(participant: DemoParticipant) -> str | None:

@@ -125,12 +125,12 @@ async def admit_organisation(
 ) -> None:
     """Add an organisation whose main representative has only Telegram."""
     power = None
-    if participant.authority != "head":
-        issued, until = map(date.fromisoformat, (participant.proxy_date, participant.proxy_until))
+    if participant.power_number:
+        issued, until = map(date.fromisoformat, (participant.power_date, participant.power_until))
         year_ahead = world.clock.now().date() + timedelta(days=365)  # the demo data is of 2016
-        power = PowerOfAttorney(participant.proxy_number, issued, max(until, year_ahead))
+        power = PowerOfAttorney(participant.power_number, issued, max(until, year_ahead))
     phone = parse_phone(participant.phone)
-    details = ListingDetails(participant.name, None, participant.title, phone, power)
+    details = ListingDetails(participant.name, None, participant.position, phone, power)
     await _list_account(world, participant, person, details, None)
 
 

@@ -56,7 +56,7 @@ def ids(found: Sequence[Organisation]) -> list[int]:
 def demo_figures() -> rules.Connectedness:
     """The reference cluster is the demo without its last participant, who joined later."""
     data = load_links()
-    confirmed = {p.id: p for p in load_participants()[:-1] if p.status == "confirmed"}
+    confirmed = {p.id: p for p in load_participants()[:-1] if p.status == "listed"}
     members = [
         party(p.number, p.cluster_role, votes=p.voting, share=data.shares.get(p.id))
         for p in confirmed.values()
