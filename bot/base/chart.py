@@ -122,7 +122,7 @@ def load_chart(fields: dict[str, Any]) -> Chart[str]:
         tuple(Bar(*bar) for bar in fields["bars"]),
         Line(*fields["marker"]) if fields["marker"] else None,
         tuple(Line(*line) for line in fields["grid"]),
-        nodes=tuple(Node(*node) for node in fields.get("nodes", ())),
-        arcs=tuple(Arc(*arc) for arc in fields.get("arcs", ())),
-        legend=tuple(fields.get("legend", ())),
+        nodes=tuple(Node(*node) for node in fields["nodes"]),
+        arcs=tuple(Arc(*arc) for arc in fields["arcs"]),
+        legend=tuple(fields["legend"]),
     )

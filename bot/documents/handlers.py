@@ -146,11 +146,13 @@ def show_document(request: Request, document: Document) -> Screen:
         for version in documents(request).list_versions(document.id)
         if version.is_public or is_drafter
     ]
-    kept = [version for version in versions if not version.cancel_reason]
-    current = [version for version in kept if version.status is VersionStatus.IN_FORCE] or kept
+    uncancelled = [version for version in versions if not version.cancel_reason]
+    current = [
+        version for version in uncancelled if version.status is VersionStatus.IN_FORCE
+    ] or uncancelled
     review = reviews.find_latest(request, document.id)
     upload = Button(Text("version-new"), callbacks.NewVersion(document.id))
-    steps = _next_steps(request, kept[0]) if kept else []
+    steps = _next_steps(request, uncancelled[0]) if uncancelled else []
     facts = {
         "document-status": views.document_status(document, versions),
         f"label-{forms.DRAFTER}": views.drafter_name(document),

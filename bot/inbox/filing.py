@@ -79,13 +79,13 @@ def delete_copies(request: Request, item: InboxItem) -> None:
 def _take_back_where(
     request: Request, item: InboxItem, is_meant: Callable[[_Undo], bool]
 ) -> InboxItem:
-    kept = {}
+    remaining = {}
     for key, fields in json.loads(item.filings).items():
         if is_meant(undo := _Undo(*fields)):
             _undo(request, undo)
         else:
-            kept[key] = undo
-    return replace(item, filings=json.dumps(kept))
+            remaining[key] = undo
+    return replace(item, filings=json.dumps(remaining))
 
 
 def _undo(request: Request, undo: _Undo) -> None:

@@ -133,7 +133,7 @@ def _find_still_offered(request: Request, message: FreeMessage) -> InboxItem | N
     item = None if message.content.file else _find_previous(request, message, OFFER_WINDOW)
     if item is None or item.state is not ItemState.HELD:
         return None
-    return item if item.files or _read_consent(message) else None
+    return item if item.files or _read_yes_or_no(message) else None
 
 
 def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
@@ -156,11 +156,11 @@ def _find_offered(request: Request, message: FreeMessage) -> InboxItem | None:
 
     A held text may have been only a search, so it goes for the word "send" and for nothing less.
     """
-    window = JOIN_WINDOW if _read_consent(message) is None else OFFER_WINDOW
+    window = JOIN_WINDOW if _read_yes_or_no(message) is None else OFFER_WINDOW
     item = _find_previous(request, message, window)
     if item is None or item.state is not ItemState.HELD:
         return None
-    is_told_to_send = _read_consent(message) and _read_words(message) & _SEND_WORDS
+    is_told_to_send = _read_yes_or_no(message) and _read_words(message) & _SEND_WORDS
     return item if item.files or is_told_to_send else None
 
 
@@ -182,7 +182,7 @@ def _read_words(message: FreeMessage) -> set[str]:
     return {*fold_words(strip_html(message.content.html))} - _FILLER_WORDS
 
 
-def _read_consent(message: FreeMessage) -> bool | None:
+def _read_yes_or_no(message: FreeMessage) -> bool | None:
     """Return True for a plain "yes" or "send it", False for "no" or "don't send it", else None."""
     words = _read_words(message)
     if message.content.file or not words:
@@ -197,7 +197,7 @@ def is_follow_up(request: Request, message: FreeMessage) -> bool:
     item = _find_previous(request, message)
     if item and item.state is ItemState.OPEN:
         return True
-    if _read_consent(message) is not None and _find_offered(request, message):
+    if _read_yes_or_no(message) is not None and _find_offered(request, message):
         return True
     return _quote_received_answer(request, message) is not None
 
@@ -298,9 +298,9 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
     is_offer = earlier is not None and earlier.state is ItemState.HELD
     held = earlier if is_offer else _find_offered(request, message)
     if held and (is_offer or not quote):
-        quote, consent = None, _read_consent(message)
-        if consent is not None:
-            return send_held(request, held) if consent else _discard(request, held)
+        quote, is_yes = None, _read_yes_or_no(message)
+        if is_yes is not None:
+            return send_held(request, held) if is_yes else _discard(request, held)
         if held.answered_item_id:
             return offer(request, message)
     return _take(request, message, quote, held if held and not held.answered_item_id else None)

@@ -76,13 +76,10 @@ class Requisites:
     email: str = ""
 
 
-def extract_requisites(text: str, *, inn: str = "") -> Requisites:
-    """Extract organisation details from pasted text, leaving missing ones empty.
-
-    Pass `inn` if the organisation's taxpayer number is already known.
-    """
+def extract_requisites(text: str) -> Requisites:
+    """Extract organisation details from pasted text, leaving missing ones empty."""
     sections = split_into_sections(to_ascii_digits(text))
-    inns = (inn,) if inn else _find_inns(sections)
+    inns = _find_inns(sections)
     own_inn = inns[0] if len(inns) == 1 else ""
     non_bank = [section for section in sections if not section.is_bank_detail]
     full, short = _find_names(non_bank)

@@ -29,15 +29,10 @@ def render_html_page(title: str, sections: Sequence[PageSection], *, language: s
         if section.paragraphs:
             body.append(f"<h2>{html.escape(section.heading)}</h2>")
             body += [f"<p>{paragraph}</p>" for paragraph in section.paragraphs]
-    return html_document(title, body, css=_CSS, language=language)
-
-
-def html_document(title: str, body: Sequence[str], *, css: str, language: str) -> str:
-    """Wrap lines of trusted HTML in a document headed by the plain-text `title`."""
     heading = html.escape(title)
     head = [
         f'<!doctype html>\n<html lang="{language}">\n<meta charset="utf-8">',
         '<meta name="viewport" content="width=device-width, initial-scale=1">',
-        f"<title>{heading}</title>\n<style>{css}</style>\n<h1>{heading}</h1>",
+        f"<title>{heading}</title>\n<style>{_CSS}</style>\n<h1>{heading}</h1>",
     ]
     return "\n".join([*head, *body, "</html>"])

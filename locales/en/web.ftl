@@ -47,7 +47,6 @@ page-task-count = { $count ->
 }
 page-unfinished = Unfinished draft: { $form }.
 page-confirm-title = One more step
-page-login-by-chat-title = Your account
 page-login-by-chat = To sign in, press “Open the website” in the bot’s menu.
 page-files = Files
 page-press-to-continue = To continue, press “{ $label }”.

@@ -48,7 +48,6 @@ page-task-count = { $count ->
 }
 page-unfinished = Вы не закончили: { $form }.
 page-confirm-title = Ещё один шаг
-page-login-by-chat-title = Страница участника
 page-login-by-chat = Чтобы войти, нажмите «Открыть сайт» в меню бота.
 page-files = Файлы
 page-press-to-continue = Чтобы продолжить, нажмите «{ $label }».

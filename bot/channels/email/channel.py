@@ -105,11 +105,11 @@ class EmailChannel:
         if rendered.page_count > 1:
             whole_list = RenderedButton(translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
-        is_unasked = recipient is not None and not recipient.has_signed_in
+        has_never_signed_in = recipient is not None and not recipient.has_signed_in
         footer = [Text("email-footer-reply")] if self.accepts_replies else []
-        if recipient and is_unasked:
+        if recipient and has_never_signed_in:
             footer += _describe_listings(store, recipient)
-        stop_label = translate(Text("email-stop-not-me" if is_unasked else "email-stop"))
+        stop_label = translate(Text("email-stop-not-me" if has_never_signed_in else "email-stop"))
         email = render_email(
             rendered,
             to_url=links.to_url,

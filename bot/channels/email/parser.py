@@ -35,7 +35,7 @@ BASE_CPU_SECONDS = 3
 MAX_MESSAGE_ID_CHARS = 300
 MAX_SUBJECT_CHARS = 500
 MAX_TEXT_CHARS = 1_000_000
-MAX_CREDENTIALS = 100
+MAX_POSSIBLE_CODES = 100
 
 _SIGN_IN_CODE = re.compile(r"(?<![0-9])(?=([0-9](?:[\s-]?[0-9]){7})(?![0-9]))")
 """Eight digits, which somebody may have typed in groups. Matches may overlap."""
@@ -75,7 +75,7 @@ class IncomingEmail:
     is_from_list: bool = False
     is_verified: bool = False
     """Our own mail server confirms that it came from the sender's domain."""
-    credentials: Sequence[str] = ()
+    possible_codes: Sequence[str] = ()
     """Whatever in it may be a sign-in code."""
     calendar_status: str = ""
     """In a calendar's reply to an invitation: "accepted", "declined" or "tentative"."""
@@ -95,7 +95,7 @@ class Bounce:
     """Local part of the id of the undelivered email."""
     gone_addresses: Sequence[str]
     """The addresses in a credible report of a missing mailbox; otherwise empty."""
-    credentials: Sequence[str] = ()
+    possible_codes: Sequence[str] = ()
 
 
 async def parse_in_subprocess(content: bytes, *, authserv_id: str) -> IncomingEmail | Bounce:
@@ -125,7 +125,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         is_forged = not server and _FAILED_CHECK.search(str(message["Authentication-Results"]))
         is_gone = bounces.is_unknown_mailbox(report) and not is_forged
         gone = map(_decode_domain, bounces.ADDRESS.findall(report) if is_gone else [])
-        return Bounce(returned_id, sorted(set(gone)), _find_credentials(message))
+        return Bounce(returned_id, sorted(set(gone)), _find_possible_codes(message))
     message_id = body.read_header(message, "Message-ID")
     if not re.fullmatch(r"<[!-~]+>", message_id) or len(message_id) > MAX_MESSAGE_ID_CHARS:
         message_id = f"<{sha256(content).hexdigest()}@unnamed>"
@@ -153,7 +153,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         is_auto_reply=is_auto_reply,
         is_from_list="List-Id" in message or "Precedence" in message,
         is_verified=bool(server and authserv_id) and f".{server}".endswith(f".{authserv_id}"),
-        credentials=_find_credentials(message),
+        possible_codes=_find_possible_codes(message),
         calendar_status=status,
         calendar_uid=uid,
     )
@@ -214,11 +214,11 @@ def _find_returned_id(message: Message, content: bytes) -> str | None:
     return match[1] if match else None
 
 
-def _find_credentials(message: Message) -> tuple[str, ...]:
+def _find_possible_codes(message: Message) -> tuple[str, ...]:
     """Return what may be sign-in codes, as written, from the subject and all text parts."""
     parts = (part for part in message.walk() if part.get_content_maintype() == "text")
     texts = [body.read_header(message, "Subject"), *map(body.decode_part, parts)]
-    return tuple(dict.fromkeys(_SIGN_IN_CODE.findall(" | ".join(texts))))[:MAX_CREDENTIALS]
+    return tuple(dict.fromkeys(_SIGN_IN_CODE.findall(" | ".join(texts))))[:MAX_POSSIBLE_CODES]
 
 
 def _file_name(part: Message) -> str:

@@ -66,7 +66,7 @@ class MailboxPoller(Worker):
         is_handled = True
         try:
             email = await self._parse(content)
-            codes = await self._database.transaction(partial(self._revoke, email.credentials))
+            codes = await self._database.transaction(partial(self._revoke, email.possible_codes))
             email = _without_codes(email, codes) if isinstance(email, IncomingEmail) else email
             if isinstance(email, Bounce):
                 await self._database.transaction(partial(self._handle_bounce, email))
@@ -93,9 +93,9 @@ class MailboxPoller(Worker):
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
-    def _revoke(self, credentials: Sequence[str], store: Store) -> list[str]:
+    def _revoke(self, possible_codes: Sequence[str], store: Store) -> list[str]:
         """Cancel the sign-in codes that came back, whoever sent them: staff can read them."""
-        return revoke_codes(Context(self._now(), store, self._receiver.app), credentials)
+        return revoke_codes(Context(self._now(), store, self._receiver.app), possible_codes)
 
     def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""

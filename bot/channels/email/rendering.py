@@ -89,7 +89,7 @@ def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator
 
     def link(button: RenderedButton) -> str:
         url = button.url or to_url(button.data)
-        return f'<a href="{html.escape(url)}">{_escape(button.label)}</a>'
+        return f'<a href="{html.escape(url)}">{html.escape(button.label, quote=False)}</a>'
 
     if block.html:
         yield block.html if block.kind == "text" else f"<b>{block.html}</b>"
@@ -112,13 +112,9 @@ def _layout_html(body: str, buttons: str, footer: str) -> str:
     )
 
 
-def _button_html(label: str, link: str, kind: str = ButtonKind.PRIMARY) -> str:
+def _button_html(label: str, link: str, kind: str) -> str:
     style = _PRIMARY_STYLE if kind == ButtonKind.PRIMARY else _BUTTON_STYLE
     return f'<a href="{html.escape(link)}" style="{style}">{html.escape(label)}</a>'
-
-
-def _escape(line: str) -> str:
-    return html.escape(line, quote=False)
 
 
 def derive_subject(body_html: str) -> str:

@@ -31,13 +31,10 @@ def remove_quotation(text: str, original: str, sender_names: Iterable[str]) -> s
     are an attribution only if they contain one of `sender_names`. Takes linear time.
     """
     own_urls = set(map(unquote, _URL.findall(original)))
-    # Older emails link to /p/<callback data> where `original` now has a readable path.
-    old_prefixes = tuple({"/".join(url.split("/")[:3]) + "/p/" for url in own_urls})
 
     def drop_own_url(url: re.Match[str]) -> str:
         targets = map(unquote, (url[0], *map(unquote, _QUERY_VALUE.findall(url[0]))))
-        is_own = any(target in own_urls or target.startswith(old_prefixes) for target in targets)
-        return "" if is_own else url[0]
+        return url[0] if own_urls.isdisjoint(targets) else ""
 
     def normalise(line: str) -> str:
         return _FORMATTING.sub("", _URL.sub(drop_own_url, line))

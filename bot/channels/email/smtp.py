@@ -25,7 +25,7 @@ from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 
 SMTP_TIMEOUT_SECONDS = 20.0
 MAX_CONNECTIONS = 4
-"""More than one, so that a slow delivery does not delay sign-in links."""
+"""More than one, so that a slow delivery does not delay sign-in codes."""
 
 IDLE_TIMEOUT_SECONDS = 10.0
 CHECK_INTERVAL = timedelta(minutes=1)

@@ -14,6 +14,7 @@ from telegram import (
 )
 from telegram.constants import KeyboardButtonStyle, MessageLimit, ParseMode
 
+from bot.parsing.text import utf16_length
 from bot.ui.rendered import RenderedButton, RenderedScreen
 from bot.ui.screen import ButtonKind
 
@@ -57,7 +58,7 @@ def split_into_messages(
     if isinstance(document, str) and len(rendered.files) > 1:
         parts.extend(_album_parts(rendered.files))
     elif document and _takes_caption(document, text):
-        return [*parts, MessagePart(text, markup, document)]
+        return [MessagePart(text, markup, document)]
     elif document:
         parts.append(MessagePart("", document=document))
     *chunks, last = split_html(text)
@@ -149,4 +150,4 @@ def _strip_tags(text: str) -> str:
 
 def _telegram_length(text: str) -> int:
     """Count as Telegram does: UTF-16 code units, excluding markup."""
-    return len(_strip_tags(text).encode("utf-16-le")) // 2
+    return utf16_length(_strip_tags(text))

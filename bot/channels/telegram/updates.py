@@ -74,7 +74,7 @@ class UpdateReceiver:
             MAX_SEEN_UPDATES
         )
         self._stalls = StallDetector("update loop", STUCK_AFTER_SECONDS)
-        self._problem = "updates are not yet asked for"
+        self._problem = "updates have not been requested yet"
         self.is_failing = False
         """Whether the last attempt to get updates, or to set the webhook, has failed."""
         self._reset_conflict_backoff()
@@ -274,7 +274,7 @@ class UpdateReceiver:
         results = await asyncio.gather(*tasks, return_exceptions=True)
         errors = {f"{result}" for result in results if isinstance(result, Exception)}
         for error in errors:
-            self._problem = f"updates cannot be kept: {error}"
+            self._problem = f"updates cannot be saved: {error}"
             log.error(self._problem)
         if errors:
             await wait_for_event(stop, RETRY_DELAY_SECONDS)

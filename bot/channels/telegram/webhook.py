@@ -46,7 +46,7 @@ def webhook_route(
             await accept(update)
         except DatabaseUnavailableError:
             return PlainTextResponse("busy\n", 503, headers={"Retry-After": "2"})
-        return PlainTextResponse("kept\n")
+        return PlainTextResponse("ok\n")
 
     return Route(path, receive, methods=["POST"], max_body_size=MAX_BODY_BYTES)
 

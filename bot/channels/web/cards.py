@@ -6,9 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
-from bot.channels.web.navigation import (
-    is_waiting_applicant,
-)
+from bot.channels.web.navigation import is_waiting_applicant
 from bot.core.inbound.events import IncomingUpdate
 from bot.core.inbound.router import Router
 from bot.home.callbacks import ShowDashboard

@@ -154,22 +154,23 @@ class EmailLogin:
         auth, network = self.actions.sessions.auth, client_network(request.client)
         earlier = auth.read_code_request(request)
         browser_key = earlier.browser_key if earlier else secrets.token_urlsafe()
-        asked = CodeRequest(browser_key, email, next_path, pending_data)
+        code_request = CodeRequest(browser_key, email, next_path, pending_data)
         failure_page = partial(self._email_page, request, email, next_path)
         if not self.limits.charge_address(email, network):
             if not (earlier and earlier.email == email):
                 return failure_page(Text("page-email-later"))
-            return self._to_code_page(asked, "?note=wait")
+            return self._to_code_page(code_request, "?note=wait")
         try:
             code = await _transact(
-                self.actions, lambda context: codes.issue_code(context, asked.requester, email)
+                self.actions,
+                lambda context: codes.issue_code(context, code_request.requester, email),
             )
         except DatabaseUnavailableError:
             self.limits.refund(email, network)
             return failure_page(Text("page-busy"))
         message = self._code_email(request, code)
         if not self.limits.charge_shared(email, network):
-            response = self._to_code_page(asked, "?note=many")
+            response = self._to_code_page(code_request, "?note=many")
             # After the response, so that its timing does not reveal who is known either.
             response.background = BackgroundTask(self._send_if_known, email, message)
             return response
@@ -177,11 +178,11 @@ class EmailLogin:
             self.limits.refund(email, network)
             await _transact(self.actions, lambda context: codes.revoke_codes(context, [code]))
             return failure_page(error)
-        return self._to_code_page(asked)
+        return self._to_code_page(code_request)
 
-    def _to_code_page(self, asked: CodeRequest, query: str = "") -> Response:
+    def _to_code_page(self, code_request: CodeRequest, query: str = "") -> Response:
         response = redirect(CODE_PATH + query)
-        self.actions.sessions.auth.set_code_request(response, asked)
+        self.actions.sessions.auth.set_code_request(response, code_request)
         return response
 
     def _code_email(self, request: Request, code: str) -> OutgoingEmail:
@@ -206,41 +207,41 @@ class EmailLogin:
         return None
 
     async def _show_code_form(self, request: Request) -> Response:
-        asked = self.actions.sessions.auth.read_code_request(request)
-        if asked is None:
+        code_request = self.actions.sessions.auth.read_code_request(request)
+        if code_request is None:
             return redirect("/login")
         note = _CODE_PAGE_NOTES.get(request.query_params.get("note", ""))
-        return self._code_page(request, asked, note=Text(note) if note else None)
+        return self._code_page(request, code_request, note=Text(note) if note else None)
 
     async def _submit_code(self, request: Request) -> Response:
         auth = self.actions.sessions.auth
-        asked = auth.read_code_request(request)
-        if asked is None or not is_same_origin(request):
+        code_request = auth.read_code_request(request)
+        if code_request is None or not is_same_origin(request):
             next_path = await read_next_path(request)
             return self._email_page(request, "", next_path, Text("code-expired"))
         text = (await read_form_field(request, "code"))[:_MAX_ENTERED_CHARS]
         try:
-            result = await _transact(self.actions, partial(self._sign_in, asked, text))
+            result = await _transact(self.actions, partial(self._sign_in, code_request, text))
         except Refusal as refusal:
-            return self._email_page(request, "", asked.next_path, refusal_text(refusal))
+            return self._email_page(request, "", code_request.next_path, refusal_text(refusal))
         except DatabaseUnavailableError:
-            return self._code_page(request, asked, error=Text("page-busy"))
+            return self._code_page(request, code_request, error=Text("page-busy"))
         if isinstance(result, Refusal):
-            return self._code_page(request, asked, error=refusal_text(result))
+            return self._code_page(request, code_request, error=refusal_text(result))
         self.limits.refund(result.address.value, client_network(request.client))
         response = await self.actions.continue_after_sign_in(request, result)
         auth.clear_code_request(response)
         return response
 
-    def _sign_in(self, asked: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
+    def _sign_in(self, code_request: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
         """Open a session if the text has the code. Raises Refusal for a shared mailbox."""
-        email = codes.redeem_code(context, asked.requester, text)
+        email = codes.redeem_code(context, code_request.requester, text)
         if isinstance(email, Refusal):
             return email
         address = email_address(email)
         services.check_not_shared(context, address)
-        pending_data = asked.pending_data if email == asked.email else ""
-        visitor = Visitor.new(address, asked.next_path, pending_data)
+        pending_data = code_request.pending_data if email == code_request.email else ""
+        visitor = Visitor.new(address, code_request.next_path, pending_data)
         services.open_session(context, visitor.session, address)
         return visitor
 
@@ -258,14 +259,18 @@ class EmailLogin:
     def _code_page(
         self,
         request: Request,
-        asked: CodeRequest,
+        code_request: CodeRequest,
         *,
         note: Text | None = None,
         error: Text | None = None,
     ) -> Response:
         pages = self.actions.pages
-        sent = Text.of("code-sent", email=asked.email, minutes=rules.CODE_MINUTES)
-        variables = {"email": asked.email, "next": asked.next_path, "note": note or sent}
+        sent = Text.of("code-sent", email=code_request.email, minutes=rules.CODE_MINUTES)
+        variables = {
+            "email": code_request.email,
+            "next": code_request.next_path,
+            "note": note or sent,
+        }
         language = pages.browser_language(request)
         return pages.render_template("login_code.html", language, error=error, **variables)
 

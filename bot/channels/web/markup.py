@@ -35,7 +35,7 @@ SECTION_LABELS = {
     "/organisers": "menu-organisers",
     "/participants": "menu-participants",
     "/roadmap": "menu-roadmap",
-    "/settings": "menu-preferences",
+    "/settings": "cluster-settings",
 }
 """The chat commands that a page shows as the name of their section, with its locale key."""
 

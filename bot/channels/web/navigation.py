@@ -148,7 +148,7 @@ def _find_current_entry(
     """Return the callback's own entry, else its feature's first, else its domain's only one."""
 
     def owner(button: Callback) -> list[str]:
-        """Return [domain, feature] of the handler, such as ["people", "directory"]."""
+        """Return [domain, feature] of the handler, such as ["people", "accounts"]."""
         return request.app.routes[type(button)].handler.__module__.split(".")[1:3]
 
     in_domain = [entry for entry in entries if owner(entry.callback)[:1] == owner(callback)[:1]]

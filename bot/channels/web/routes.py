@@ -172,10 +172,9 @@ class WebRoutes:
             )
         if stored is None:
             return redirect("/")
-        headers = SECURITY_HEADERS
         if inline and (media_type := detect_image_type(stored.content)):
-            return Response(stored.content, media_type=media_type, headers=headers)
-        return download_response(stored.name, stored.content, headers)
+            return Response(stored.content, media_type=media_type, headers=SECURITY_HEADERS)
+        return download_response(stored.name, stored.content, SECURITY_HEADERS)
 
     async def _download_record_file(self, request: Request, visitor: Visitor) -> Response:
         """Return a stored or generated file of a record, which is authorised at each request."""
@@ -190,22 +189,21 @@ class WebRoutes:
             return await self._show_refusal(visitor, request.scope["path"], refusal)
         except (DeliveryError, RenderError) as error:
             return await self.actions.redirect_with_alert(request, visitor, failure_text(error))
-        headers = SECURITY_HEADERS
         if "inline" in request.query_params and (media_type := detect_image_type(content)):
-            return Response(content, media_type=media_type, headers=headers)
+            return Response(content, media_type=media_type, headers=SECURITY_HEADERS)
         if "inline" in request.query_params and (media_type := recording_type(file.name)):
             byte_range = request.headers.get("range", "")
-            return recording_response(content, media_type, byte_range, headers)
-        return download_response(file.name, content, headers)
+            return recording_response(content, media_type, byte_range, SECURITY_HEADERS)
+        return download_response(file.name, content, SECURITY_HEADERS)
 
     async def _show_chart(self, request: Request, visitor: Visitor) -> Response:
         """Return the picture of a chart that this session was shown with its current access."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
-        token, headers = request.path_params["signed"], SECURITY_HEADERS
+        token = request.path_params["signed"]
         content_hash = self.sessions.auth.verify_file_token(visitor, viewer.access, token)
         if content_hash and (png := await chart_cache.charts.png_for_page(content_hash)):
-            return Response(png, media_type="image/png", headers=headers)
-        return Response(status_code=HTTPStatus.NOT_FOUND, headers=headers)
+            return Response(png, media_type="image/png", headers=SECURITY_HEADERS)
+        return Response(status_code=HTTPStatus.NOT_FOUND, headers=SECURITY_HEADERS)
 
     async def _show_logo(self, _request: Request) -> Response:
         """Return the logo to anybody. Its address on a page changes with the file."""

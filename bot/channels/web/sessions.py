@@ -133,8 +133,8 @@ class Authenticator:
         visitor = Visitor(Address(*payload[:2]), *payload[2:])
         return replace(visitor, accept_language=request.headers.get("accept-language", ""))
 
-    def set_code_request(self, response: Response, asked: CodeRequest) -> None:
-        value = self._signer.dumps(astuple(asked), salt="code")
+    def set_code_request(self, response: Response, code_request: CodeRequest) -> None:
+        value = self._signer.dumps(astuple(code_request), salt="code")
         self._write_cookie(response, self._code_cookie_name, value, CODE_REQUEST_TTL)
 
     def clear_code_request(self, response: Response) -> None:

@@ -13,7 +13,7 @@ FILES_PATH = "/files/"
 
 
 def to_path(codec: CallbackCodec, data: str) -> str:
-    """Return the path, without the site's base path, that shows encoded callback data.
+    """Return the path that shows encoded callback data.
 
     A route without a `path` of its own is at /p/<data>.
     """

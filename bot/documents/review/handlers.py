@@ -159,14 +159,16 @@ def close_review(request: Request, review: Review) -> Screen:
 
 
 @routes.job(services.DEADLINE_JOB)
-def tell_drafter(job: JobContext) -> None:
+def notify_drafter(job: JobContext) -> None:
     """Staff, who have the same task, get no message."""
     review = services.find(job, int(job.key))
     comments = repository(job).list_comments(int(job.key))
     unanswered = sum(not comment.conclusion for comment in comments)
     if review and review.drafter_id and unanswered:
         text = Text.of("review-deadline-passed", title=version_title(review), count=unanswered)
-        services.tell(job, review, review.drafter_id, text, key=f"due:{review.due}", at=job.now)
+        services.notify_organisation(
+            job, review, review.drafter_id, text, key=f"due:{review.due}", at=job.now
+        )
 
 
 @routes.button(

@@ -71,7 +71,7 @@ def may_reopen(context: Context, review: Review) -> bool:
     return is_undecided(context, review) and not any(each.is_on_ballot for each in versions)
 
 
-def tell(
+def notify_organisation(
     context: Context, review: Review, organisation_id: int, text: Text, *, key: str, at: datetime
 ) -> None:
     """Send an organisation's people, except the user, one line about a review."""
@@ -227,7 +227,9 @@ def add_comment(
     is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
     if not is_first and acting_for.is_entered:
         text = Text.of("response-entered", name=acting_for.name, title=version_title(review))
-        tell(request, review, organisation_id, text, key=f"entered:{comment_id}", at=request.now)
+        notify_organisation(
+            request, review, organisation_id, text, key=f"entered:{comment_id}", at=request.now
+        )
     return comment_id
 
 
@@ -257,7 +259,9 @@ def delete_comment(request: Request, comment: Comment) -> None:
             responses.stop_asking(request, review)
     if not (comment.source_id or request.may_act_for(organisation_id)):
         text = Text.of("comment-was-deleted", title=version_title(review))
-        tell(request, review, organisation_id, text, key=f"deleted:{comment.id}", at=request.now)
+        notify_organisation(
+            request, review, organisation_id, text, key=f"deleted:{comment.id}", at=request.now
+        )
 
 
 def answer(request: Request, comment: Comment, conclusion: Conclusion, explanation: str) -> None:
@@ -269,7 +273,9 @@ def answer(request: Request, comment: Comment, conclusion: Conclusion, explanati
     review, at = get(request, comment.review_id), request.now + ANSWER_NOTICE_DELAY
     day = request.app.calendar.next_sending_time(at).astimezone(request.app.zone).date()
     text = Text.of("comment-was-answered", title=version_title(review))
-    tell(request, review, comment.organisation_id, text, key=f"answered:{day}", at=at)
+    notify_organisation(
+        request, review, comment.organisation_id, text, key=f"answered:{day}", at=at
+    )
 
 
 def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:

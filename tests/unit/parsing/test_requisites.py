@@ -189,12 +189,6 @@ def test_inn_and_kpp_are_distinguished_from_similar_numbers(
     assert (parsed.inns, parsed.kpp) == (inns, kpp)
 
 
-def test_kpp_belongs_to_the_selected_inn():
-    both = "ИНН 5499000018 КПП 549901001\nИНН 5499000025 КПП 540701001"
-
-    assert extract_requisites(both, inn="5499000025").kpp == "540701001"
-
-
 def test_an_entrepreneur_is_the_head_and_has_no_kpp():
     parsed = extract_requisites(
         "ИП Образцов Олег Олегович\nИНН 549900001242\nОГРНИП 316549900000122"

@@ -83,8 +83,3 @@ def test_answers_between_quoted_lines_keep_their_questions(answer: str) -> None:
 def test_pathological_input_does_not_hang(piece: str) -> None:
     """A parser that takes quadratic time on this input hits the test time-out."""
     assert remove_quotation(f"{piece * 200_000}!\n{QUOTED}", OURS.text, US).endswith("!")
-
-
-def test_quotation_of_an_email_sent_before_links_were_readable_is_removed() -> None:
-    quotation = QUOTED.replace("/meetings/1", "/p/tm:1")
-    assert remove_quotation(f"Придём\n\n{quotation}", OURS.text, US) == "Придём"
