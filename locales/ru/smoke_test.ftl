@@ -1,6 +1,6 @@
 # What the console command smoke-test sends to the operator.
 
-smoke-test-title = Проверка связи Veche
+smoke-test-title = Проверка связи с «Вече»
 smoke-test-formatting = Этот образец должен быть с оформлением: { $sample }
 smoke-test-file = Пробный файл. Подпись к нему изменена.
 smoke-test-album = Тот же файл дважды, альбомом.

@@ -41,7 +41,7 @@ const MESSAGES = {
   close: ["Закрыть", "Close"],
   offline: ["Нет связи с песочницей. Переподключаюсь…", "The sandbox is not responding. Reconnecting…"],
   messages: ["Сообщения", "Messages"],
-  earlier: ["Показать раньше", "Show earlier"],
+  earlier: ["Показать более ранние", "Show earlier"],
   empty: ["Здесь пока пусто. Начните разговор с ботом.", "Nothing here yet. Start a chat with the bot."],
   empty_group: ["В группе пока тихо.", "The group is quiet so far."],
   to_end: ["К последнему сообщению", "To the latest message"],

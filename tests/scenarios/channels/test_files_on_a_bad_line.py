@@ -176,12 +176,12 @@ async def test_list_is_read_by_itself_after_refusals_an_outage_and_a_restart(
 ) -> None:
     cluster.telegram.faults.add(Fault("unreachable", "getFile", times=2))
     refuse_downloads(cluster, times=2)
-    assert "Читаю список" in await upload_spreadsheet(cluster, participants_xlsx(3))
+    assert "Читаем список" in await upload_spreadsheet(cluster, participants_xlsx(3))
     restarted = await cluster.restart()
     for _ in range(2):
         await wait(restarted, days=1)
     await wait(restarted, minutes=5)
-    assert "Читаю список" in restarted.screen(ORGANISER)
+    assert "Читаем список" in restarted.screen(ORGANISER)
 
     await wait(restarted, minutes=5)
     assert "Загрузить" in restarted.labels(ORGANISER)

@@ -333,7 +333,7 @@ async def asked(cluster: EmailWorld) -> EmailWorld:
     await cluster.says(ORGANISER, LUCH)
     await cluster.presses(ORGANISER, "Добавить")
     question = await add_person(cluster, LUCH, f"Ким Олег, {ORLOVAS_EMAIL}")
-    assert f"уже указан у другого имени: {ORLOVA}" in question
+    assert f"уже записан за другим именем: {ORLOVA}" in question
     assert await list_people(cluster, LUCH) == []
     return cluster
 
@@ -380,7 +380,7 @@ async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: Email
     await page.opens("/people/1")
     await page.presses("Изменить")
     assert "listing_holder" not in page.input_form.inputs
-    assert f"у другого имени: {ORLOVA}" in await page.fills(listing_email=ORLOVAS_EMAIL)
+    assert f"за другим именем: {ORLOVA}" in await page.fills(listing_email=ORLOVAS_EMAIL)
     await page.fills(listing_holder="same_person")
     assert await list_people(cluster, "Имплант") == [(ORLOVA, "main", ORLOVAS_EMAIL)]
 
@@ -424,7 +424,7 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     assert "Вы подключились: ООО «Лад»" in await cluster.presses(STRANGER, "Да, это я")
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", None)]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
-    assert "Аккаунт: Степан Прохожий" in await open_organisation(cluster, LAD, ORLOVA)
+    assert "Учётная запись: Степан Прохожий" in await open_organisation(cluster, LAD, ORLOVA)
     assert cluster.mail.received == []
 
     await start_and_consent(cluster, COLLEAGUE)

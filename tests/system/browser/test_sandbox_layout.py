@@ -178,9 +178,9 @@ async def test_earlier_messages_load_on_request(visit, demo):
     page = await visit()
     await expect(page.get_by_text("Эхо: сообщение 59.")).to_be_in_viewport()
     await expect(page.get_by_text("сообщение 0.", exact=True)).to_be_hidden()
-    await button(page, "Показать раньше").click()
+    await button(page, "Показать более ранние").click()
     await expect(page.get_by_text("сообщение 0.", exact=True)).to_be_attached()
-    await expect(button(page, "Показать раньше")).to_be_hidden()
+    await expect(button(page, "Показать более ранние")).to_be_hidden()
     await button(page, "К последнему сообщению").click()
     await expect(page.get_by_text("Эхо: сообщение 59.")).to_be_in_viewport()
 
