@@ -62,25 +62,15 @@ Create = Callable[..., Awaitable[tuple[int, dict[str, str]]]]
 every_type = pytest.mark.parametrize(
     "record_type", ALL_FEATURES.record_types.values(), ids=ALL_FEATURES.record_types
 )
-FIELDS = {
-    f"{name}-{question.key}": (record_type, question)
-    for name, record_type in ALL_FEATURES.record_types.items()
-    for question in record_type.form.questions
-    if question.key not in REPLACING_FIELDS | LATER_FIELDS
-}
-FIELD_OF_EACH_KIND = {
-    (q.widget, q.input_kind, bool(q.options), bool(q.choices), q.optional): name
-    for name, (_, q) in reversed(FIELDS.items())
-    if q.key not in FIXED_FIELDS
-}
-every_field = pytest.mark.parametrize(("record_type", "question"), FIELDS.values(), ids=FIELDS)
-every_field_on_the_page_and_every_kind_in_the_chat = pytest.mark.parametrize(
-    ("channel", "record_type", "question"),
-    [pytest.param(PageClient, *field, id=f"page-{name}") for name, field in FIELDS.items()]
-    + [pytest.param(ChatClient, *FIELDS[n], id=f"chat-{n}") for n in FIELD_OF_EACH_KIND.values()],
+every_field = pytest.mark.parametrize(
+    ("record_type", "question"),
+    [
+        pytest.param(record_type, question, id=f"{name}-{question.key}")
+        for name, record_type in ALL_FEATURES.record_types.items()
+        for question in record_type.form.questions
+        if question.key not in REPLACING_FIELDS | LATER_FIELDS
+    ],
 )
-"""For two editors at once. Both channels share the merging of edits, but only a page also posts
-the fields that the user has not touched."""
 
 
 @pytest.fixture(params=[ChatClient, PageClient], ids=["chat", "page"])
@@ -219,7 +209,7 @@ async def test_field_of_the_create_form_can_be_edited(
     assert f"Было: {was} Стало: {now}" in shown
 
 
-@every_field_on_the_page_and_every_kind_in_the_chat
+@every_field
 async def test_edits_of_different_fields_both_survive(
     create: Create, connect: Connect, record_type: RecordType, question: Question
 ) -> None:
@@ -247,7 +237,7 @@ async def test_edits_of_different_fields_both_survive(
     assert {key: after[key] for key in expected} == expected
 
 
-@every_field_on_the_page_and_every_kind_in_the_chat
+@every_field
 async def test_field_that_somebody_changed_meanwhile_is_asked_again(
     create: Create, connect: Connect, record_type: RecordType, question: Question
 ) -> None:
