@@ -317,6 +317,13 @@ class OutboxRepository(Repository):
             "fail_queued_deliveries", person_id=person_id, now=now, only_chat=int(only_chat)
         )
 
+    def retry_unreached(
+        self, person_id: int, kinds: Collection[str], *, since: datetime, now: datetime
+    ) -> None:
+        """Queue again the edits, and the messages of these kinds, that failed on a closed address."""
+        params = {"person_id": person_id, "kinds": json.dumps([*kinds]), "since": since, "now": now}
+        self._sql.change("retry_unreached_corrections", **params)
+
     def cancel(self, delivery_ids: Collection[int], now: datetime) -> int:
         """Cancel those of the messages that are still queued, and return how many."""
         return self._sql.change("cancel_deliveries", ids=json.dumps(list(delivery_ids)), now=now)

@@ -185,3 +185,10 @@ UPDATE outbox SET body = '' WHERE finished_at <= :before AND body <> '';
 -- name: delete_old_attempts!
 -- Delete attempts that are past their retention period.
 DELETE FROM outbox_attempts WHERE ended_at <= :before;
+
+-- name: retry_unreached_corrections!
+-- Queue again the edits, deletions and messages of the kinds in :kinds that a person's closed address kept from them.
+UPDATE outbox SET state = 'ready', reason = '', finished_at = NULL, due_at = :now, not_before = :now
+WHERE person_id = :person_id AND state = 'failed' AND reason IN ('blocked', 'unreachable') AND finished_at >= :since
+    AND recalled_at IS NULL AND body <> ''
+    AND (replaces_message_id IS NOT NULL OR kind IN (SELECT value FROM json_each(:kinds)));

@@ -40,6 +40,7 @@ from bot.ui.forms.engine import Draft
 from bot.ui.i18n import Language, language_from_code
 from bot.ui.messages import ERROR_NOTICE
 from bot.ui.permissions import Actor, Permission, load_actor
+from bot.ui.records.copies import reopen_address
 from bot.ui.request import Context, Request, Sender
 from bot.ui.screen import Screen, Text, screen
 from storage.database import Database, DatabaseUnavailableError, is_unavailable
@@ -129,14 +130,14 @@ class Dispatcher:
         person_id = request.actor.person_id
         if isinstance(incoming.event, ReachabilityChange):
             if person_id is not None and incoming.event.is_reachable:
-                store.people.mark_reachable(person_id)
+                reopen_address(request, person_id, incoming.sender.address.channel)
             elif person_id is not None:
                 store.people.mark_unreachable(person_id, now)
             return None
         if person_id is None:
             return self._throttle_and_route(request, incoming, None, is_new=is_new)
         if request.actor.was_unreachable:
-            store.people.mark_reachable(person_id, channel=incoming.sender.address.channel)
+            reopen_address(request, person_id, incoming.sender.address.channel)
         draft = None if incoming.is_from_web else store.drafts.find_open(person_id)
         return self._throttle_and_route(request, incoming, draft, is_new=is_new)
 
@@ -168,7 +169,7 @@ class Dispatcher:
     ) -> Reply | None:
         """An unverified one may be forged: it leaves the person's reachability alone."""
         if request.actor.was_unreachable and not email.source.is_unverified:
-            request.store.people.mark_reachable(request.actor.id, channel=EMAIL)
+            reopen_address(request, request.actor.id, EMAIL)
         response = self._router.route(request, incoming, None, is_new=True)
         return self._build_reply(request, response, email) if response else None
 

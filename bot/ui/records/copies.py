@@ -30,6 +30,7 @@ UPDATE_COPIES_JOB = "update copies"
 UPDATE_POSTS_JOB = "update posts"
 POST_DELAY_SECONDS = 2
 """The changes within this time share one run of that job."""
+MISSED_CORRECTION_TTL = timedelta(days=30)
 
 NOTICE = MessageKind("notice", is_bulk=True)
 REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
@@ -111,6 +112,17 @@ def catch_up(context: Context, record: Record) -> None:
     contacted_ids = context.store.listings.list_contacted_ids(organisation_ids)
     waiting_ids = {each.person_id for each in listed} - contacted_ids
     send_notice_to_newcomers(context, record, except_ids=waiting_ids)
+
+
+def reopen_address(context: Context, person_id: int, channel: str) -> None:
+    """Mark an address as working, and send the corrections that its owner has missed."""
+    if context.store.people.mark_reachable(person_id, channel=channel):
+        context.store.outbox.retry_unreached(
+            person_id,
+            (CHANGED.name, RECALLED.name),
+            since=context.now - MISSED_CORRECTION_TTL,
+            now=context.now,
+        )
 
 
 def unless_too_late(context: Context, record: Record, send_at: datetime) -> datetime:

@@ -266,6 +266,18 @@ async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: Wo
     assert await cluster.rows(sql) == [(3,)]
 
 
+async def test_a_new_date_reaches_somebody_who_had_blocked_the_bot(cluster: World) -> None:
+    await call_meeting(cluster)
+    cluster.telegram.block(FIRST)
+    await edit_meeting(cluster, "Начало", "19.03.2026 11:00")
+    await wait(cluster, minutes=11)
+    cluster.telegram.unblock(FIRST)
+    await wait(cluster)
+    notice, correction = texts(cluster, FIRST, "19 марта")
+    assert "Повестка" in notice
+    assert "Стало" in correction
+
+
 async def test_a_file_of_the_same_name_replaces_and_recalls_the_old_one(cluster: World) -> None:
     await fill_meeting_form(cluster)
     await attach(cluster, "Смета.pdf")
