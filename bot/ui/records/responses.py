@@ -219,6 +219,7 @@ def _send_reminders(
     answers = (b for b in notice.buttons if b.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION})
     reminder = screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
+        next((block for block in notice.blocks if isinstance(block, Facts)), None),
         Text.of("reminder-due", type=subject.type, at=Deadline(missing[0].due_at)),
         buttons=[*answers, Button(Text("record-open"), record_type.show(subject.id))],
     )

@@ -375,7 +375,9 @@ async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(clust
     [reminder] = texts(cluster, FIRST, "Напоминание")
     assert LINK in reminder
     assert not texts(cluster, SECOND, "Напоминание")
-    assert len(texts(cluster, THIRD, "Напоминание")) == 2
+    assert ["18 марта, 10:00" in text for text in texts(cluster, THIRD, "Напоминание")] == [
+        True
+    ] * 2
     assert not (await load(cluster)).closed_at
     await wait(cluster, hours=10)
     assert (await load(cluster)).closed_at
