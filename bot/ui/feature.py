@@ -303,7 +303,7 @@ class Feature:
     """By type of record: (context, record, chat's id, message kind) -> the post as it should be."""
 
     on_listed: tuple[Callable[[Context], None], ...] = ()
-    """Called when somebody is listed for an organisation or welcomed, or their role changes."""
+    """Called when somebody is listed, welcomed or first signs in, or their role changes."""
 
     on_merged: tuple[Callable[[Context, int], None], ...] = ()
     """Called with the id of the organisation into which another has just been merged."""

@@ -92,6 +92,8 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
     consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
     store.people.record_consent(person.id, consent)
+    for hook in app.features.on_listed:
+        hook(request)
     store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
     return _follow_start_code(services.as_current_actor(request), code)
 

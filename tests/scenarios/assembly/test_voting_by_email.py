@@ -98,6 +98,16 @@ async def test_somebody_listed_during_a_ballot_gets_it_only_with_the_welcome(clu
     assert absentee.QUESTION in notice
 
 
+async def test_somebody_listed_during_a_ballot_gets_it_on_signing_in(cluster, browser):
+    await absentee.send_vote(cluster)
+    await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation="Лад")
+    await cluster.settle()
+    await browser.logs_in("kim@example.org", "/c/menu")
+    await browser.presses("Согласен(на)")
+    await cluster.settle()
+    assert absentee.QUESTION in email_text(cluster.mail.emails_to("kim@example.org")[-1])
+
+
 async def test_the_page_of_an_emailed_button_offers_it_once(cluster, browser):
     await absentee.send_vote(cluster, fields=SECRET)
     link = links(cluster)["Проголосовать"]
