@@ -320,7 +320,7 @@ class OutboxRepository(Repository):
     def retry_unreached(
         self, person_id: int, kinds: Collection[str], *, since: datetime, now: datetime
     ) -> None:
-        """Queue again the edits, and the messages of these kinds, that failed on a closed address."""
+        """Queue again the edits and these kinds of message, if a closed address failed them."""
         params = {"person_id": person_id, "kinds": json.dumps([*kinds]), "since": since, "now": now}
         self._sql.change("retry_unreached_corrections", **params)
 

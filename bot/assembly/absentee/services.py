@@ -177,13 +177,16 @@ def delete(request: Request, vote: AbsenteeVote) -> None:
 
 
 def cancel(request: Request, vote: AbsenteeVote, reason: str) -> Button | None:
-    """Its ballots get an entry in the history too, which also ends their editing."""
+    """Its ballots get an entry in the history too, which also ends their editing.
+
+    The files go: nobody could delete them later.
+    """
     standing = views.list_standing(vote)
     for subject in map(Subject.of, standing):
         request.store.changes.add(
             subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason
         )
-    meetings.cancel_meeting(request, vote, reason)
+    meetings.cancel_meeting(request, replace(vote, files=""), reason)
     return record.corrected_button(standing[0]) if standing else None
 
 

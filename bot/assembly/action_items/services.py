@@ -44,6 +44,9 @@ def from_lines(context: Context, text: str) -> list[ActionItem]:
             is_same = listing.is_main and organisation.details.legal_form == ENTREPRENEUR
             person_id = None if is_same else listing.person_id
             item = replace(item, organisation_id=organisation.id, person_id=person_id)
+        elif len(staff) > 1:
+            names = ", ".join(str(each.name) for each in staff[:_MAX_NAMED])
+            raise Refusal("action-person-unclear", number=number, who=name, names=names)
         elif staff:
             item = replace(item, person_id=staff[0].person_id)
         else:

@@ -214,6 +214,11 @@ def cancel(request: Request, meeting: Meeting, reason: str) -> None:
     for ballot in reversed(request.store.ballots.list_for_meeting(meeting.id)):
         if not ballot.cancel_reason:
             editing.cancel_record(request, ballot, reason)
+    for item in request.store.agenda.list_for(meeting.id):
+        if item.files:
+            request.store.agenda.update(replace(item, files=""))
+            copies.update_copies(request, item)
+            request.store.files.delete_unused(item.files.split())
     meetings.cancel_meeting(request, replace(meeting, files=""), reason)
 
 

@@ -26,7 +26,7 @@ _COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
 _HIDDEN = {("listings", "name")}
 """Typed by a member, who may have meant somebody else."""
 _VALUE_MESSAGES = {
-    "choice": ["ballot-choice-"],
+    "choice": ["ballot-choice-", "data-choice-"],
     "language": ["language-"],
     "role": ["listing-role-"],
 }

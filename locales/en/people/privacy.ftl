@@ -82,6 +82,7 @@ data-column-power_until = Valid until
 data-column-answers = Answers
 data-column-sent_at = Sent
 data-column-choice = Choice
+data-choice-secret = secret, not stored with your name
 data-column-text = Text
 data-column-html = Text
 data-column-at = When

@@ -82,6 +82,7 @@ data-column-power_until = Срок доверенности
 data-column-answers = Ответы
 data-column-sent_at = Отправлено
 data-column-choice = Выбор
+data-choice-secret = тайный, с вашим именем не хранится
 data-column-text = Текст
 data-column-html = Текст
 data-column-at = Когда

@@ -389,6 +389,20 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
     assert len(texts(cluster, BORIS, "Итог голосования")) == 1
 
 
+async def test_cancelling_deletes_the_files_which_nobody_could_delete_later(cluster: World):
+    await compose_vote(cluster)
+    await cluster.sends_file(ORGANISER, "Зарплаты.pdf", b"%PDF-1.7", mime="application/pdf")
+    await cluster.presses(ORGANISER, "Отправить")
+    vote = await latest_vote(cluster)
+    assert vote.files
+    await cluster.presses(ANNA, "За")
+    await open_vote_card(cluster, vote)
+    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.says(ORGANISER, "Не тот файл")
+    await cluster.presses(ORGANISER, "Да, отозвать")
+    assert await cluster.rows("SELECT name FROM files") == []
+
+
 async def test_words_are_mended_until_a_vote_is_pressed_and_then_only_annotated(cluster: World):
     vote = await send_vote(cluster, "Утвердить смтеу")
     await cluster.presses(ORGANISER, "Изменить")

@@ -375,9 +375,8 @@ async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(clust
     [reminder] = texts(cluster, FIRST, "Напоминание")
     assert LINK in reminder
     assert not texts(cluster, SECOND, "Напоминание")
-    assert ["18 марта, 10:00" in text for text in texts(cluster, THIRD, "Напоминание")] == [
-        True
-    ] * 2
+    first, last = texts(cluster, THIRD, "Напоминание")
+    assert all(PLACE in text for text in (first, last))
     assert not (await load(cluster)).closed_at
     await wait(cluster, hours=10)
     assert (await load(cluster)).closed_at
