@@ -26,6 +26,7 @@ ASSIGNEE, ORGANISATION, PERSON = "action_for", "action_organisation", "action_pe
 DONE_ON = "action_done_on"
 REPORT_TEXT, REPORT_FILES = "report_text", "report_files"
 ASSEMBLY_DATE = "template_date"
+TEMPLATE_OWNERS = tuple(f"template_{role}" for role in TemplateRole)
 
 _PHASES = (None, *Phase)
 """The index is the option of the picker."""
@@ -109,8 +110,8 @@ TEMPLATE_FORM = Form(
     (
         _any_date_question(ASSEMBLY_DATE),
         *(
-            replace(questions.pick_organisation(f"template_{role}", optional=True), default=None)
-            for role in TemplateRole
+            replace(questions.pick_organisation(key, optional=True), default=None)
+            for key in TEMPLATE_OWNERS
         ),
     ),
 )

@@ -112,8 +112,9 @@ def show_roadmap(request: Request) -> Screen:
         participants = list_participants(request)
         build_table = partial(views.editable_table, today=today, participants=participants)
     new = Button(Text("roadmap-new"), callbacks.NewRoadmapItem())
-    template = Button(Text("roadmap-template"), callbacks.ApplyTemplate())
-    has_template = any(map(rules.is_from_template, standing))
+    from_template = list(filter(rules.is_from_template, standing))
+    template_label = Text("roadmap-redate" if from_template else "roadmap-template")
+    template = Button(template_label, callbacks.ApplyTemplate())
     return screen(
         Heading(Text("menu-roadmap")),
         views.progress_facts(standing, today) if standing else Text("roadmap-empty"),
@@ -122,7 +123,7 @@ def show_roadmap(request: Request) -> Screen:
         replace(build_table(others), caption=Text("roadmap-action-items")),
         buttons=[
             new if is_staff else None,
-            template if is_staff and not has_template else None,
+            template if is_staff and all(item.is_open for item in from_template) else None,
             menu_button(),
         ],
         source=callbacks.ShowRoadmap(),
@@ -151,21 +152,30 @@ def show_progress(request: Request) -> Screen:
     )
 
 
-def _check_has_no_template(request: Request) -> Answers:
-    if any(map(rules.is_from_template, request.store.action_items.list_milestones())):
+def _list_from_template(request: Request) -> list[ActionItem]:
+    """Raise Refusal once one of them is done: their dates are no longer an estimate."""
+    items = list(filter(rules.is_from_template, request.store.action_items.list_milestones()))
+    if not all(item.is_open for item in items):
         raise Refusal("roadmap-has-template")
-    return {}
+    return items
+
+
+def _initial_template_answers(request: Request) -> Answers:
+    return {HIDDEN_KEY: " ".join(forms.TEMPLATE_OWNERS)} if _list_from_template(request) else {}
 
 
 @routes.form(
     callbacks.ApplyTemplate,
     forms.TEMPLATE_FORM,
     refresh=show_roadmap,
-    initial=_check_has_no_template,
+    initial=_initial_template_answers,
 )
 def submit_template(request: Request, answers: Answers) -> Screen:
-    _check_has_no_template(request)
-    services.apply_template(request, answers)
+    """Add the template's milestones or, if they are there, count their dates from another day."""
+    if items := _list_from_template(request):
+        services.redate_template(request, items, answers)
+    else:
+        services.apply_template(request, answers)
     milestones = request.store.action_items.list_milestones()
     past = sum(rules.is_from_template(item) and item.is_backdated for item in milestones)
     return show_roadmap(request).prepend(Text.of("roadmap-template-applied", past=past))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
@@ -12,6 +13,7 @@ from bot.ui.acting import ActingFor
 from bot.ui.forms.engine import Answers
 from bot.ui.records import editing, responses
 from bot.ui.records.declaration import type_of
+from bot.ui.records.editing import edit_record
 from bot.ui.records.filing import Reply
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, Request
@@ -52,6 +54,15 @@ def apply_template(request: Request, answers: Answers) -> None:
             code=entry.code,
         )
         create(request, milestone)
+
+
+def redate_template(request: Request, items: Sequence[ActionItem], answers: Answers) -> None:
+    """Count the due dates of the template's milestones anew, as ordinary edits."""
+    day = date.fromisoformat(answers[forms.ASSEMBLY_DATE])
+    entries = {entry.code: entry for entry in rules.TEMPLATE}
+    for item in items:
+        due = rules.template_due_date(entries[str(item.code)], day, request.app.calendar)
+        edit_record(request, item, {forms.DUE: due.isoformat()})
 
 
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:

@@ -194,6 +194,7 @@ label-template_centre = Development centre
 question-template_centre = <b>Who is responsible for the register, cluster map, programme and agreement?</b> Usually the cluster development centre.
 label-template_authority = Public authority
 question-template_authority = <b>Who is responsible for approving the programme and for official registration?</b> Usually a public authority.
+roadmap-redate = Recalculate the dates
 roadmap-has-template = The template has already been applied. You can add milestones one by one.
 roadmap-template-applied = { $past ->
         [0] The road map is ready.

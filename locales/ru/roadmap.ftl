@@ -194,6 +194,7 @@ label-template_centre = Центр развития
 question-template_centre = <b>Кто отвечает за реестр, карту кластера, программу и соглашение?</b> Обычно центр кластерного развития.
 label-template_authority = Орган власти
 question-template_authority = <b>Кто отвечает за утверждение программы и официальное оформление?</b> Обычно орган власти.
+roadmap-redate = Пересчитать сроки
 roadmap-has-template = Дорожная карта по образцу уже составлена. Вехи можно добавлять по одной.
 roadmap-template-applied = { $past ->
         [0] Дорожная карта составлена.

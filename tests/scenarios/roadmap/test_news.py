@@ -100,6 +100,20 @@ async def test_template_marks_nothing_as_done_and_sends_each_owner_one_message(
     assert "уже составлена" in world.alert(ORGANISER)
 
 
+async def test_template_with_a_wrong_year_is_mended_in_three_actions(world: World) -> None:
+    await register_organisers(world)
+    await world.says(ORGANISER, "/roadmap")
+    await world.presses(ORGANISER, "Составить по образцу")
+    await world.says(ORGANISER, "20 июля 2025")
+    assert "уже прошли" in await world.presses(ORGANISER, "Составить")
+
+    await world.presses(ORGANISER, "Пересчитать сроки")
+    await world.says(ORGANISER, "20 июля 2026")
+    assert "уже прошли" not in await world.presses(ORGANISER, "Составить")
+    assert await world.rows("SELECT count(*) FROM action_items WHERE due > '2026-03-02'") == [(14,)]
+    assert await world.rows("SELECT count(*) FROM action_items") == [(14,)]
+
+
 async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
     world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
