@@ -98,8 +98,12 @@ def initial_answers(request: Request) -> Answers:
     """Leave out what must be asked. The preset keeps the rest, to tell what the user changed."""
     settings = request.store.cluster_settings.get()
     answers = {key: value for key, value in _to_answers(settings).items() if value}
-    if settings.name == Settings.model_fields["cluster_name"].default and not settings.is_described:
-        del answers[NAME]
+    for key, name, value in (
+        (NAME, "cluster_name", settings.name),
+        (ZONE, "time_zone", settings.time_zone),
+    ):
+        if value == str(Settings.model_fields[name].default) and not settings.is_described:
+            del answers[key]
     return {**answers, PRESET_KEY: json.dumps(answers)}
 
 
@@ -134,7 +138,8 @@ def save_cluster_settings(request: Request, answers: Answers) -> Screen:
         if shown.source is None:  # the confirmation
             return shown.append(Text("cluster-rest-saved")) if changed else shown
     if not old.is_described:
-        return request.app.show_home(request, None).prepend(Text("cluster-described"))
+        next_step = Button(Text("checklist"), callbacks.ShowChecklist()).as_primary()
+        return screen(Text("cluster-described"), buttons=[next_step, views.menu_button()])
     status = Text("record-saved" if changed or zone_id else "form-unchanged")
     return show_cluster_settings(request).prepend(status)
 

@@ -1,14 +1,16 @@
 """What a new time zone does to scheduled times: they keep their time on the clock.
 
 Whoever changes the zone has usually typed local times under a wrong one. Each record is moved by an
-ordinary edit, which reschedules its jobs and tells its recipients.
+ordinary edit, which reschedules its jobs, and its recipients are told.
 """
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from functools import cache
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -17,9 +19,9 @@ from bot.home import places
 from bot.ui.confirmation import Confirmation
 from bot.ui.forms.engine import QuestionNeededError, Widget
 from bot.ui.i18n import Language, Translator
-from bot.ui.records import copies, editing
+from bot.ui.records import copies, editing, history
 from bot.ui.records.declaration import RecordType, type_of
-from bot.ui.records.models import Record
+from bot.ui.records.models import Change, Record, Subject
 from bot.ui.request import Notification, Request
 from bot.ui.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
 
@@ -74,7 +76,9 @@ def change(request: Request, zone: ZoneInfo) -> None:
     for move in moves:
         if not _try_to_move(request, move):
             copies.update_copies(request, move.record)
-            _tell_of_new_reading(request, move, old_zone)
+            _tell(request, move, move.old_times, old_zone, ())
+        elif changes := request.store.changes.take_to_tell(Subject.of(move.record)):
+            _tell(request, move, move.new_times, old_zone, changes)
 
 
 def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
@@ -120,26 +124,47 @@ def _try_to_move(request: Request, move: _Move) -> bool:
     return False
 
 
-def _tell_of_new_reading(request: Request, move: _Move, old_zone: ZoneInfo) -> None:
-    """An edit would say nothing, because the moment is the same."""
-    record, key = move.record, move.first_key
-    record_type, at = type_of(request, record), move.old_times[key]
+def _tell(
+    request: Request,
+    move: _Move,
+    times: Mapping[str, datetime],
+    old_zone: ZoneInfo,
+    changes: Sequence[Change],
+) -> None:
+    """Replace the usual correction of `changes`, which would show old times in the new zone."""
+    record_type = type_of(request, move.record)
+    record, at = record_type.get(request, move.record.id), times[move.first_key]
+    other_changes = [change for change in changes if change.field not in times]
+    other_lines = history.describe_net_changes(request, record, other_changes)
+    guest_ids = copies.list_guest_ids(request, record)
 
-    def build(language: Language) -> Screen:
-        old = Translator(old_zone).format_datetime(at, language)
-        return screen(
+    @cache
+    def build(language: Language, *, is_guest: bool) -> Screen:
+        lines = tuple(
+            Text.of(
+                "history-was-now",
+                label=Text(f"label-{key}"),
+                old=Translator(old_zone).format_datetime(old, language),
+                new=times[key],
+            )
+            for key, old in move.old_times.items()
+        )
+        message = screen(
             Heading(Text.of("record-changed", title=record_type.title(record))),
             Text("cluster-zone-changed"),
-            Text.of("history-was-now", label=Text(f"label-{key}"), old=old, new=at),
+            Text.of("lines", lines=lines + other_lines),
             buttons=[Button(Text("record-open"), record_type.show(record.id))],
         )
+        if changes:
+            message = record_type.amend_correction(request, record, changes, message)
+        return copies.for_guest(request, message) if is_guest else message
 
-    messages, message_key = {each: build(each) for each in Language}, request.app.new_ref()
+    message_key = request.app.new_ref()
     send_at = request.app.calendar.next_sending_time(request.now)
     request.notify_each(
         Notification(
             each,
-            messages[Language(each.language)],
+            build(Language(each.language), is_guest=each.person_id in guest_ids),
             copies.CHANGED,
             message_key,
             not_before=send_at if send_at < at else None,

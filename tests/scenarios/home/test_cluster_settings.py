@@ -79,14 +79,14 @@ async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: Wor
 
     await world.says(ORGANISER, "/menu")
     await world.presses(ORGANISER, "Описать кластер")
-    await world.says(ORGANISER, "Агрокластер", "ТОО «Дала»", "Алматы, пр. Абая, 1")
-    await world.presses(ORGANISER, "Часовой пояс")
-    await world.says(ORGANISER, "Almaty")
+    await world.says(ORGANISER, "Агрокластер", "Almaty", "ТОО «Дала»", "Алматы, пр. Абая, 1")
     await world.presses(ORGANISER, "Страна")
     await world.says(ORGANISER, "Казахстан")
-    menu = await world.presses(ORGANISER, "Сохранить")
+    saved = await world.presses(ORGANISER, "Сохранить")
 
-    assert all(part in menu for part in ("Кластер описан", "Агрокластер", "Добавьте участников"))
+    assert "Кластер описан" in saved
+    assert "Черновик" not in saved
+    assert "Добавьте участников" in await world.presses(ORGANISER, "Первые шаги")
     calendar = world.app.context.calendar
     assert (calendar.country, calendar.zone.key) == ("KZ", "Asia/Almaty")
     assert "ТОО «Дала»" in await world.starts(STRANGER)
@@ -94,7 +94,9 @@ async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: Wor
 
 
 async def test_somebody_in_the_organisers_setting_is_led_to_the_form(tmp_path: Path) -> None:
-    world = await start_for_the_first_time(tmp_path, operator_name="")
+    world = await start_for_the_first_time(
+        tmp_path, operator_name="", time_zone=ZoneInfo("Asia/Omsk")
+    )
     try:
         await start_and_consent(world, ORGANISER)
         assert "Кто оператор персональных данных" in world.screen(ORGANISER)
@@ -242,6 +244,8 @@ async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told
     texts = [message.get("text", "") for message in world.messages(APPLICANT)]
     corrections = [text for text in texts if text.startswith("Исправлено")]
     assert len(corrections) == 3
+    assert all("сменил часовой пояс" in each for each in corrections)
+    assert any("Было: 16 марта 2026 г., понедельник, 10:00 (НСК)" in each for each in corrections)
     assert any("Стало: 16 марта 2026 г., понедельник, 10:00 (МСК)" in each for each in corrections)
 
 
