@@ -150,7 +150,7 @@ class Cluster:
         return reply
 
     def say(self, user: int, text: str) -> Reply:
-        return self.send(user, TextMessage(text, self.clock.now(), text, next(_update_ids)))
+        return self.send(user, TextMessage(text, self.clock.now(), text))
 
     def press(self, user: int, callback: Callback) -> Reply:
         """Press a button, whether or not the user was shown it, and agree if that is asked."""

@@ -7,7 +7,13 @@ import pytest
 from tests.support.database import DatabaseHarness
 from tests.support.ids import add_and_delete_rows
 
-ID_WITHOUT_COUNTER = {"journal", "cluster_settings", "email_stop_key", "group_chats"}
+ID_WITHOUT_COUNTER = {
+    "cluster_identity",
+    "journal",
+    "cluster_settings",
+    "email_stop_key",
+    "group_chats",
+}
 """Numbered without gaps, single rows, and the ids of rows in other tables."""
 
 

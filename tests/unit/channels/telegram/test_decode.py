@@ -249,13 +249,13 @@ def test_ordinary_group_messages_are_ignored(content: dict[str, Any]):
 
 
 def test_command_in_the_name_of_the_chat_is_by_an_administrator():
-    anonymous = {"from": GROUP_BOT, "sender_chat": GROUP, "text": "/start code"}
-    post = make_message(CHANNEL, sender_chat=CHANNEL, text="/start code", **{"from": None})
+    anonymous = {"from": GROUP_BOT, "sender_chat": GROUP, "text": "/start 1-code"}
+    post = make_message(CHANNEL, sender_chat=CHANNEL, text="/start 1-code", **{"from": None})
     for incoming in (
         decode_test_message(GROUP, **anonymous),
         decode_update(make_update(channel_post=post)),
     ):
-        assert (incoming.event.code, incoming.event.is_by_admin) == ("code", True)
+        assert (incoming.event.code, incoming.event.is_by_admin) == ("1-code", True)
     assert decode_update(make_update(edited_channel_post=post)) is None
 
 
