@@ -23,6 +23,7 @@ from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import create_configured_client
 from bot.channels.telegram.sender import TelegramSender
+from bot.channels.telegram.startup import find_webhook_fault
 from bot.config import data_dir
 from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import Settings
@@ -187,19 +188,22 @@ def lost_files_problem(count: int) -> Problem:
 
 
 async def probe_telegram(settings: Settings, identity: BotIdentity) -> list[Problem]:
-    """Ask Telegram whether it accepts the bot token, if there is one; set `identity.link`."""
+    """Ask Telegram about the bot token and the webhook, if there are any; set `identity.link`."""
     if not settings.has_bot_token:
         return []
-    client = create_configured_client(settings)
-    sender = TelegramSender(client)
+    sender = TelegramSender(create_configured_client(settings))
     try:
-        me = await sender.call_api(lambda c: c.get_me())
+        me = await sender.call_api(lambda client: client.get_me())
+        identity.link = f"https://t.me/{me.username}"
+        info = (
+            await sender.call_api(lambda c: c.get_webhook_info()) if settings.webhook_url else None
+        )
+        fault = find_webhook_fault(info, settings.webhook_url) if info and info.url else ""
     except DeliveryError as error:
-        return [Problem(Text.of("problem-telegram-down", detail=_describe(error)))]
+        fault = _describe(error)
     finally:
         await sender.close()
-    identity.link = f"https://t.me/{me.username}"
-    return []
+    return [Problem(Text.of("problem-telegram-down", detail=fault))] if fault else []
 
 
 async def probe_email(settings: Settings) -> list[Problem]:

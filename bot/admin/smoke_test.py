@@ -22,7 +22,7 @@ from bot.channels.email.rendering import Attachment, render_email
 from bot.channels.email.smtp import SmtpClient
 from bot.channels.telegram.client import BotApiClient, create_configured_client
 from bot.channels.telegram.sender import TelegramSender
-from bot.channels.telegram.startup import DEFAULT_MENU_SCOPE, UNAUTHORISED_HINT
+from bot.channels.telegram.startup import DEFAULT_MENU_SCOPE, UNAUTHORISED_HINT, find_webhook_fault
 from bot.config.logs import Redactor, list_secret_values
 from bot.config.settings import Settings
 from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
@@ -206,16 +206,8 @@ class _TelegramTest:
         if not info.url:
             is_expected = self._settings.webhook_url
             return "none yet; the bot sets it at its start" if is_expected else "none; long polling"
-        if info.url != self._settings.webhook_url:
-            raise StepFailedError(
-                "Telegram sends updates to an address that is not WEBHOOK_URL; restart the bot, "
-                "and stop any other program that uses this token"
-            )
-        if info.last_error_message and info.pending_update_count:
-            raise StepFailedError(
-                f"Telegram cannot deliver updates ({info.last_error_message}); check that the bot "
-                "is running, the certificate is valid and the reverse proxy forwards this path"
-            )
+        if fault := find_webhook_fault(info, self._settings.webhook_url):
+            raise StepFailedError(fault)
         return f"set to WEBHOOK_URL; {info.pending_update_count} updates are waiting"
 
     async def _read_command_menu(self) -> str:

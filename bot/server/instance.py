@@ -115,7 +115,7 @@ class Instance:
                     _print_first_link(self.app, self._first_code)
                 await asyncio.gather(
                     self.app.telegram_startup.keep_profile_current(self.stop),
-                    self.app.telegram_startup.watch_token(self.stop),
+                    self.app.telegram_startup.watch_webhook(self.stop),
                 )
         except BaseException:
             self.stop.set()

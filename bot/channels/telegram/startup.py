@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from textwrap import shorten
 
 import structlog
-from telegram import BotCommandScopeAllPrivateChats, MenuButtonCommands
+from telegram import BotCommandScopeAllPrivateChats, MenuButtonCommands, WebhookInfo
 from telegram.constants import BotDescriptionLimit
 
 from bot.base.threads import wait_for_event
@@ -16,14 +16,14 @@ from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import ALLOWED_UPDATES, UpdateReceiver
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.delivery.channel import DeliveryError, SendOutcome
+from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.ui.app_context import AppContext
 from bot.ui.i18n import Language
 from bot.ui.permissions import Role
 
 CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0
-TOKEN_CHECK_SECONDS = 30.0
+WEBHOOK_CHECK_SECONDS = 30.0
 RENAME_CHECK_SECONDS = 10.0
 DEFAULT_MENU_SCOPE = BotCommandScopeAllPrivateChats()
 UNAUTHORISED_HINT = (
@@ -68,14 +68,23 @@ class TelegramStartup:
                 published = current
             await wait_for_event(stop, RENAME_CHECK_SECONDS)
 
-    async def watch_token(self, stop: asyncio.Event) -> None:
-        """With a webhook, notice a revoked token or an outage until `stop`: updates just cease."""
+    async def watch_webhook(self, stop: asyncio.Event) -> None:
+        """Ask until `stop` whether updates get through: if not, they would merely cease."""
+        past_error_at = None  # Telegram keeps reporting its last error after it has recovered
         while self.settings.webhook_url and not stop.is_set():
-            await wait_for_event(stop, TOKEN_CHECK_SECONDS)
+            await wait_for_event(stop, WEBHOOK_CHECK_SECONDS)
             try:
-                await self.sender.call_api(lambda client: client.get_me())
+                info = await self.sender.call_api(lambda client: client.get_webhook_info())
             except DeliveryError as error:
                 self.update_receiver.record_failure(error.failure)
+                continue
+            if not info.pending_update_count:
+                past_error_at = info.last_error_date
+            is_past = (
+                info.url == self.settings.webhook_url and info.last_error_date == past_error_at
+            )
+            if not is_past and (fault := find_webhook_fault(info, self.settings.webhook_url)):
+                self.update_receiver.record_failure(SendFailure(SendOutcome.NOT_SENT, detail=fault))
             else:
                 self.update_receiver.mark_ready()
 
@@ -143,6 +152,21 @@ class TelegramStartup:
             )
         )
         self.update_receiver.mark_ready()
+
+
+def find_webhook_fault(info: WebhookInfo, webhook_url: str) -> str:
+    """Return why Telegram's updates do not arrive, with the remedy; "" if they do."""
+    if info.url != webhook_url:
+        return (
+            "Telegram sends updates to an address that is not WEBHOOK_URL; restart the bot, "
+            "and stop any other program that uses this token"
+        )
+    if info.last_error_message and info.pending_update_count:
+        return (
+            f"Telegram cannot deliver updates ({info.last_error_message}); check that the bot "
+            "is running, the certificate is valid and the reverse proxy forwards this path"
+        )
+    return ""
 
 
 async def _retry_until_done(

@@ -6,6 +6,7 @@ import asyncio
 from dataclasses import replace
 
 import pytest
+from pydantic import SecretStr
 from telegram import BotCommandScopeAllPrivateChats
 
 from bot.channels.telegram.startup import TelegramStartup
@@ -92,15 +93,26 @@ async def test_profile_is_set_only_where_it_differs(world: World) -> None:
     assert await list_changes(startup) == set()
 
 
-async def test_token_revoked_in_webhook_mode_is_reported(
+async def test_undeliverable_webhook_and_revoked_token_are_reported(
     world: World, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("bot.channels.telegram.startup.TOKEN_CHECK_SECONDS", 0.01)
-    settings = world.settings.model_copy(update={"webhook_url": "https://cluster.example/hook"})
+    monkeypatch.setattr("bot.channels.telegram.startup.WEBHOOK_CHECK_SECONDS", 0.01)
+    webhook = {"webhook_url": "https://cluster.example/hook", "webhook_secret": SecretStr("s" * 16)}
     stop, problems = asyncio.Event(), world.app.update_receiver.readiness_problems
-    startup = replace(world.app.telegram_startup, settings=settings)
-    watching = asyncio.create_task(startup.watch_token(stop))
+    startup = replace(
+        world.app.telegram_startup, settings=world.settings.model_copy(update=webhook)
+    )
+    await startup.connect_with_retries(stop)
+    watching = asyncio.create_task(startup.watch_webhook(stop))
+
+    state = world.telegram.data
+    world.telegram.start(world.telegram.add_person("Анна").id)
+    state.webhook.last_error_date = world.telegram.timestamp()
+    state.webhook.last_error_message = "Connection refused"
+    await wait_until(lambda: "cannot deliver updates (Connection refused)" in str(problems()))
+    state.updates.clear()
     await wait_until(lambda: problems() == [])
+
     world.telegram.token = "1:another"
     await wait_until(lambda: problems() == ["the token is refused"])
     stop.set()
