@@ -73,6 +73,10 @@ class SqliteDatabase(Database):
     _writer: SqliteConnection
     _lock_wait_started_at: float | None = None
 
+    def __init__(self, path: Path, writer: SqliteConnection, reader: SqliteConnection) -> None:
+        super().__init__(writer, reader)
+        self._path = path.absolute()
+
     def readiness_problems(self) -> list[str]:
         started_at = self._lock_wait_started_at
         if started_at is None or time.monotonic() - started_at < _LOCK_ALERT_SECONDS:
@@ -80,6 +84,8 @@ class SqliteDatabase(Database):
         return ["another program holds the database"]
 
     def _run_transaction(self, work: Callable[[], T]) -> T:
+        if not self._path.exists():  # SQLite would go on committing to the deleted file
+            raise DatabaseUnavailableError("the database file has been deleted")
         connection = self._writer.raw
         try:
             self._begin(connection)
@@ -143,7 +149,7 @@ async def open_database(path: Path) -> SqliteDatabase:
     except BaseException:
         await writer.close()
         raise
-    return SqliteDatabase(writer, reader)
+    return SqliteDatabase(path, writer, reader)
 
 
 async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:

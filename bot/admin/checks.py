@@ -176,7 +176,7 @@ def settings_problem(detail: str) -> Problem:
 
 
 def database_problem(detail: str) -> Problem:
-    return Problem(Text.of("problem-database-unusable", detail=detail))
+    return Problem(Text.of("problem-database-unusable", detail=detail), stops_service=True)
 
 
 def lost_log_problem(marker: Path) -> Problem:

@@ -47,7 +47,8 @@ _DATABASE = ("database-unusable", "database-blocked", "cluster-down")
 _STORAGE = (*_DATABASE, "disk-full", "folder-unwritable")
 _BACKUPS = ("backup-failed", "backup-overdue", "backup-missing")
 _CAUSES = {
-    **dict.fromkeys(_DATABASE, _DATABASE),
+    "database-unusable": _DATABASE,
+    **dict.fromkeys(("database-blocked", "cluster-down"), _STORAGE),
     **dict.fromkeys(_BACKUPS, (*_STORAGE, *_BACKUPS)),
     **dict.fromkeys(("worker-stuck", "jobs-late"), _STORAGE),
     "worker-failing": (*_STORAGE, *_BACKUPS),

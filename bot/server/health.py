@@ -35,7 +35,7 @@ def list_problems(app: App) -> list[Problem]:
     with the same functions as in the `check` command.
     """
     problems = [
-        *find_database_blockage(app.database),
+        *find_database_blockage(app.database, app.update_receiver.storage_problem),
         *find_folder_problems(app.settings),
         *_list_channel_problems(app),
     ]
@@ -45,10 +45,10 @@ def list_problems(app: App) -> list[Problem]:
     return without_repeats(problems)
 
 
-def find_database_blockage(database: Database) -> list[Problem]:
+def find_database_blockage(database: Database, write_error: str = "") -> list[Problem]:
     return [
         Problem(Text.of("problem-database-blocked", detail=detail), stops_service=True)
-        for detail in database.readiness_problems()
+        for detail in database.readiness_problems() or filter(None, [write_error])
     ]
 
 

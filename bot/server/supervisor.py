@@ -6,7 +6,7 @@ import asyncio
 import time
 from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import datetime
 from typing import TYPE_CHECKING
 
@@ -115,7 +115,7 @@ class Supervisor:
             return settings_problem(self.config.problem)
         if self._owners and self._is_not_starting.is_set():
             if self._owners.problem:
-                return replace(database_problem(self._owners.problem), stops_service=True)
+                return database_problem(self._owners.problem)
             return cluster_down(self._failure or self._describe_missing_owner())
         return cluster_down(self._failure) if self._failure else STARTING
 

@@ -30,6 +30,7 @@ from bot.core.inbound.throttling import Throttle
 from bot.core.workers.base import STUCK_AFTER_SECONDS
 from bot.groups.models import GroupCommand
 from bot.ui.screen import Text
+from storage.database import DatabaseUnavailableError
 
 ALLOWED_UPDATES = ("message", "edited_message", "channel_post", "callback_query", "my_chat_member")
 POLL_SECONDS = 25
@@ -77,6 +78,8 @@ class UpdateReceiver:
         self._problem = "updates have not been requested yet"
         self.is_failing = False
         """Whether the last attempt to get updates, or to set the webhook, has failed."""
+        self.storage_problem = ""
+        """Why the database did not take the last polled updates; "" if it did."""
         self._reset_conflict_backoff()
 
     def readiness_problems(self) -> list[str]:
@@ -272,10 +275,11 @@ class UpdateReceiver:
             if self._quarantine.is_suspect(_input_id(update)):
                 await asyncio.wait(tasks)  # later updates must not overtake it
         results = await asyncio.gather(*tasks, return_exceptions=True)
-        errors = {f"{result}" for result in results if isinstance(result, Exception)}
-        for error in errors:
-            self._problem = f"updates cannot be saved: {error}"
-            log.error(self._problem)
+        errors = {str(result): result for result in results if isinstance(result, Exception)}
+        for reason in errors:
+            log.error("updates cannot be saved", reason=reason)
+        unsaved = (k for k, error in errors.items() if isinstance(error, DatabaseUnavailableError))
+        self.storage_problem = next(unsaved, "")
         if errors:
             await wait_for_event(stop, RETRY_DELAY_SECONDS)
         return not errors

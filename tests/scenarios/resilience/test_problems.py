@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import AsyncIterator
 from datetime import timedelta
 from functools import partial
@@ -17,6 +18,7 @@ from bot.home.callbacks import ShowStatus
 from bot.sandbox.telegram.faults import Fault
 from bot.server.health import can_serve, list_problems
 from tests.support import engines, users
+from tests.support.bot_process import wait_until
 from tests.support.problems import by_code
 from tests.support.running_workers import RunningWorkers, queue_message
 from tests.support.steps.minutes import press
@@ -159,6 +161,22 @@ async def test_altered_journal_is_found_within_a_day_and_cleared_after_a_repair(
     await assert_both_list(cluster)
 
 
+@pytest.mark.sqlite_only
+async def test_nothing_is_acknowledged_once_the_database_file_is_deleted(cluster: World) -> None:
+    app, stop = cluster.app, asyncio.Event()
+    cluster.settings.database_path.unlink()
+    cluster.telegram.say(users.ORGANISER, "/menu")
+    replies = len(cluster.messages(users.ORGANISER))
+    polling = asyncio.create_task(app.update_receiver.poll(app.telegram_sender, stop))
+    await wait_until(lambda: running_problems(cluster))
+    assert running_problems(cluster).keys() == {"database-blocked"}
+    assert not can_serve(list_problems(app))
+    stop.set()
+    await polling
+    assert len(cluster.messages(users.ORGANISER)) == replies
+    assert cluster.telegram.data.updates
+
+
 async def invert_page_of_decisions(world: World) -> None:
     """Damage a table that no worker reads; a second call repairs it."""
     [(page,)] = await world.rows("SELECT rootpage FROM sqlite_master WHERE name = 'decisions'")
@@ -186,6 +204,7 @@ async def test_backups_fail_and_become_overdue_while_the_database_is_damaged(
         await workers.advance(HOUR)
         problems = list_problems(app)
         assert by_code(problems).keys() == {"database-unusable", "backup-failed", "backup-overdue"}
+        assert not can_serve(problems)
         assert {each.code: each.since for each in problems}["backup-failed"] == first_failure_at
 
         await invert_page_of_decisions(cluster)
