@@ -49,7 +49,7 @@ class SettingsDraft:
                     "its settings are moved to a file in that folder, and its data to "
                     "DATA_DIR/clusters/NAME"
                 )
-            inherited = _select(environment, INHERITED_SETTINGS)  # the process's, so not saved
+            inherited = _select(environment, ["database_url"])  # the process's, so not saved
             self._values = _select(self._values, (*PROCESS_SETTINGS, *INHERITED_SETTINGS))
             self._values |= inherited | _read(self.path)
             environment = {name: environment[name] for name in environment.keys() - inherited}

@@ -191,9 +191,11 @@ async def test_secret_file_is_named_and_not_copied():
 
 
 async def test_cluster_gets_its_own_file_and_folder():
-    await init("--cluster", "north", "--set", "CLUSTERS_DIR=clusters", BOT_TOKEN=TOKEN)
+    await init(
+        "--cluster", "north", "--set", "CLUSTERS_DIR=clusters", BOT_TOKEN=TOKEN, COUNTRY="KZ"
+    )
     assert set(saved()) == {"TELEGRAM_API_URL", "CLUSTERS_DIR"}
-    assert set(saved("clusters/north.env")) == {"BOT_TOKEN", "CLUSTER_CREATED"}
+    assert set(saved("clusters/north.env")) == {"BOT_TOKEN", "COUNTRY", "CLUSTER_CREATED"}
     assert find_cluster(read_settings(), "north").database_path.exists()
     for args in ((), ("--cluster", "../south")):
         with pytest.raises(SettingsError, match="--cluster"):
