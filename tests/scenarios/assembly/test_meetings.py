@@ -7,6 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.assembly.models import Meeting
+from bot.ui.records.callbacks import EditRecord
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.meetings import (
@@ -18,6 +19,7 @@ from tests.support.steps.meetings import (
     fill_meeting_form,
     open_meeting,
 )
+from tests.support.steps.minutes import press
 from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER
@@ -360,6 +362,20 @@ async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(clus
     await wait(cluster, days=11, hours=7)
     assert cluster.screen(SECOND).startswith(f"Собрание отменено: {TITLE}")
     assert "Зал занят" in await open_meeting(cluster, SECOND)
+
+
+async def test_cancelling_deletes_the_files_of_its_items(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(SECOND, "Буду очно")
+    [(item_id,)] = await cluster.rows("SELECT min(id) FROM agenda_items")
+    await press(cluster, ORGANISER, EditRecord(item_id, "agenda_item"))
+    await attach(cluster, "Зарплаты.pdf")
+    await cluster.presses(ORGANISER, "Сохранить")
+    assert await cluster.rows("SELECT name FROM files") == [("Зарплаты.pdf",)]
+    await open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await cluster.says(ORGANISER, "Зал занят")
+    await cluster.presses(ORGANISER, "Да, отменить")
+    assert await cluster.rows("SELECT name FROM files") == []
 
 
 # Later
