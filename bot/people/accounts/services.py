@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from bot.base.address import EMAIL, TELEGRAM, Address, canonical_mailbox, email_address
 from bot.base.refusal import Refusal
 from bot.people.accounts import codes, rules, views
-from bot.people.listings.services import move_listings_and_tasks
+from bot.people.listings.services import call_listing_hooks, move_listings_and_tasks
 from bot.people.models import Person
 from bot.ui.i18n import Language
 from bot.ui.permissions import is_outsider, load_actor
@@ -135,6 +135,7 @@ def add_proven_email(request: Request, email: str) -> Request:
         if TELEGRAM in list_addresses(request, person.id):
             remove_address(request, owner, TELEGRAM)
         person = _join(request, person, owner)
+        call_listing_hooks(request)
     store.accounts.verify_address(person.id, address, request.now)
     if is_session_on_old_email:
         store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)

@@ -10,6 +10,7 @@ from bot.base.refusal import Refusal
 from bot.home.cluster_settings import receive_first_organiser
 from bot.people import callbacks
 from bot.people.accounts import rules, services, views
+from bot.people.listings.services import call_listing_hooks
 from bot.people.staff import links
 from bot.ui.i18n import Language, refusal_text
 from bot.ui.permissions import Permission
@@ -92,8 +93,7 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
     consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
     store.people.record_consent(person.id, consent)
-    for hook in app.features.on_listed:
-        hook(request)
+    call_listing_hooks(request)
     store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
     return _follow_start_code(services.as_current_actor(request), code)
 

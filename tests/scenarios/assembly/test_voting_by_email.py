@@ -19,9 +19,10 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.people import list_by_email
+from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import CONFIRM, TRACKING_CODE, press
-from tests.support.users import ORGANISER
+from tests.support.users import ORGANISER, STRANGER
 from tests.support.web_client import WebClient, WebSite
 
 SECRET = {"Способ": "Тайно"}
@@ -106,6 +107,19 @@ async def test_somebody_listed_during_a_ballot_gets_it_on_signing_in(cluster, br
     await browser.presses("Согласен(на)")
     await cluster.settle()
     assert absentee.QUESTION in email_text(cluster.mail.emails_to("kim@example.org")[-1])
+
+
+async def test_somebody_listed_during_a_ballot_gets_it_on_joining_in_the_chat(cluster):
+    await absentee.send_vote(cluster)
+    await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation="Лад")
+    await cluster.starts(STRANGER, "email")
+    await cluster.presses(STRANGER, "Согласен(на)")
+    await cluster.says(STRANGER, "kim@example.org")
+    code = re.search(r"\d{4} ?\d{4}", email_text(cluster.mail.emails_to("kim@example.org")[-1]))
+    await cluster.says(STRANGER, code[0])
+    await wait(cluster)
+    texts = [each["text"] for each in cluster.messages(STRANGER)]
+    assert any(absentee.QUESTION in text for text in texts)
 
 
 async def test_the_page_of_an_emailed_button_offers_it_once(cluster, browser):
