@@ -13,7 +13,7 @@ from bot.assembly.services.roll import list_seats
 from bot.ui.acting import ActingFor
 from bot.ui.records import responses
 from bot.ui.records.filing import Filing, Reply
-from bot.ui.records.models import Response
+from bot.ui.records.models import Response, Subject
 from bot.ui.request import Context, Request
 from bot.ui.screen import Text
 
@@ -22,6 +22,12 @@ def find_calendar_meeting(context: Context, uid: str) -> Meeting | None:
     """Return the meeting whose calendar file has this UID."""
     meetings = context.store.meetings.list_all(is_remote=False)
     return next((meeting for meeting in meetings if meeting.ref == uid.partition("@")[0]), None)
+
+
+def has_moved_since(context: Context, meeting: Meeting, version: int) -> bool:
+    """Return whether the start has changed since this version of the calendar file."""
+    oldest_first = context.store.changes.list_for(Subject.of(meeting))[::-1]
+    return any(change.field == "meeting_start" for change in oldest_first[version + 1 :])
 
 
 def list_calendar_rsvps(

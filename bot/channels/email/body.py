@@ -73,8 +73,8 @@ def calendar_comment(part: Message) -> str:
     return re.sub(r"\\(.)", r"\1", text.replace("\\n", "\n")).strip()
 
 
-def calendar_reply(part: Message) -> tuple[str, str] | None:
-    """Return the event's UID and the attendee's status, if a calendar part answers an invitation.
+def calendar_reply(part: Message) -> tuple[str, int, str] | None:
+    """Return the event's UID and version and the attendee's status, if the part is a reply.
 
     The status is "accepted", "declined" or "tentative". Source: RFC 5546, 3.2.3.
     """
@@ -82,7 +82,8 @@ def calendar_reply(part: Message) -> tuple[str, str] | None:
     uid, status = _CALENDAR_UID.search(content), _CALENDAR_STATUS.search(content)
     if not (status and re.search(r"(?im)^METHOD:REPLY", content)):
         return None
-    return uid[1] if uid else "", status[1].lower()
+    version = re.search(r"(?im)^SEQUENCE:(\d{1,9})", content)
+    return uid[1] if uid else "", int(version[1]) if version else 0, status[1].lower()
 
 
 def _unfold(part: Message) -> str:

@@ -10,7 +10,11 @@ from functools import partial
 
 import structlog
 
-from bot.assembly.attendance.replies import find_calendar_meeting, list_calendar_rsvps
+from bot.assembly.attendance.replies import (
+    find_calendar_meeting,
+    has_moved_since,
+    list_calendar_rsvps,
+)
 from bot.assembly.callbacks import RecordRsvp
 from bot.assembly.models import Meeting
 from bot.channels.email.channel import EmailChannel, ThreadContext
@@ -134,6 +138,8 @@ class EmailReceiver:
             context = Context(self.now(), store, self.app)
             meeting = find_calendar_meeting(context, email.calendar_uid)
             if meeting is None or not email.is_verified:
+                return meeting, []
+            if has_moved_since(context, meeting, email.calendar_version):
                 return meeting, []
             return meeting, list_calendar_rsvps(context, meeting, person_id, email.calendar_status)
 
@@ -281,7 +287,10 @@ def _mask_secret_codes(email: IncomingEmail, store: Store) -> IncomingEmail:
 
 def _find_listed(email: IncomingEmail, store: Store) -> Person | None:
     person = store.people.find_by_address(email.sender)
-    return person if person and store.organisations.list_for_person(person.id) else None
+    if person is None:
+        return None
+    is_guest = store.meetings.list_ids_of_guest(person.id)
+    return person if is_guest or store.organisations.list_for_person(person.id) else None
 
 
 def _is_awaited(file: NewFile, store: Store) -> bool:

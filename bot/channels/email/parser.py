@@ -81,6 +81,8 @@ class IncomingEmail:
     """In a calendar's reply to an invitation: "accepted", "declined" or "tentative"."""
     calendar_uid: str = ""
     """The event that such a reply is about."""
+    calendar_version: int = 0
+    """The SEQUENCE of the invitation that it answers."""
 
     @property
     def sender(self) -> Address:
@@ -136,7 +138,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         raise LimitExceededError
     calendars = [part for part in message.walk() if part.get_content_type() in _CALENDAR_TYPES]
     comment = next(filter(None, map(body.calendar_comment, calendars)), "")
-    uid, status = next(filter(None, map(body.calendar_reply, calendars)), ("", ""))
+    uid, version, status = next(filter(None, map(body.calendar_reply, calendars)), ("", 0, ""))
     if status and _is_generated(message):  # the rest is the calendar's own wording
         text = comment
     is_personal = bool(comment or status)
@@ -156,6 +158,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         possible_codes=_find_possible_codes(message),
         calendar_status=status,
         calendar_uid=uid,
+        calendar_version=version,
     )
 
 

@@ -13,6 +13,7 @@ from pydantic import SecretStr
 from bot.app.runtime import build_mailbox_poller
 from bot.people.privacy.services import erase_person
 from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.steps import meetings
 from tests.support.steps.attendance import call_meeting
 from tests.support.steps.emails import (
     ANNA_EMAIL,
@@ -27,6 +28,7 @@ from tests.support.steps.emails import (
 )
 from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.people import as_organiser, list_by_email
+from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
 from tests.support.web_client import WebClient, WebSite
 
@@ -71,12 +73,13 @@ async def deliver(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> N
 
 
 def calendar_reply(
-    world: EmailWorld, status: str, text: str = "", *, sender: str = ANNA_EMAIL
+    world: EmailWorld, status: str, text: str = "", *, sender: str = ANNA_EMAIL, notice: int = 0
 ) -> EmailMessage:
-    """Answer the calendar file that the notice had."""
-    [file] = email_attachments(world.mail.emails_to(ANNA_EMAIL)[0]).values()
-    uid = Calendar.from_ical(file).walk("VEVENT")[0]["UID"]
-    lines = ["BEGIN:VCALENDAR", "METHOD:REPLY", "BEGIN:VEVENT", f"UID:{uid}"]
+    """Answer the calendar file of one of Anna's emails, by default the first."""
+    [file] = email_attachments(world.mail.emails_to(ANNA_EMAIL)[notice]).values()
+    [event] = Calendar.from_ical(file).walk("VEVENT")
+    lines = ["BEGIN:VCALENDAR", "METHOD:REPLY", "BEGIN:VEVENT", f"UID:{event['UID']}"]
+    lines.append(f"SEQUENCE:{event['SEQUENCE']}")
     lines += [f"ATTENDEE;PARTSTAT={status}:mailto:{sender}", "END:VEVENT", "END:VCALENDAR"]
     email = make_email(text, subject="Собрание участников", sender=sender)
     email.add_alternative("\r\n".join(lines), subtype="calendar", params={"method": "REPLY"})
@@ -183,3 +186,27 @@ async def test_calendar_reply_that_cannot_be_recorded_reaches_the_organisers(
     assert await list_rsvps(cluster) == []
     said = "под вопросом" if obstacle == "tentative" else "приглашение отклонено"
     assert f"Ответ из календаря: {said}, Собрание участников." in await let_staff_hear(cluster)
+
+
+async def test_accepting_an_outdated_invitation_is_left_to_the_organisers(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await meetings.call_meeting(cluster)
+    await meetings.edit_meeting(cluster, "Начало", "19.03.2026 11:00")
+    await wait(cluster, minutes=11)
+    await deliver(cluster, inbox, calendar_reply(cluster, "ACCEPTED", notice=1))
+    assert await list_rsvps(cluster) == []
+    assert "Ответ из календаря" in await let_staff_hear(cluster)
+
+    await deliver(cluster, inbox, calendar_reply(cluster, "ACCEPTED", notice=-2))
+    assert await list_rsvps(cluster) == [("coming",)]
+
+
+async def test_a_guests_calendar_reply_reaches_the_organisers(
+    cluster: EmailWorld, inbox: ImapInbox
+) -> None:
+    await meetings.call_meeting(cluster)
+    await meetings.edit_meeting(cluster, "Гости", "Ким Олег, kim@example.org")
+    reply = calendar_reply(cluster, "DECLINED", sender="kim@example.org", notice=1)
+    await deliver(cluster, inbox, reply)
+    assert "приглашение отклонено" in await let_staff_hear(cluster)
