@@ -13,7 +13,6 @@ from bot.ui.acting import ActingFor
 from bot.ui.forms.engine import Answers
 from bot.ui.records import editing, responses
 from bot.ui.records.declaration import type_of
-from bot.ui.records.editing import edit_record
 from bot.ui.records.filing import Reply
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, Request
@@ -62,7 +61,13 @@ def redate_template(request: Request, items: Sequence[ActionItem], answers: Answ
     entries = {entry.code: entry for entry in rules.TEMPLATE}
     for item in items:
         due = rules.template_due_date(entries[str(item.code)], day, request.app.calendar)
-        edit_record(request, item, {forms.DUE: due.isoformat()})
+        editing.edit_record(request, item, {forms.DUE: due.isoformat()})
+        if not item.is_assignee_notified:  # nobody has heard of the old date
+            moved = request.store.action_items.get(item.id)
+            stage = moved.stage(request.today)
+            request.store.action_items.update(
+                replace(moved, notified_due=due, notified_stage=stage)
+            )
 
 
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:

@@ -114,6 +114,15 @@ async def test_template_with_a_wrong_year_is_mended_in_three_actions(world: Worl
     assert await world.rows("SELECT count(*) FROM action_items") == [(14,)]
 
 
+async def test_template_that_is_mended_at_once_tells_nobody_of_the_mistake(cluster: World) -> None:
+    for label, year in (("Составить по образцу", 2027), ("Пересчитать сроки", 2026)):
+        await cluster.says(ORGANISER, "/roadmap")
+        await cluster.presses(ORGANISER, label)
+        await cluster.says(ORGANISER, f"20 ноября {year}")
+        await cluster.presses(ORGANISER, *["Не нужно"] * 3 * (year == 2027), "Составить")
+    assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
+
+
 async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
     world.clock.current_time = ASSEMBLY_TIME
     await create_roadmap(world)
