@@ -66,7 +66,10 @@ _OTHER_FORMS = (
     LegalFormName("fund", "Фонд", "Фонд"),
     *(
         LegalFormName("authority", word, word)
-        for word in ("Министерство", "Департамент", "Правительство", "Администрация", "Мэрия")
+        for word in (
+            *("Министерство", "Департамент", "Правительство", "Администрация", "Мэрия"),
+            *("Ministry", "Government of", "City Hall"),
+        )
     ),
 )
 LEGAL_FORMS = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS)

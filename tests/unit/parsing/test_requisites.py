@@ -209,6 +209,7 @@ def test_an_entrepreneur_is_the_head_and_has_no_kpp():
         ("АОР «Народное»", "", "АОР «Народное»"),
         ("Фондовый рынок", "", "Фондовый рынок"),
         ("Министерство здравоохранения", "authority", "Министерство здравоохранения"),
+        ("Ministry of Industry", "authority", "Ministry of Industry"),
     ],
 )
 def test_legal_form_and_short_name_are_derived_from_the_name(name: str, form: str, short: str):
