@@ -138,7 +138,7 @@ async def centre(tmp_path: Path) -> AsyncIterator[Centre]:
 
 async def test_failing_clusters_are_reported_and_the_others_work(centre: Centre) -> None:
     centre.write("misspelt", BOT_TOKEN="1:a", TIME_ZONE="Mars/Olympus")
-    centre.write("revoked", BOT_TOKEN="2:b")
+    centre.write("revoked", BOT_TOKEN="2:b", PUBLIC_URL="")  # a website would keep it running
     centre.write("damaged", BOT_TOKEN="3:c")
     centre.write("tokenless")
     damaged = centre.folder / "data" / "clusters" / "damaged" / "veche.db"

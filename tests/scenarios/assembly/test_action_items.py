@@ -114,6 +114,13 @@ async def test_everybody_means_the_members_of_the_meetings_body(cluster: World) 
     assert "прислать данные" not in await cluster.says(OTHER, "/desk")
 
 
+async def test_a_name_that_fits_two_organisers_is_refused(cluster: World) -> None:
+    await cluster.execute(
+        "UPDATE people SET name = 'Ким Олег' WHERE id IN (SELECT person_id FROM organisers)"
+    )
+    assert "несколько человек" in await paste(cluster, "Ким — справка — 20 марта")
+
+
 async def test_an_invalid_line_is_reported_and_nothing_is_saved(cluster: World) -> None:
     assert "Строка 1: «подготовить справку»" in await paste(cluster, "подготовить справку")
     errors_by_input = {
