@@ -18,7 +18,7 @@ from bot.ui.records import access, copies
 from bot.ui.records.models import Subject
 from bot.ui.request import Context, Request
 from bot.ui.routing import Routes
-from bot.ui.screen import Button, Heading, Row, Screen, Status, Table, Text, screen
+from bot.ui.screen import Button, Heading, Linkified, Row, Screen, Status, Table, Text, screen
 
 _CHANNEL_RIGHTS = "post_messages+edit_messages+delete_messages"
 _RECORD_CODE = re.compile(rf"({'|'.join(posts.POSTS)})-(\d{{1,9}})")
@@ -79,12 +79,13 @@ def show_link(request: Request, body: Body) -> Screen:
     """Show the ways to connect a body's chat, to use or to pass on to the chat's administrator."""
     code, bot = services.make_code(request, body.id), request.app.identity
     link = _connect_link(request, code)
+    command = f"/start@{bot.username} {code}"
     channel = Button(
         Text("group-connect-channel"), url=f"{bot.link}?startchannel&admin={_CHANNEL_RIGHTS}"
     )
     return screen(
         Heading(Text.of("group-link-title", body=body_name(body))),
-        Text.of("group-link-how", link=link, command=f"/start@{bot.username} {code}"),
+        Text.of("group-link-how", link=Linkified(link), command=Linkified(command)),
         buttons=[
             Button(Text("group-connect"), url=link).as_primary(),
             channel if body.is_assembly else None,

@@ -87,6 +87,17 @@ async def test_a_command_copied_with_stray_characters_connects(
     assert "Подключено" in list_messages(cluster, chat.id)[-1]["text"]
 
 
+async def test_the_link_and_the_command_work_when_copied_from_the_screen(cluster: World) -> None:
+    link = await get_link(cluster)
+    lines = cluster.telegram.history(ORGANISER)[-1]["text"].splitlines()
+    assert link in lines
+    chat = cluster.telegram.add_group(TITLE, [ORGANISER])
+    await wait(cluster)
+    cluster.telegram.say(ORGANISER, lines[-1], chat_id=chat.id)
+    await cluster.settle()
+    assert "Подключено" in list_messages(cluster, chat.id)[-1]["text"]
+
+
 @pytest.mark.parametrize("reason", ["expired", "organiser left", "other body"])
 async def test_a_link_that_is_old_or_altered_connects_nothing(cluster: World, reason: str) -> None:
     link = await get_link(cluster)
