@@ -45,6 +45,16 @@ INHERITED_SETTINGS = (
 )
 """These come from the process unless the cluster's file sets them. No other setting does."""
 
+_ALERT_SETTINGS = (
+    "bot_token",
+    "telegram_api_url",
+    "proxy_url",
+    "mail_url",
+    "mail_from",
+    "public_url",
+    "operator_contact",
+)
+
 CLUSTERS_FOLDER = "clusters"
 _NAME = re.compile(r"[a-z0-9][a-z0-9_-]{0,39}")
 """Safe as a folder's name, and in a schema's name, which PostgreSQL cuts off at 63 bytes."""
@@ -61,6 +71,8 @@ class ClusterConfig:
     public_url: str = ""
     """Known even if other settings are invalid, as is `webhook_url`; "" if there is none."""
     webhook_url: str = ""
+    alert_settings: Settings | None = None
+    """If there is a `problem`, enough settings to tell the operator, unless those are wrong."""
 
 
 def read_clusters(process: Settings, name: str | None = None) -> list[ClusterConfig]:
@@ -72,8 +84,8 @@ def read_clusters(process: Settings, name: str | None = None) -> list[ClusterCon
         SettingsError: If the process's own settings are wrong, or there is no such cluster.
     """
     if process.clusters_dir is None:
-        urls = {"public_url": process.public_url, "webhook_url": process.webhook_url}
-        clusters = [ClusterConfig(process.cluster_id, process, **urls)]
+        urls = (process.public_url, process.webhook_url)
+        clusters = [ClusterConfig(process.cluster_id, process, "", *urls)]
     else:
         clusters = _reject_conflicts(_read_folder(process.clusters_dir, process))
     if selected := [cluster for cluster in clusters if name in {None, cluster.name}]:
@@ -163,15 +175,28 @@ def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
     with suppress(OSError, UnicodeDecodeError):  # `check_env_file` reports these
         variables = dotenv_values(path, interpolate=False, encoding="utf-8-sig")
         values = {name.lower(): value.strip() for name, value in variables.items() if value}
-    urls = {name: values.get(name, "") for name in ("public_url", "webhook_url")}
+    urls = (values.get("public_url", ""), values.get("webhook_url", ""))
     cluster_name = os.fsencode(path.stem).decode(errors="backslashreplace")
     try:
-        return ClusterConfig(cluster_name, _build_settings(path, values, process), **urls)
+        return ClusterConfig(cluster_name, _build_settings(path, values, process), "", *urls)
     except SettingsError as error:
-        return ClusterConfig(cluster_name, None, str(error).replace("\n", ". "), **urls)
+        problem = str(error).replace("\n", ". ")
     except Exception as error:  # noqa: BLE001 - no file may stop the other clusters
         problem = f"{path.name}: a value cannot be used ({type(error).__name__}); check its paths"
-        return ClusterConfig(cluster_name, None, problem, **urls)
+    for_alerts = {k: v for k, v in values.items() if k.removesuffix("_file") in _ALERT_SETTINGS}
+    alert_settings = None
+    with suppress(SettingsError):
+        alert_settings = _combine(path, for_alerts, process)
+    return ClusterConfig(cluster_name, None, problem, *urls, alert_settings)
+
+
+def _combine(path: Path, values: dict[str, str], process: Settings) -> Settings:
+    return Settings.for_cluster(
+        path.stem,
+        {name: getattr(process, name) for name in (*PROCESS_SETTINGS, *INHERITED_SETTINGS)}
+        | resolve_secret_files(values, secrets=secret_field_names())
+        | {"data_dir": process.data_dir / CLUSTERS_FOLDER / path.stem},
+    )
 
 
 def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Settings:
@@ -184,12 +209,7 @@ def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Se
                 f"{name.upper()}: it applies to the whole process; "
                 "allowed: in the environment or .env, not in a cluster's file"
             )
-    settings = Settings.for_cluster(
-        path.stem,
-        {name: getattr(process, name) for name in (*PROCESS_SETTINGS, *INHERITED_SETTINGS)}
-        | resolve_secret_files(values, secrets=secret_field_names())
-        | {"data_dir": process.data_dir / CLUSTERS_FOLDER / path.stem},
-    )
+    settings = _combine(path, values, process)
     if not (settings.has_bot_token or settings.has_email):
         raise SettingsError(
             "BOT_TOKEN: it is empty, and so is MAIL_URL; allowed: either in the cluster's own file"
@@ -217,7 +237,9 @@ def _reject_conflicts(clusters: list[ClusterConfig]) -> list[ClusterConfig]:
             problem = f"WEBHOOK_URL: its host serves the pages of {other}; allowed: another host"
             problems.setdefault(cluster.name, problem)
     return [
-        replace(cluster, settings=None, problem=problems[cluster.name])
+        replace(
+            cluster, settings=None, problem=problems[cluster.name], alert_settings=cluster.settings
+        )
         if cluster.name in problems
         else cluster
         for cluster in clusters

@@ -44,7 +44,7 @@ STATE_FILE_BYTES = 16 * 1024
 """The file is padded to this size and overwritten in place, which works on a full disk."""
 
 _DATABASE = ("database-unusable", "database-blocked", "cluster-down")
-_STORAGE = (*_DATABASE, "disk-full", "folder-unwritable")
+_STORAGE = ("disk-full", "folder-unwritable", *_DATABASE)
 _BACKUPS = ("backup-failed", "backup-overdue", "backup-missing")
 _CAUSES = {
     "database-unusable": _DATABASE,
@@ -56,7 +56,7 @@ _CAUSES = {
     "mailbox-down": ("email-down",),
     "operator-missing": ("no-organiser",),
 }
-"""The problems that explain a problem, which then belongs to their incident."""
+"""The problems that explain a problem, the deepest first. It belongs to their incident."""
 
 log = structlog.get_logger("veche.alerts")
 
@@ -172,7 +172,10 @@ class ProblemAlerts(Worker):
         if failed_at and abs(now - failed_at) < RETRY_AFTER:
             return []
         translate = Translator(ZoneInfo("UTC")).for_language(self._language)
-        subject = translate(key, cluster=self._cluster_name, code=code)
+        cluster = self._cluster_name
+        if self._settings.clusters_dir:
+            cluster += f" ({self._settings.cluster_id})"
+        subject = translate(key, cluster=cluster, code=code)
         since = translate("alert-since", since=f"{incident.since:%Y-%m-%d %H:%M} UTC")
         contacts = self._settings.operator_contact
         if key == "alert-over":

@@ -143,16 +143,17 @@ class Supervisor:
         settings, stop = self.config.settings, self.stop
         if settings is None:
             log.error("the cluster's settings are invalid", reason=self._failure)
+        if (alert_settings := settings or self.config.alert_settings) is None:
             return
         alerts = ProblemAlerts(
-            settings,
+            alert_settings,
             self.problems,
             lambda: self.instance.app if self.instance else None,
             now=self._process.now,
         )
         alerting = asyncio.create_task(alerts.run(stop))
         try:
-            await self._keep_serving(settings, stop)
+            await (self._keep_serving(settings, stop) if settings else stop.wait())
         finally:
             alerting.cancel()
             await asyncio.wait([alerting])

@@ -13,7 +13,7 @@ problem-disk-full = Less than { $megabytes } MB are free on the disk of the data
 ## Data
 
 problem-database-unusable = The database cannot be used. If it is unreachable, check DATABASE_URL; if it is damaged or lost, stop the bot and restore a backup. The cause: { $detail }
-problem-database-blocked = The database does not respond ({ $detail }). Free disk space, and close any other program that writes to it; if that does not help, save the log and restart the bot.
+problem-database-blocked = The database does not respond ({ $detail }). Free disk space, and close any other program that writes to it. If that does not help, save the log and restart the bot; if the file is gone, restore a backup.
 problem-journal-broken = Entry { $entry } of the journal was changed after the fact. Stop the bot, preserve the data folder and compare it with your backups.
 problem-ballot-altered = Ballot No. { $number } differs from the journal: { $parts }. Preserve the data folder and compare it with your backups. Unless the result is final, cancel the ballot and hold it again.
 problem-files-lost = Stored files are missing or corrupt ({ $count }). Take them from the folder “files” of an older backup.

@@ -16,7 +16,10 @@ from bot.admin.integrity import IntegrityWorker
 from bot.base.threads import run_in_thread
 from bot.home.callbacks import ShowStatus
 from bot.sandbox.telegram.faults import Fault
+from bot.server.alerts import _group
 from bot.server.health import can_serve, list_problems
+from bot.ui.problems import Problem
+from bot.ui.screen import Text
 from tests.support import engines, users
 from tests.support.bot_process import wait_until
 from tests.support.problems import by_code
@@ -175,6 +178,11 @@ async def test_nothing_is_acknowledged_once_the_database_file_is_deleted(cluster
     await polling
     assert len(cluster.messages(users.ORGANISER)) == replies
     assert cluster.telegram.data.updates
+
+
+def test_a_suddenly_full_disk_is_one_incident() -> None:
+    codes = ("database-blocked", "disk-full", "worker-failing", "backup-failed")
+    assert _group([Problem(Text(f"problem-{code}")) for code in codes], ()).keys() == {"disk-full"}
 
 
 async def invert_page_of_decisions(world: World) -> None:
