@@ -1,3 +1,3 @@
 """The version of this release."""
 
-VERSION = "0.19.0"
+VERSION = "1.0.0"

@@ -18,6 +18,7 @@ from fluent.syntax import ast as ftl
 
 from bot.app.registry import ALL_FEATURES
 from bot.base.version import VERSION
+from tests.support import stored_names
 from tests.support.paths import ROOT
 
 LOCALES = ROOT / "locales"
@@ -291,6 +292,10 @@ def test_every_dependency_is_locked():
 
 def normalise_package_name(name: str) -> str:
     return re.sub(r"[-_.]+", "-", name).lower()
+
+
+def test_released_migrations_and_stored_names_are_unchanged():
+    assert stored_names.list_released() - stored_names.list_current() == set()
 
 
 def test_changelog_starts_with_the_current_version():

@@ -282,8 +282,8 @@ def test_unknown_fail_point_exits_with_2(console):
     assert "FAIL_POINT: no such fail point" in result.stderr
 
 
-def make_database_of_0_14(folder: Path) -> Path:
-    """Create a database with the marks of 0.14.0: a higher schema version and no checksum."""
+def make_development_database(folder: Path) -> Path:
+    """Create a database from before 1.0.0: it has a higher schema version and no checksum."""
     folder.mkdir(parents=True)
     migrate(folder / "veche.db")
     with closing(sqlite3.connect(folder / "veche.db")) as connection:
@@ -292,7 +292,7 @@ def make_database_of_0_14(folder: Path) -> Path:
 
 
 def test_sandbox_of_a_development_version_starts_afresh(console):
-    database = make_database_of_0_14(console.folder / "data" / "sandbox")
+    database = make_development_database(console.folder / "data" / "sandbox")
     database.with_name("ready").touch()
     database.with_name("telegram.db").write_text("in another format")
 
@@ -302,7 +302,7 @@ def test_sandbox_of_a_development_version_starts_afresh(console):
 
 @pytest.mark.parametrize("name", ["old.zip", "old/veche.db"])
 def test_a_backup_of_a_development_version_is_refused_and_replaces_nothing(console, name: str):
-    old = make_database_of_0_14(console.folder / "old")
+    old = make_development_database(console.folder / "old")
     write_archive(old, old.with_name("files"), console.folder / "old.zip", START_TIME)
     database = console.folder / "data" / "veche.db"
     database.parent.mkdir(mode=0o700)
@@ -319,7 +319,7 @@ def test_a_backup_of_a_development_version_is_refused_and_replaces_nothing(conso
 
 @pytest.mark.parametrize(("command", "token"), [("run", TOKEN), ("check", "")])
 def test_a_database_of_a_development_version_is_refused_unchanged(console, command, token):
-    database = make_database_of_0_14(console.folder / "data")
+    database = make_development_database(console.folder / "data")
     before = database.read_bytes()
 
     result = console.run(

@@ -1,0 +1,37 @@
+"""The names that databases, backups and sent messages hold, which a later version must keep.
+
+Run this module before a release to add that version's names to RELEASED_NAMES.
+"""
+
+from __future__ import annotations
+
+from bot.app.registry import ALL_FEATURES
+from bot.ui.messages import MessageKind
+from storage.migrate import MIGRATIONS_DIR, checksum, list_migrations
+from tests.support.paths import ROOT
+
+RELEASED_NAMES = ROOT / "tests" / "fixtures" / "released_names.txt"
+
+
+def list_current() -> set[str]:
+    """Return a line for each SQL script, job, kind of message, record type, form and button."""
+    scripts = [path for _, path in list_migrations()]
+    scripts += MIGRATIONS_DIR.with_name("postgresql").glob("*.sql")
+    buttons = [route.trigger for route in ALL_FEATURES.routes if not isinstance(route.trigger, str)]
+    return {
+        *(f"script {path.name} {checksum(path)}" for path in scripts),
+        *(f"job {name}" for name in ALL_FEATURES.jobs),
+        *(f"message {name}" for name in MessageKind.DECLARED),
+        *(f"record {name}" for name in ALL_FEATURES.record_types),
+        *(f"form {route.form.name}" for route in ALL_FEATURES.forms),
+        *(f"button {button.TAG}" for button in buttons),
+    }
+
+
+def list_released() -> set[str]:
+    return set(RELEASED_NAMES.read_text(encoding="utf-8").splitlines())
+
+
+if __name__ == "__main__":
+    lines = sorted(list_released() | list_current())
+    RELEASED_NAMES.write_text("".join(f"{line}\n" for line in lines), encoding="utf-8")
