@@ -26,7 +26,7 @@ _COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
 _HIDDEN = {("listings", "name")}
 """Typed by a member, who may have meant somebody else."""
 _VALUE_MESSAGES = {
-    "choice": ["ballot-choice-", "data-choice-"],
+    "choice": ["ballot-choice-"],
     "language": ["language-"],
     "role": ["listing-role-"],
 }
@@ -86,6 +86,8 @@ def _describe(texts: Translator, table: str, row: Mapping[str, Any]) -> tuple[Te
 def _in_words(texts: Translator, column: str, value: str | int) -> Value:
     if column in {"at", "since"} or column.endswith("_at"):
         return from_micros(int(value))
+    if (column, value) == ("choice", "secret"):
+        return Text("data-choice-secret")
     if column == "html":
         return strip_html(str(value))
     if column == "answers":
