@@ -113,6 +113,7 @@ class Dispatcher:
                 with self._metrics.errors.count_exceptions(Exception):
                     return await commit(lambda store: self._process(store, incoming))
             except DatabaseUnavailableError:
+                self._throttle.forgive(incoming.sender.address)
                 raise
             except Exception as error:  # noqa: BLE001 - any bug must end in an apology
                 return await commit(partial(self._handle_error, incoming, error))

@@ -81,6 +81,10 @@ class Throttle:
         bucket = self._refill_bucket(address)
         bucket.tokens = max(MIN_TOKENS, bucket.tokens - 1)
 
+    def forgive(self, address: Address) -> None:
+        """Refill a bucket: the retries of an update that could not be saved are no flood."""
+        self._buckets.pop(address, None)
+
     def grant_free_press(self, chat_id: int, message_id: int) -> None:
         """Exempt the next button press on a newly shown message from throttling."""
         self._unpressed[chat_id, message_id] = True
