@@ -12,6 +12,7 @@ from bot.base.refusal import Refusal
 from bot.parsing.rich_text import html_to_text_with_urls
 from bot.ui.acting import ActingFor
 from bot.ui.feature import Task
+from bot.ui.i18n import restore_links
 from bot.ui.messages import MessageKind
 from bot.ui.phones import phone_text
 from bot.ui.records import access, callbacks, copies
@@ -411,7 +412,7 @@ def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
         raise Refusal("record-is-cancelled")
     notice = request.render(record_type.notice(request, record), request.app.default_language)
     options = [f"\n• {each.label}" for each in notice.actions if each.kind == ButtonKind.OPTION]
-    text = html_to_text_with_urls(notice.html) + "".join(options)
+    text = restore_links(html_to_text_with_urls(notice.html)) + "".join(options)
     return screen(
         Heading(Text("record-as-text")),
         Text.of("record-text", text=Linkified(text)),

@@ -78,6 +78,13 @@ async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> 
     assert alert
 
 
+async def test_copied_text_has_no_invisible_characters_in_its_links(cluster: World) -> None:
+    await send_poll(cluster)
+    await cluster.execute("UPDATE polls SET question = 'Читали https://example.org/a?'")
+    await cluster.presses(ORGANISER, "Кому позвонить", "Скопировать")
+    assert "https://example.org/a" in cluster.telegram.history(ORGANISER)[-1]["text"]
+
+
 async def test_copied_poll_lists_its_options(cluster: World) -> None:
     await send_poll(cluster)
     assert "• В парке" in await cluster.presses(ORGANISER, "Кому позвонить", "Скопировать")
