@@ -53,6 +53,7 @@ _ALERT_SETTINGS = (
     "mail_from",
     "public_url",
     "operator_contact",
+    "cluster_name",
 )
 
 CLUSTERS_FOLDER = "clusters"

@@ -233,7 +233,8 @@ class ProblemAlerts(Worker):
             json.dumps(state, ensure_ascii=False, default=str).encode().ljust(STATE_FILE_BYTES)
         )
         with suppress(OSError):
-            if not self._path.exists():
+            if not self._path.exists():  # a cluster that has never started has no folder yet
+                self._path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
                 self._path.touch(mode=0o600)
             if self._path.read_bytes() != content:
                 with self._path.open("r+b") as file:
