@@ -205,7 +205,7 @@ async def test_round_trip_leaves_other_mail_unread_and_is_ignored_by_the_bot(mai
     [sent] = smtp.emails_to("cluster@example.org")
     as_the_bot_reads_it = parse_email(bytes(sent))
     assert as_the_bot_reads_it.is_auto_reply
-    assert not as_the_bot_reads_it.credentials
+    assert not as_the_bot_reads_it.possible_codes
 
 
 async def test_lost_or_refused_email_is_reported(mail):
