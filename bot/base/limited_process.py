@@ -32,7 +32,7 @@ HANG_TIMEOUT_SECONDS = 600
 """Wall time. It only ends a child that hangs without using the processor."""
 
 _LIMIT_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
-_INHERITED_VARIABLES = ("PATH", "LANG", "LC_ALL", "TMPDIR")
+_INHERITED_VARIABLES = ("LD_LIBRARY_PATH", "PATH", "LANG", "LC_ALL", "TMPDIR")
 _NICENESS = 5
 """A lower priority than the bot's, so that replies to users come first.
 
