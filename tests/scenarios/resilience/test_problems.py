@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import AsyncIterator
 from datetime import timedelta
-from functools import partial
 
 import pytest
 from pydantic import SecretStr
@@ -18,6 +17,7 @@ from bot.home.callbacks import ShowStatus
 from bot.sandbox.telegram.faults import Fault
 from bot.server.alerts import _group
 from bot.server.health import can_serve, list_problems
+from bot.server.instance import Instance
 from bot.ui.problems import Problem
 from bot.ui.screen import Text
 from tests.support import engines, users
@@ -129,7 +129,7 @@ async def test_job_that_keeps_failing_is_listed_for_a_day(
 async def test_staff_see_the_same_problems_on_the_status_page(
     cluster: World, workers: RunningWorkers
 ) -> None:
-    cluster.app.context.availability.list_problems = partial(list_problems, cluster.app)
+    Instance(cluster.app, [])  # connects the page to the list, as in production
     assert "Всё в порядке" in await press(cluster, users.ORGANISER, ShowStatus())
     now = cluster.clock.now()
     await cluster.app.database.transaction(lambda store: store.jobs.schedule("unknown", "", now))
