@@ -56,7 +56,7 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
     if ballot.is_on_legal_form and ballot.is_open and request.has_permission(Permission.READ):
         buttons.append(Button(Text("guide"), callbacks.ShowGuide()))
     general = [each for each in shown.buttons if each.kind is not ButtonKind.BACK]
-    dissent = [] if reason else decisions.dissent_buttons(request, ballot)
+    dissent = [] if reason else decisions.dissent_buttons(request, ballot, box)
     buttons += [*general, *dissent]
     if ballot.is_open and meeting.is_remote and not request.sender.session:
         buttons = _bring_cancel_forward(buttons)

@@ -8,6 +8,7 @@ from bot.assembly import callbacks
 from bot.assembly.decisions import dissents, views
 from bot.assembly.decisions.wording import decision_number, decision_text
 from bot.assembly.models import ASSEMBLY_ID, Decision
+from bot.assembly.services.votes import load_accessible_box
 from bot.assembly.views import body_name, show_meeting
 from bot.reports import spreadsheet_writer
 from bot.ui.feature import Feature, merge_features
@@ -72,7 +73,7 @@ def show_decision(request: Request, decision: Decision) -> Screen:
             Button(Text("decision-repealing"), callbacks.ShowDecision(repeal.id))
             if repeal
             else None,
-            *views.dissent_buttons(request, ballot),
+            *views.dissent_buttons(request, ballot, load_accessible_box(request, ballot)),
             _repeal_button(request, decision) if request.actor.is_organiser else None,
             Button(Text("form-back"), back or show_meeting(meeting)).as_back(),
         ],

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.assembly import callbacks
-from bot.assembly.models import Ballot, Dissent
+from bot.assembly.models import Ballot, BallotBox, Dissent
 from bot.ui.request import Context, Request
 from bot.ui.screen import Button, Text
 
@@ -22,9 +22,12 @@ def dissent_blocks(context: Context, ballot: Ballot) -> list[Text]:
     return [dissent_text(each) for each in list_dissents(context, ballot.meeting_id, ballot.id)]
 
 
-def dissent_buttons(request: Request, ballot: Ballot) -> list[Button]:
-    """Return those of staff, and of whoever acts for an organisation on the ballot's roll."""
-    roll_ids = {entry.organisation_id for entry in request.store.votes.list_roll(ballot.id)}
+def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Button]:
+    """Return those of staff, and of whoever acts for an organisation on the ballot's roll.
+
+    `box` is the user's part of it, from `load_accessible_box`.
+    """
+    roll_ids = {entry.organisation_id for entry in box.roll}
     own_ids, is_staff = roll_ids & {*request.list_acting_ids()}, request.actor.is_organiser
     if not (own_ids or (roll_ids and is_staff)):
         return []

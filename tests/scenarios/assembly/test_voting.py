@@ -11,6 +11,7 @@ from bot.people.models import ListingRole, OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.snapshots import cached_step
+from tests.support.statements import count_rows
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
 from tests.support.steps.counting import CountedChat
@@ -274,3 +275,15 @@ async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(c
     await press(cluster, ORGANISER, CastVote(ballot.id, 1, 0, "against"))
     assert "уже вступил в силу" in cluster.alert(ORGANISER)
     assert "Исправить голос" not in await cluster.all_labels(ORGANISER)
+
+
+async def test_a_member_votes_without_loading_the_roll(cluster):
+    """With 3,000 organisations, loading it delayed every press."""
+    ballot = await open_remote_ballot(cluster)
+
+    with count_rows() as rows:
+        await vote(cluster, FIRST, ballot, "За")
+
+    assert len(await list_votes(cluster)) == 1
+    assert rows["list_part_of_ballot_roll"]
+    assert not rows["list_ballot_roll"]
