@@ -43,10 +43,11 @@ SELECT EXISTS (
 SELECT organisation_id, name, votes FROM current_body_members WHERE body_id = :body_id ORDER BY name, organisation_id;
 
 -- name: list_body_members_among
--- Those in the JSON array :ids, by name.
--- Full scan: SQLite does not push this filter into the view.
-SELECT organisation_id, name, votes FROM current_body_members
-WHERE body_id = :body_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+-- Those in the JSON array :ids, by name. It repeats the view, which SQLite would read whole before filtering.
+SELECT o.id AS organisation_id, o.short_name AS name, CASE WHEN :body_id <> 1 OR o.status = 'votes' THEN 1 ELSE 0 END AS votes
+FROM organisations o
+WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <> 'former'
+    AND (:body_id = 1 OR EXISTS (SELECT 1 FROM body_members m WHERE m.body_id = :body_id AND m.organisation_id = o.id))
 ORDER BY name, organisation_id;
 
 -- name: delete_body_members!

@@ -7,15 +7,24 @@ from collections.abc import Sequence
 import pytest
 
 from bot.assembly.callbacks import ShowHands
-from bot.assembly.models import Ballot, BallotKind, Option, Threshold, Verdict, VotingTerms
+from bot.assembly.models import (
+    ASSEMBLY_ID,
+    Ballot,
+    BallotKind,
+    Option,
+    Threshold,
+    Verdict,
+    VotingTerms,
+)
 from bot.assembly.services import ballots
+from bot.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.steps import assembly
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, send_announcement
 from tests.support.steps.bodies import create_body, open_bodies, open_body
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.live_cards import advance_time
-from tests.support.steps.people import as_organiser, open_organisation
+from tests.support.steps.people import as_organiser, change_status, open_organisation
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.steps.voting import press
 from tests.support.web_client import telegram_user_browser
@@ -259,3 +268,28 @@ async def test_earlier_election_that_is_signed_late_does_not_replace_a_later_one
     await assembly.finalise(cluster, await hold_election(cluster, [3, 4, 5], ["BC"] * 4))
     await assembly.finalise(cluster, earlier)
     assert await list_member_ids(cluster) == (4, 5)
+
+
+async def test_some_members_of_a_body_are_read_as_on_its_whole_list(world):
+    await add_voters(world, 2, 3, 4, 5, 24)
+    council = await assembly.add_body(world, "Совет", [1, 2, 5])
+    await change_status(world, users.participant(3).short_name, OrganisationStatus.FORMER)
+    ids = {1, 2, 3, 5}
+
+    def read(request):
+        return [
+            request.store.bodies.list_members(body_id, only_ids)
+            for body_id in (ASSEMBLY_ID, council)
+            for only_ids in (None, ids)
+        ]
+
+    register, of_register, whole_council, of_council = await as_organiser(world, read)
+
+    assert of_register == [each for each in register if each.organisation_id in ids]
+    assert {each.organisation_id: each.votes for each in of_register} == {
+        1: True,
+        3: True,
+        5: False,
+    }
+    assert of_council == whole_council
+    assert {each.organisation_id for each in of_council} == {1, 5}
