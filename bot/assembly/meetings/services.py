@@ -261,13 +261,15 @@ def invite_newcomers(job: JobContext) -> None:
 
 
 def remind_those_coming(job: JobContext) -> None:
+    """Guests are not asked for an RSVP, so they count as coming."""
     meeting = find(job, int(job.key))
     if meeting is None or not _is_ahead(job, meeting):
         return
     seats = list_seats(job, meeting)
     coming_ids = [s.organisation_id for s in seats if s.rsvp not in {None, Rsvp.NOT_COMING}]
+    guest_ids = [guest.person_id for guest in job.store.meetings.list_guests(meeting.id)]
     job.notify_all(
-        job.store.copies.list_addressees(Audience(coming_ids)),
+        job.store.copies.list_addressees(Audience(coming_ids, guest_ids)),
         views.reminder(job, meeting),
         kind=REMINDER,
         key=_local_day(job, meeting).isoformat(),

@@ -49,6 +49,14 @@ async def test_guest_gets_the_notice_of_that_meeting_only(cluster: EmailWorld) -
     assert OTHER_ITEM not in await browser.opens(link.replace("/meetings/1", "/meetings/2"))
 
 
+async def test_guest_is_reminded_the_day_before(cluster: EmailWorld) -> None:
+    for _ in range(14 * 4 - 1):
+        await wait(cluster, hours=6)
+    _notice, reminder = cluster.mail.emails_to(GUEST_EMAIL)
+    assert "Напоминание" in reminder["Subject"]
+    assert meetings.PLACE in email_text(reminder)
+
+
 async def test_guest_who_signs_in_reads_that_meeting_only(cluster: EmailWorld) -> None:
     browser = await WebSite(cluster).new_client().logs_in(GUEST_EMAIL)
     await browser.presses("Согласен(на)")
