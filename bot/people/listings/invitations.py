@@ -73,8 +73,6 @@ def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
         raise Refusal("invitation-is-over")
     if not may_manage_people(request, invitation.made_by, listing.organisation_id):
         raise Refusal("invitation-is-over")
-    if store.people.get(request.actor.id).is_shared_mailbox:
-        raise Refusal("invitation-not-for-mailbox")
     return invitation, listing
 
 

@@ -122,7 +122,6 @@ invitation-add-email = Now enter your email, even if we have written to it befor
 invitation-taken-by = The invitation was taken on { $at }. Account: { $name }.
 invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
-invitation-not-for-mailbox = You are signed in with a shared mailbox. Open the invitation in Telegram, or sign in with your own email.
 listing-keeps-own-address = The shared mailbox { $email } cannot go on the card of somebody who has joined: they would lose their access. The email is unchanged. To send messages there too, add it to the organisation as a contact without a name.
 record-replaced-listing = Saved. The place in the organisation has passed to the new address. The earlier sign-in, in Telegram too, no longer gives access to it.
 listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
