@@ -34,10 +34,8 @@ class Organiser:
 
     id: int
     person_id: int
-    ref: str
     name: str | None
     language: str
-    since: datetime
     email: str | None
     has_signed_in: bool
 

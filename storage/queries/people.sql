@@ -95,10 +95,6 @@ WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NUL
 UPDATE identities SET unreachable_since = NULL
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL AND is_stopped = 0;
 
--- name: end_organiser!
--- Changes nothing if the person is not an organiser.
-UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
-
 -- name: withdraw_all_consents!
 -- The rows remain as evidence that consent was given.
 UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND withdrawn_at IS NULL;

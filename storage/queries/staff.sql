@@ -1,6 +1,6 @@
 -- name: list_organisers
 -- Current organisers, longest-serving first.
-SELECT o.id, p.id AS person_id, p.ref, p.name, p.language, o.since, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
+SELECT o.id, p.id AS person_id, p.name, p.language, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM organisers o JOIN people p ON p.id = o.person_id
 LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
 WHERE o.ended_at IS NULL
@@ -8,7 +8,7 @@ ORDER BY o.id LIMIT 100;
 
 -- name: list_former_organisers
 -- The last term of each former organiser who is neither erased nor listed, latest first.
-SELECT o.id, p.id AS person_id, p.ref, p.name, p.language, o.since, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
+SELECT o.id, p.id AS person_id, p.name, p.language, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM organisers o JOIN people p ON p.id = o.person_id
 LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
 WHERE o.ended_at IS NOT NULL AND p.erased_at IS NULL AND p.merged_into_id IS NULL
@@ -59,3 +59,7 @@ SELECT EXISTS (SELECT 1 FROM organisers WHERE used_code = :code);
 -- Changes no row if the person is already an organiser.
 INSERT INTO organisers (person_id, since, used_code) VALUES (:person_id, :since, :code)
 ON CONFLICT DO NOTHING;
+
+-- name: end_organiser!
+-- Changes nothing if the person is not an organiser.
+UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
