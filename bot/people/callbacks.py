@@ -139,7 +139,7 @@ class ShowConsent(Callback, tag="el"):
     """Show the greeting and the consent request in a language."""
 
     language: Language
-    code: Annotated[str, MAX_CODE_CHARS]
+    code: Code
     """The /start code, or "". The button carries it because nothing is stored before consent."""
 
 
@@ -147,12 +147,12 @@ class GiveConsent(Callback, tag="ea"):
     """Consent to the processing of personal data."""
 
     language: Language
-    code: Annotated[str, MAX_CODE_CHARS]
+    code: Code
 
 
 class DeclineConsent(Callback, tag="ed"):
     language: Language
-    code: Annotated[str, MAX_CODE_CHARS]
+    code: Code
 
 
 class ShowAccount(Callback, tag="account"):

@@ -10,11 +10,6 @@ from bot.ui.policies import Condition, Policy
 from bot.ui.request import Context, Request
 
 
-def is_own_organisation(request: Request, organisation_id: int) -> bool:
-    """Return whether the user is listed for it, in any role and whatever its status."""
-    return organisation_id in request.store.organisations.list_ids_for_person(request.actor.id)
-
-
 def may_manage_people(context: Context, person_id: int, organisation_id: int) -> bool:
     """Return whether a person is an organiser, or the main representative of this participant."""
     store = context.store
@@ -24,12 +19,9 @@ def may_manage_people(context: Context, person_id: int, organisation_id: int) ->
     return bool(own and own.is_main and store.organisations.get(organisation_id).is_participant)
 
 
-def _is_listed(request: Request, organisation: Organisation) -> bool:
-    return is_own_organisation(request, organisation.id)
-
-
 def _is_own_participant(request: Request, organisation: Organisation) -> bool:
-    return organisation.is_participant and _is_listed(request, organisation)
+    own_ids = request.store.organisations.list_ids_for_person(request.actor.id)
+    return organisation.is_participant and organisation.id in own_ids
 
 
 def _acts_for(request: Request, organisation: Organisation) -> bool:

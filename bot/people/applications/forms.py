@@ -25,7 +25,7 @@ from bot.parsing.text import (
 )
 from bot.people.applications.models import ORGANISATION_KEY
 from bot.people.models import ListingDetails, OrganisationDetails
-from bot.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR
+from bot.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR, is_entrepreneur_inn
 from bot.ui.forms import questions
 from bot.ui.forms.engine import (
     Answers,
@@ -59,7 +59,6 @@ _HEAD = "head"
 _MAX_NAME_CHARS = 100
 _MAX_SPECIALISATION_CHARS = 200
 _MAX_MESSAGE_CHARS = 1000
-_ENTREPRENEUR_INN_DIGITS = 12
 _MORE_THAN_A_NAME = re.compile(r"\n|\d{9}|\d{6},")
 _ONE_NUMBER = re.compile(r"(?:ИНН|INN)?\W*((?:\w[ -]?){1,15})\W*", re.IGNORECASE)
 
@@ -86,10 +85,10 @@ def _read_organisation(text: str, context: ParseContext) -> _Updates:
 
 
 def _read_inn(text: str, context: ParseContext) -> _Updates:
-    return _read_details(text, context) if has_details(text) else {INN: parse_inn(text)}
+    return _read_details(text, context) if _has_details(text) else {INN: parse_inn(text)}
 
 
-def has_details(text: str) -> bool:
+def _has_details(text: str) -> bool:
     """Return whether a text has an INN and is more than that number."""
     return not _is_number(text) and bool(requisites.extract_requisites(text).inns)
 
@@ -197,7 +196,7 @@ MESSAGE_FORM = replace(ANSWER_FORM, name="application_message")
 
 def to_organisation(answers: Answers) -> OrganisationDetails:
     full_name = answers.get(FULL_NAME) or expand_legal_form(answers[ORGANISATION])
-    is_entrepreneur = len(answers.get(INN, "")) == _ENTREPRENEUR_INN_DIGITS
+    is_entrepreneur = is_entrepreneur_inn(answers.get(INN))
     return OrganisationDetails(
         short_name=answers[ORGANISATION],
         full_name=full_name,

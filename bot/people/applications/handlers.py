@@ -210,7 +210,7 @@ def refuse(request: Request, application: Application, version: int, answers: An
     if outdated := _show_if_outdated(request, application, version):
         return outdated
     notice = views.refusal_notice(application, answers["text"])
-    services.tell_applicant(request, application, notice, services.DECIDED)
+    services.tell_applicant(request, application, notice)
     refused = services.close(
         request, application, ApplicationStatus.REFUSED, reason=answers["text"]
     )

@@ -172,14 +172,12 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
             exclude_id=request.actor.id,
             not_before=request.app.calendar.next_sending_time(request.now),
         )
-    tell_applicant(request, application, views.acceptance_notice(organisation), DECIDED)
+    tell_applicant(request, application, views.acceptance_notice(organisation))
     return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
 
 
-def tell_applicant(
-    request: Request, application: Application, notice: Screen, kind: MessageKind
-) -> None:
+def tell_applicant(request: Request, application: Application, notice: Screen) -> None:
     applicant = request.store.people.get(application.person_id)
     request.notify_all(
-        [applicant], notice, kind=kind, about=application, exclude_id=request.actor.id
+        [applicant], notice, kind=DECIDED, about=application, exclude_id=request.actor.id
     )

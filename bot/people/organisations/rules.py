@@ -32,7 +32,7 @@ CLUSTER_ROLES = (
 
 ENTREPRENEUR = "ip"
 """The legal form of an individual entrepreneur."""
-
+_ENTREPRENEUR_INN_DIGITS = 12
 
 LEGAL_FORMS = (
     "ooo",
@@ -74,6 +74,10 @@ _SAME_FORMS = {"ooo": "ооо", "llc": "ооо"} | dict.fromkeys(
 """A joint-stock company may have changed its kind; "ooo" is typed in Latin letters."""
 _LOOKALIKES = str.maketrans("abcehkmoptxy", "авсенкмортху")
 _QUOTED = re.compile(r"[«\"„“](.+)[»\"“”]")
+
+
+def is_entrepreneur_inn(inn: str | None) -> bool:
+    return len(inn or "") == _ENTREPRENEUR_INN_DIGITS
 
 
 def default_status(cluster_role: str | None) -> OrganisationStatus:

@@ -27,20 +27,6 @@ def role_text(organisation: Organisation) -> Text | None:
     return Text(f"cluster-role-{role}") if role else None
 
 
-def profile_facts(organisation: Organisation) -> Facts:
-    details = organisation.details
-    return Facts(
-        {
-            "label-organisation_cluster_role": role_text(organisation),
-            "label-organisation_specialisation": details.specialisation,
-            "label-organisation_offers": details.offers,
-            "label-organisation_needs": details.needs,
-            "label-organisation_partner_contact": details.partner_contact,
-            "label-organisation_address": details.address,
-        }
-    )
-
-
 def card_facts(organisation: Organisation, *, is_insider: bool) -> Facts:
     """Only staff and its own people see the reason for its status and its share of output."""
     details = organisation.details
@@ -50,7 +36,12 @@ def card_facts(organisation: Organisation, *, is_insider: bool) -> Facts:
             "label-organisation_full_name": details.full_name if has_full_name else None,
             "label-organisation_status": status_badge(organisation.status),
             "label-organisation_reason": organisation.status_reason if is_insider else None,
-            **profile_facts(organisation).values,
+            "label-organisation_cluster_role": role_text(organisation),
+            "label-organisation_specialisation": details.specialisation,
+            "label-organisation_offers": details.offers,
+            "label-organisation_needs": details.needs,
+            "label-organisation_partner_contact": details.partner_contact,
+            "label-organisation_address": details.address,
             "label-organisation_cluster_share": details.cluster_share if is_insider else None,
             "label-organisation_inn": details.inn,
             "label-organisation_ogrn": details.ogrn,

@@ -25,12 +25,12 @@ _COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
 """Their rows mean nothing in print, or may hold other people's data."""
 _HIDDEN = {("listings", "name")}
 """Typed by a member, who may have meant somebody else."""
-_VALUE_MESSAGES = {
-    "choice": ["ballot-choice-"],
-    "language": ["language-"],
-    "role": ["listing-role-"],
+_VALUE_PREFIXES = {
+    "choice": "ballot-choice-",
+    "language": "language-",
+    "role": "listing-role-",
 }
-"""Column -> the prefixes of the messages that put its stored values into words."""
+"""Column -> the prefix of the messages that put its stored values into words."""
 
 
 def build_export(request: Request) -> TextFile:
@@ -92,5 +92,6 @@ def _in_words(texts: Translator, column: str, value: str | int) -> Value:
         return strip_html(str(value))
     if column == "answers":
         return "; ".join(filter(None, json.loads(str(value)).values()))
-    keys = (texts.choose_key(f"{prefix}{value}", "") for prefix in _VALUE_MESSAGES.get(column, ()))
-    return next((Text(key) for key in keys if key), str(value))
+    prefix = _VALUE_PREFIXES.get(column)
+    key = prefix and texts.choose_key(f"{prefix}{value}", "")
+    return Text(key) if key else str(value)

@@ -35,7 +35,6 @@ from bot.people.spreadsheets.models import (
 )
 
 _LISTED_FIELDS = ("name", "position", "phone", "email")
-_ENTREPRENEUR_INN_DIGITS = 12
 
 
 @dataclass(frozen=True)
@@ -295,7 +294,7 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
 def _apply_defaults(plan: OrganisationPlan) -> None:
     """Infer a new organisation's legal form, and from that whether it is a public authority."""
     details = plan.organisation.details
-    is_entrepreneur = len(details.inn or "") == _ENTREPRENEUR_INN_DIGITS
+    is_entrepreneur = organisation_rules.is_entrepreneur_inn(details.inn)
     form = details.legal_form or (
         organisation_rules.ENTREPRENEUR if is_entrepreneur else find_legal_form(details.short_name)
     )
