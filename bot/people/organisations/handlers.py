@@ -70,12 +70,12 @@ def show_organisation(request: Request, organisation: Organisation) -> Screen:
     facts = views.card_facts(organisation, is_insider=is_staff or own is not None)
     if not (is_staff or own):
         main = find_main(people)
-        speaker = (
+        main_line = (
             Text.of("directory-speaker", name=main.name, position=main.position)
             if main and main.name
             else None
         )
-        return card(request, organisation, facts, speaker, *extra_blocks, buttons=extra_buttons)
+        return card(request, organisation, facts, main_line, *extra_blocks, buttons=extra_buttons)
     add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
     staff_buttons = [
         Button(Text("organisation-change-status"), callbacks.ChangeStatus(organisation.id)),

@@ -112,7 +112,7 @@ def _require_email(request: Request) -> Answers:
 @routes.form(callbacks.AddOrganiser, NEWCOMER_FORM, refresh=show_organisers, initial=_require_email)
 def add_by_email(request: Request, answers: Answers) -> Screen:
     name, _, email = answers[NEWCOMER].rpartition(", ")
-    if reason := _find_objection(request, name, email):
+    if reason := _find_address_refusal(request, name, email):
         raise QuestionNeededError(reason, {NEWCOMER: None})
     person = find_or_add_person(request, name, email)
     if person.name is None:
@@ -120,7 +120,7 @@ def add_by_email(request: Request, answers: Answers) -> Screen:
     return _add(request, request.store.people.get(person.id))
 
 
-def _find_objection(request: Request, name: str, email: str) -> Refusal | None:
+def _find_address_refusal(request: Request, name: str, email: str) -> Refusal | None:
     """Return why an address cannot be this person's way to sign in, if it cannot."""
     if email == request.app.sender_email:
         return Refusal("listing-address-is-bots")
@@ -172,10 +172,10 @@ def take_link(request: Request, code: str) -> Screen | None:
         return None
     if request.actor.is_organiser:
         return show_organisers(request).prepend(Text("staff-link-not-needed"))
-    return _take_office(request, code)
+    return _appoint_user(request, code)
 
 
-def _take_office(request: Request, code: str | None) -> Screen:
+def _appoint_user(request: Request, code: str | None) -> Screen:
     """Appoint the user, tell the other organisers, and show the user's new menu."""
     person = request.store.people.get(request.actor.id)
     name = person.name or request.actor.address.value
@@ -243,7 +243,7 @@ def return_as_organiser(request: Request) -> Screen:
     """Undo stepping down until a successor signs in, so that a typo cannot lock the cluster."""
     if _cannot_return(request):
         raise Refusal("staff-cannot-return")
-    return _take_office(request, None)
+    return _appoint_user(request, None)
 
 
 def find_missing_organiser(context: Context) -> list[Problem]:
