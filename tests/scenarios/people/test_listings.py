@@ -17,7 +17,13 @@ from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support.records.clients import ChatClient
 from tests.support.steps.absentee import QUESTION, compose_vote, send_vote
 from tests.support.steps.counting import CountedChat
-from tests.support.steps.emails import EmailWorld, email_links, email_text, open_email_world
+from tests.support.steps.emails import (
+    EmailWorld,
+    email_links,
+    email_text,
+    link_email,
+    open_email_world,
+)
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.people import (
     add_colleague,
@@ -34,6 +40,7 @@ from tests.support.users import (
     COLLEAGUE,
     FOREIGNER,
     ORGANISER,
+    SECOND_ORGANISER,
     STRANGER,
     participant,
 )
@@ -144,19 +151,10 @@ async def test_a_replacement_cannot_inherit_the_address_and_with_it_the_account(
     cluster: EmailWorld,
 ) -> None:
     await add_colleague(cluster, IMPLANT)
-    await give_email(cluster, COLLEAGUE, "director@example.org")
+    await link_email(cluster, COLLEAGUE, "director@example.org", is_only_channel=False)
     await open_organisation(cluster, IMPLANT.short_name, "Напарник", "Заменить")
     await cluster.says(ORGANISER, "Ким Олег, director@example.org")
     assert "остался бы доступ" in await cluster.presses(ORGANISER, "Заменить")
-
-
-async def give_email(world: World, account: int, email: str) -> None:
-    await world.execute(
-        "INSERT INTO identities (person_id, channel, address, verified_at)"
-        " SELECT person_id, 'email', :email, 1 FROM identities WHERE address = :account",
-        email=email,
-        account=str(account),
-    )
 
 
 async def test_another_address_opens_another_listing_and_changes_nobodys_address(
@@ -236,7 +234,7 @@ async def test_others_change_only_their_own_listing_and_not_its_role(
 
 
 async def test_a_member_learns_nothing_by_listing_a_known_address(cluster: EmailWorld) -> None:
-    await give_email(cluster, ORGANISER, "secretary@example.org")
+    await link_email(cluster, ORGANISER, "secretary@example.org", is_only_channel=False)
     cards = []
     for email in ("secretary@example.org", ORLOVAS_EMAIL, "unknown@example.org"):
         shown = await add_person(cluster, IMPLANT.short_name, f"Ким Олег, {email}", person=ANNA)
@@ -280,9 +278,9 @@ async def test_a_member_cannot_end_somebody_elses_emailed_links(cluster: EmailWo
     assert await cluster.rows("SELECT organisation_id FROM seats") == [(2,)]
 
 
-@pytest.mark.parametrize("favour", ["merge", "address", "name"])
+@pytest.mark.parametrize("correction", ["merge", "address", "name"])
 async def test_staff_who_mend_a_members_card_leave_the_addresss_real_owner_alone(
-    cluster: EmailWorld, favour: str
+    cluster: EmailWorld, correction: str
 ) -> None:
     await call_meeting(cluster)
     await cluster.execute(
@@ -292,10 +290,10 @@ async def test_staff_who_mend_a_members_card_leave_the_addresss_real_owner_alone
     await add_person(cluster, IMPLANT.short_name, f"Ким Олек, {ORLOVAS_EMAIL}", person=ANNA)
     card = (IMPLANT.short_name, "Ким Олек")
     assert f"известен под именем: {ORLOVA}" in await open_organisation(cluster, *card)
-    if favour == "merge":
+    if correction == "merge":
         await cluster.presses(ORGANISER, "Это дубль", IMPLANT.name)
         assert "принадлежит другому человеку" in cluster.alert(ORGANISER)
-    elif favour == "address":
+    elif correction == "address":
         await edit(cluster, card, "Почта", "kim@example.org")
     else:
         assert "Ким Олег" in await edit(cluster, card, "Имя", "Ким Олег")
@@ -386,7 +384,7 @@ async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: Email
 
 
 async def test_an_organisers_address_cannot_be_taken_from_them(cluster: EmailWorld) -> None:
-    await give_email(cluster, ORGANISER, OFFICE)
+    await link_email(cluster, ORGANISER, OFFICE, is_only_channel=False)
     await add_person(cluster, LAD, f"Ким Олег, {OFFICE}")
     await cluster.presses(ORGANISER, "Общий ящик", "Добавить")
     assert "входит организатор" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
@@ -401,10 +399,10 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
 ) -> None:
     await add_colleague(cluster, IMPLANT, person=ORGANISER)
     await add_colleague(cluster, participant(3), person=COLLEAGUE)
-    await give_email(cluster, ORGANISER, OFFICE)
+    await link_email(cluster, ORGANISER, OFFICE, is_only_channel=False)
     await open_organisation(cluster, LAD, ORLOVA, "Это дубль", IMPLANT.name, "Да, объединить")
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
-    other = await ChatClient.connect(cluster, 102)
+    other = await ChatClient.connect(cluster, SECOND_ORGANISER)
     await other.send(callbacks.MergePeople(3, 3))
     await other.send(other.buttons[0])
     assert await list_people(cluster, "Имплант") == [(IMPLANT.name, "main", None)]

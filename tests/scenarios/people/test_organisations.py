@@ -8,6 +8,7 @@ import pytest
 
 from bot.people import callbacks
 from bot.people.models import ListingRole, OrganisationStatus
+from bot.ui.records.callbacks import RemoveRecord
 from tests.support.records.clients import ChatClient
 from tests.support.steps import assembly
 from tests.support.steps.cooperation import create_project, open_projects, state_link
@@ -216,8 +217,7 @@ async def test_a_notice_alone_does_not_keep_a_wrong_row(cluster: World) -> None:
 
 async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> None:
     staff = await ChatClient.connect(cluster, ORGANISER)
-    await open_organisation(cluster, IMPLANT.short_name, "Удалить")
-    await staff._read_chat()
+    await staff.send(RemoveRecord(1, "organisation"))
     [agree, *_] = staff.buttons
     await assembly.open_remote_ballot(cluster)
     assert "Удалить уже нельзя" in await staff.send(agree)
@@ -256,7 +256,7 @@ async def test_a_duplicate_is_merged_in_four_actions(cluster: World) -> None:
         ("Ким Олег", "representative", "kim@example.org"),
     ]
     assert "Записи объединены" in cluster.screen(ANNA)
-    assert "исключ" not in str(cluster.messages(ANNA)).lower()
+    assert "больше не в списке" not in str(cluster.messages(ANNA))
     assert DUPLICATE not in str(
         await cluster.rows("SELECT short_name FROM organisations WHERE status <> 'former'")
     )

@@ -1,4 +1,4 @@
-"""Organisers see unreachable members and their phone numbers next to response counts."""
+"""The call list shows staff, and nobody else, whom a notice did not reach."""
 
 from __future__ import annotations
 
