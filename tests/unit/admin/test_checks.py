@@ -1,4 +1,4 @@
-"""Read-only database checks report each problem with its remedy."""
+"""Checks of the database and the webhook only read, and report each problem with its remedy."""
 
 from __future__ import annotations
 
@@ -8,12 +8,19 @@ from contextlib import closing
 from pathlib import Path
 
 import pytest
+from pydantic import SecretStr
 
 from bot.admin.checks import check_cluster, verify_journal
+from bot.base.threads import run_in_thread
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
+from bot.sandbox.telegram.bot_api import create_bot_api_app
+from bot.sandbox.telegram.fake import FakeTelegram
 from storage.migrate import list_migrations, migrate
 from storage.sqlite import open_database
+from tests.support.bot_process import wait_until
+from tests.support.fake_telegram import TOKEN, Clock
+from tests.support.http_server import serve_asgi
 from tests.support.problems import by_code
 from tests.support.stopped_cluster import add_numbered_organiser, list_organisers
 from tests.support.world import make_settings
@@ -113,3 +120,23 @@ async def test_check_sees_the_latest_writes_of_a_running_bot(settings: Settings)
     await database.transaction(lambda store: add_numbered_organiser(store, 42))
     assert list_organisers(settings) == [42]
     await database.close()
+
+
+async def test_check_reports_a_webhook_that_telegram_cannot_deliver_to(tmp_path: Path) -> None:
+    telegram, webhook_url = FakeTelegram(now=Clock(), token=TOKEN), "http://127.0.0.1:9/hook"
+    telegram.call("setWebhook", {"url": webhook_url})
+    async with serve_asgi(create_bot_api_app(telegram)) as api_url:
+        settings = make_settings(
+            tmp_path / "data",
+            bot_token=SecretStr(TOKEN),
+            telegram_api_url=api_url,
+            webhook_url=webhook_url,
+        )
+        assert await run_in_thread(check_cluster, settings) == []
+        telegram.start(telegram.add_person("Анна").id)
+        await wait_until(lambda: telegram.data.webhook.last_error_message)
+        problems = by_code(await run_in_thread(check_cluster, settings))
+        assert "cannot deliver updates (Connection refused)" in problems["telegram-down"]
+        assert (telegram.data.webhook.url, len(telegram.data.updates)) == (webhook_url, 1)
+        telegram.data.updates.clear()  # Telegram keeps its last error after a delivery
+        assert await run_in_thread(check_cluster, settings) == []
