@@ -35,6 +35,13 @@ async def test_child_gets_content_and_options_but_no_secrets(
     assert not secrets & {*result["environment"]}
 
 
+async def test_child_inherits_the_library_path(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Some builds of Python cannot start without it."""
+    path = os.environ.get("LD_LIBRARY_PATH") or "/opt/python/lib"
+    monkeypatch.setenv("LD_LIBRARY_PATH", path)
+    assert await run_limited(os.getenv, "LD_LIBRARY_PATH") == path
+
+
 async def test_child_shares_our_session_for_niceness_but_not_our_group_for_signals() -> None:
     session, group = await run_limited(session_and_group, b"")
     assert session == os.getsid(0)
