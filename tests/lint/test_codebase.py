@@ -16,14 +16,12 @@ import pytest
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
-from bot.app.registry import ALL_FEATURES
+from bot.app.registry import ALL_FEATURES, DOMAINS
 from bot.base.version import VERSION
 from tests.support import stored_names
 from tests.support.paths import ROOT
 
 LOCALES = ROOT / "locales"
-DOMAINS = sorted({path.parent.name for path in ROOT.glob("bot/*/callbacks.py")} - {"ui"})
-"""The packages of `bot` that have buttons of their own."""
 IGNORED_DIRS = {".git", ".venv", "data", "build", "dist", "__pycache__"}
 IGNORED_NAMES = re.compile(r"\..*_cache|\.hypothesis|\.coverage.*|\.env")
 
@@ -200,7 +198,7 @@ def test_rules_import_only_pure_modules_and_the_standard_library():
     pure = re.compile(
         r"bot\.(base\.(address|refusal|work_calendar)|parsing\.(legal_forms|matching|text_folding)"
         r"|(people|assembly|cooperation|documents|dossier|roadmap|search)\.models|\w+\.rules"
-        r"|assembly\.counting\.\w+|\w+\.\w+\.(models|rules|cluster_roles|names))"
+        r"|assembly\.counting\.\w+|\w+\.\w+\.(models|rules))"
     )
     paths = [
         path

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.app.registry import ALL_FEATURES
-from tests.lint.test_codebase import DOMAINS, python_files, relative_path
+from bot.app.registry import ALL_FEATURES, DOMAINS
+from tests.lint.test_codebase import python_files, relative_path
 
 IRREVERSIBLE_FORMS = {
     "application_participant": "list an applicant for an existing organisation",

@@ -50,8 +50,8 @@ def test_every_chat_command_is_documented_and_in_the_menu():
 def test_files_named_in_the_architecture_doc_exist():
     text = read(DOCS / "architecture.md")
     mentioned = set(re.findall(r"`((?:bot|storage|tests)/[\w/]+\.py)`", text))
-    example = {path for path in mentioned if "meetings/topics" in path}
-    assert {path for path in mentioned - example if not (ROOT / path).exists()} == set()
+    assert mentioned
+    assert {path for path in mentioned if not (ROOT / path).exists()} == set()
 
 
 @pytest.mark.parametrize("document", DOCUMENTS, ids=lambda path: path.name)

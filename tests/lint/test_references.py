@@ -10,13 +10,7 @@ from bot.config.settings import allowed_env_names
 from tests.support import references
 from tests.support.paths import ROOT
 
-OTHER_UPPER_CASE_NAMES = {
-    "VECHE_IMAGE",
-    "CHAT_ID",
-    "CONSENT_VERSION",
-    "FORWARDED_ALLOW_IPS",
-    "BASE_IMAGE",
-}
+OTHER_UPPER_CASE_NAMES = {"VECHE_IMAGE", "CONSENT_VERSION", "FORWARDED_ALLOW_IPS"}
 
 
 def test_references_are_up_to_date():

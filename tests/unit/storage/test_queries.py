@@ -59,8 +59,6 @@ def used_query_names() -> Iterator[str]:
                     args=[ast.Constant(value=str(name)), *_],
                 ) if method in QUERY_METHODS:
                     yield name
-                case ast.Call(func=ast.Attribute(attr="_list"), args=[ast.Constant(str(name)), *_]):
-                    yield name
                 case ast.Assign(targets=[ast.Name(id="_MERGE_QUERIES")], value=names):
                     yield from ast.literal_eval(names)
 
@@ -139,21 +137,13 @@ def test_query_files_are_named_after_storage_modules_or_packages():
 
 
 @pytest.mark.parametrize(
-    "name",
-    [
-        n
-        for n, sql in sql_by_name().items()
-        if {"person_id", "telegram_id"} & {*PARAMETER.findall(sql)}
-    ],
+    "name", [name for name, sql in sql_by_name().items() if "person_id" in PARAMETER.findall(sql)]
 )
 def test_per_person_query_does_not_search_by_status_alone(
     schema: sqlite3.Connection, name: str
 ) -> None:
-    """Nearly all participants share one status, so such a search reads almost every row.
-
-    Meetings are exempt: only a few are scheduled at a time.
-    """
-    status_search = re.compile(r"SEARCH \w+ USING .*INDEX (?!meetings_)\w+ \(status=\?\)")
+    """Nearly all participants share one status, so such a search reads almost every row."""
+    status_search = re.compile(r"SEARCH \w+ USING .*INDEX \w+ \(status=\?\)")
     assert [
         step for step in query_plan(schema, sql_by_name()[name]) if status_search.fullmatch(step)
     ] == []
