@@ -1,4 +1,4 @@
-"""Environment checks: data folder, disk, SQLite version and operator details."""
+"""Environment checks: data folder, disk and SQLite version."""
 
 from __future__ import annotations
 

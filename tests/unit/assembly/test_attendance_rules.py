@@ -1,4 +1,4 @@
-"""Which RSVPs and check-ins a meeting takes, who is assumed to come, and RSVPs in typed text."""
+"""Which RSVPs and check-ins a meeting takes, who is assumed to come, and calendar replies."""
 
 from __future__ import annotations
 

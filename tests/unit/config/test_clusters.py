@@ -145,8 +145,8 @@ def test_key_in_the_data_folder_is_used(
 ) -> None:
     monkeypatch.delenv("CLUSTERS_DIR")
     Path("data").mkdir()
-    Path("data/page_secret").write_text("earlier\n")
-    assert keys.web_signing_key(read_settings(), "restored long ago") == "earlier"
+    Path("data/page_secret").write_text("stored\n")
+    assert keys.web_signing_key(read_settings(), "restored") == "stored"
 
 
 def test_signed_request_expires_and_needs_a_key(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -13,7 +13,7 @@ from bot.sandbox.telegram.models import ApiResponse, Json, Person
 from tests.support.fake_telegram import TOKEN, Clock
 from tests.support.scripted_bot import SANDBOX_URL, SandboxHarness, ScriptedBot
 
-os.environ.setdefault("PTB_TIMEDELTA", "true")  # set before importing telegram, or each 429 warns
+os.environ.setdefault("PTB_TIMEDELTA", "true")  # as the bot's client does, or each 429 warns
 
 
 @pytest.fixture

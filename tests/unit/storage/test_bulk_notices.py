@@ -90,7 +90,7 @@ def hold_absentee_vote(request: Request) -> None:
 
 
 async def notify_cluster(folder: Path, size: int) -> tuple[Counter[str], dict[str, int]]:
-    """Hold a meeting and a ballot; return the statements run and the messages of each kind."""
+    """Hold a meeting and an absentee vote; return the statements and the messages of each kind."""
     folder.mkdir()
     path, address = folder / "veche.db", telegram_address(1)
     settings = make_settings(folder, public_url="https://veche.example.org")

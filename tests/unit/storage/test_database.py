@@ -22,7 +22,7 @@ def append_entry(store: Store, number: int = 0) -> str:
 
 
 def write_pair(store: Store, number: int) -> None:
-    """Write an inbox row and a journal entry with the same number."""
+    """Write a handled update and a journal entry with the same number."""
     store.handled_updates.mark_handled(BOT_ID, number, NOW)
     append_entry(store, number)
 
@@ -71,7 +71,9 @@ async def test_transactions_run_in_submission_order(db: DatabaseHarness):
 
 
 @pytest.mark.sqlite_only
-async def test_external_write_lock_raises_busy_until_released(db: DatabaseHarness):
+async def test_external_write_lock_makes_the_database_unavailable_until_released(
+    db: DatabaseHarness,
+):
     await db.database._writer._driver.execute_fetchall("PRAGMA busy_timeout = 20")
     with db.connect() as other:
         other.execute("BEGIN IMMEDIATE")
@@ -98,7 +100,7 @@ async def test_transaction_waits_for_a_short_external_write_lock(db: DatabaseHar
 
 
 @pytest.mark.sqlite_only
-async def test_full_disk_raises_busy_and_rolls_back(db: DatabaseHarness):
+async def test_full_disk_makes_the_database_unavailable_and_rolls_back(db: DatabaseHarness):
     await db.run(append_entry)
     pages = db.rows("PRAGMA page_count")[0][0]
     await db.database._writer._driver.execute_fetchall(f"PRAGMA max_page_count = {pages}")

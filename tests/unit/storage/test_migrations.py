@@ -63,7 +63,7 @@ def database(tmp_path: Path) -> Path:
     path.parent.mkdir()
     migrate(path)
     with closing(sqlite3.connect(path)) as connection:
-        connection.execute("INSERT INTO restore_times VALUES ('strangers', 7)")
+        connection.execute("INSERT INTO restore_times VALUES ('backup', 7)")
         connection.execute(
             "INSERT INTO people (ref, name, language, created_at) VALUES ('ref', 'Ёлка', 'ru', 1)"
         )

@@ -1,4 +1,4 @@
-"""Outbox priorities: priority, held messages and the cost of claiming a batch."""
+"""Outbox priorities, held messages and the cost of claiming a batch."""
 
 from __future__ import annotations
 

@@ -185,12 +185,8 @@ def test_caption_is_not_parsed_as_a_command():
     assert isinstance(decoded_event(photo=make_photo(("p", 5)), caption="/start CODE"), FileMessage)
 
 
-@pytest.mark.parametrize(
-    ("text", "expected"), [("Суббота", TextMessage("Суббота")), ("/start CODE", None)]
-)
-def test_edited_message_has_its_new_text_unless_it_is_a_command(
-    text: str, expected: TextMessage | None
-):
+@pytest.mark.parametrize("text", ["Суббота", "/start CODE"])
+def test_edited_message_is_neither_text_nor_a_command(text: str):
     edited = decode_update(make_update(edited_message=make_message(text=text, edit_date=2)))
     assert edited == IncomingUpdate(7, 201, ANNA_SENDER, MessageEdit())
 

@@ -8,7 +8,7 @@ from bot.core.inbound.throttling import Throttle, ThrottleDecision
 
 ANN, BORIS = 1, 2
 CHAT, SCREEN = 1, 500
-PASS, WARN, SILENT = ThrottleDecision.ALLOW, ThrottleDecision.WARN, ThrottleDecision.IGNORE
+ALLOW, WARN, IGNORE = ThrottleDecision.ALLOW, ThrottleDecision.WARN, ThrottleDecision.IGNORE
 
 
 class ManualClock:
@@ -38,19 +38,19 @@ def send_form_answers(throttle: Throttle, count: int, user_id: int = ANN) -> lis
 
 
 def test_twenty_actions_pass_then_one_warns_and_the_rest_are_dropped(throttle: Throttle):
-    assert send_actions(throttle, 50) == [PASS] * 20 + [WARN] + [SILENT] * 29
+    assert send_actions(throttle, 50) == [ALLOW] * 20 + [WARN] + [IGNORE] * 29
 
 
 def test_one_action_every_three_seconds_always_passes(throttle: Throttle, clock: ManualClock):
     send_actions(throttle, 20)
     for _ in range(100):
         clock.seconds += 3.01
-        assert send_actions(throttle, 1) == [PASS]
+        assert send_actions(throttle, 1) == [ALLOW]
 
 
 def test_bucket_refills_in_a_minute_and_is_capped(throttle: Throttle, clock: ManualClock):
     for idle_seconds in (60.01, 365 * 86400.0):
-        assert send_actions(throttle, 25)[19:22] == [PASS, WARN, SILENT]
+        assert send_actions(throttle, 25)[19:22] == [ALLOW, WARN, IGNORE]
         clock.seconds += idle_seconds
 
 
@@ -58,7 +58,7 @@ def test_half_refilled_bucket_warns_again(throttle: Throttle, clock: ManualClock
     send_actions(throttle, 30)
     clock.seconds += 36
 
-    assert send_actions(throttle, 14) == [PASS] * 12 + [WARN, SILENT]
+    assert send_actions(throttle, 14) == [ALLOW] * 12 + [WARN, IGNORE]
 
 
 def test_continued_flooding_is_warned_only_once(throttle: Throttle, clock: ManualClock):
@@ -69,26 +69,26 @@ def test_continued_flooding_is_warned_only_once(throttle: Throttle, clock: Manua
         reactions += send_actions(throttle, 5)
 
     assert WARN not in reactions
-    assert reactions.count(PASS) in {19, 20}
+    assert reactions.count(ALLOW) in {19, 20}
 
 
 def test_dropped_actions_cost_no_tokens(throttle: Throttle, clock: ManualClock):
     send_actions(throttle, 500)
     clock.seconds += 60.01
 
-    assert send_actions(throttle, 20) == [PASS] * 20
+    assert send_actions(throttle, 20) == [ALLOW] * 20
 
 
 def test_form_answers_cost_no_tokens(throttle: Throttle):
     send_form_answers(throttle, 200)
 
-    assert send_actions(throttle, 21) == [PASS] * 20 + [WARN]
+    assert send_actions(throttle, 21) == [ALLOW] * 20 + [WARN]
 
 
 def test_form_answers_pass_when_the_bucket_is_empty(throttle: Throttle):
     send_actions(throttle, 30)
 
-    assert send_form_answers(throttle, 200) == [PASS] * 200
+    assert send_form_answers(throttle, 200) == [ALLOW] * 200
 
 
 def test_invalid_form_answers_are_eventually_throttled(throttle: Throttle):
@@ -97,19 +97,19 @@ def test_invalid_form_answers_are_eventually_throttled(throttle: Throttle):
         reactions += send_form_answers(throttle, 1)
         throttle.charge(ANN)
 
-    assert reactions == [PASS] * 40 + [WARN] + [SILENT] * 19
+    assert reactions == [ALLOW] * 40 + [WARN] + [IGNORE] * 19
 
 
 def test_form_answers_recover_before_other_actions(throttle: Throttle, clock: ManualClock):
     for _ in range(60):
         throttle.charge(ANN)
-    assert send_form_answers(throttle, 2) == [WARN, SILENT]
+    assert send_form_answers(throttle, 2) == [WARN, IGNORE]
 
     clock.seconds += 3.01
-    assert send_form_answers(throttle, 1) == [PASS]
-    assert send_actions(throttle, 1) == [SILENT]
+    assert send_form_answers(throttle, 1) == [ALLOW]
+    assert send_actions(throttle, 1) == [IGNORE]
     clock.seconds += 60.01
-    assert send_actions(throttle, 1) == [PASS]
+    assert send_actions(throttle, 1) == [ALLOW]
 
 
 def test_each_user_has_a_separate_bucket(throttle: Throttle):
@@ -117,7 +117,7 @@ def test_each_user_has_a_separate_bucket(throttle: Throttle):
     for _ in range(60):
         throttle.charge(ANN)
 
-    assert send_actions(throttle, 21, BORIS) == [PASS] * 20 + [WARN]
+    assert send_actions(throttle, 21, BORIS) == [ALLOW] * 20 + [WARN]
 
 
 def test_only_the_first_press_on_a_screen_is_free(throttle: Throttle):
@@ -160,4 +160,4 @@ def test_active_flooder_is_not_evicted_by_other_users(throttle: Throttle):
     for stranger in range(1000, 21_000):
         throttle.check_and_charge(stranger, costs_token=True)
         if stranger % 5000 == 0:
-            assert send_actions(throttle, 1) == [SILENT]
+            assert send_actions(throttle, 1) == [IGNORE]

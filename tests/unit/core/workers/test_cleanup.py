@@ -9,7 +9,7 @@ from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import World
 
 
-async def test_rejected_application_is_erased_after_thirty_days(world: World) -> None:
+async def test_refused_application_is_erased_after_thirty_days(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     await world.presses(users.ORGANISER, "Отклонить")

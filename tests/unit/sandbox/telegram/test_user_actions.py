@@ -269,9 +269,9 @@ def test_command_menu_is_chosen_by_scope_and_language(
     call_api("setMyCommands", commands=menu("help"), scope=private_scope, language_code="en")
     assert (visible_commands(anna), visible_commands(ivan)) == (["start"], ["help"])
     chat_scope = {"type": "chat", "chat_id": anna.id}
-    call_api("setMyCommands", commands=menu("desk"), scope=chat_scope)
-    assert visible_commands(anna) == ["desk"]
-    assert call_api("getMyCommands", scope=chat_scope) == menu("desk")
+    call_api("setMyCommands", commands=menu("tasks"), scope=chat_scope)
+    assert visible_commands(anna) == ["tasks"]
+    assert call_api("getMyCommands", scope=chat_scope) == menu("tasks")
     call_api("deleteMyCommands", scope=chat_scope)
     assert visible_commands(anna) == ["start"]
 

@@ -52,7 +52,7 @@ def _not_longer_than_room(text: str, context: ParseContext) -> str:
 
 def _not_past(text: str, context: ParseContext) -> str:
     if date.fromisoformat(text) < context.today:
-        raise Refusal("form-proxy-expired", date=context.today)
+        raise Refusal("date-is-past")
     return text
 
 
