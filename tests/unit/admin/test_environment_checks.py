@@ -14,8 +14,6 @@ from bot.config import data_dir
 from bot.config.settings import Settings
 from tests.support.problems import by_code
 
-TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
-
 
 @pytest.fixture
 def folder(tmp_path):

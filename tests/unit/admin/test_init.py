@@ -123,7 +123,7 @@ async def test_failures_are_explained_and_asked_again(answer):
     assert not saved().get("PUBLIC_URL")
 
 
-async def test_unreachable_telegram_brings_the_offer_of_a_proxy(answer, telegram):
+async def test_unreachable_telegram_brings_the_offer_of_a_proxy(answer):
     add_lines(f"TELEGRAM_API_URL=http://127.0.0.1:{free_port()}")
     proxy = f"socks5://me:secret@127.0.0.1:{free_port()}"
     result = await answer(TOKEN, "nonsense", proxy, ENTER, "y", ENTER, ENTER)

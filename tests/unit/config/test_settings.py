@@ -294,7 +294,7 @@ def test_sandbox_refuses_a_non_loopback_host(monkeypatch):
         sandbox_settings(read_settings())
 
 
-def test_example_file_lists_every_setting_with_its_default(monkeypatch):
+def test_example_file_lists_every_setting_with_its_default():
     values = dotenv_values(ENV_EXAMPLE)
     assert list(values) == [name.upper() for name in Settings.model_fields]
     assert read_settings(ENV_EXAMPLE) == Settings()

@@ -66,8 +66,8 @@ def heading(*content: str, mark: str = "") -> str:
     return p(*content, style="Heading1", mark=mark)
 
 
-def inserted(*content: str, author: str = "A") -> str:
-    return tag("ins", runs(*content), author=author)
+def inserted(*content: str) -> str:
+    return tag("ins", runs(*content), author="A")
 
 
 def deleted(text: str) -> str:

@@ -197,7 +197,7 @@ async def test_log_returns_only_calls_after_the_given_number(control_api):
     assert later.json() == {"calls": []}
 
 
-async def test_transcript_has_local_times_names_edits_and_buttons(control_api, demo):
+async def test_transcript_has_local_times_names_edits_and_buttons(control_api):
     await post_action(control_api, f"/people/{IVAN}/start")
     sent = await post_action(control_api, f"/people/{IVAN}/say", text="ой")
     await post_action(

@@ -42,10 +42,10 @@ class OutboxDriver:
         assert delivery_id is not None
         return delivery_id
 
-    async def claim(self, limit: int, *, now: datetime = NOW) -> list[Delivery]:
+    async def claim(self, limit: int) -> list[Delivery]:
         lease = timedelta(seconds=20)
         return await self.database.transaction(
-            lambda s: s.outbox.claim(now, lease=lease, skip_chats=(), limit=limit)
+            lambda s: s.outbox.claim(NOW, lease=lease, skip_chats=(), limit=limit)
         )
 
     async def finish(self, delivery: Delivery, outcome: AttemptResult) -> None:

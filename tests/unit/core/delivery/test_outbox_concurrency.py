@@ -39,7 +39,6 @@ class BarrierTransport(InProcessRequest):
     def __init__(self, outbox: OutboxHarness, *, release_at: int = 0) -> None:
         super().__init__(outbox.telegram)
         self.waiting = 0
-        self.most = 0
         self.full = asyncio.Event()
         self._release_at = release_at
 

@@ -8,7 +8,7 @@ import pytest
 
 from bot.core.delivery.rate_limit import RateLimiter
 
-ANN, BORIS, VERA = 1, 2, 3
+ANN, BORIS = 1, 2
 
 
 class ManualClock:

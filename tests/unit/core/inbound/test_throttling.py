@@ -33,8 +33,8 @@ def send_actions(throttle: Throttle, count: int, user_id: int = ANN) -> list[Thr
     return [throttle.check_and_charge(user_id, costs_token=True) for _ in range(count)]
 
 
-def send_form_answers(throttle: Throttle, count: int, user_id: int = ANN) -> list[ThrottleDecision]:
-    return [throttle.check_and_charge(user_id, costs_token=False) for _ in range(count)]
+def send_form_answers(throttle: Throttle, count: int) -> list[ThrottleDecision]:
+    return [throttle.check_and_charge(ANN, costs_token=False) for _ in range(count)]
 
 
 def test_twenty_actions_pass_then_one_warns_and_the_rest_are_dropped(throttle: Throttle):

@@ -113,7 +113,7 @@ def test_group_is_limited_to_twenty_messages_a_minute(
     assert response.body["parameters"] == {"retry_after": 40}
 
 
-def test_bot_is_limited_to_thirty_messages_a_second(telegram: FakeTelegram, clock: Clock) -> None:
+def test_bot_is_limited_to_thirty_messages_a_second(telegram: FakeTelegram) -> None:
     people = [telegram.add_person(f"Участник {n}") for n in range(31)]
     for person in people:
         telegram.start(person.id)

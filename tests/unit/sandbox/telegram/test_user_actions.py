@@ -330,9 +330,7 @@ def test_bulk_delete_skips_missing_messages(
     assert [m["deleted"] for m in telegram.history(anna.id)[-3:]] == [True, True, False]
 
 
-def test_mention_of_an_unknown_user_is_dropped(
-    telegram: FakeTelegram, anna: Person, call_api: CallApi
-) -> None:
+def test_mention_of_an_unknown_user_is_dropped(anna: Person, call_api: CallApi) -> None:
     text = f"<a href='tg://user?id={anna.id}'>Анна</a> <a href='tg://user?id=42'>Некто</a>"
     sent = call_api("sendMessage", chat_id=anna.id, text=text, parse_mode="HTML")
     assert [(e["type"], e["user"]["first_name"]) for e in sent["entities"]] == [

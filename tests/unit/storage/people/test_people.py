@@ -18,12 +18,10 @@ CONSENT = Consent("2026-11", "ru", "ab" * 32, NOW)
 NAME = "Ёлочка 🎄"
 
 
-async def add_person(
-    db: DatabaseHarness, account: int = ACCOUNT, ref: str = "ref-yolka"
-) -> Person | None:
+async def add_person(db: DatabaseHarness, ref: str = "ref-yolka") -> Person | None:
     return await db.run(
         lambda s: s.people.add_with_identity(
-            telegram_address(account), ref=ref, name=NAME, language="ru", now=NOW
+            telegram_address(ACCOUNT), ref=ref, name=NAME, language="ru", now=NOW
         )
     )
 
@@ -34,8 +32,8 @@ async def add_person_with_consent(db: DatabaseHarness) -> Person:
     return person
 
 
-async def find_roles(db: DatabaseHarness, account: int = ACCOUNT) -> RoleFacts | None:
-    return await db.run(lambda s: s.people.find_role_facts(telegram_address(account)))
+async def find_roles(db: DatabaseHarness) -> RoleFacts | None:
+    return await db.run(lambda s: s.people.find_role_facts(telegram_address(ACCOUNT)))
 
 
 async def test_person_round_trip(db: DatabaseHarness):
