@@ -154,6 +154,7 @@ async def test_polling_conflict_backs_off_and_is_logged_once_a_minute(
     await world.app.update_receiver.poll(sender, stop)
     await sender.close()
     assert pauses == [3, 6, 12, 24, 48, 60, 60]
+    assert reasons
     assert all("another program asks for them with this token" in reason for reason in reasons)
     logged = capsys.readouterr().out + caplog.text
     assert logged.count("another program asks for them") == 3  # at 0, 93 and 153 seconds
