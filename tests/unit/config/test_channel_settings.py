@@ -5,14 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.config.errors import SettingsError
-from bot.config.settings import allowed_env_names, read_settings
-
-
-@pytest.fixture(autouse=True)
-def isolated_environment(monkeypatch, tmp_path):
-    for name in allowed_env_names():
-        monkeypatch.delenv(name, raising=False)
-    monkeypatch.chdir(tmp_path)
+from bot.config.settings import read_settings
 
 
 @pytest.mark.parametrize(

@@ -20,16 +20,13 @@ from bot.config.clusters import (
 )
 from bot.config.errors import SettingsError
 from bot.config.logs import list_secret_values
-from bot.config.settings import Settings, allowed_env_names, read_settings
+from bot.config.settings import Settings, read_settings
 
 MAIL = "MAIL_URL=smtp://mail.example\nMAIL_FROM=a@mail.example\n"
 
 
 @pytest.fixture(autouse=True)
-def environment(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
-    for name in allowed_env_names():
-        monkeypatch.delenv(name, raising=False)
-    monkeypatch.chdir(tmp_path)
+def clusters_dir(isolated_environment: None, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("CLUSTERS_DIR", "clusters")
     Path("clusters").mkdir()
 

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-
 import pytest
 
 from bot.config.errors import SettingsError
-from bot.config.settings import allowed_env_names, read_settings
+from bot.config.settings import read_settings
 
 EMAIL_ENV = {
     "PUBLIC_URL": "https://cluster.example",
@@ -30,11 +28,8 @@ EMAIL_ENV = {
     ],
 )
 def test_invalid_setting_is_reported_without_its_value(
-    monkeypatch: pytest.MonkeyPatch, tmp_path: Path, overrides: dict[str, str], expected: str
+    monkeypatch: pytest.MonkeyPatch, overrides: dict[str, str], expected: str
 ) -> None:
-    monkeypatch.chdir(tmp_path)
-    for name in allowed_env_names():
-        monkeypatch.delenv(name, raising=False)
     for name, value in (EMAIL_ENV | overrides).items():
         monkeypatch.setenv(name, value)
     with pytest.raises(SettingsError) as raised:

@@ -9,7 +9,7 @@ import pytest
 from dotenv import dotenv_values
 
 from bot.config.errors import SettingsError
-from bot.config.settings import Settings, allowed_env_names, read_settings, sandbox_settings
+from bot.config.settings import Settings, read_settings, sandbox_settings
 from tests.support.paths import ROOT
 
 TOKEN = "1234567890:AAExampleExampleExampleExampleExamp"
@@ -17,10 +17,7 @@ ENV_EXAMPLE = ROOT / ".env.example"
 
 
 @pytest.fixture(autouse=True)
-def isolated_environment(monkeypatch, tmp_path):
-    for name in allowed_env_names():
-        monkeypatch.delenv(name, raising=False)
-    monkeypatch.chdir(tmp_path)
+def private_files():
     previous_umask = os.umask(0o077)
     yield
     os.umask(previous_umask)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import traceback
-from collections.abc import AsyncIterator
 
 import pytest
 
@@ -18,21 +17,7 @@ from tests.support.stub_http_server import (
     TOKEN,
     StubHttpServer,
     expect_send_failure,
-    serve_stub,
 )
-
-
-@pytest.fixture
-async def server() -> AsyncIterator[StubHttpServer]:
-    async with serve_stub() as server:
-        yield server
-
-
-@pytest.fixture
-async def sender(server: StubHttpServer) -> AsyncIterator[TelegramSender]:
-    sender = TelegramSender(create_client(TOKEN, api_url=server.url))
-    yield sender
-    await sender.close()
 
 
 async def test_screen_is_sent_as_html_with_buttons_and_no_link_preview(

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import traceback
-from collections.abc import AsyncIterator
 from contextlib import closing
 
 import pytest
@@ -22,22 +21,7 @@ from tests.support.stub_http_server import (
     RawResponse,
     StubHttpServer,
     expect_send_failure,
-    serve_stub,
 )
-
-
-@pytest.fixture
-async def server() -> AsyncIterator[StubHttpServer]:
-    async with serve_stub() as server:
-        yield server
-
-
-@pytest.fixture
-async def sender(server: StubHttpServer) -> AsyncIterator[TelegramSender]:
-    sender = TelegramSender(create_client(TOKEN, api_url=server.url))
-    yield sender
-    await sender.close()
-
 
 UNEXPECTED_RESPONSES = [
     (200, {"ok": False}),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import Iterator
 from typing import Any
 from urllib.parse import parse_qs
 
@@ -23,18 +23,12 @@ from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
 from tests.support.http_server import serve_asgi
-from tests.support.stub_http_server import TOKEN, StubHttpServer, serve_stub
+from tests.support.stub_http_server import TOKEN, StubHttpServer
 from tests.support.world import World
 
 Json = dict[str, Any]
 SENDER = {"id": users.STRANGER, "is_bot": False, "first_name": "Анна"}
 CHAT = {"id": users.STRANGER, "type": "private", "first_name": "Анна"}
-
-
-@pytest.fixture
-async def server() -> AsyncIterator[StubHttpServer]:
-    async with serve_stub() as server:
-        yield server
 
 
 def start_update(update_id: int, **extra_fields: object) -> Json:

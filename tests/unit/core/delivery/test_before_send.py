@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
 from datetime import timedelta
-from pathlib import Path
 
 import pytest
 
@@ -12,17 +10,9 @@ from bot.ui.records.models import Subject
 from bot.ui.rendered import RenderedScreen
 from bot.ui.request import Context
 from bot.ui.screen import Screen, Text, screen
-from storage.sqlite import open_database
 from tests.support.outbox import START_TIME, OutboxHarness, declare_kind
 
 ANN, BORIS = 101, 102
-
-
-@pytest.fixture
-async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
-    database = await open_database(tmp_path / "veche.db")
-    yield OutboxHarness(database, tmp_path / "veche.db")
-    await database.close()
 
 
 async def test_obsolete_message_is_dropped_and_the_next_is_sent(

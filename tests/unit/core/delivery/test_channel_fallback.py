@@ -16,13 +16,9 @@ from bot.core.delivery.retry import OutageTracker
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
 from storage.outbox import ChannelRouting
-from tests.support.engines import open_test_database
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator
-    from pathlib import Path
-
     from bot.ui.rendered import RenderedScreen
 
 ANN, ANN_EMAIL = 101, Address(EMAIL, "ann@example.org")
@@ -59,13 +55,6 @@ class StubEmailChannel:
 @pytest.fixture
 def mail() -> StubEmailChannel:
     return StubEmailChannel()
-
-
-@pytest.fixture
-async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
-    database = await open_test_database(tmp_path / "veche.db")
-    yield OutboxHarness(database, tmp_path / "veche.db")
-    await database.close()
 
 
 async def deliver(outbox: OutboxHarness, mail: StubEmailChannel, *, rounds: int = 2) -> None:

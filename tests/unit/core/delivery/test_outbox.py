@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator
 from datetime import timedelta
 from itertools import pairwise
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -14,17 +12,9 @@ import pytest
 from bot.core.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
-from tests.support.engines import open_test_database
 from tests.support.outbox import START_TIME, OutboxHarness
 
 ANN, BORIS = 101, 102
-
-
-@pytest.fixture
-async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
-    database = await open_test_database(tmp_path / "veche.db")
-    yield OutboxHarness(database, tmp_path / "veche.db")
-    await database.close()
 
 
 @pytest.fixture

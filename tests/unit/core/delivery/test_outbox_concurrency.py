@@ -4,12 +4,9 @@ from __future__ import annotations
 
 import asyncio
 import sqlite3
-from collections.abc import AsyncIterator, Callable
+from collections.abc import Callable
 from contextlib import closing
-from pathlib import Path
 from typing import Any
-
-import pytest
 
 from bot.core.delivery.rate_limit import RateLimiter
 from bot.sandbox.telegram.faults import Fault
@@ -18,19 +15,11 @@ from storage.database import Database
 from storage.outbox import Priority
 from storage.store import Store
 from tests.support.bot_process import wait_until
-from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 ANN, BORIS, VERA, GLEB = 101, 102, 103, 104
 RECIPIENT_COUNT = 40
-
-
-@pytest.fixture
-async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
-    database = await open_test_database(tmp_path / "veche.db")
-    yield OutboxHarness(database, tmp_path / "veche.db")
-    await database.close()
 
 
 class BarrierTransport(InProcessRequest):

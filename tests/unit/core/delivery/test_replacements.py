@@ -2,26 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator
-from pathlib import Path
-
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from bot.ui.rendered import RenderedScreen
-from tests.support.engines import open_test_database
 from tests.support.outbox import OutboxHarness
 
 ANN = 101
 
 
-@pytest.fixture
-async def outbox(tmp_path: Path) -> AsyncIterator[OutboxHarness]:
-    database = await open_test_database(tmp_path / "veche.db")
-    outbox = OutboxHarness(database, tmp_path / "veche.db")
+@pytest.fixture(autouse=True)
+async def ann(outbox: OutboxHarness) -> None:
     await outbox.add_person(ANN)
-    yield outbox
-    await database.close()
 
 
 async def deliver_replacement(outbox: OutboxHarness, message_id: int) -> None:

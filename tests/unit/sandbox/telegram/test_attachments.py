@@ -7,7 +7,7 @@ import struct
 import pytest
 
 from bot.sandbox.telegram.api_objects import image_size
-from tests.unit.sandbox.telegram.test_schemas import make_png
+from tests.support.scripted_bot import make_png
 
 JPEG = b"\xff\xd8\xff\xe0\x00\x04ab\xff\xc0\x00\x11\x08" + struct.pack(">HH", 480, 640) + b"\x03"
 GIF = b"GIF89a" + struct.pack("<HH", 640, 480)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import struct
-import zlib
 from collections.abc import Callable
 from typing import Any
 
@@ -14,27 +12,13 @@ from pydantic import TypeAdapter
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
+from tests.support.scripted_bot import make_png
 
 BUTTONS = {
     "inline_keyboard": [
         [{"text": "Да", "callback_data": "yes"}, {"text": "Сайт", "url": "https://ya.ru"}]
     ]
 }
-
-
-def make_png(width: int, height: int) -> bytes:
-    def chunk(chunk_type: bytes, body: bytes) -> bytes:
-        return (
-            struct.pack(">I", len(body))
-            + chunk_type
-            + body
-            + struct.pack(">I", zlib.crc32(chunk_type + body))
-        )
-
-    header = struct.pack(">IIBBBBB", width, height, 8, 2, 0, 0, 0)
-    rows = zlib.compress((b"\0" + b"\xff\0\0" * width) * height)
-    signature = b"\x89PNG\r\n\x1a\n"
-    return signature + chunk(b"IHDR", header) + chunk(b"IDAT", rows) + chunk(b"IEND", b"")
 
 
 def parse_with_aiogram(model: Any, body: Any) -> Any:
