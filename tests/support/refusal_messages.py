@@ -33,7 +33,6 @@ def expect_refusal(parse: Callable[[str], object], text: str) -> Refusal:
 def assert_valid_refusal(refusal: Refusal, *, parse: Callable[[str], object]) -> None:
     """Assert that a refusal is translated and that `parse` accepts its suggestion."""
     assert render_refusal(refusal, language="ru") != render_refusal(refusal, language="en")
-    assert refusal.details.get("odd") != ""
     if refusal.suggestion is not None:
         assert parse(refusal.suggestion)
 

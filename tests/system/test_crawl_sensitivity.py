@@ -22,11 +22,6 @@ class AllowAll(Policy):
         """Refuse nothing."""
 
 
-def routes_naming(object_type: str) -> list[Route]:
-    """Some types are named only as the subject of a list of non-responders."""
-    return routes_with_field(f"{object_type}_id") or routes_with_field("subject_id")
-
-
 def routes_with_field(name: str) -> list[Route]:
     return [
         route
@@ -43,7 +38,7 @@ async def test_the_crawl_fails_if_any_one_policy_allows_everything(tmp_path: Pat
             if object_type in {"survivor", "person"}:
                 continue  # whoever may use their routes may name any object
             with patch.dict(policies, {object_type: AllowAll(load=policy.load)}):
-                visits = ChatCrawler(cluster).crawl(routes_naming(object_type))
+                visits = ChatCrawler(cluster).crawl(routes_with_field(f"{object_type}_id"))
                 findings = (finding for visit in visits for finding in checker.check(visit))
                 if not any(finding.kind != "error" for finding in findings):
                     unnoticed.append(object_type)

@@ -20,11 +20,11 @@ async def test_twenty_kills_lose_nothing_and_mark_every_repeat(
 ) -> None:
     seed = int(os.environ.get("CHAOS_SEED", "14"))
     sys.stdout.write(f"the seed is {seed}\n")  # pytest shows it when the test fails
-    trial = ChaosRun(seed, tmp_path, recipient_count=40)
-    await fill_outbox(trial, reminders=30, notices=30)
-    with flaky_servers(trial) as api:
-        deliver_with_kills(trial, api, kills=KILLS, messages_per_second=60, max_calls_per_process=9)
-    findings = await InvariantChecker(trial).check()
+    run = ChaosRun(seed, tmp_path, recipient_count=40)
+    await fill_outbox(run, reminders=30, notices=30)
+    with flaky_servers(run) as api:
+        deliver_with_kills(run, api, kills=KILLS, messages_per_second=60, max_calls_per_process=9)
+    findings = await InvariantChecker(run).check()
     assert (findings.lost, findings.unmarked_duplicates) == (0, 0)
     assert findings.kills >= KILLS
     assert findings.quarantined >= 1

@@ -42,9 +42,9 @@ from tests.support.steps.invitations import extract_invitation_code
 _MAX_FORM_STEPS = 20
 _MAX_SUBJECTS_PER_FORM = 3
 _WORDS_PER_SEARCH = 3
+"""Typos are not corrected in a longer text."""
 _CLOSE_INBOX = "UPDATE inbox_items SET state = 'closed' WHERE state = 'open'"
 """A text typed just after a message to the organisers would continue it, and not be searched."""
-"""Typos are not corrected in a longer text."""
 _WRAPPED = (ShowMeeting, ShowHands, ShowInboxItem, SetItemClosed)
 _FORWARD_BUTTONS = (forms.SubmitForm, forms.SkipQuestion, forms.ChooseAnswer)
 _TEXT_WIDGETS = {Widget.LINE, Widget.TEXTAREA}

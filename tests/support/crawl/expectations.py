@@ -96,9 +96,6 @@ POSTED = {"SharedMeeting", "SharedPlace", "SharedAgenda", "PollQuestion", SAMPLE
 _DECLARED_SHARE = re.compile(r"%(?:[:\s]|<[^>]+>)+73\b")
 """The field takes only a number, so this stands for the secret "DeclaredShare"."""
 
-PARTIES = {}
-"""A field that names a matter between a few people -> who is not refused when they send it."""
-
 ONLY_FOR = {
     # Staff and the secretary issue minutes. The chair or a representative signs, never the issuer.
     "form minutes_issue": STAFF | {Role.SECRETARY},
@@ -313,7 +310,7 @@ class Finding:
 
 
 class Checker:
-    """Compares visits with `READERS`, `PARTIES` and `WRITERS`."""
+    """Compares visits with `READERS` and `WRITERS`."""
 
     def __init__(self, cluster: Cluster) -> None:
         execute = cluster.copy.execute
@@ -349,9 +346,6 @@ class Checker:
             yield Finding("error", visit.error, visit)
         if any(change.row.get("kind") == "error notice" for change in visit.changes):
             yield Finding("error", "the organisers were told of an exception", visit)
-        for field, parties in PARTIES.items():
-            if hasattr(visit.request, field) and visit.is_accepted and visit.role not in parties:
-                yield Finding("access", "was not refused", visit)
         # A person can open a file that they have attached to something.
         attached = " ".join(c.row.get("reference", "") for c in visit.changes if c.is_added)
         shown = visit.text + attached

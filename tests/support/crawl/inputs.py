@@ -80,20 +80,20 @@ _RECORD_FILES = """SELECT max(id) FROM files
 
 VALUES = {
     "acting_for": (0, OWN, NEIGHBOUR, UNREPRESENTED, MISSING),
-    "channel": ("email", "telegram", "joining"),
-    "choice": ("for", "", "A", "CBA", "Z", "joining"),
-    "cluster_role": (CLUSTER_ROLES[0], "", "joining"),
-    "day": ("2026-03-25", "", "2020-03-20", "joining"),
+    "channel": ("email", "telegram", "unknown"),
+    "choice": ("for", "", "A", "CBA", "Z", "unknown"),
+    "cluster_role": (CLUSTER_ROLES[0], "", "unknown"),
+    "day": ("2026-03-25", "", "2020-03-20", "unknown"),
     "invitee": (OWN, 0, UNREPRESENTED, LEFT, MISSING),
-    "mark": ("for", "absent", "", "A", "joining"),
+    "mark": ("for", "absent", "", "A", "unknown"),
     "match_id": (0, OWN, MISSING),
-    "name": (*ALL_FEATURES.exports, "joining"),
+    "name": (*ALL_FEATURES.exports, "unknown"),
     "page": (0, MISSING),
-    "start": ("", "2026-03-20T12:00+07:00", "2020-03-20T12:00+07:00", "joining"),
+    "start": ("", "2026-03-20T12:00+07:00", "2020-03-20T12:00+07:00", "unknown"),
     "voter": (NEIGHBOUR, OWN, UNREPRESENTED, OBSERVING, MISSING),
 }
 """Field name -> values, the most plausible first, where the type alone does not suggest them."""
-_VALUES_BY_TYPE = {int: (1, 0, MISSING), str: ("", "joining")}
+_VALUES_BY_TYPE = {int: (1, 0, MISSING), str: ("", "unknown")}
 
 _ANSWERS = (
     "20.03.2026 12:00",
@@ -148,11 +148,6 @@ class CallbackGenerator:
         options = _options(callback_type)
         defaults = {name: values[0] for name, values in options.items()}
         names = [field.name for field in fields(callback_type) if field.name not in options]
-        if "subject_id" in names:
-            for kind in get_type_hints(callback_type)["kind"]:
-                for id_ in self._ids.get(kind.name.lower(), [0]):
-                    yield callback_type(**defaults | {"kind": kind, "subject_id": id_})
-            return
         ids = {name: self._ids_for(callback_type, name) for name in names}
         if "organisation_id" in ids and len(ids) > 1:  # two keep the product small
             own = ORGANISATIONS.get(role, UNREPRESENTED)

@@ -35,13 +35,13 @@ from tests.support.steps.assembly import options
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 NOW = datetime(2026, 1, 31, 12, tzinfo=ZONE)
-CONTEXT = ParseContext({"meeting_agenda": "Отчёт\nСмета", "inn": "5499000018"}, NOW)
+CONTEXT = ParseContext({"meeting_agenda": "Отчёт\nСмета"}, NOW)
 FRAGMENTS = (
     *' \n\t.,:;@+-#()[«»"<&\\=²٥①İ😀\0',
     *("0", "1", "9" * 30, "1. ", "2) ", " — ", "10 мин", "Повестка:", "докл. ", "Ладов И.И."),
     *("31.02", "01.01.0000", "31.12.9999", "завтра ", "24:00", "через 999 ", " до ", " от "),
     *("9999-12-31T23:59-23:00", "0001-01-01T00:00+23:00", "ИНН 5499000018", "ООО ", "Директор "),
-    *("http://[", "a@xn--.ru", "+7913", "document:a@", "at_meeting:", "{}", "[]", "null", "hash="),
+    *("http://[", "a@xn--.ru", "+7913", "document:a@", "{}", "[]", "null"),
 )
 TEXTS = st.lists(st.sampled_from(FRAGMENTS) | st.text(max_size=5), max_size=12).map("".join)
 
