@@ -7,7 +7,7 @@ import json
 import socket
 import struct
 import zlib
-from contextlib import asynccontextmanager, contextmanager
+from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
@@ -20,10 +20,11 @@ from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.server import create_sandbox_app
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Upload
+from tests.support.http_server import NoSignalsServer
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Iterator
+    from collections.abc import AsyncIterator
 
     from bot.sandbox.demo.hints import Hint
 
@@ -177,14 +178,6 @@ class SandboxHarness:
             demo=DemoInfo(notes, self.guide),
             zone="Asia/Novosibirsk",
         )
-
-
-class NoSignalsServer(uvicorn.Server):
-    """A uvicorn server that does not replace the test runner's signal handlers."""
-
-    @contextmanager
-    def capture_signals(self) -> Iterator[None]:
-        yield
 
 
 @asynccontextmanager

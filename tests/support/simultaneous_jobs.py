@@ -16,7 +16,6 @@ from tests.support.steps.roadmap import add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World, make_settings
 
-ORGANISER = users.ORGANISER
 ORGANISERS = (users.ORGANISER, users.SECOND_ORGANISER)
 ADOPTED_NOTICE, RUN_OFF_NOTICE = "Итог голосования № 1", "Итог голосования № 2"
 ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
@@ -35,15 +34,12 @@ async def prepare_noon_jobs(folder: Path, *numbers: int) -> WorldTemplate:
     organisations must be even.
     """
     world = await World.open(make_settings(folder))
-    for account, (first_name, last_name, language) in users.NAMES.items():
-        world.telegram.add_person(
-            first_name, last_name=last_name, language_code=language, person_id=account
-        )
+    users.add_accounts(world.telegram)
     await add_voters(world, *numbers)
     await _schedule_meeting(world, *numbers)
     await add_item(world, "Каталог", users.participant(numbers[0]).short_name, "04.03.2026")
     await _open_ballots_and_vote(world, *numbers)
-    await schedule_announcement(world, "4 марта 12:00")
+    await announcements.schedule_announcement(world, "4 марта 12:00")
     await world.app.close()
     return WorldTemplate(world)
 
@@ -134,11 +130,3 @@ async def send_vote_with_firm_deadline(
     vote = await absentee.send_vote(world, question, {**(fields or {}), "Срок": deadline})
     extended = replace(vote, is_extended=True)
     await as_organiser(world, lambda r: r.store.use(AbsenteeRepository).save_progress(extended))
-
-
-async def schedule_announcement(world: World, send_at: str) -> None:
-    """Write an announcement for everybody, and type `send_at` as its time."""
-    await announcements.compose_announcement(world)
-    await world.presses(ORGANISER, "Когда")
-    await world.says(ORGANISER, send_at)
-    await world.presses(ORGANISER, "Отправить")

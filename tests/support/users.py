@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.sandbox.demo.cluster import DemoParticipant, load_participants
+from bot.sandbox.telegram.fake import FakeTelegram
 
 ORGANISER = 101
 SECOND_ORGANISER = 102
@@ -20,6 +21,12 @@ NAMES = {
     FOREIGNER: ("John", "Smith", "en-GB"),
 }
 """Account id -> (first name, last name, Telegram language code)."""
+
+
+def add_accounts(telegram: FakeTelegram) -> None:
+    """Give everybody in `NAMES` a Telegram account."""
+    for account, (first, last, language) in NAMES.items():
+        telegram.add_person(first, last_name=last, language_code=language, person_id=account)
 
 
 def participant(number: int) -> DemoParticipant:

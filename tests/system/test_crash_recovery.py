@@ -43,8 +43,7 @@ KILLED_EXIT_CODE = 137
 async def prepared(tmp_path_factory: pytest.TempPathFactory) -> WorldTemplate:
     """A cluster in which an applicant has reached the form's review screen."""
     world = await World.open(make_settings(tmp_path_factory.mktemp("prepared")))
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     await register_organisers(world)
     await fill_application(world)
     await start_and_consent(world, users.STRANGER)

@@ -19,9 +19,9 @@ from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.simultaneous_jobs import (
     delivered_copies,
     representative_accounts,
-    schedule_announcement,
     send_vote_with_firm_deadline,
 )
+from tests.support.steps.announcements import schedule_announcement
 from tests.support.steps.voters import add_voters
 from tests.support.workers import Workers, copy_to_postgres, run_workers
 from tests.support.world import START_TIME, Clock, World, make_settings
@@ -44,8 +44,7 @@ class Prepared:
 async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
     clock = Clock(START_TIME - timedelta(days=4))  # a vote lasts at least two working days
     world = await World.open(make_settings(tmp_path_factory.mktemp("prepared")), clock=clock)
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     await add_voters(world, *ORGANISATIONS)
     buttons = {}
     for number in ROUNDS:

@@ -24,12 +24,12 @@ from tests.support.steps.attendance import (
     load_seats,
     open_card,
     open_list,
-    press,
     scan_qr_code,
 )
+from tests.support.steps.documents import last_file
 from tests.support.steps.people import add_colleague, as_organiser
-from tests.support.steps.spreadsheets import latest_document
 from tests.support.steps.voters import add_representative, add_voters
+from tests.support.steps.voting import press
 from tests.support.users import COLLEAGUE, ORGANISER, STRANGER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -266,7 +266,7 @@ async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Me
     await world.presses(IMPLANT, "Придёт коллега")
     await open_list(world, meeting)
     await world.presses(ORGANISER, "Лист регистрации")
-    voters, others = docx.Document(BytesIO(latest_document(world))).tables
+    voters, others = docx.Document(BytesIO(last_file(world, ORGANISER))).tables
     rows = {row.cells[1].text: [cell.text for cell in row.cells[2:]] for row in voters.rows}
     assert rows["ООО «Обь-Имплант»"] == ["", "", ""]
     person, authority, _ = rows["ООО «КардиоПротез-Н»"]

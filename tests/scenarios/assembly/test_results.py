@@ -16,8 +16,8 @@ from tests.support.independent_recount import recount
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
+from tests.support.steps.documents import last_file
 from tests.support.steps.people import as_organiser
-from tests.support.steps.spreadsheets import latest_document
 from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import open_card, open_details, open_remote_ballot
 from tests.support.users import ORGANISER
@@ -102,7 +102,7 @@ async def test_the_check_code_the_hash_and_the_file_agree(cluster):
     result = await open_card(cluster, MEMBER, ballot)
     details = await cluster.presses(MEMBER, "Подробнее")
     await cluster.presses(MEMBER, "Файл голосования")
-    data = latest_document(cluster, MEMBER)
+    data = last_file(cluster, MEMBER)
     file_hash = sha256(data).hexdigest()
 
     assert file_hash in details

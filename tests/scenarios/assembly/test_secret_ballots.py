@@ -25,8 +25,8 @@ from storage.assembly.ballots import VoteRepository
 from storage.sqlite import SqliteDatabase
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
+from tests.support.steps.documents import last_file
 from tests.support.steps.people import download_personal_data
-from tests.support.steps.spreadsheets import latest_document
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.steps.voting import (
     CONFIRM,
@@ -296,5 +296,5 @@ async def test_too_few_secret_votes_are_published_nowhere(world: World, is_remot
     assert all("голоса не публикуются" in text for text in shown)
     shown.append(await open_details(world, ORGANISER, ballot))
     await world.presses(ORGANISER, "Файл голосования")
-    shown.append(latest_document(world).decode())
+    shown.append(last_file(world, ORGANISER).decode())
     assert not NAMED_CHOICE.search(" ".join(shown))

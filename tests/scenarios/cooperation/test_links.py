@@ -17,9 +17,10 @@ from tests.support.steps.cooperation import (
     start_link_survey,
     state_link,
 )
+from tests.support.steps.documents import last_file
 from tests.support.steps.people import add_colleague, change_status, open_organisation
 from tests.support.steps.roadmap import list_messages_of_days, open_item, send_report
-from tests.support.steps.spreadsheets import latest_document, read_xlsx
+from tests.support.steps.spreadsheets import read_xlsx
 from tests.support.steps.voters import add_voters
 from tests.support.users import COLLEAGUE, ORGANISER, participant
 from tests.support.web_client import telegram_user_browser
@@ -198,13 +199,13 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
     assert SUBJECT in card
     assert "Д-17" not in card
     await open_section(cluster, THIRD, "Связанность", "Матрица в Excel")
-    header, *rows = read_xlsx(latest_document(cluster, THIRD))
+    header, *rows = read_xlsx(last_file(cluster, THIRD))
     assert (header[1], rows[2]) == (CUSTOMER_NAME, [SUPPLIER_NAME, "1", "", ""])
 
     assert "от 20 % — у 1, ниже — у 0, не указана — у 2" in await show_connectedness(cluster)
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, "Выгрузить", "Связи участников")
-    row = read_xlsx(latest_document(cluster))[1]
+    row = read_xlsx(last_file(cluster, ORGANISER))[1]
     assert (row[0], row[5], row[6]) == (SUPPLIER_NAME, "Д-17", "66")
 
 
@@ -212,7 +213,7 @@ async def test_matrix_of_a_large_cluster_lists_pairs(cluster: World) -> None:
     await add_link(cluster)
     with patch.object(exports, "MAX_GRID_SIZE", 2):
         await open_section(cluster, ORGANISER, "Связанность", "Матрица в Excel")
-    rows = read_xlsx(latest_document(cluster))[1:]
+    rows = read_xlsx(last_file(cluster, ORGANISER))[1:]
     assert rows == [[SUPPLIER_NAME, CUSTOMER_NAME, "1"], [THIRD_NAME, "", "0"]]
 
 

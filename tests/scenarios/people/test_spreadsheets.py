@@ -12,6 +12,7 @@ from bot.people.models import OrganisationStatus
 from bot.people.organisations.services import merge
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.steps.documents import last_file
 from tests.support.steps.emails import EmailWorld, open_email_world
 from tests.support.steps.people import (
     admit_organisation,
@@ -21,7 +22,6 @@ from tests.support.steps.people import (
 )
 from tests.support.steps.spreadsheets import (
     import_list,
-    latest_document,
     make_xlsx,
     participants_xlsx,
     paste_list,
@@ -210,7 +210,7 @@ async def test_export_round_trips_without_changes(cluster: World) -> None:
     await change_status(cluster, "Министерство", OrganisationStatus.VOTES)
     await cluster.says(ORGANISER, "/participants")
     await cluster.presses(ORGANISER, "Выгрузить", "Участники")
-    exported = latest_document(cluster)
+    exported = last_file(cluster, ORGANISER)
     names = [row[0] for row in read_xlsx(exported)[1:]]
     assert (len(names), names[0]) == (7, formula)
     preview = await upload_spreadsheet(cluster, exported)

@@ -63,9 +63,7 @@ async def assert_links_reach_only_their_subject(folder: Path) -> None:
 
 
 async def _populate(world: World) -> None:
-    for account, (first_name, last_name, language) in users.NAMES.items():
-        profile = {"last_name": last_name, "language_code": language, "person_id": account}
-        world.telegram.add_person(first_name, **profile)
+    users.add_accounts(world.telegram)
     await meetings.set_up_members(world)
     await add_colleague(world, users.participant(meetings.MANUFACTURER), person=users.ORGANISER)
     await link_email(world, users.ORGANISER, is_only_channel=False)

@@ -15,8 +15,7 @@ from tests.support.world import World, make_settings
 async def open_world_with_mail(folder: Path) -> AsyncIterator[World]:
     """Yield an empty cluster with a website, a fake mailer and the standard Telegram users."""
     world = await World.open(make_settings(folder, public_url=PUBLIC_URL), mail=FakeMailer())
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     try:
         yield world
     finally:

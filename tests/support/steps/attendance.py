@@ -9,11 +9,11 @@ from typing import Any
 from bot.assembly import callbacks
 from bot.assembly.models import Meeting, Seat
 from bot.assembly.services.roll import list_seats
-from bot.ui.callbacks import Callback
 from bot.ui.records import copies, responses
 from bot.ui.request import Request
 from tests.support.steps.assembly import add_meeting
 from tests.support.steps.people import as_organiser
+from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -33,15 +33,6 @@ async def call_meeting(world: World, *item_titles: str, **fields: Any) -> Meetin
     await as_organiser(world, work)
     await world.settle()
     return meeting
-
-
-async def press(world: World, account: int, callback: Callback) -> str:
-    """Press a button that is not on the screen, under a new menu; return the bot's newest text."""
-    await world.says(account, "/menu")
-    data = world.app.context.renderer.codec.encode(callback)
-    world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
-    await world.settle()
-    return world.screen(account)
 
 
 async def open_card(world: World, meeting: Meeting, account: int = ORGANISER) -> str:

@@ -27,10 +27,7 @@ async def open_two_channel_world(folder: Path) -> World:
     fast_clock = count(0, 60).__next__
     settings = make_settings(folder, public_url=PUBLIC_URL)
     world = await World.open(settings, mail=FakeMailer(), flood_clock=fast_clock)
-    for account, (first_name, last_name, language) in users.NAMES.items():
-        world.telegram.add_person(
-            first_name, last_name=last_name, language_code=language, person_id=account
-        )
+    users.add_accounts(world.telegram)
     await register_organisers(world)
     await admit_organisation(world, PARTICIPANT, person=ANNA)
     await world.says(ANNA, await request_code(world, ANNA, PARTICIPANT.email))

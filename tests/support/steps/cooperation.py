@@ -34,11 +34,11 @@ async def show_connectedness(world: World, person: int = users.ORGANISER) -> str
     return await open_section(world, person, "Связанность кластера")
 
 
-async def start_link_survey(world: World, due: str, *, person: int = users.ORGANISER) -> str:
+async def start_link_survey(world: World, due: str) -> str:
     """Ask everybody for their links by a date such as "19.08.2016"; return the item's card."""
-    await open_section(world, person, "Связанность кластера", "Запросить связи у всех")
-    await world.says(person, due)
-    return await world.presses_keys(person, "form-send-action_item")
+    await open_section(world, users.ORGANISER, "Связанность кластера", "Запросить связи у всех")
+    await world.says(users.ORGANISER, due)
+    return await world.presses_keys(users.ORGANISER, "form-send-action_item")
 
 
 async def open_projects(world: World, person: int) -> str:

@@ -39,9 +39,7 @@ async def open_email_world(folder: Path, **settings: object) -> AsyncIterator[Em
         world_settings = world_settings.model_copy(update={"mail_from": SENDER})
         world = await EmailWorld.open(world_settings, clock=clock, mail=smtp_client)
         world.mail = mail
-        for account, (first_name, last_name, language) in users.NAMES.items():
-            profile = {"last_name": last_name, "language_code": language, "person_id": account}
-            world.telegram.add_person(first_name, **profile)
+        users.add_accounts(world.telegram)
         try:
             yield world
         finally:

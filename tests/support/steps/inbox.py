@@ -36,6 +36,6 @@ async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> st
     return await world.presses(organiser, "Отправить")
 
 
-async def open_inbox(world: World, *labels: str, organiser: int = ORGANISER) -> str:
-    await world.says(organiser, "/menu")
-    return await world.presses(organiser, "Входящие", *labels)
+async def open_inbox(world: World, *labels: str) -> str:
+    await world.says(ORGANISER, "/menu")
+    return await world.presses(ORGANISER, "Входящие", *labels)

@@ -63,11 +63,9 @@ def participants_xlsx(*numbers: int) -> bytes:
     return make_xlsx(("Участники кластера",), HEADER_ROW, *rows)
 
 
-async def upload_spreadsheet(
-    world: World, content: bytes, *, person: int = users.ORGANISER, name: str = "Список.XLSX"
-) -> str:
+async def upload_spreadsheet(world: World, content: bytes, *, person: int = users.ORGANISER) -> str:
     """Send a workbook to the bot and return the reply."""
-    return await world.sends_file(person, name, content, mime=XLSX_MIME)
+    return await world.sends_file(person, "Список.XLSX", content, mime=XLSX_MIME)
 
 
 async def paste_list(world: World, text: str, *, person: int = users.ORGANISER) -> str:
@@ -84,12 +82,6 @@ async def import_list(world: World, content: bytes | str, *, person: int = users
     else:
         await paste_list(world, content, person=person)
     return await world.presses(person, "Загрузить")
-
-
-def latest_document(world: World, person: int = users.ORGANISER) -> bytes:
-    """Return the content of the last file that the bot sent to a person."""
-    document = next(m["document"] for m in world.messages(person)[::-1] if m.get("document"))
-    return world.telegram.find_file(document["file_id"]).content
 
 
 def read_xlsx(content: bytes) -> list[list[Any]]:

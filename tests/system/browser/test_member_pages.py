@@ -54,8 +54,7 @@ async def cluster(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Wor
     """A cluster with a ballot, a meeting and a milestone, and with email enabled."""
     settings = make_settings(tmp_path_factory.mktemp("own"), public_url="https://cluster.example")
     world = await World.open(settings, mail=FakeMailer())
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     await add_voters(world, 2, 3, 4, 5, 8, 9)
     await meetings.call_meeting(world)
     await absentee.send_vote(world)
