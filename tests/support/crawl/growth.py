@@ -110,7 +110,7 @@ def _list_parents(connection: Connection, table: str) -> dict[str, str]:
     return {key["from"]: key["table"] for key in keys if key["to"] == "id"} | {
         column["name"]: "organisations"
         for column in connection.execute(f"PRAGMA table_info({table})")
-        if column["name"] in {"organisation_id", "awaited_id"}
+        if column["name"] == "organisation_id" or (table, column["name"]) == ("links", "asked_id")
     }
 
 
