@@ -20,6 +20,7 @@ import pytest
 
 from bot.admin.archives import write_archive
 from bot.base.version import VERSION
+from bot.cli.main import veche
 from bot.config import data_dir
 from bot.config.settings import allowed_env_names
 from storage.migrate import migrate
@@ -128,17 +129,7 @@ def demo_console(tmp_path_factory):
 
 @pytest.mark.parametrize(
     "args",
-    [
-        "",
-        "run",
-        "sandbox",
-        "check",
-        "backup",
-        "restore",
-        "organiser",
-        "journal",
-        "journal verify",
-    ],
+    ["", *veche.commands, "journal verify", "ballot export", "ballot verify"],
 )
 def test_every_command_has_help(console, args):
     result = console.run(*args.split(), "--help")

@@ -27,7 +27,7 @@ from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 async def test_child_gets_content_and_options_but_no_secrets(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    secrets = {"BOT_TOKEN", "WEBHOOK_SECRET", "IMAP_URL"}
+    secrets = {"BOT_TOKEN", "SECRET_KEY", "MAILBOX_URL"}
     for secret in secrets:
         monkeypatch.setenv(secret, "hidden")
     result = await run_limited(describe, b"\n" * 3_000_000, {"name": "Лад\n"})

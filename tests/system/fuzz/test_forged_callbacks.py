@@ -7,6 +7,7 @@ import pytest
 from bot.people import callbacks
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.callbacks import Callback
+from bot.ui.forms.callbacks import ResumeForm
 from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support import users
 from tests.support.steps.application_form import fill_application_until
@@ -241,6 +242,6 @@ async def test_stranger_cannot_open_restricted_forms(world: World) -> None:
     await send_callbacks(
         world,
         users.STRANGER,
-        [f"{tag}:1:{form}" for tag in ("fr", "fo", "fx") for form in ("listing", "status")],
+        [ResumeForm(1, form) for form in ("listing", "status")],
     )
     assert await world.rows("SELECT * FROM drafts") == []

@@ -34,8 +34,9 @@ from tests.support.world import World
 HEADER_VALUES = [b"", b"http://[", b"[", b"\xff\xb2", b'";=,\\', b"bytes=9-1", b"9" * 5000]
 VALUES = [*HEADER_VALUES, b"\0", b"\r\n", b"\xed\xa0\x80", b"-1", b"9" * 30, "²℀?#%".encode()]
 HEADERS = ["host", "origin", "referer", "accept-language", "range", "if-modified-since"]
-PARAMETERS = ["next", "page", "notice", "q", "in", "edit"]
-FIELDS = ["page", "next", "email", "command", "data", "text", "draft", "remove", "text-file"]
+PARAMETERS = ["next", "page", "note", "q", "in", "edit", "email", "inline"]
+FIELDS = ["page", "next", "email", "command", "data", "typed", "draft", "remove", "code"]
+FIELDS += ["target", "date", "again"]
 FORM = b"application/x-www-form-urlencoded"
 MULTIPART = b"multipart/form-data; boundary=b"
 CONTENT_TYPES = [FORM, MULTIPART, b"multipart/form-data", MULTIPART + b"b" * 500]
@@ -58,7 +59,7 @@ def list_endpoints(routes: Sequence[BaseRoute], prefix: str = "") -> Iterator[tu
 def malformed_requests(method: str, template: str, token: str) -> Iterator[dict[str, Any]]:
     """Yield httpx arguments that each spoil one part of a request with a valid CSRF `token`."""
     path = re.sub(r"{.*?}", "participants", template.replace("{file}", "page.js"))
-    form: dict[str, str | bytes] = {"page": token, "text": "a"}
+    form: dict[str, str | bytes] = {"page": token, "typed": "a"}
 
     def build(url: str = path, body: bytes = b"", **headers: bytes) -> dict[str, Any]:
         content = body or urlencode(form)
@@ -79,7 +80,7 @@ def malformed_requests(method: str, template: str, token: str) -> Iterator[dict[
             yield build(body=urlencode(form | {name: value}).encode())
         for name, value in [
             *zip(FIELDS, VALUES[1:], strict=False),
-            *(("text-file", v) for v in VALUES),
+            *(("typed", v) for v in VALUES),
         ]:
             file = PART % (name.encode(), b'; filename="%s"' % value, value)
             body = PART % (b"page", b"", token.encode()) + file + b"--b--"
