@@ -14,6 +14,8 @@ from email.utils import format_datetime, make_msgid, parseaddr
 from bot.channels.email.rendering import Attachment, OutgoingEmail
 
 _MAX_ENCODED_WORD_BYTES = 39
+_POLICY = SMTP.clone(refold_source="none")
+"""The default would fold a long raw header, such as a URL or a message id, into encoded words."""
 
 
 def build_mime_message(
@@ -25,7 +27,7 @@ def build_mime_message(
     """
     name, mailbox = split_sender(sender)
     domain = mailbox.partition("@")[2]
-    message = EmailMessage(policy=SMTP)
+    message = EmailMessage(policy=_POLICY)
     message.set_raw("Subject", encode_header(email.subject))
     message.set_raw("From", f"{encode_header(name)} <{mailbox}>".strip())
     message.set_raw("To", to)

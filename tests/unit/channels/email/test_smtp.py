@@ -122,3 +122,13 @@ def test_file_name_cannot_add_a_header(name: str) -> None:
     email, now = OutgoingEmail("a", "b", attachments=(file,)), datetime(2026, 1, 1, tzinfo=UTC)
     message = build_mime_message(email, sender=ANN.value, to=ANN.value, sent_at=now)
     assert b"\nEvil" not in bytes(message)
+
+
+def test_long_links_and_message_ids_stay_readable_for_mail_programs() -> None:
+    url, parent_id = f"https://veche.example.org/e/{'a' * 80}", f"<{'b' * 120}@example.org>"
+    email = OutgoingEmail("a", "b", unsubscribe_url=url, in_reply_to=parent_id)
+    now = datetime(2026, 1, 1, tzinfo=UTC)
+    message = build_mime_message(email, sender=ANN.value, to=ANN.value, sent_at=now)
+    lines = bytes(message).decode().splitlines()
+    assert f"List-Unsubscribe: <{url}>" in lines
+    assert f"In-Reply-To: {parent_id}" in lines
