@@ -69,6 +69,7 @@ def _change_members(context: Context, body: Body, ids: Collection[int], joining:
     context.store.bodies.replace_members(body.id, ids)
     joined, left = set(ids) - set(body.member_ids), set(body.member_ids) - set(ids)
     show = Button(Text("record-open"), callbacks.ShowBody(body.id))
+    is_elected = joining is Act.BODY_ELECTED
 
     def announce(organisation_ids: set[int], act: Act, key: str) -> None:
         def notice(name: str) -> Screen:
@@ -76,7 +77,7 @@ def _change_members(context: Context, body: Body, ids: Collection[int], joining:
 
         if organisation_ids:
             _log(context, act, body, organisation_ids)
-            _tell(context, organisation_ids, notice, about=body)
+            _tell(context, organisation_ids, notice, about=body, is_elected=is_elected)
 
     announce(left, Act.BODY_LEFT, "body-left")
     announce(joined, joining, "body-joined")
@@ -92,11 +93,16 @@ def _tell(
     notice_for: Callable[[str], Screen],
     *,
     about: Body | None = None,
+    is_elected: bool = False,
 ) -> None:
-    """Send each organisation the notice that is built from its name."""
+    """Send each organisation the notice that is built from its name.
+
+    An editor gets no echo. An election is not the act of whoever signs its minutes, who is told.
+    """
     store, key = context.store, context.app.new_ref()
     listings = store.listings.list_by_organisation()
-    recipient_ids = store.listings.list_contacted_ids(organisation_ids) - {context.actor_id}
+    editor_ids = set() if is_elected else {context.actor_id}
+    recipient_ids = store.listings.list_contacted_ids(organisation_ids) - editor_ids
     send_at = context.app.calendar.next_sending_time(context.now)
     context.notify_each(
         Notification(

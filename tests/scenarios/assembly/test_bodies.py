@@ -252,6 +252,16 @@ async def test_single_candidate_replaces_the_list_only_if_elected(
     assert await list_member_ids(cluster) == member_ids
 
 
+async def test_signer_is_told_that_the_election_has_replaced_their_organisation(cluster: World):
+    await create_body(cluster, "Совет", NAMES[0])
+    ballot = await hold_election(cluster, [3], ["for"] * 5, seats=1)
+
+    await assembly.as_person(cluster, PEOPLE[0], lambda r: ballots.finalise(r, ballot))
+    await cluster.settle()
+
+    assert "больше не входит в состав" in cluster.screen(PEOPLE[0])
+
+
 async def test_winner_that_was_merged_before_the_signature_is_followed(cluster: World):
     await create_body(cluster, "Совет")
     ballot = await hold_election(cluster, [3, 4, 5], ["AB"] * 4)
