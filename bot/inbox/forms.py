@@ -18,7 +18,12 @@ def _text(key: str) -> Question:
     return replace(question, max_page_chars=MAX_TEXT_CHARS)
 
 
-ITEM_FORM = Form("inbox_item", (replace(_text(TEXT), optional=True), questions.files(FILES)))
+ITEM_FORM = Form(
+    "inbox_item",
+    (replace(_text(TEXT), optional=True), questions.files(FILES)),
+    is_sent_at_once=True,
+)
+"""People take a written message for sent. What follows within two minutes joins it."""
 ANSWER_FORM = Form("inbox_answer", (_text(ANSWER_TEXT), questions.files(ANSWER_FILES)))
 
 

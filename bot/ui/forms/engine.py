@@ -191,6 +191,8 @@ class Form:
     questions: tuple[Question, ...]
     is_irreversible: bool = False
     """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
+    is_sent_at_once: bool = False
+    """A chat submits it with the last answer, although it has several questions."""
     is_edit: bool = False
     """It edits a record, so only the answers that were changed are checked."""
     custom_title: Text | None = None
@@ -221,7 +223,7 @@ class Form:
     @property
     def needs_review(self) -> bool:
         """Whether a review screen precedes submission; otherwise the last answer submits."""
-        return self.is_irreversible or not self.has_single_step
+        return self.is_irreversible or not (self.has_single_step or self.is_sent_at_once)
 
 
 @dataclass(frozen=True)

@@ -176,7 +176,7 @@ async def test_paste_that_the_client_cuts_arrives_whole(cluster: World, way: str
         await cluster.presses(ANNA, WRITE)
     cluster.telegram.say(ANNA, HEAD, reply_to=notice_id if way == "reply" else None)
     await cluster.says(ANNA, TAIL)
-    if way != "reply":
+    if way == "alone":
         await cluster.presses(ANNA, "Отправить")
     assert "Это начало. Чтобы прочитать всё" in await let_staff_hear(cluster)
     await cluster.presses(ORGANISER, "Открыть")
@@ -234,7 +234,30 @@ async def test_reply_to_a_notice_does_not_answer_the_open_form(cluster: World) -
     cluster.telegram.say(ANNA, QUESTION, reply_to=notice_id)
     await cluster.settle()
     assert cluster.screen(ANNA) == SENT
-    assert "Другое" in await cluster.says(ANNA, "Другое")
+    await cluster.says(ANNA, "Другое")
+    assert len(await cluster.rows("SELECT 1 FROM inbox_items")) == 2
+
+
+@pytest.mark.parametrize("starts_with_file", [False, True])
+async def test_a_written_message_is_sent_at_once_and_what_follows_joins_it(
+    cluster: World, *, starts_with_file: bool
+) -> None:
+    await announce(cluster)
+    await cluster.presses(ANNA, WRITE)
+    file = pdf("Список.pdf")
+    steps = [
+        lambda: cluster.says(ANNA, QUESTION),
+        lambda: cluster.sends_file(ANNA, file.name, file.content, mime=file.mime),
+    ]
+    for step in reversed(steps) if starts_with_file else steps:
+        await step()
+    assert texts(cluster, ANNA, SENT) == [SENT]
+
+    await let_staff_hear(cluster)
+
+    [notice] = texts(cluster, ORGANISER, "О чём: Объявление")
+    assert QUESTION in notice
+    assert file_names(cluster, ORGANISER) == [file.name]
 
 
 async def test_deleting_an_item_recalls_its_file_but_not_the_answer(cluster: World) -> None:

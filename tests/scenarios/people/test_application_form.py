@@ -280,7 +280,6 @@ async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world:
     await start_and_consent(world, APPLICANT)
     await world.presses(APPLICANT, "Написать организаторам")
     await world.says(APPLICANT, "Нужна ли печать?")
-    await world.presses(APPLICANT, "Отправить")
     await let_staff_hear(world)
     await answer_item(world, "Не нужна")
     answer_id = world.messages(APPLICANT)[-1]["message_id"]

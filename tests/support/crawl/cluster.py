@@ -447,7 +447,7 @@ async def _add_pending_requests(cluster: Cluster) -> None:
 
 async def _add_messages(cluster: Cluster) -> None:
     act = cluster.act
-    await act(Role.MAIN, Command("help"), inbox.WriteToOrganisers, "InboxText", SubmitForm)
+    await act(Role.MAIN, Command("help"), inbox.WriteToOrganisers, "InboxText")
     [(item_id,)] = await cluster.rows("SELECT max(id) FROM inbox_items")
     await act(Role.ORGANISER, inbox.AnswerItem(item_id), "InboxReply", SubmitForm)
     cluster.clock.tick(minutes=15)

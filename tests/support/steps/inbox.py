@@ -25,8 +25,7 @@ async def reply_to_newest(world: World, person: int, text: str) -> str:
 async def write_to_organisers(world: World, person: int, text: str) -> str:
     await world.says(person, "/menu")
     await world.presses(person, WRITE)
-    await world.says(person, text)
-    return await world.presses(person, "Отправить")
+    return await world.says(person, text)
 
 
 async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> str:
