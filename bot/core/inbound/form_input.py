@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import timedelta
 
 from bot.base.refusal import Refusal
 from bot.core.file_quota import remaining_bytes
@@ -21,6 +22,22 @@ from bot.ui.permissions import is_outsider
 from bot.ui.request import Request
 from bot.ui.screen import Screen
 from storage.files import NewFile
+
+FORGOTTEN_REVIEW_AGE = timedelta(days=1)
+
+
+def leave_forgotten_review(request: Request, draft: Draft | None, *, is_new: bool) -> Draft | None:
+    """Close a form that has long waited for its last button; return the draft if it stays open.
+
+    Otherwise it would add whatever the user writes, for weeks, to a text that nobody gets.
+    """
+    if draft is None or draft.step != engine.REVIEW_STEP or draft.changed_at is None:
+        return draft
+    if request.now - draft.changed_at < FORGOTTEN_REVIEW_AGE:
+        return draft
+    if is_new:
+        request.store.drafts.leave(request.actor.id, draft)
+    return None
 
 
 def leave_abandoned_prompt(
@@ -46,14 +63,17 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
     """Use a message as an answer to the form and return the next screen.
 
     A file sent during a text question goes to the form's attachment question, if it has one, and
-    its caption may answer that question. A caption that comes later continues the form's
-    formatted text; so does a message sent at the review of a new record.
+    its caption may answer that question; without one, an optional text is skipped. A caption that
+    comes later continues the form's formatted text; so does a message sent at the review of a new
+    record.
 
     Raises:
         Refusal: If the question does not accept this input.
     """
     if isinstance(event, FileMessage) and _is_answered_by_caption(form, draft, event.caption):
         return _apply_file_and_caption(request, event, form, draft)
+    if isinstance(event, FileMessage) and _is_answered_by_file(form, draft):
+        draft = engine.skip_question(form, draft)
     text_question = _find_text_to_continue(form, draft)
     if text_question and isinstance(event, FileMessage) and event.caption:
         return _apply_file_and_caption(request, event, form, draft, continued=text_question)
@@ -72,6 +92,15 @@ def _is_answered_by_caption(form: Form, draft: Draft, caption: str) -> bool:
         return False
     is_list = question.widget is Widget.TEXTAREA and "\n" in caption.strip()
     return is_list or question.input_kind is InputKind.FORMATTED
+
+
+def _is_answered_by_file(form: Form, draft: Draft) -> bool:
+    """A message, such as a comment, may be a file without any words."""
+    question = engine.current_question(form, draft)
+    if question is None or question.key in draft.answers:
+        return False
+    is_message = question.optional and question.input_kind is InputKind.FORMATTED
+    return is_message and _find_attachment_question(form, draft) is not None
 
 
 def _find_text_to_continue(form: Form, draft: Draft) -> Question | None:

@@ -81,6 +81,7 @@ class Router:
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
         event = CodeMask(request.store).event(incoming.event)  # only the lookup gets the original
+        draft = form_input.leave_forgotten_review(request, draft, is_new=is_new)
         if isinstance(event, TextMessage):
             event, draft = free_messages.rewind(request, event, draft)
         if isinstance(event, Command):

@@ -167,6 +167,22 @@ async def test_a_file_of_any_format_is_kept_as_the_comment(cluster: World, name,
     assert last_file(cluster, ORGANISER) == make_file()
 
 
+async def test_a_comment_that_was_never_sent_stops_taking_messages_and_is_kept(cluster: World):
+    await cluster.presses(FIRST, "Дать замечания")
+    await cluster.says(FIRST, "Взнос велик")
+    await wait(cluster, hours=23)
+    assert "Взнос велик" in await cluster.says(FIRST, "И срок мал")
+
+    await wait(cluster, days=1)
+    assert "Взнос велик" not in await cluster.says(FIRST, "Опаздываю на полчаса")
+    assert "Отправить организаторам" in cluster.labels(FIRST)
+
+    await cluster.says(FIRST, "/menu")
+    card = await cluster.presses(FIRST, "Продолжить", "Отправить")
+    assert "И срок мал" in card
+    assert "Опаздываю" not in card
+
+
 async def test_a_comment_needs_a_text_or_a_file_and_takes_a_caption(cluster: World):
     reply = await cluster.presses(FIRST, "Дать замечания", "Пропустить", "Отправить")
     assert "Напишите замечание или приложите файл" in reply

@@ -101,7 +101,7 @@ async def return_file(
     """Send a file as a comment from the review's notice, and return the comment's card."""
     await world.presses(person, "Дать замечания")
     await world.sends_file(person, name, content, mime=DOCX_MIME)
-    return await world.presses(person, "Пропустить", "Отправить")
+    return await world.presses(person, "Отправить")
 
 
 async def answer_comments(
