@@ -138,14 +138,14 @@ async def test_the_silent_are_reminded_and_then_become_a_task_for_staff(asked: W
     await wait(asked, hours=1)
     assert asked.screen(BORIS).startswith("Напоминание")
     assert asked.labels(BORIS) == ["Прочитано", "Открыть"]
-    assert "Срок прошёл" not in await asked.says(ORGANISER, "/desk")
+    assert "срок прошёл" not in await asked.says(ORGANISER, "/desk")
 
     await wait(asked, days=7)
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 1]
     assert "срок прошёл, не ответили: 1" in await asked.says(ORGANISER, "/desk")
     assert "+7 383 000-00-07" in await asked.presses(ORGANISER, "Кому позвонить")
     await asked.presses(BORIS, "Прочитано")
-    assert "Срок прошёл" not in await asked.says(ORGANISER, "/desk")
+    assert "срок прошёл" not in await asked.says(ORGANISER, "/desk")
 
 
 async def test_staff_remind_by_hand_once_a_day(asked: World) -> None:

@@ -125,7 +125,7 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
         assert "Протокол" in cluster.labels(person)
     assert await register(cluster) == [QUESTION]
     assert "За" not in notice_labels(cluster, GLEB)
-    assert "Срок прошёл" not in await cluster.says(ORGANISER, "/desk")
+    assert "срок прошёл" not in await cluster.says(ORGANISER, "/desk")
 
 
 async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(cluster: World):

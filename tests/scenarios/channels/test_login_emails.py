@@ -124,7 +124,7 @@ async def test_login_page_points_to_telegram_when_email_is_disabled(tmp_path: Pa
     world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL))
     visitor = WebSite(world).new_client()
     assert "нажмите «Открыть сайт» в меню бота" in await visitor.opens("/")
-    assert "Войти по почте" not in visitor.text
+    assert "Получить код" not in visitor.text
     await world.app.close()
 
 
@@ -137,7 +137,7 @@ async def test_sign_out_clears_the_session_cookie(site: WebSite) -> None:
     assert "Secure" in cookie
 
 
-@pytest.mark.parametrize("page", ["/p/tc:1", "/c/start/a-B_1", "/meetings/3/rsvps?q=a&page=2"])
+@pytest.mark.parametrize("page", ["/p/no:1", "/c/start/a-B_1", "/meetings/3/attendance?q=a&page=2"])
 async def test_target_page_survives_every_failed_attempt(site: WebSite, page: str) -> None:
     await (await site.new_client().logs_in(VERA)).presses("Согласен(на)")
     vera = site.new_client()

@@ -104,7 +104,10 @@ async def test_group_callbacks_change_nothing(world: World, group: int) -> None:
     await send_to_group(world, group, users.ORGANISER, "/start")
     message_id = world.telegram.history(users.ORGANISER, group)[-1]["message_id"]
     before = await dump_tables(world)
-    for data in ("da:1", "dx:1", "fd:0:0:application", "ea:ru:"):
+    card = world.messages(users.ORGANISER)[-1]
+    assert "Принять" in world.labels(users.ORGANISER)
+    decisions = [button["data"] for row in card["buttons"] for button in row]
+    for data in (*decisions, "fd:0:0:application", "ea:ru:"):
         world.telegram.press(users.ORGANISER, message_id, data, chat_id=group)
         world.telegram.press(users.STRANGER, message_id, data, chat_id=group)
     await world.settle()

@@ -144,7 +144,7 @@ async def test_milestone_from_planning_to_completion(detector: RussianTextDetect
 
 async def test_directory_tasks_and_menus(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
-    for command in ("/participants", "/desk", "/menu", "/help", "/results", "/organisation"):
+    for command in ("/participants", "/desk", "/menu", "/help", "/ballots", "/organisation"):
         await world.says(ORGANISER, command)
         await world.says(ANNA, command)
     await world.says(ORGANISER, users.participant(MANUFACTURER).short_name)

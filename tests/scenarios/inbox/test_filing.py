@@ -105,7 +105,7 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     assert await cluster.rows("SELECT 1 FROM votes") == []
     await cluster.presses(ANNA, "К голосованию")
     assert "За" in cluster.labels(ANNA)
-    assert not texts(cluster, ANNA, "Голос учтён")
+    assert not texts(cluster, ANNA, "Голос принят")
 
 
 async def send_voice(world: World) -> None:

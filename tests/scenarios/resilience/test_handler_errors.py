@@ -91,7 +91,7 @@ async def test_command_error_is_reported_in_the_chat(world: World) -> None:
 
 async def test_unknown_users_get_the_error_message_in_their_language(world: World) -> None:
     break_route(world, "start")
-    assert "Sorry" in await world.starts(users.FOREIGNER) or "code" in world.screen(users.FOREIGNER)
+    assert "Something went wrong" in await world.starts(users.FOREIGNER)
     assert "у нас ошибка" in await world.starts(users.STRANGER)
 
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from bot.roadmap.callbacks import (
-    ApplyTemplate,
-)
+from bot.roadmap.callbacks import ApplyTemplate
+from bot.roadmap.news import JOB
 from bot.sandbox.demo.driver import button_label
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.people import register_organisers
@@ -48,9 +47,8 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
     assert headings(messages) == ["Скоро сроки вех", "Вехи просрочены"]
     assert all(title in text for text in messages for title in ("Каталог", "Сайт", "Выставка"))
     assert staff == []
-    assert (
-        await cluster.rows("SELECT 1 FROM jobs WHERE kind LIKE 'tell%' AND state = 'ready'") == []
-    )
+    states = await cluster.rows(f"SELECT DISTINCT state FROM jobs WHERE kind = '{JOB}'")
+    assert ("waiting",) not in states
 
 
 async def test_changes_of_one_day_make_one_message_without_those_undone(cluster: World) -> None:

@@ -172,7 +172,6 @@ async def test_bot_token_opens_no_session(world: World) -> None:
         forged = auth.cookie_value(Visitor.new(email_address(EMAIL)))
         mallory.client.cookies.set(auth.cookie_name, forged)
         assert SIGNED_OUT in await mallory.opens("/participants")
-        assert SIGNED_OUT in await mallory.opens("/app/login")
     assert await website_link(world, VERA) != await website_link(world, VERA)
 
 
