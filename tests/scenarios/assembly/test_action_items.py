@@ -7,15 +7,15 @@ import pytest
 from bot.assembly import callbacks
 from bot.roadmap import lifecycle, news
 from bot.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
-from bot.ui.callbacks import Callback
 from bot.ui.i18n import Language
 from bot.ui.request import Request
 from tests.support.steps.assembly import add_body, add_meeting
 from tests.support.steps.minutes import issue_minutes
 from tests.support.steps.people import as_organiser, download_personal_data
-from tests.support.steps.records import wait
+from tests.support.steps.records import texts, wait
 from tests.support.steps.roadmap import open_item, send_report
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
+from tests.support.steps.voting import press
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.world import World
 
@@ -30,13 +30,6 @@ async def cluster(world: World) -> World:
     await add_meeting(world, "Разное")
     await world.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
     return world
-
-
-async def press(world: World, account: int, callback: Callback) -> str:
-    data = world.app.context.renderer.codec.encode(callback)
-    world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
-    await world.settle()
-    return world.screen(account)
 
 
 async def paste(world: World, text: str, item_id: int = 1) -> str:
@@ -54,10 +47,6 @@ async def publish(world: World, meeting_id: int = 1) -> list[str]:
         return [translate(paragraphs[id_], Language.RU) for id_ in sorted(paragraphs)]
 
     return await as_organiser(world, work)
-
-
-def texts(world: World, account: int) -> str:
-    return "\n".join(message["text"] for message in world.messages(account))
 
 
 async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: World) -> None:
@@ -163,6 +152,6 @@ async def test_cancelling_a_published_item_tells_the_assignees_why(cluster: Worl
     await cluster.presses(ORGANISER, "Да, отозвать")
     await wait(cluster, minutes=10)
     for account in (HEAD, OTHER):
-        assert "Поручение отменено" in texts(cluster, account)
-        assert "Данные уже собраны" in texts(cluster, account)
+        assert texts(cluster, account, "Поручение отменено")
+        assert texts(cluster, account, "Данные уже собраны")
         assert "прислать данные" not in await cluster.says(account, "/desk")

@@ -12,7 +12,6 @@ import pytest
 from bot.assembly import callbacks
 from bot.assembly.models import Meeting, Presence, Verdict
 from bot.assembly.services.meetings import close_meeting
-from bot.base.address import telegram_address
 from bot.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.ui.records.callbacks import GetGeneratedFile
@@ -27,6 +26,7 @@ from tests.support.steps.attendance import (
     scan_qr_code,
 )
 from tests.support.steps.documents import last_file
+from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import press
@@ -62,17 +62,12 @@ async def list_present(world: World, meeting: Meeting) -> list[int]:
     )
 
 
-async def find_person_id(world: World, account: int) -> int:
-    address = telegram_address(account)
-    return await as_organiser(world, lambda r: r.store.people.find_by_address(address).id)
-
-
 async def add_guest(world: World, meeting: Meeting) -> None:
     await start_and_consent(world, STRANGER)
-    person_id = await find_person_id(world, STRANGER)
+    guest_id = await person_id(world, STRANGER)
     await world.execute(
         "INSERT INTO meeting_guests (meeting_id, person_id, listed_at) "
-        f"VALUES ({meeting.id}, {person_id}, 1)"
+        f"VALUES ({meeting.id}, {guest_id}, 1)"
     )
 
 
@@ -98,7 +93,7 @@ async def test_qr_code_checks_in_all_own_organisations_once(world: World, runnin
     await scan_qr_code(world, running, CERAMICS)
     seats = await load_seats(world, running)
     assert await list_present(world, running) == [1, 3]
-    assert seats[3].attendee_id == await find_person_id(world, PARK)
+    assert seats[3].attendee_id == await person_id(world, PARK)
 
 
 async def test_contact_and_outsider_cannot_check_in(world: World, running: Meeting) -> None:
@@ -189,7 +184,7 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
     await world.says(ORGANISER, "имплант")
     await world.presses(ORGANISER, "Указать, кто пришёл", "Игорь Напарник")
     seat = (await load_seats(world, running))[2]
-    assert (seat.attendee_id, seat.attendee_name) == (await find_person_id(world, COLLEAGUE), None)
+    assert (seat.attendee_id, seat.attendee_name) == (await person_id(world, COLLEAGUE), None)
 
     for label, expected in (
         ("Ушли раньше", "Кворума нет"),
@@ -253,7 +248,7 @@ async def test_guest_checks_in_by_the_qr_code(world: World, running: Meeting) ->
 async def test_chair_enters_attendance_and_other_members_cannot(
     world: World, running: Meeting
 ) -> None:
-    await world.execute(f"UPDATE meetings SET chair_id = {await find_person_id(world, PARK)}")
+    await world.execute(f"UPDATE meetings SET chair_id = {await person_id(world, PARK)}")
     await press(world, IMPLANT, callbacks.CheckInAll(running.id, callbacks.Arrivals.EVERYBODY))
     assert await list_present(world, running) == []
     await open_card(world, running, PARK)

@@ -12,6 +12,7 @@ from bot.base.refusal import Refusal
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_representative, add_voters
+from tests.support.steps.voting import open_remote_ballot
 from tests.support.world import World
 
 
@@ -19,11 +20,6 @@ from tests.support.world import World
 async def cluster(world: World) -> World:
     await add_voters(world, 1, 2, 3, 4, 5)
     return world
-
-
-async def open_remote(world: World, **fields: object):
-    meeting = await assembly.add_meeting(world, is_remote=True)
-    return await assembly.add_ballot(world, meeting, **fields)
 
 
 async def list_mismatches(world: World, ballot) -> list[str]:
@@ -41,7 +37,7 @@ async def list_mismatches(world: World, ballot) -> list[str]:
     ],
 )
 async def test_a_remote_result_is_final_only_if_own_votes_give_it(cluster, own, entered, is_final):
-    ballot = await open_remote(cluster)
+    ballot = await open_remote_ballot(cluster)
     for number, choice in enumerate(own, 1):
         await assembly.cast_vote(cluster, ballot, 500 + number, choice)
     await assembly.enter_hands(cluster, ballot, dict(enumerate(entered, len(own) + 1)))
@@ -55,7 +51,7 @@ async def test_a_remote_result_is_final_only_if_own_votes_give_it(cluster, own, 
 
 
 async def test_somebody_listed_by_staff_after_the_opening_cannot_replace_an_own_vote(cluster):
-    ballot = await open_remote(cluster)
+    ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, 501, AGAINST)
     await add_representative(cluster, 1, 777)
 
@@ -64,7 +60,7 @@ async def test_somebody_listed_by_staff_after_the_opening_cannot_replace_an_own_
 
 
 async def test_a_secret_ballot_with_too_few_votes_has_no_choices_in_its_file(cluster):
-    ballot = await open_remote(cluster, procedure=Procedure.SECRET)
+    ballot = await open_remote_ballot(cluster, procedure=Procedure.SECRET)
     for account in (501, 502):
         await assembly.cast_vote(cluster, ballot, account, AGAINST)
     ballot = await assembly.close_ballot(cluster, ballot)
@@ -111,7 +107,7 @@ async def test_paper_totals_are_corrected_until_the_result_is_final(cluster):
 
 
 async def test_a_vote_altered_in_the_database_keeps_the_result_from_becoming_final(cluster):
-    ballot = await open_remote(cluster)
+    ballot = await open_remote_ballot(cluster)
     for account in (501, 502, 503):
         await assembly.cast_vote(cluster, ballot, account, AGAINST)
     await cluster.execute("UPDATE votes SET choice = 'for'")

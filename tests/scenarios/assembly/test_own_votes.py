@@ -18,6 +18,7 @@ from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.invitations import extract_invitation_code
+from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser, list_by_email
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import open_card, open_details, open_remote_ballot, press, vote
@@ -26,7 +27,7 @@ from tests.support.world import World
 
 DIRECTOR, SECOND, THIRD, NEWCOMER = 502, 503, 504, users.STRANGER
 CONTACT, FORMER_PROXY = users.COLLEAGUE, 592
-NAME, SECOND_NAME = (users.participant(number).short_name for number in (2, 3))
+NAME = users.participant(2).short_name
 Case = Callable[[World], Awaitable[int]]
 """Changes the people of the first organisation after the opening; returns who then votes."""
 
@@ -41,10 +42,6 @@ async def cluster(world: World) -> World:
     await list_by_email(world, "Ким Олег", None, organisation=NAME, role=ListingRole.REPRESENTATIVE)
     await start_and_consent(world, NEWCOMER)
     return world
-
-
-async def person_id(world: World, account: int) -> int:
-    return await assembly.as_person(world, account, lambda request: request.actor.id)
 
 
 async def list_newcomer(world: World, by: int) -> int:

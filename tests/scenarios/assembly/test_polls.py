@@ -23,7 +23,7 @@ ORGANISER = users.ORGANISER
 OBSERVING = next(each.number for each in load_participants() if not each.voting)
 VOTING = [number for number in range(1, 8) if users.participant(number).voting][:3]
 FIRST, SECOND, THIRD = (VOTER_BASE + number for number in VOTING)
-FIRST_NAME, SECOND_NAME, THIRD_NAME = (users.participant(number).short_name for number in VOTING)
+FIRST_NAME, SECOND_NAME = (users.participant(number).short_name for number in VOTING[:2])
 OBSERVER = VOTER_BASE + OBSERVING
 
 

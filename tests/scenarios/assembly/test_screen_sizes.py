@@ -14,7 +14,6 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 1
-PAGE_TURNS = {"→"}
 BALLOT_OPTIONS = {"За", "Против", "Воздержаться", "Не было в зале"}
 FIVE_QUESTIONS = "\n".join(f"{number}. Утвердить смету № {number}" for number in range(1, 6))
 
@@ -28,9 +27,9 @@ async def read_pages(world: World, person: int, callback: Callback) -> list[list
         keyboard = world.messages(person)[-1]["buttons"]
         rows = [[button["text"].removeprefix("✓ ") for button in row] for row in keyboard]
         pages.append([row for row in rows if not BALLOT_OPTIONS.issuperset(row)])
-        if not (turn := PAGE_TURNS.intersection(world.labels(person))):
+        if "→" not in world.labels(person):
             return pages
-        await world.presses(person, *turn)
+        await world.presses(person, "→")
 
 
 async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) -> None:

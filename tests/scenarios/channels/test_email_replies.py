@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
+from email.message import EmailMessage
 from pathlib import Path
 
 import pytest
@@ -40,13 +41,15 @@ async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]
         yield world
 
 
+async def deliver(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> None:
+    await inbox.deliver(email)
+    await build_mailbox_poller(world.app, world.clock.now).poll_once()
+    await world.settle()
+
+
 async def reply_to_latest(cluster: EmailWorld, inbox: ImapInbox, text: str) -> str:
     """Reply to the latest email and return the text of the bot's response."""
-    await inbox.deliver(make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], text))
-    poller = build_mailbox_poller(cluster.app, cluster.clock.now)
-    assert poller
-    await poller.poll_once()
-    await cluster.settle()
+    await deliver(cluster, inbox, make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], text))
     return email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
 
 
@@ -58,11 +61,7 @@ async def test_typed_vote_in_a_deleted_ballot_reaches_the_organisers(
     await absentee.send_vote(cluster)
     invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     await cluster.presses(users.ORGANISER, "Удалить", "Да, удалить")
-    await inbox.deliver(make_reply(invitation, "За.\n\nПришлите проект"))
-    poller = build_mailbox_poller(cluster.app, cluster.clock.now)
-    assert poller
-    await poller.poll_once()
-    await cluster.settle()
+    await deliver(cluster, inbox, make_reply(invitation, "За.\n\nПришлите проект"))
     assert "Пришлите проект" in await let_staff_hear(cluster)
 
 
@@ -101,9 +100,7 @@ async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_comments(
     reply = make_reply(notice, "В целом поддерживаем")
     returned = with_comment(sent, "удваивает", "Нереально")
     reply.add_attachment(returned, "application", "octet-stream", filename="comments.docx")
-    await inbox.deliver(reply)
-    await build_mailbox_poller(cluster.app, cluster.clock.now).poll_once()
-    await cluster.settle()
+    await deliver(cluster, inbox, reply)
 
     await let_staff_hear(cluster)
     await cluster.presses(users.ORGANISER, "Замечание")
@@ -123,9 +120,7 @@ async def test_word_file_in_another_email_reaches_the_organisers_during_a_review
     await meetings.call_meeting(cluster)
     letter = make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Наши новые реквизиты")
     letter.add_attachment(documents.strategy_file(), "application", "zip", filename="a.docx")
-    await inbox.deliver(letter)
-    await build_mailbox_poller(cluster.app, cluster.clock.now).poll_once()
-    await cluster.settle()
+    await deliver(cluster, inbox, letter)
 
     assert "Отправлено организаторам" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     await let_staff_hear(cluster)

@@ -68,9 +68,7 @@ async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
         and context.routes[type(entry.callback)].is_read_only
     ]
     assert len(pages) > 8
-    pages += [
-        (ShowDecisions(), "menu-ballots"),
-    ]
+    pages.append((ShowDecisions(), "menu-ballots"))
     for callback, label in pages:
         await vera.opens(f"/p/{context.renderer.codec.encode(callback)}")
         highlighted = re.findall(r'aria-current="page">([^<]+?) ?<', vera.html)

@@ -248,7 +248,6 @@ async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
     await world.presses(APPLICANT, "Отправить")
     await world.presses(users.ORGANISER, "Написать заявителю")
     assert "Заявка № 1" in await world.presses(users.ORGANISER, "Отмена")
-    await start_and_consent(world, users.STRANGER)
     assert "никому не отправлено" in await world.says(users.ORGANISER, "без причины")
 
 

@@ -95,3 +95,16 @@ async def test_expired_power_of_attorney_keeps_the_ballot_task(world: World) -> 
     world.clock.tick(days=1)
     for person in (502, 503):
         assert absentee.QUESTION in await world.says(person, "/desk")
+
+
+async def test_missing_rsvps_become_a_task_before_the_meeting(world: World) -> None:
+    await add_voters(world, 2, 3, 4)
+    await meetings.call_meeting(world)
+    assert meetings.TITLE not in await world.says(users.ORGANISER, "/desk"), (
+        "there are two weeks to reply"
+    )
+    await world.presses(MEMBER, "Буду очно")
+    world.clock.tick(days=13)
+    await world.settle()
+    assert meetings.TITLE in await world.says(users.ORGANISER, "/desk")
+    assert meetings.TITLE not in await world.says(MEMBER, "/desk")

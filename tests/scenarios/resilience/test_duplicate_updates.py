@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 
 import pytest
 
@@ -139,8 +140,7 @@ async def test_every_registration_step_is_idempotent(
         await _assert_redelivery_has_no_effect(world, step)
 
 
-async def _assert_redelivery_has_no_effect(world: World, step: object) -> None:
-    assert callable(step)
+async def _assert_redelivery_has_no_effect(world: World, step: Callable[[], object]) -> None:
     step()
     batch = await world.fetch_updates()
     await world.settle()

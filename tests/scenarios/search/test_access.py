@@ -10,6 +10,7 @@ import pytest
 from bot.assembly.models import FOR
 from bot.people.models import ListingRole, OrganisationStatus
 from bot.roadmap.models import ActionItem
+from bot.sandbox.demo.cluster import start_and_consent
 from bot.search.callbacks import ShowResults
 from bot.ui.request import Request
 from tests.support.samples.word import word_file
@@ -21,7 +22,6 @@ from tests.support.steps.people import (
     as_organiser,
     change_status,
     list_by_email,
-    start_and_consent,
     submit_application,
 )
 from tests.support.steps.voters import add_voters

@@ -40,7 +40,6 @@ EXPECTED_REPLIES = {
     "text": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "choice": (NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE, NEEDS_CHOICE),
     "text or files": (TOO_LONG, EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
-    "reason": (TOO_LONG, EMPTY, EMPTY, NEEDS_TEXT, NEEDS_TEXT, NEEDS_TEXT),
     "formatted": ("Текст длиннее", EMPTY, EMPTY, FILE_LISTED, NEEDS_TEXT, NEEDS_TEXT),
 }
 """By question kind: replies to long, blank, invisible text, a photo, poll and sticker."""
@@ -154,7 +153,7 @@ async def test_form_survives_hostile_input_at_every_question(
 
 SHORT_FORMS = {
     "meeting cancellation": (
-        "reason",
+        "text",
         ORGANISER,
         ("/meetings", meetings.TITLE, "Отменить"),
     ),

@@ -23,12 +23,7 @@ from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import add_representative
 from tests.support.world import World
 
-ORGANISER, SECOND_ORGANISER, ANNA, VERA = (
-    users.ORGANISER,
-    users.SECOND_ORGANISER,
-    REPRESENTATIVES[MANUFACTURER],
-    REPRESENTATIVES[CERAMICS],
-)
+ORGANISER, ANNA = users.ORGANISER, REPRESENTATIVES[MANUFACTURER]
 Setup = Callable[[World], Awaitable[object]]
 
 
@@ -41,10 +36,6 @@ class FormCase:
     """Label of the button to press if `text` is empty."""
     text: str = ""
     """Answer to type."""
-
-
-async def _fill_meeting(world: World) -> None:
-    await meetings.fill_meeting_form(world)
 
 
 async def _start_meeting_edit(world: World) -> None:
@@ -98,7 +89,7 @@ async def _fill_rejection(world: World) -> None:
 
 
 ORGANISER_FORMS = {
-    "scheduling a meeting": FormCase(_fill_meeting, button="Созвать собрание"),
+    "scheduling a meeting": FormCase(meetings.fill_meeting_form, button="Созвать собрание"),
     "changing a meeting": FormCase(_start_meeting_edit, text="Академгородок"),
     "sending a change": FormCase(_fill_meeting_edit, button="Сохранить"),
     "cancelling a meeting": FormCase(_fill_cancellation, button="Да, отменить"),
