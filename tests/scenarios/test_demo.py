@@ -52,8 +52,8 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
         drafts = await world.rows("SELECT COUNT(*) FROM drafts")
         assert await world.rows("SELECT COUNT(*) FROM project_participants") == [(30,)]
         assert await world.rows("SELECT COUNT(budget) FROM projects") == [(8,)]
-        [(poll_due,)] = await world.rows("SELECT due FROM action_items WHERE code = 'legal_form'")
-        [(poll_ends,)] = await world.rows(
+        [(ballot_due,)] = await world.rows("SELECT due FROM action_items WHERE code = 'legal_form'")
+        [(ballot_ends,)] = await world.rows(
             "SELECT ends_at FROM meetings WHERE is_remote = 1 AND closed_at IS NULL"
         )
         [(assembly,)] = await world.rows("SELECT max(starts_at) FROM meetings")
@@ -71,8 +71,10 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert "Заявка у организаторов" in world.screen(2011)
     assert "Добавить почту" in world.labels(2011)
     assert prepared_ballot_items == [(3,)]
-    assert from_micros(poll_ends).date().isoformat() == poll_due, "the milestone matches the poll"
-    assert poll_ends < assembly, "the poll closes before the assembly"
+    assert from_micros(ballot_ends).date().isoformat() == ballot_due, (
+        "the milestone matches the ballot"
+    )
+    assert ballot_ends < assembly, "the ballot closes before the assembly"
     assert ("no_quorum",) not in verdicts
     assert drafts == [(1,)]
     assert (links, shares) == ([(24, 22)], [(12,)])

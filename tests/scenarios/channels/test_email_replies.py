@@ -118,9 +118,9 @@ async def test_word_file_in_another_email_reaches_the_organisers_during_a_review
     await documents.add_document(cluster, documents.strategy_file())
     await documents.open_review(cluster)
     await meetings.call_meeting(cluster)
-    letter = make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Наши новые реквизиты")
-    letter.add_attachment(documents.strategy_file(), "application", "zip", filename="a.docx")
-    await deliver(cluster, inbox, letter)
+    reply = make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Наши новые реквизиты")
+    reply.add_attachment(documents.strategy_file(), "application", "zip", filename="a.docx")
+    await deliver(cluster, inbox, reply)
 
     assert "Отправлено организаторам" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
     await let_staff_hear(cluster)

@@ -12,6 +12,8 @@ from tests.support.steps.people import register_organisers, submit_application
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import World
 
+ANONYMOUS_ADMINISTRATOR = 1087968824
+"""The bot account under which Telegram shows an anonymous administrator's messages."""
 GREETING = (
     "Это бот кластера «Медико-технологический кластер». Он будет публиковать здесь собрания, "
     "опросы и итоги, когда группу подключат по ссылке от организатора."
@@ -45,7 +47,11 @@ async def send_to_group(world: World, group: int, person: int, text: str) -> lis
 
 def bot_messages(world: World, group: int) -> list[str]:
     history = world.telegram.history(users.ORGANISER, group)
-    return [m["text"] for m in history if m["from"]["is_bot"] and m["from"]["id"] != 1087968824]
+    return [
+        m["text"]
+        for m in history
+        if m["from"]["is_bot"] and m["from"]["id"] != ANONYMOUS_ADMINISTRATOR
+    ]
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""The web page: sign-in, forms, files, tables and linking to a Telegram account."""
+"""The website: sign-in, the menu, forms and files."""
 
 from __future__ import annotations
 

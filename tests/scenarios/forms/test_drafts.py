@@ -153,7 +153,7 @@ async def test_forged_navigation_at_the_first_question_is_refused(world: World) 
     for data, expected_alert in (
         (f"fb:{version}", "Это первый вопрос"),
         (f"fs:{version}", "Этот вопрос пропустить нельзя"),
-        (f"fc:{version}:scan", "Теперь этот вопрос не задаётся"),
+        (f"fc:{version}:unknown", "Теперь этот вопрос не задаётся"),
         (f"fa:{version}:5499000026", ""),
     ):
         world.telegram.press(APPLICANT, message["message_id"], data)

@@ -1,6 +1,6 @@
 """What Edit, Delete and History promise, for every declared record type and in both channels.
 
-Nothing here names a type, apart from two lists: the answers come from the form's questions.
+The answers come from the form's questions; the exceptions are listed below.
 """
 
 from __future__ import annotations

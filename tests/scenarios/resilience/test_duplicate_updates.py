@@ -214,7 +214,7 @@ async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:
     assert "Роль организации" in world.screen(APPLICANT)
 
 
-async def test_double_taps_on_handover_and_erasure_are_applied_once(
+async def test_double_taps_on_a_new_role_and_on_erasure_are_applied_once(
     world: World,
 ) -> None:
     await register_organisers(world)

@@ -152,7 +152,7 @@ async def _fill_report(world: World) -> None:
     await world.says(ANNA, "Издан")
 
 
-async def _exclude(world: World) -> None:
+async def _make_former(world: World) -> None:
     name = users.participant(MANUFACTURER).short_name
     await change_status(world, name, OrganisationStatus.FORMER)
 
@@ -167,7 +167,7 @@ MEMBER_FORMS = {
 async def test_former_member_cannot_continue_a_form(world: World, form: FormCase) -> None:
     await meetings.set_up_members(world)
     await form.begin(world)
-    await _exclude(world)
+    await _make_former(world)
     before = await _snapshot(world)
     await _continue_form(world, ANNA, form)
     assert await _snapshot(world) == before
@@ -211,7 +211,7 @@ async def test_second_organisation_does_not_unlock_a_former_ones_forms(
     await meetings.set_up_members(world)
     await add_representative(world, 4, ANNA)
     await form.begin(world)
-    await _exclude(world)
+    await _make_former(world)
     before = await _snapshot(world)
     await _continue_form(world, ANNA, form)
     assert await _snapshot(world) == before

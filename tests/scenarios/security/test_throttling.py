@@ -122,8 +122,8 @@ async def test_nothing_is_stored_about_strangers(world: World) -> None:
     await world.settle()
     await world.presses(USER, "Не согласен(на)")
     assert [await world.rows(f"SELECT * FROM {table}") for table in tables] == before
-    inbox = await world.rows("SELECT * FROM handled_updates")
-    assert str(USER) not in str([row[2:] for row in inbox])
+    handled = await world.rows("SELECT * FROM handled_updates")
+    assert str(USER) not in str([row[2:] for row in handled])
     assert IncomingUpdate.__dataclass_fields__.keys() == {
         *("update_id", "chat_id", "sender", "event", "is_from_web")
     }
