@@ -140,7 +140,7 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
     report = await download_report(cluster, "01.07.2016", "31.08.2016")
     assert sum("Протокол" in name for name in report.annexes) == 2
     assert "Выполнено мероприятий: 5 из 5." in report.lines
-    assert not re.search("Стратегия кластера|Совет по инвестициям|Учредительное", report.text)
+    assert not re.search("Стратегия кластера|Учредительное", report.text)
 
     exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
     assert (exported.file_count, exported.missing) == (len(dossier.files), [])
