@@ -37,11 +37,12 @@ from tests.support.steps.absentee import (
     reach_deadline,
     send_vote,
 )
+from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import add_organisations, attach, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
-from tests.support.steps.voting import enter_vote, open_card, press
+from tests.support.steps.voting import enter_vote, open_card
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.world import World
 

@@ -24,9 +24,9 @@ from tests.support.paths import FIXTURES
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.absentee import latest_vote, reach_deadline, send_vote
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

@@ -10,12 +10,12 @@ from bot.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItem
 from bot.ui.i18n import Language
 from bot.ui.request import Request
 from tests.support.steps.assembly import add_body, add_meeting
+from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes
 from tests.support.steps.people import as_organiser, download_personal_data
 from tests.support.steps.records import texts, wait
 from tests.support.steps.roadmap import open_item, send_report
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER, SECOND_ORGANISER, participant
 from tests.support.world import World
 

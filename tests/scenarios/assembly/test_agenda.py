@@ -10,7 +10,8 @@ from bot.assembly import callbacks
 from bot.assembly.models import Meeting
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.agenda import list_items, move, open_item, send_callback
+from tests.support.steps.agenda import list_items, move, open_item
+from tests.support.steps.callbacks import send_callback
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import telegram_user_browser

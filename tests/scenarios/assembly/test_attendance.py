@@ -25,11 +25,11 @@ from tests.support.steps.attendance import (
     open_list,
     scan_qr_code,
 )
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters
-from tests.support.steps.voting import press
 from tests.support.users import COLLEAGUE, ORGANISER, STRANGER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World

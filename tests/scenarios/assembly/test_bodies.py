@@ -22,11 +22,10 @@ from tests.support import users
 from tests.support.steps import assembly
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, send_announcement
 from tests.support.steps.bodies import create_body, open_bodies, open_body
-from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.callbacks import dispatch_callbacks, press
 from tests.support.steps.live_cards import advance_time
 from tests.support.steps.people import as_organiser, change_status, open_organisation
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import press
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 

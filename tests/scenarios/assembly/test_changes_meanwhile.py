@@ -13,10 +13,11 @@ from bot.people.models import OrganisationStatus
 from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support.steps import assembly
 from tests.support.steps.agenda import move, open_item
+from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes, person_id, sign_minutes
 from tests.support.steps.people import as_organiser, change_status
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import enter_vote, open_remote_ballot, press, vote
+from tests.support.steps.voting import enter_vote, open_remote_ballot, vote
 from tests.support.users import ORGANISER, participant
 from tests.support.world import World
 

@@ -8,8 +8,9 @@ from bot.assembly import callbacks
 from bot.assembly.models import FOR, Ballot, BallotKind
 from tests.support import users
 from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
 from tests.support.steps.voters import add_representative, add_voters
-from tests.support.steps.voting import open_card, open_remote_ballot, press
+from tests.support.steps.voting import open_card, open_remote_ballot
 from tests.support.world import World
 
 REASON = "Взнос не обоснован сметой"

@@ -11,7 +11,8 @@ from bot.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
 from bot.assembly.services.meetings import close_meeting
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
-from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item, send_callback
+from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
+from tests.support.steps.callbacks import send_callback
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import VOTER_BASE, add_voters

@@ -10,6 +10,7 @@ from bot.assembly.models import Meeting
 from bot.ui.records.callbacks import EditRecord
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
 from tests.support.steps.meetings import (
     LINK,
     PLACE,
@@ -19,7 +20,6 @@ from tests.support.steps.meetings import (
     fill_meeting_form,
     open_meeting,
 )
-from tests.support.steps.minutes import press
 from tests.support.steps.records import attach, file_names, texts, wait
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
 from tests.support.users import ORGANISER, SECOND_ORGANISER

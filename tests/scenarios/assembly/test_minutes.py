@@ -22,6 +22,7 @@ from tests.support.samples.files import file_content
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
+from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.documents import last_file
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
@@ -29,7 +30,6 @@ from tests.support.steps.minutes import (
     issue_minutes,
     open_minutes,
     person_id,
-    press,
     read_minutes,
     sign_minutes,
 )

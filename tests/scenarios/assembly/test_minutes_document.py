@@ -15,14 +15,9 @@ from bot.ui.request import Request
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, name_of, vote_by_hands
 from tests.support.steps import assembly as steps
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
-from tests.support.steps.minutes import (
-    issue_minutes,
-    open_minutes,
-    press,
-    read_minutes,
-    sign_minutes,
-)
+from tests.support.steps.minutes import issue_minutes, open_minutes, read_minutes, sign_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import file_names
 from tests.support.users import ORGANISER

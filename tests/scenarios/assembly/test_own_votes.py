@@ -17,11 +17,12 @@ from bot.ui.request import Request
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
 from tests.support.steps.invitations import extract_invitation_code
 from tests.support.steps.minutes import person_id
 from tests.support.steps.people import add_colleague, as_organiser, list_by_email
 from tests.support.steps.voters import add_representative, add_voters
-from tests.support.steps.voting import open_card, open_details, open_remote_ballot, press, vote
+from tests.support.steps.voting import open_card, open_details, open_remote_ballot, vote
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

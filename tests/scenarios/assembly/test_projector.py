@@ -14,10 +14,10 @@ from bot.assembly.services.meetings import cancel_meeting, close_meeting
 from bot.reports.qr import render_qr_svg
 from tests.support.steps import assembly
 from tests.support.steps.attendance import get_projector_path, open_card
+from tests.support.steps.callbacks import press
 from tests.support.steps.emails import EmailWorld, open_email_world
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.web_client import WebClient, WebSite
 

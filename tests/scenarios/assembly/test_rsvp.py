@@ -19,9 +19,9 @@ from tests.support.steps.attendance import (
     open_card,
     open_list,
 )
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import add_colleague, as_organiser
 from tests.support.steps.voters import add_representative, add_voters
-from tests.support.steps.voting import press
 from tests.support.users import COLLEAGUE, ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World

@@ -8,8 +8,8 @@ from bot.ui.records.callbacks import ShowCallList
 from tests.support.steps import assembly
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.agenda import list_items
+from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

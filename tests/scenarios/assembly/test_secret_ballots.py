@@ -25,6 +25,7 @@ from storage.assembly.ballots import VoteRepository
 from storage.sqlite import SqliteDatabase
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
 from tests.support.steps.people import download_personal_data
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
@@ -34,7 +35,6 @@ from tests.support.steps.voting import (
     open_card,
     open_details,
     open_remote_ballot,
-    press,
     vote,
 )
 from tests.support.users import ORGANISER

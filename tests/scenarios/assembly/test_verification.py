@@ -30,9 +30,10 @@ from tests.support import engines
 from tests.support.problems import by_code
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
-from tests.support.steps.voting import open_card, open_details, open_remote_ballot, press
+from tests.support.steps.voting import open_card, open_details, open_remote_ballot
 from tests.support.users import ORGANISER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World

@@ -14,6 +14,7 @@ from tests.support.snapshots import cached_step
 from tests.support.statements import count_rows
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
+from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.people import add_colleague, as_organiser, change_status
 from tests.support.steps.voters import add_representative, add_voters
@@ -24,7 +25,6 @@ from tests.support.steps.voting import (
     open_card,
     open_details,
     open_remote_ballot,
-    press,
     vote,
 )
 from tests.support.users import ORGANISER

@@ -11,6 +11,7 @@ import pytest
 from bot.assembly.models import Procedure
 from bot.people.callbacks import WelcomeEverybody
 from tests.support.steps import absentee, assembly
+from tests.support.steps.callbacks import press
 from tests.support.steps.emails import (
     ANNA_EMAIL,
     EmailWorld,
@@ -21,7 +22,7 @@ from tests.support.steps.emails import (
 from tests.support.steps.people import list_by_email
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
-from tests.support.steps.voting import CONFIRM, TRACKING_CODE, press
+from tests.support.steps.voting import CONFIRM, TRACKING_CODE
 from tests.support.users import ORGANISER, STRANGER
 from tests.support.web_client import WebClient, WebSite
 

@@ -10,10 +10,11 @@ from bot.people.listings.services import add_listing
 from bot.people.models import ListingDetails, ListingRole
 from bot.ui.records.callbacks import EditRecord
 from tests.support.steps import absentee, assembly, minutes
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import add_representative, add_voters
-from tests.support.steps.voting import open_card, open_remote_ballot, press, vote
+from tests.support.steps.voting import open_card, open_remote_ballot, vote
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

@@ -14,9 +14,9 @@ from bot.sandbox.telegram.models import Json
 from bot.ui.i18n import Language
 from bot.ui.screen import Deadline, Text, screen
 from tests.support.steps.absentee import compose_vote, open_vote_card, send_vote
+from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

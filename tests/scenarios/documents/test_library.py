@@ -17,6 +17,7 @@ from bot.ui.records.callbacks import EditRecord, GetGeneratedFile, RemoveRecord
 from storage.documents import DocumentRepository
 from tests.support.samples import word
 from tests.support.steps import assembly, voting
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import (
     DOCX_MIME,
     STRATEGY_TITLE,
@@ -290,7 +291,7 @@ async def test_a_ballot_without_a_decision_changes_nothing_and_its_repeat_can_ad
     await wait_for_result(cluster)
     assert await statuses(cluster) == ["published"]
 
-    await voting.press(cluster, ORGANISER, NextRound(2))
+    await press(cluster, ORGANISER, NextRound(2))
     await vote(cluster)
     assert await statuses(cluster) == ["in_force"]
 

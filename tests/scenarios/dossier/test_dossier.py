@@ -21,6 +21,7 @@ from bot.people.models import OrganisationStatus
 from bot.people.organisations.services import set_status
 from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
+from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import state_link
 from tests.support.steps.documents import last_file
 from tests.support.steps.dossier import Archive, download_dossier, download_report, open_dossier
@@ -104,7 +105,7 @@ async def test_missing_roles_are_told_to_staff_and_not_to_the_ministry(cluster: 
 async def test_members_can_neither_see_nor_download_it(cluster: World):
     await cluster.says(FIRST, "/menu")
     assert "Досье кластера" not in await cluster.all_labels(FIRST)
-    await voting.press(cluster, FIRST, DownloadDossier())
+    await press(cluster, FIRST, DownloadDossier())
     assert "В архиве" not in cluster.screen(FIRST)
 
 
@@ -155,7 +156,7 @@ async def test_signed_minutes_stay_while_a_new_edition_awaits_its_signature(clus
 
 async def test_a_repealed_decision_is_marked(cluster: World):
     await decide(cluster, "Утвердить взнос", "Отменить взнос")
-    await voting.press(cluster, ORGANISER, RepealDecision(1))
+    await press(cluster, ORGANISER, RepealDecision(1))
     await cluster.presses(ORGANISER, "Отметить отменённым")
 
     lines = (await download_dossier(cluster)).lines

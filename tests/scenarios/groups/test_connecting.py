@@ -8,6 +8,7 @@ from bot.groups.callbacks import ShowGroupChats
 from bot.sandbox.telegram.faults import Fault
 from tests.support.steps.announcements import ANNA, ORGANISER, SECOND_ORGANISER
 from tests.support.steps.assembly import add_body
+from tests.support.steps.callbacks import press
 from tests.support.steps.groups import (
     TITLE,
     connect_group,
@@ -17,7 +18,6 @@ from tests.support.steps.groups import (
     press_in_group,
 )
 from tests.support.steps.meetings import call_meeting, edit_meeting, open_meeting
-from tests.support.steps.minutes import press
 from tests.support.steps.polls import send_poll
 from tests.support.steps.records import NOTICE, announce, delete, edit, texts, wait
 from tests.support.users import STRANGER

@@ -16,9 +16,9 @@ from bot.core.delivery import outbox
 from bot.groups.posts import POSTS
 from tests.support.steps import absentee, assembly, roadmap
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
+from tests.support.steps.callbacks import press
 from tests.support.steps.groups import TITLE, list_messages, list_posts, press_in_group
 from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meeting, open_meeting
-from tests.support.steps.minutes import press
 from tests.support.steps.polls import DATES, send_poll
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,

@@ -11,6 +11,7 @@ import pytest
 from bot.assembly import callbacks
 from tests.support import users
 from tests.support.steps import assembly, meetings, minutes, voting
+from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
 
@@ -91,17 +92,17 @@ async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> 
     await call_meeting(world, "today 15:00")
     await world.presses(ANNA, "In person")
     await world.presses(VERA, "Cannot attend")
-    assert "1 of 2" in await voting.press(world, ORGANISER, callbacks.ShowAttendance(1))
+    assert "1 of 2" in await press(world, ORGANISER, callbacks.ShowAttendance(1))
     world.clock.tick(hours=5)
-    await voting.press(world, ANNA, callbacks.ShowMeeting(1))
+    await press(world, ANNA, callbacks.ShowMeeting(1))
     await world.presses(ANNA, "I am here")
-    await voting.press(world, ORGANISER, callbacks.NewActionItems(1))
+    await press(world, ORGANISER, callbacks.NewActionItems(1))
     await world.says(ORGANISER, "all participants — send their data — tomorrow")
     await world.execute(f"UPDATE meetings SET chair_id = {await minutes.person_id(world, ANNA)}")
-    await voting.press(world, ORGANISER, callbacks.IssueMinutes(1))
+    await press(world, ORGANISER, callbacks.IssueMinutes(1))
     await world.presses(ORGANISER, "Issue")
     assert "send their data" in world.screen(VERA)
-    await voting.press(world, ANNA, callbacks.ShowMinutes(1))
+    await press(world, ANNA, callbacks.ShowMinutes(1))
     await world.presses(ANNA, "Sign")
     await assert_no_russian(detector, since)
 
@@ -166,7 +167,7 @@ async def test_meeting_change_and_cancellation(detector: RussianTextDetector) ->
     await world.presses(ANNA, "Online")
     world.clock.current_time = datetime(2026, 3, 12, 4, tzinfo=UTC)
     await world.settle()
-    await voting.press(world, ORGANISER, callbacks.ShowMeeting(1))
+    await press(world, ORGANISER, callbacks.ShowMeeting(1))
     await world.presses(ORGANISER, "Cancel")
     await world.says(ORGANISER, "No hall")
     await world.presses(ORGANISER, "Yes")

@@ -18,6 +18,7 @@ from tests.support.steps import (
     roadmap,
 )
 from tests.support.steps.announcements import send_announcement
+from tests.support.steps.callbacks import send_callback
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import wait
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -77,7 +78,7 @@ async def hold_assembly(world: World, director: Chat, secretary: Chat) -> None:
     with secretary.acting():
         await agenda.open_item(world, meeting, 2)
         await agenda.adopt_unanimously(world, "Создать кластер")
-        await agenda.send_callback(world, ORGANISER, callbacks.NewActionItems(item.id))
+        await send_callback(world, ORGANISER, callbacks.NewActionItems(item.id))
         await world.says(ORGANISER, f"Обь-Имплант — {FORGOTTEN} — 3 апреля")
         await minutes.issue_minutes(world, meeting)
     await wait(world)

@@ -6,9 +6,9 @@ from bot.ui.records.callbacks import ShowCallList
 from bot.ui.records.models import Subject
 from tests.support import users
 from tests.support.steps.absentee import open_vote_card, send_vote
+from tests.support.steps.callbacks import press
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.voters import VOTER_BASE, add_voters
-from tests.support.steps.voting import press
 from tests.support.world import World
 
 CERAMICS = "ООО «Приобская биокерамика»"

@@ -24,7 +24,7 @@ from tests.support import engines, users
 from tests.support.bot_process import wait_until
 from tests.support.problems import by_code
 from tests.support.running_workers import RunningWorkers, queue_message
-from tests.support.steps.minutes import press
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import register_organisers
 from tests.support.world import World
 

@@ -9,6 +9,7 @@ from bot.roadmap.callbacks import (
     ApplyTemplate,
 )
 from tests.support.steps import absentee, assembly, documents, minutes
+from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.steps.roadmap import (
     OTHER,
@@ -17,7 +18,6 @@ from tests.support.steps.roadmap import (
     open_milestone,
 )
 from tests.support.steps.voters import VOTER_BASE
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

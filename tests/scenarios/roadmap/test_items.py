@@ -15,6 +15,7 @@ from bot.roadmap.callbacks import (
     ShowReport,
 )
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
 from tests.support.steps.people import as_organiser, change_status
@@ -32,7 +33,6 @@ from tests.support.steps.roadmap import (
     send_report,
 )
 from tests.support.steps.voters import VOTER_BASE
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World

@@ -7,6 +7,7 @@ from datetime import timedelta
 from bot.roadmap.callbacks import ApplyTemplate
 from bot.roadmap.news import JOB
 from bot.sandbox.demo.driver import button_label
+from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.people import register_organisers
 from tests.support.steps.records import wait
@@ -27,7 +28,6 @@ from tests.support.steps.roadmap import (
     open_milestone,
 )
 from tests.support.steps.voters import add_representative
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from bot.assembly.absentee import services
 from bot.assembly.callbacks import ShowAbsenteeVote
 from bot.assembly.models import CLOSING_GRACE, AbsenteeVote
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

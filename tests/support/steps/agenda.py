@@ -4,17 +4,9 @@ from __future__ import annotations
 
 from bot.assembly import callbacks
 from bot.assembly.models import AgendaItem, Ballot, Meeting
-from bot.ui.callbacks import Callback
+from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
-
-
-async def send_callback(world: World, account: int, callback: Callback) -> str:
-    """Press a button, offered or not, as if it were on the newest message; return the screen."""
-    data = world.app.context.renderer.codec.encode(callback)
-    world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
-    await world.settle()
-    return world.screen(account)
 
 
 async def list_items(world: World, meeting: Meeting) -> list[AgendaItem]:
@@ -25,13 +17,11 @@ async def open_item(
     world: World, meeting: Meeting, number: int = 1, *, account: int = ORGANISER
 ) -> str:
     item = (await list_items(world, meeting))[number - 1]
-    await world.says(account, "/menu")
-    return await send_callback(world, account, callbacks.ShowAgendaItem(item.id))
+    return await press(world, account, callbacks.ShowAgendaItem(item.id))
 
 
 async def open_hands(world: World, ballot: Ballot, *, account: int = ORGANISER) -> str:
-    await world.says(account, "/menu")
-    return await send_callback(world, account, callbacks.ShowHands(ballot.id))
+    return await press(world, account, callbacks.ShowHands(ballot.id))
 
 
 async def move(world: World, text: str, *, account: int = ORGANISER) -> str:

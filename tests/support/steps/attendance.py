@@ -12,8 +12,8 @@ from bot.assembly.services.roll import list_seats
 from bot.ui.records import copies, responses
 from bot.ui.request import Request
 from tests.support.steps.assembly import add_meeting
+from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
-from tests.support.steps.voting import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 

@@ -1,9 +1,10 @@
-"""Sends raw callback data in bulk, for tests of forged and outdated buttons."""
+"""Presses buttons by their callbacks, whether or not a screen offers them."""
 
 from __future__ import annotations
 
 from bot.base.address import telegram_address
 from bot.core.inbound.events import ButtonPress, IncomingUpdate
+from bot.ui.callbacks import Callback
 from bot.ui.request import Sender
 from tests.support.world import World
 
@@ -32,3 +33,17 @@ async def dispatch_callbacks(
         replies.append((reply.rendered.alert, reply.rendered.html))
     await world.settle()
     return replies
+
+
+async def send_callback(world: World, account: int, callback: Callback) -> str:
+    """Press a button, offered or not, as if it were on the newest message; return the screen."""
+    data = world.app.context.renderer.codec.encode(callback)
+    world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
+    await world.settle()
+    return world.screen(account)
+
+
+async def press(world: World, account: int, callback: Callback) -> str:
+    """Press a button that need not be shown, under a fresh menu; return the newest text."""
+    await world.says(account, "/menu")
+    return await send_callback(world, account, callback)

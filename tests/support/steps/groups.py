@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.groups.callbacks import ShowGroupLink
-from tests.support.steps.minutes import press
+from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
 from tests.support.world import World

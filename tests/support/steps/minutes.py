@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.assembly import callbacks
 from bot.assembly.models import Meeting
 from bot.base.address import telegram_address
-from bot.ui.callbacks import Callback
+from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
@@ -15,15 +15,6 @@ from tests.support.world import World
 async def person_id(world: World, account: int) -> int:
     address = telegram_address(account)
     return (await world.app.database.read(lambda store: store.people.find_by_address(address))).id
-
-
-async def press(world: World, account: int, callback: Callback) -> str:
-    """Press a button that the account may never have been shown."""
-    data = world.app.context.renderer.codec.encode(callback)
-    await world.says(account, "/help")
-    world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
-    await world.settle()
-    return world.screen(account)
 
 
 async def open_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:

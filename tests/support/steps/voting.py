@@ -7,8 +7,8 @@ from typing import Any
 
 from bot.assembly.callbacks import ShowBallot, ShowBallotDetails
 from bot.assembly.models import Ballot
-from bot.ui.callbacks import Callback
 from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -22,15 +22,6 @@ async def open_remote_ballot(
     """Open the only question of a week's absentee vote. Nothing is sent."""
     meeting = await assembly.add_meeting(world, is_remote=True)
     return await assembly.add_ballot(world, meeting, question, **fields)
-
-
-async def press(world: World, account: int, callback: Callback) -> str:
-    """Press a button that need not be shown, under a fresh menu; return the newest text."""
-    await world.says(account, "/menu")
-    data = world.app.context.renderer.codec.encode(callback)
-    world.telegram.press(account, world.messages(account)[-1]["message_id"], data)
-    await world.settle()
-    return world.screen(account)
 
 
 async def open_card(world: World, account: int, ballot: Ballot) -> str:
