@@ -10,6 +10,7 @@ from tests.support.steps.absentee import send_vote
 from tests.support.steps.agenda import list_items
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
@@ -36,7 +37,7 @@ async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) ->
     await add_voters(world, *range(1, 25))
     vote = await send_vote(world, FIVE_QUESTIONS)
     for _ in range(7):
-        await assembly.open_remote_ballot(world)
+        await open_remote_ballot(world)
         meeting = await assembly.add_meeting(world, *(f"Вопрос {number}" for number in range(7)))
     await assembly.check_in(world, meeting)
     prepared = await assembly.add_ballot(world, meeting, is_open=False)

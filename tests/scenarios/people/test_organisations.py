@@ -22,6 +22,7 @@ from tests.support.steps.people import (
     open_organisation,
     register_organisers,
 )
+from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, STRANGER, participant
 from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
@@ -142,7 +143,7 @@ async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: Worl
     assert chat.actions <= 3
     [notice] = cluster.messages(ANNA)[before:]
     assert "статус наблюдателя" in notice["text"]
-    await assembly.open_remote_ballot(cluster)
+    await open_remote_ballot(cluster)
     assert await cluster.rows("SELECT organisation_id FROM ballot_rolls") == [(2,)]
 
 
@@ -219,7 +220,7 @@ async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> No
     staff = await ChatClient.connect(cluster, ORGANISER)
     await staff.send(RemoveRecord(1, "organisation"))
     [agree, *_] = staff.buttons
-    await assembly.open_remote_ballot(cluster)
+    await open_remote_ballot(cluster)
     assert "Удалить уже нельзя" in await staff.send(agree)
     await open_organisation(cluster, IMPLANT.short_name)
     assert "Удалить" not in await cluster.all_labels(ORGANISER)
@@ -281,7 +282,7 @@ async def test_a_merge_waits_for_an_open_ballot_and_the_result_keeps_both_names(
     cluster: World,
 ) -> None:
     await add_duplicate(cluster)
-    ballot = await assembly.open_remote_ballot(cluster)
+    ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, ANNA, "for")
     await open_organisation(cluster, DUPLICATE, "Это дубль", IMPLANT.short_name)
     assert "Сейчас объединить нельзя" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)

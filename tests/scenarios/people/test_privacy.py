@@ -21,6 +21,7 @@ from tests.support.steps.people import (
     register_organisers,
     submit_application,
 )
+from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, STRANGER
 from tests.support.world import World
 
@@ -52,7 +53,7 @@ async def find_id(world: World, name: str) -> int:
 
 
 async def test_export_has_own_data_in_words_and_nobody_elses(cluster: World) -> None:
-    ballot = await assembly.open_remote_ballot(cluster)
+    ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, APPLICANT, "for")
     export = await download_personal_data(cluster, APPLICANT)
     for own in (MEMBER.name, str(APPLICANT), PHONE, "Основной представитель", "Выбор: За"):
@@ -71,7 +72,7 @@ async def test_export_in_english(world: World) -> None:
 
 
 async def test_erasure_leaves_the_vote_and_no_personal_data(cluster: World) -> None:
-    ballot = await assembly.open_remote_ballot(cluster)
+    ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, APPLICANT, "for")
     warning = await cluster.says(APPLICANT, "/forget")
     assert "В оформленных протоколах и итогах голосований имя сохраняется" in warning

@@ -134,7 +134,3 @@ async def close_ballot(world: World, ballot: Ballot) -> Ballot:
 async def finalise(world: World, ballot: Ballot) -> Ballot:
     """Make a counted result final, as a signature would."""
     return await as_organiser(world, lambda r: ballots.finalise(r, r.store.ballots.get(ballot.id)))
-
-
-async def open_remote_ballot(world: World, question: str = "Утвердить план работы") -> Ballot:
-    return await add_ballot(world, await add_meeting(world, is_remote=True), question)
