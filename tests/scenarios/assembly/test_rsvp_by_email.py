@@ -10,9 +10,8 @@ import pytest
 from icalendar import Calendar
 from pydantic import SecretStr
 
-from bot.app.runtime import build_mailbox_poller
 from bot.people.privacy.services import erase_person
-from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.imap_server import ImapInbox
 from tests.support.steps import meetings
 from tests.support.steps.attendance import call_meeting
 from tests.support.steps.emails import (
@@ -27,18 +26,13 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.inbox import let_staff_hear
+from tests.support.steps.incoming_email import deliver
 from tests.support.steps.people import as_organiser, list_by_email
 from tests.support.steps.records import wait
 from tests.support.steps.voters import add_voters
 from tests.support.web_client import WebClient, WebSite
 
 MEMBER, MEMBER_EMAIL = 502, "boris@example.org"
-
-
-@pytest.fixture
-async def inbox() -> AsyncIterator[ImapInbox]:
-    async with serve_imap() as opened:
-        yield opened
 
 
 @pytest.fixture
@@ -62,14 +56,6 @@ def link(world: EmailWorld, label: str = "Буду очно") -> str:
 
 async def list_rsvps(world: EmailWorld) -> list[tuple[object, ...]]:
     return await world.rows("SELECT rsvp FROM seats")
-
-
-async def deliver(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> None:
-    await inbox.deliver(email)
-    poller = build_mailbox_poller(world.app, world.clock.now)
-    assert poller
-    await poller.poll_once()
-    await world.settle()
 
 
 def calendar_reply(

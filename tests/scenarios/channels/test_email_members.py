@@ -10,11 +10,10 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from bot.app.runtime import build_mailbox_poller
 from bot.channels.web.urls import to_callback_data
 from bot.core.link_tokens import remove_link_tokens
 from bot.people.models import ListingRole
-from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.imap_server import ImapInbox
 from tests.support.steps import absentee, documents, meetings
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.cooperation import start_link_survey
@@ -27,16 +26,11 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.inbox import answer_item, let_staff_hear
+from tests.support.steps.incoming_email import deliver
 from tests.support.steps.people import list_by_email
 from tests.support.web_client import PUBLIC_URL, telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
-
-
-@pytest.fixture
-async def inbox() -> AsyncIterator[ImapInbox]:
-    async with serve_imap() as opened:
-        yield opened
 
 
 @pytest.fixture
@@ -55,12 +49,6 @@ def button_paths(email: EmailMessage) -> dict[str, str]:
     paths = dict(re.findall(rf"^(.+): {PUBLIC_URL}(/\S*)", email_text(email), re.MULTILINE))
     del paths["Не писать мне"]
     return paths
-
-
-async def send_to_bot(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> None:
-    await inbox.deliver(email)
-    await build_mailbox_poller(world.app, world.clock.now).poll_once()
-    await world.settle()
 
 
 async def test_contact_is_sent_a_document_under_review(cluster: EmailWorld) -> None:
@@ -112,7 +100,7 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await link_email(cluster, MAKER)
     await send_announcement(cluster)
     await check_buttons_of_latest_email(cluster)
-    await send_to_bot(cluster, inbox, make_reply(latest(cluster), "Можно ли прийти вдвоём?"))
+    await deliver(cluster, inbox, make_reply(latest(cluster), "Можно ли прийти вдвоём?"))
     await let_staff_hear(cluster)
     await answer_item(cluster, "Можно, места есть.")
     await check_buttons_of_latest_email(cluster)
@@ -120,7 +108,7 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await check_buttons_of_latest_email(cluster)
     await absentee.send_vote(cluster)
     await check_buttons_of_latest_email(cluster)
-    await send_to_bot(cluster, inbox, make_reply(latest(cluster), "За"))
+    await deliver(cluster, inbox, make_reply(latest(cluster), "За"))
     await check_buttons_of_latest_email(cluster)
     await start_link_survey(cluster, "19.03.2026")
     await check_buttons_of_latest_email(cluster)

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
-from email.message import EmailMessage
 from pathlib import Path
 
 import pytest
 from pydantic import SecretStr
 
-from bot.app.runtime import build_mailbox_poller
 from tests.support import users
-from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.imap_server import ImapInbox
 from tests.support.samples.word import with_comment
 from tests.support.steps import absentee, documents, meetings
 from tests.support.steps.emails import (
@@ -24,27 +22,16 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.inbox import let_staff_hear, open_inbox
+from tests.support.steps.incoming_email import deliver
 from tests.support.web_client import WebSite, telegram_user_browser
 
 MAKER = meetings.REPRESENTATIVES[meetings.MANUFACTURER]
 
 
 @pytest.fixture
-async def inbox() -> AsyncIterator[ImapInbox]:
-    async with serve_imap() as opened:
-        yield opened
-
-
-@pytest.fixture
 async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]:
     async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
         yield world
-
-
-async def deliver(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> None:
-    await inbox.deliver(email)
-    await build_mailbox_poller(world.app, world.clock.now).poll_once()
-    await world.settle()
 
 
 async def reply_to_latest(cluster: EmailWorld, inbox: ImapInbox, text: str) -> str:

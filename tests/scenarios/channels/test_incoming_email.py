@@ -4,19 +4,18 @@ from __future__ import annotations
 
 from collections.abc import AsyncIterator
 from copy import deepcopy
-from email import message_from_string, policy
 from email.message import EmailMessage
 from pathlib import Path
 
 import pytest
 from pydantic import SecretStr
 
-from bot.app.runtime import build_email_receiver, build_mailbox_poller
+from bot.app.runtime import build_email_receiver
 from bot.channels.email import parser
 from bot.core import file_quota
 from bot.inbox import services
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.imap_server import ImapInbox
 from tests.support.steps import absentee
 from tests.support.steps.announcements import (
     ANNA,
@@ -36,6 +35,15 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.inbox import answer_item, let_staff_hear, open_inbox
+from tests.support.steps.incoming_email import (
+    PDF,
+    deliver,
+    forge,
+    make_bounce,
+    poll_inbox,
+    received_files,
+    with_file,
+)
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.people import register_organisers
 from tests.support.steps.voters import add_voters
@@ -43,41 +51,6 @@ from tests.support.web_client import WebSite, find_emailed_code
 
 STRANGER_EMAIL = "nobody@example.org"
 ORGANISER_EMAIL = "boss@example.org"
-PDF = b"%PDF-1.7 power"
-BOUNCE_TEMPLATE = """\
-From: MAILER-DAEMON@mail.example.org
-To: cluster@example.org
-Subject: Undelivered Mail Returned to Sender
-Content-Type: multipart/report; report-type=delivery-status; boundary="b"
-MIME-Version: 1.0
-
---b
-Content-Type: text/plain
-
-I could not deliver your letter.
---b
-Content-Type: message/delivery-status
-
-Reporting-MTA: dns; mail.example.org
-
-Final-Recipient: rfc822; {to}
-Action: {action}
-Status: {status}
-
---b
-Content-Type: text/rfc822-headers
-
-Subject: something
-Message-ID: {name}
-
---b--
-"""
-
-
-@pytest.fixture
-async def inbox() -> AsyncIterator[ImapInbox]:
-    async with serve_imap() as opened:
-        yield opened
 
 
 @pytest.fixture
@@ -86,17 +59,9 @@ async def cluster(tmp_path: Path, inbox: ImapInbox) -> AsyncIterator[EmailWorld]
         yield world
 
 
-async def poll_inbox(world: EmailWorld) -> None:
-    poller = build_mailbox_poller(world.app, world.clock.now)
-    assert poller
-    await poller.poll_once()
-    await world.settle()
-
-
 async def receive(world: EmailWorld, inbox: ImapInbox, email: EmailMessage) -> str:
     """Deliver an email, wait until staff hear of it, and return the organiser's newest text."""
-    await inbox.deliver(email)
-    await poll_inbox(world)
+    await deliver(world, inbox, email)
     return await let_staff_hear(world)
 
 
@@ -104,22 +69,6 @@ async def announce_by_email(world: EmailWorld) -> EmailMessage:
     """Send an announcement and return the email that Anna received."""
     await send_announcement(world)
     return world.mail.emails_to(ANNA_EMAIL)[-1]
-
-
-def received_files(world: EmailWorld) -> list[bytes]:
-    documents = [m["document"] for m in world.messages(ORGANISER) if m.get("document")]
-    return [world.telegram.find_file(document["file_id"]).content for document in documents]
-
-
-def with_file(email: EmailMessage, content: bytes) -> EmailMessage:
-    email.add_attachment(content, maintype="application", subtype="pdf", filename="Скан.pdf")
-    return email
-
-
-def forge(email: EmailMessage) -> EmailMessage:
-    results = "mx.cluster.example; spf=fail; dkim=none; dmarc=none"
-    email.replace_header("Authentication-Results", results)
-    return email
 
 
 async def test_reply_reaches_the_inbox_and_is_answered_in_the_same_thread(
@@ -280,13 +229,6 @@ async def test_automatic_replies_are_ignored(cluster: EmailWorld, inbox: ImapInb
     assert await inbox.count_flagged() == 2, "neither bulk mail nor a subject proves an auto-reply"
     assert await cluster.rows("SELECT COUNT(*) FROM inbox_items") == [(0,)]
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == 1
-
-
-def make_bounce(
-    email: EmailMessage, *, action: str = "failed", status: str = "5.1.1"
-) -> EmailMessage:
-    fields = {"to": ANNA_EMAIL, "action": action, "status": status, "name": email["Message-ID"]}
-    return message_from_string(BOUNCE_TEMPLATE.format(**fields), policy=policy.default)
 
 
 async def test_bounced_email_falls_back_to_telegram(cluster: EmailWorld, inbox: ImapInbox) -> None:

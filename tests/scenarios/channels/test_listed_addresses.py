@@ -15,16 +15,8 @@ from pydantic import SecretStr
 from bot.base.address import email_address
 from bot.people.privacy.services import erase_person
 from bot.ui.request import Request
-from tests.scenarios.channels.test_incoming_email import (
-    PDF,
-    forge,
-    make_bounce,
-    poll_inbox,
-    received_files,
-    with_file,
-)
 from tests.support import users
-from tests.support.imap_server import ImapInbox, serve_imap
+from tests.support.imap_server import ImapInbox
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import (
@@ -38,6 +30,14 @@ from tests.support.steps.emails import (
     open_email_world,
 )
 from tests.support.steps.inbox import answer_item, let_staff_hear
+from tests.support.steps.incoming_email import (
+    PDF,
+    forge,
+    make_bounce,
+    poll_inbox,
+    received_files,
+    with_file,
+)
 from tests.support.steps.meetings import call_meeting
 from tests.support.steps.people import as_organiser, list_by_email, register_organisers
 from tests.support.steps.voters import add_voters
@@ -46,12 +46,6 @@ from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebSite
 
 NOT_ME = "Это не я / не писать мне"
-
-
-@pytest.fixture
-async def inbox() -> AsyncIterator[ImapInbox]:
-    async with serve_imap() as opened:
-        yield opened
 
 
 @pytest.fixture
