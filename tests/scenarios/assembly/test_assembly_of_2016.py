@@ -89,8 +89,7 @@ async def create_cluster(folder: Path) -> World:
     world = await World.open(
         make_settings(folder), clock=Clock(novosibirsk_time("2016-06-13 09:00"))
     )
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     await register_organisers(world)
     for member in members():
         world.telegram.add_person(member.name, person_id=member.person)

@@ -39,8 +39,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
     """An empty cluster with Telegram and email enabled."""
     settings = make_settings(tmp_path, public_url=PUBLIC_URL)
     world = await World.open(settings, mail=FakeMailer())
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     yield world
     await world.app.close()
 

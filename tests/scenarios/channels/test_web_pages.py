@@ -36,8 +36,7 @@ from tests.support.world import World, make_settings
 async def world(tmp_path: Path) -> AsyncIterator[World]:
     """A cluster with three members and a meeting."""
     world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     await meetings.set_up_members(world)
     await meetings.call_meeting(world)
     yield world

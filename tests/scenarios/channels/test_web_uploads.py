@@ -27,8 +27,7 @@ FILE_NAMES_QUERY = "SELECT name FROM files WHERE name <> '' ORDER BY id"
 @pytest.fixture
 async def world(tmp_path: Path) -> AsyncIterator[World]:
     world = await World.open(make_settings(tmp_path, public_url=PUBLIC_URL), mail=FakeMailer())
-    for account, (first, last, language) in users.NAMES.items():
-        world.telegram.add_person(first, last_name=last, language_code=language, person_id=account)
+    users.add_accounts(world.telegram)
     await register_organisers(world)
     yield world
     await world.app.close()

@@ -41,9 +41,7 @@ async def lone(tmp_path: Path) -> AsyncIterator[World]:
 
 async def open_world(settings: Settings, mail: FakeMailer | None = None) -> World:
     world = await World.open(settings, mail=mail)
-    for account, (first_name, last_name, language) in users.NAMES.items():
-        profile = {"last_name": last_name, "language_code": language, "person_id": account}
-        world.telegram.add_person(first_name, **profile)
+    users.add_accounts(world.telegram)
     return world
 
 
