@@ -19,18 +19,11 @@ from fluent.syntax import ast as ftl
 from bot.app.registry import ALL_FEATURES, DOMAINS
 from bot.base.version import VERSION
 from tests.support import stored_names
-from tests.support.paths import ROOT
+from tests.support.paths import ROOT, python_files, relative_path
 
 LOCALES = ROOT / "locales"
 IGNORED_DIRS = {".git", ".venv", "data", "build", "dist", "__pycache__"}
 IGNORED_NAMES = re.compile(r"\..*_cache|\.hypothesis|\.coverage.*|\.env")
-
-
-@cache
-def python_files(*folders: str) -> list[Path]:
-    paths = [path for folder in folders for path in sorted((ROOT / folder).rglob("*.py"))]
-    assert paths
-    return paths
 
 
 def all_python_files() -> list[Path]:
@@ -40,10 +33,6 @@ def all_python_files() -> list[Path]:
 @cache
 def parse_module(path: Path) -> ast.Module:
     return ast.parse(path.read_text(encoding="utf-8"))
-
-
-def relative_path(path: Path) -> str:
-    return str(path.relative_to(ROOT))
 
 
 def project_files() -> Iterator[Path]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.app.registry import ALL_FEATURES, DOMAINS
-from tests.lint.test_codebase import python_files, relative_path
+from tests.support.paths import python_files, relative_path
 
 IRREVERSIBLE_FORMS = {
     "application_participant": "list an applicant for an existing organisation",

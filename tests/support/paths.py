@@ -2,8 +2,20 @@
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 
 ROOT = next(path for path in Path(__file__).resolve().parents if (path / "pyproject.toml").exists())
 TESTS = ROOT / "tests"
 FIXTURES = TESTS / "fixtures"
+
+
+@cache
+def python_files(*folders: str) -> list[Path]:
+    paths = [path for folder in folders for path in sorted((ROOT / folder).rglob("*.py"))]
+    assert paths
+    return paths
+
+
+def relative_path(path: Path) -> str:
+    return str(path.relative_to(ROOT))

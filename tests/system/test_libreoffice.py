@@ -6,8 +6,8 @@ import re
 import subprocess
 from pathlib import Path
 
-from tests.scenarios.assembly.test_assembly_of_2016 import create_cluster, play_2016
 from tests.support.programs import require_program
+from tests.support.steps.replay_of_2016 import create_cluster, play_2016
 
 
 async def test_libreoffice_opens_every_office_file_of_the_dossier_of_2016(tmp_path: Path):

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
+from tests.support.samples.requisites import BANK, ENGLISH, TABLE
 from tests.support.steps.application_form import (
     current_question,
     fill_application,
@@ -15,7 +16,6 @@ from tests.support.steps.inbox import answer_item, let_staff_hear
 from tests.support.steps.people import admit_organisation, register_organisers, submit_application
 from tests.support.users import APPLICANT, COLLEAGUE, FOREIGNER, ORGANISER, STRANGER
 from tests.support.world import World
-from tests.unit.parsing.test_requisites import BANK, ENGLISH, TABLE
 
 MAKER = users.participant(2)
 

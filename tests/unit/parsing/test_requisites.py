@@ -10,60 +10,7 @@ from bot.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, ex
 from bot.parsing.person_names import NameAndPosition, split_name_and_position
 from bot.parsing.requisites import extract_requisites
 from bot.sandbox.demo.cluster import DemoParticipant, load_participants, requisites_text
-
-BANK = """
-Расчётный счёт\t40702810500000000001
-Банк\tСибирский банк ПАО Сбербанк
-БИК\t045004641
-ИНН банка\t7707083893
-КПП банка\t540602001
-Корр. счёт\t30101810500000000641
-"""
-TABLE = f"""КАРТОЧКА ПРЕДПРИЯТИЯ
-Полное наименование организации\tОбщество с ограниченной ответственностью "Сибирские
-медицинские системы"
-Сокращённое наименование\tООО "СМС"
-Юридический адрес\t630090, Новосибирская область, г. Новосибирск,
-ул. Инженерная, д. 5, офис 12
-Фактический адрес\t630000, г. Новосибирск, ул. Другая, д. 7
-ИНН/КПП\t5499000018/540701001
-ОГРН\t1165499000017
-ОКПО 12345678 ОКВЭД 32.50{BANK}Генеральный директор\tПетров Пётр Петрович
-Главный бухгалтер\tСидорова Анна Ивановна
-Телефон/факс\t+7 (383) 000-00-01
-E-mail\tinfo@example.org
-"""
-ONE_CELL_PER_LINE = """Полное наименование
-Федеральное государственное бюджетное учреждение
-«НИИ восстановительной хирургии»
-Минздрава России
-Сокращенное наименование
-ФГБУ «НИИ ВХ»
-ИНН
-5499000138
-КПП
-549901001
-ОГРН
-1165499000138
-Место нахождения
-630091, г. Новосибирск,
-ул. Фрунзе, 17
-Руководитель (должность, ФИО)
-Директор ПЕТРОВА МАРИЯ ИВАНОВНА, действует на основании Устава
-Телефон 383 363-31-31"""
-LETTERHEAD = """ООО «Ромашка», ИНН 5499000025, КПП 549901001, ОГРН 1165499000028, 630000, \
-г. Новосибирск, ул. Примерная, д. 1, тел. 8 (383) 000-00-02, e-mail: romashka@example.org
-р/с 40702810000000000002 в ПАО Сбербанк, ИНН 7707083893, БИК 045004641
-Директор Иванов И. И."""
-ENGLISH = """Full name: Limited Liability Company "Ob-Implant"
-Short name: LLC "Ob-Implant"
-INN / KPP: 5499000025 / 549901001
-OGRN: 1165499000028
-Legal address: 1 Primernaya st., Novosibirsk, 630000, Russia
-General Director: John Smith
-Phone: +7 383 000 00 02
-Email: office@example.org
-Bank: Sberbank, BIC 045004641"""
+from tests.support.samples.requisites import ENGLISH, LETTERHEAD, ONE_CELL_PER_LINE, TABLE
 
 
 def test_table_is_parsed_and_bank_details_are_ignored():

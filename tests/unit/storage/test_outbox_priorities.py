@@ -13,13 +13,12 @@ from typing import Any
 import pytest
 
 from bot.base.address import TELEGRAM
-from storage.database import Database
+from storage.database import Database, load_queries
 from storage.migrate import migrate
 from storage.outbox import AttemptResult, Delivery, DeliveryState, Priority
 from storage.sql import to_micros
 from tests.support import engines
 from tests.support.engines import open_test_database
-from tests.unit.storage.test_queries import sql_by_name
 
 NOW = datetime(2026, 11, 25, 9, 0, tzinfo=UTC)
 ANN, BORIS = 1, 2
@@ -175,7 +174,7 @@ def count_claim_instructions(path: Path, *, rows: int, skipped_chats: int) -> in
         values |= {"channel": TELEGRAM, "channels": json.dumps([TELEGRAM]), "is_first": True}
         values["down"] = "[]"
         connection.set_progress_handler(count, 1)
-        batch = connection.execute(sql_by_name()["list_next_deliveries"], values).fetchall()
+        batch = connection.execute(load_queries()["list_next_deliveries"], values).fetchall()
         assert len(batch) == 28
         return instructions
 

@@ -9,7 +9,6 @@ from aiogram import types
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Person, Upload
-from tests.unit.sandbox.telegram.test_schemas import parse_with_aiogram
 
 CallApi = Callable[..., Json]
 CallExpectingError = Callable[..., str]
@@ -27,7 +26,7 @@ def test_album_creates_one_message_per_item(
     media = make_media(telegram, "photo", 2)
     media[0] |= {"caption": "<b>План</b>", "parse_mode": "HTML"}
     sent = call_api("sendMediaGroup", chat_id=anna.id, media=media)
-    first, second = [parse_with_aiogram(types.Message, message) for message in sent]
+    first, second = [types.Message.model_validate(message) for message in sent]
     assert first.media_group_id == second.media_group_id
     assert first.message_id != second.message_id
     assert (first.caption, second.caption) == ("План", None)

@@ -1,0 +1,263 @@
+"""Plays 2016 in the chat, from the notice of the July assembly to the dossier in December."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from pathlib import Path
+
+from bot.sandbox.demo.cluster import apply_for, start_and_consent
+from tests.support import users
+from tests.support.samples.assembly_of_2016 import (
+    ABSENT,
+    AGENDA,
+    CHOICE_LABELS,
+    LEGAL_FORM_BALLOT,
+    LINK,
+    MEETING_BALLOTS,
+    ONLINE,
+    PLACE,
+    RSVP_LABELS,
+    TITLE,
+    ReferenceBallot,
+    members,
+    novosibirsk_time,
+    rsvp_of,
+)
+from tests.support.samples.minutes_of_2016 import (
+    assert_docx_matches_reference,
+    enter_reference_notes,
+)
+from tests.support.steps import formalisation_of_2016 as formalisation
+from tests.support.steps.cooperation import edit_fields
+from tests.support.steps.documents import last_file
+from tests.support.steps.dossier import Archive, download_dossier
+from tests.support.steps.meetings import fill_meeting_form, open_meeting
+from tests.support.steps.people import register_organisers
+from tests.support.steps.roadmap import (
+    HEAD,
+    METHODIST,
+    complete_milestone,
+    fill_roadmap_template,
+    open_milestone,
+)
+from tests.support.word_text import text_lines
+from tests.support.world import Clock, World, make_settings
+
+SHORT_TITLE = TITLE[:30]
+
+
+async def create_cluster(folder: Path) -> World:
+    """Return a new world with all members admitted; the caller closes its app."""
+    world = await World.open(
+        make_settings(folder), clock=Clock(novosibirsk_time("2016-06-13 09:00"))
+    )
+    users.add_accounts(world.telegram)
+    await register_organisers(world)
+    for member in members():
+        world.telegram.add_person(member.name, person_id=member.person)
+        await start_and_consent(world, member.person)
+        await apply_for(world, member, user_id=member.person)
+        decision = ("Принять",) if member.voting else ("Принять как", "Наблюдателем")
+        await world.presses(users.ORGANISER, *decision)
+        world.clock.tick(hours=1)
+    return world
+
+
+async def play_2016(cluster: World) -> Archive:
+    """Play the year and return the dossier."""
+    query = "SELECT status, COUNT(*) FROM organisations GROUP BY status ORDER BY status"
+    assert await cluster.rows(query) == [("observes", 3), ("votes", 20)]
+    await send_notice(cluster)
+    await submit_rsvps(cluster)
+    for ballot in MEETING_BALLOTS:
+        await prepare_item_ballot(cluster, ballot)
+    await check_in_attendees(cluster)
+    await go_through_agenda(cluster)
+    minutes = await issue_and_sign_minutes(cluster)
+    await create_assembly_roadmap(cluster)
+    await hold_first_round(cluster)
+    await check_first_round_result(cluster)
+    await hold_run_off(cluster)
+    await formalisation.collect_links_and_projects(cluster)
+    await check_september_roadmap(cluster)
+    await formalisation.review_and_adopt_strategy(cluster)
+    await formalisation.adopt_founding_documents(cluster)
+    await formalisation.elect_council_and_fill_in_profile(cluster)
+    assert text_lines(await download_minutes(cluster)) == minutes
+    cluster.clock.current_time = novosibirsk_time("2016-12-20 11:00")
+    return await download_dossier(cluster)
+
+
+async def send_notice(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-06-21 10:00")
+    await fill_meeting_form(
+        world, title=TITLE, when="05.07.2016 10:00", where=f"{PLACE}, {LINK}", agenda=AGENDA
+    )
+    await world.presses(users.ORGANISER, "Председатель", members()[0].name, "Созвать собрание")
+    received = world.screen(members()[0].person)
+    assert TITLE in received
+    assert "5 июля 2016 г., вторник, 10:00 (НСК)" in received
+
+
+async def submit_rsvps(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-06-28 12:00")
+    for member in members():
+        rsvp = rsvp_of(member)
+        if rsvp is not None:
+            await world.presses(member.person, RSVP_LABELS[rsvp])
+    rsvp_counts = Counter(rsvp_of(member) for member in members() if member.voting)
+    assert rsvp_counts == {"in_person": 12, "online": 4, "declined": 2, None: 2}
+    card = await open_meeting(world, title=SHORT_TITLE)
+    assert "Обещали быть: 16 из 20 с правом голоса. Для кворума достаточно." in card
+
+
+async def prepare_item_ballot(world: World, ballot: ReferenceBallot) -> None:
+    title = AGENDA.splitlines()[ballot.item - 1][:20]
+    await open_meeting(world, users.ORGANISER, "Повестка", title, title=SHORT_TITLE)
+    await world.presses(users.ORGANISER, "Выборы, тайное голосование")
+    await world.says(users.ORGANISER, ballot.question)
+    saved = await world.presses(users.ORGANISER, "Большинство", ballot.threshold_label, "Готово")
+    assert "Проект сохранён" in saved
+
+
+async def check_in_attendees(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-07-05 09:30")
+    await world.settle()
+    for member in members():
+        if member.number not in ABSENT:
+            button = "Я на связи" if member.number in ONLINE else "Я на месте"
+            await open_meeting(world, member.person, button, title=SHORT_TITLE)
+            world.clock.tick(minutes=1)
+    card = await open_meeting(world, title=SHORT_TITLE)
+    assert "Присутствуют: 16 из 20 с правом голоса. Кворум есть." in card
+
+
+async def go_through_agenda(world: World) -> None:
+    ballots = {ballot.item: ballot for ballot in MEETING_BALLOTS}
+    await open_meeting(world, users.ORGANISER, "Вести собрание", title=SHORT_TITLE)
+    for number in range(1, len(AGENDA.splitlines()) + 1):
+        if number > 1:
+            await world.presses(users.ORGANISER, "Следующий пункт")
+        if ballot := ballots.get(number):
+            world.clock.current_time = ballot.opens_at
+            result = await vote_on_item(world, ballot)
+            assert "Решение принято" in result
+            check_numbers(result, ballot)
+        await enter_reference_notes(world, number)
+
+
+async def vote_on_item(world: World, ballot: ReferenceBallot) -> str:
+    """Send the current item's prepared ballot to the hall, and return the screen of its count."""
+    await world.presses(users.ORGANISER, "Поставить на голосование", "Голосовать")
+    await _cast_votes(world, ballot.votes())
+    return await world.presses(users.ORGANISER, "Подсчитать")
+
+
+def check_numbers(result: str, ballot: ReferenceBallot) -> None:
+    expected = ballot.expected
+    for choice, votes in expected["tallies"].items():
+        label = "Воздержались" if choice == "abstain" else CHOICE_LABELS[choice]
+        assert f"{label}: {votes}" in result
+    assert f"{expected['participated']} из {expected['eligible']}" in result
+    assert f"Нужно голосов: {expected['votes_needed']}" in result
+
+
+async def _cast_votes(world: World, choices: dict[int, str]) -> None:
+    persons = {member.number: member.person for member in members()}
+    for number, choice in choices.items():
+        await world.presses(persons[number], CHOICE_LABELS[choice])
+
+
+async def issue_and_sign_minutes(world: World) -> list[str]:
+    """Return the paragraphs of the signed minutes. Only the signature registers the decisions."""
+    world.clock.current_time = novosibirsk_time("2016-07-05 12:30")
+    await open_meeting(world, users.ORGANISER, "Вести собрание", title=SHORT_TITLE)
+    await world.presses(users.ORGANISER, "Оформить протокол", "Оформить")
+    assert await world.rows("SELECT id FROM decisions") == []
+    await world.presses(members()[0].person, "Подписать")
+    minutes = await download_minutes(world)
+    assert_docx_matches_reference(minutes)
+    return text_lines(minutes)
+
+
+async def download_minutes(world: World) -> bytes:
+    person = members()[1].person
+    await open_meeting(world, person, "Скачать протокол", title=SHORT_TITLE)
+    return last_file(world, person)
+
+
+async def create_assembly_roadmap(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
+    await fill_roadmap_template(world)
+    roadmap = await world.presses(users.ORGANISER, "Составить")
+    assert "Сроки 3 вех уже прошли" in roadmap
+    assert "30 декабря 2016 г." in await open_milestone(world, HEAD, 14)
+    for number, day in ((1, "09.12.2014"), (2, "17.06.2016"), (3, "01.07.2016")):
+        await open_milestone(world, users.ORGANISER, number)
+        await world.presses(users.ORGANISER, "Отметить выполнение")
+        await edit_fields(world, users.ORGANISER, {"Срок": day, "Выполнено": day})
+    await complete_milestone(world, HEAD, 4)
+
+
+async def hold_first_round(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-07-11 09:00")
+    await world.says(users.ORGANISER, "/ballots")
+    await world.presses(users.ORGANISER, "Правовые формы", "Поставить на голосование", "Срок")
+    await world.says(users.ORGANISER, "22.07.2016 18:00")
+    await world.presses(users.ORGANISER, "Поставить на голосование")
+    await _cast_votes(world, LEGAL_FORM_BALLOT.votes())
+    world.clock.current_time = novosibirsk_time("2016-07-20 11:00")
+    await world.settle()
+    roadmap = await world.says(METHODIST, "/roadmap")
+    assert roadmap.index("Опрос об организационно-правовой форме") < roadmap.index("Матрица")
+    assert "Просрочено" not in roadmap
+
+
+def _latest_message(world: World, person: int, phrase: str) -> str:
+    """News of the road map may have come after it."""
+    texts: list[str] = [each["text"] for each in world.messages(person)]
+    return [text for text in texts if phrase in text][-1]
+
+
+async def check_first_round_result(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-07-22 18:01")
+    await world.settle()
+    result = _latest_message(world, members()[0].person, "Нужен второй тур")
+    for tally in ("Ассоциация: 8", "АНО: 6", "ООО: 2"):
+        assert tally in result
+    assert "рекомендательный" not in result, "nothing is decided yet"
+
+
+async def hold_run_off(world: World) -> None:
+    world.clock.current_time = novosibirsk_time("2016-07-25 09:00")
+    assert world.clock.current_time.utcoffset() != novosibirsk_time("2016-07-22 18:00").utcoffset()
+    await world.settle()
+    await world.presses(users.ORGANISER, "Следующий тур", "Срок")
+    await world.says(users.ORGANISER, "29.07.2016 18:00")
+    await world.presses(users.ORGANISER, "Поставить на голосование")
+    assert "29 июля 2016 г., пятница, 18:00 (НСК)" in world.screen(members()[0].person)
+    await _cast_votes(world, LEGAL_FORM_BALLOT.votes(2))
+    world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
+    await world.settle()
+    head = members()[0].person
+    result = _latest_message(world, head, "Решение принято")
+    for line in ("Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
+        assert line in result
+    await world.says(head, "/ballots")
+    register = await world.presses(head, "Решения")
+    assert "Ассоциация.\n№ 4 от 29 июля 2016 г." in register
+    for number, ballot in enumerate(MEETING_BALLOTS, 1):
+        assert f"{ballot.question.rstrip('?')}.\n№ {number} от 5 июля 2016 г." in register
+
+
+async def check_september_roadmap(world: World) -> None:
+    assert "№ 4 от 29 июля 2016 г." in await open_milestone(world, METHODIST, 5)
+    for person, number in ((METHODIST, 6), (HEAD, 7)):
+        await complete_milestone(world, person, number)
+    world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
+    await world.settle()
+    roadmap = await world.says(METHODIST, "/roadmap")
+    assert "Просрочено: 1" in roadmap
+    assert "Устав и пакет учредительных документов" in roadmap
+    assert re.search(r"развития кластера\W+9 сентября 2016 г\. · просрочено", roadmap)
