@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from datetime import datetime
 from typing import Annotated
 
 from bot.assembly import callbacks
@@ -26,23 +24,11 @@ from bot.ui.permissions import Permission
 from bot.ui.records.declaration import RecordType
 from bot.ui.records.editing import created
 from bot.ui.records.files import file_table
-from bot.ui.records.models import Change
-from bot.ui.request import Context, Request
+from bot.ui.request import Request
 from bot.ui.routing import Routes
 from bot.ui.screen import Button, Heading, Screen, Table, Text, screen
 
 _SEE, _MANAGE = Permission.SEE_MEETINGS, Permission.MANAGE
-
-
-def _amend_correction(
-    context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
-) -> Screen:
-    if meeting.starts_at <= context.now:
-        return message
-    old_values = (change.old_value for change in changes if change.field == forms.START)
-    starts = map(datetime.fromisoformat, filter(None, old_values))
-    days = {at.astimezone(context.app.zone).date() for at in (*starts, meeting.starts_at)}
-    return views.amend_correction(meeting, message, asks_again=len(days) > 1)
 
 
 MEETING = RecordType(
@@ -69,7 +55,7 @@ MEETING = RecordType(
     list_scheduled_ids=lambda context: [
         each.id for each in context.store.meetings.list_unclosed() if each.starts_at > context.now
     ],
-    amend_correction=_amend_correction,
+    amend_correction=services.amend_correction,
     cancellation_notice=views.cancellation_notice,
     recall_notice=views.recall_notice,
     entry_button=attendance.entry_button,

@@ -20,8 +20,9 @@ from bot.people.listings.services import find_or_add_person, find_other_holder
 from bot.ui.forms.engine import Answers
 from bot.ui.messages import MessageKind
 from bot.ui.records import copies, editing, responses
-from bot.ui.records.models import Action, Audience, Subject
+from bot.ui.records.models import Action, Audience, Change, Subject
 from bot.ui.request import Context, JobContext, Request
+from bot.ui.screen import Screen
 
 INVITE_JOB = "invite to meeting"
 REMIND_JOB = "remind of meeting"
@@ -97,11 +98,37 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
     if not has_begun and (is_postponed or meeting.body_id != old.body_id):
         meeting = replace(meeting, closed_at=None, quorum=None)
-    if is_new_day and meeting.starts_at > request.now:
-        seats = request.store.seats.list_for(meeting.id)
-        request.store.seats.save(meeting.id, [replace(s, rsvp=None, rsvp_by=None) for s in seats])
-        request.store.responses.delete_all(Subject.of(meeting))
     _save(request, meeting, answers, old=old)
+
+
+def amend_correction(
+    context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Ask for the RSVPs anew if the day differs from the one that people were last told.
+
+    They are dropped only now, so that a date that is mistyped and mended at once loses none.
+    """
+    if meeting.starts_at <= context.now:
+        return message
+    moves = [change for change in changes if change.field == forms.START]
+    is_new_day = False
+    if moves and moves[0].old_value:
+        old_start = datetime.fromisoformat(moves[0].old_value).astimezone(context.app.zone)
+        is_new_day = old_start.date() != _local_day(context, meeting)
+    if is_new_day:
+        _drop_rsvps(context, meeting, given_until=moves[-1].at)
+    return views.amend_correction(meeting, message, asks_again=is_new_day)
+
+
+def _drop_rsvps(context: Context, meeting: Meeting, *, given_until: datetime) -> None:
+    given = responses.list_for(context, meeting)
+    fresh_ids = {r.organisation_id for r in given if r.answered_at and r.answered_at > given_until}
+    seats = context.store.seats.list_for(meeting.id)
+    outdated = [seat for seat in seats if seat.organisation_id not in fresh_ids]
+    context.store.seats.save(meeting.id, [replace(s, rsvp=None, rsvp_by=None) for s in outdated])
+    context.store.responses.clear(Subject.of(meeting), [s.organisation_id for s in outdated])
+    _ask_for_rsvps(context, meeting)
+    copies.schedule_posts(context, meeting)
 
 
 def _local_day(context: Context, meeting: Meeting) -> date:

@@ -91,7 +91,10 @@ class RecordType(Generic[R]):
     amend_correction: Callable[[Context, R, Sequence[Change], Screen], Screen] = (
         lambda _context, _record, _changes, message: message
     )
-    """Adds to the "was / now" message about these changes, which are oldest first."""
+    """Adds to the "was / now" message about these changes, which are oldest first.
+
+    It runs only if they have not been undone, so it may also do what the message announces.
+    """
     cancellation_notice: Callable[[R], Screen] | None = None
     """Replaces the general message of a recall, which does not name the record, once cancelled."""
     recall_notice: Callable[[Context, R], Screen] | None = None

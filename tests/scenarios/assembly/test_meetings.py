@@ -240,6 +240,31 @@ async def test_a_new_date_is_told_and_asks_for_rsvps_again(cluster: World) -> No
     assert await cluster.rows("SELECT rsvp FROM seats") == [(None,)]
 
 
+@pytest.mark.parametrize("mended", ["16 марта 10:00", "16 марта 11:00"])
+async def test_a_mistyped_day_that_is_mended_at_once_keeps_rsvps(
+    cluster: World, mended: str
+) -> None:
+    await call_meeting(cluster, when="16 марта 10:00")
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Начало", "16 апреля 10:00")
+    await wait(cluster, minutes=9)
+    await edit_meeting(cluster, "Начало", mended)
+    await wait(cluster, minutes=11)
+    assert not texts(cluster, FIRST, "не действуют")
+    assert TITLE not in await cluster.says(FIRST, "/desk")
+    assert await cluster.rows("SELECT count(rsvp) FROM seats") == [(1,)]
+
+
+async def test_an_rsvp_for_the_new_day_outlasts_the_correction(cluster: World) -> None:
+    await call_meeting(cluster, when="16 марта 10:00")
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Начало", "18 марта 10:00")
+    await wait(cluster, minutes=1)
+    await cluster.presses(SECOND, "Буду очно")
+    await wait(cluster, minutes=10)
+    assert await cluster.rows("SELECT organisation_id FROM seats WHERE rsvp IS NOT NULL") == [(2,)]
+
+
 async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> None:
     await call_meeting(cluster)
     await cluster.presses(FIRST, "Буду очно")
