@@ -147,11 +147,10 @@ def suggestion_labels(question: Question, draft: Draft) -> list[tuple[str, Text]
 
 
 def _navigation_buttons(form: Form, draft: Draft, question: Question) -> list[Button | None]:
-    """An existing answer can be left or deleted, but not skipped."""
-    version = draft.version
-    skip = (
-        Button(_skip_label(draft), callbacks.SkipQuestion(version)) if question.optional else None
-    )
+    """An existing answer can be left or deleted, but not skipped. A file skips a message's text."""
+    version, is_message = draft.version, question.input_kind is engine.InputKind.FORMATTED
+    may_skip = question.optional and (_has_current_answer(draft) or not is_message)
+    skip = Button(_skip_label(draft), callbacks.SkipQuestion(version)) if may_skip else None
     if _has_current_answer(draft) and form.has_single_question:
         return [Button(Text("form-keep"), callbacks.LeaveForm(version)), skip]
     is_complete, leave = engine.is_complete(form, draft), leave_button(form, draft)

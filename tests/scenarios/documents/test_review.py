@@ -184,7 +184,10 @@ async def test_a_comment_that_was_never_sent_stops_taking_messages_and_is_kept(c
 
 
 async def test_a_comment_needs_a_text_or_a_file_and_takes_a_caption(cluster: World):
-    reply = await cluster.presses(FIRST, "Дать замечания", "Пропустить", "Отправить")
+    await cluster.presses(FIRST, "Дать замечания")
+    assert cluster.labels(FIRST) == ["Отмена"]
+    await cluster.says(FIRST, "пропустить")
+    reply = await cluster.presses(FIRST, "Отправить")
     assert "Напишите замечание или приложите файл" in reply
     cluster.telegram.send_file(
         FIRST, "a.pdf", word.pdf_file(), mime="application/pdf", caption="См. письмо"
