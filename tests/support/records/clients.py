@@ -187,7 +187,9 @@ class ChatClient(Client):
                 return
             form = self.world.app.context.forms[draft.form].form
             question = current_question(form, draft)
-            if question and question.key in pending:
+            if form.is_sent_at_once and len(pending) > 1:
+                await self._send_file_with_caption(*(pending.pop(q.key) for q in form.questions))
+            elif question and question.key in pending:
                 await self._answer(question, draft, pending.pop(question.key))
             elif question:
                 assert question.optional, f"{question.key!r} has no valid answer: {self.text!r}"
@@ -200,6 +202,14 @@ class ChatClient(Client):
             else:
                 return
         raise AssertionError(f"The form does not end: {self.text!r}")
+
+    async def _send_file_with_caption(self, text: Sample, file: Sample) -> None:
+        content, mime = samples.file_content(file.entered), mimetypes.guess_type(file.entered)[0]
+        self.world.telegram.send_file(
+            self.account, file.entered, content, mime=mime, caption=text.entered
+        )
+        await self.world.settle()
+        await self._read_chat()
 
     async def _open_question(self, question: Question) -> None:
         await self.press(forms.EditAnswer, question_key=question.key)
