@@ -155,8 +155,8 @@ def _tell(
             Text.of("lines", lines=lines + other_lines),
             buttons=[Button(Text("record-open"), record_type.show(record.id))],
         )
-        if changes:
-            message = record_type.amend_correction(request, record, changes, message)
+        if changes:  # its times keep their days on the calendar, so nobody is asked again
+            message = record_type.amend_correction(request, record, other_changes, message)
         return copies.for_guest(request, message) if is_guest else message
 
     message_key = request.app.new_ref()

@@ -110,13 +110,16 @@ def amend_correction(
     """
     if meeting.starts_at <= context.now:
         return message
+
+    def is_from_another_day(move: Change) -> bool:
+        old_start = datetime.fromisoformat(move.old_value or meeting.starts_at.isoformat())
+        return old_start.astimezone(context.app.zone).date() != _local_day(context, meeting)
+
     moves = [change for change in changes if change.field == forms.START]
-    is_new_day = False
-    if moves and moves[0].old_value:
-        old_start = datetime.fromisoformat(moves[0].old_value).astimezone(context.app.zone)
-        is_new_day = old_start.date() != _local_day(context, meeting)
+    is_new_day = bool(moves) and is_from_another_day(moves[0])
     if is_new_day:
-        _drop_rsvps(context, meeting, given_until=moves[-1].at)
+        moved_at = max(move.at for move in filter(is_from_another_day, moves))
+        _drop_rsvps(context, meeting, given_until=moved_at)
     return views.amend_correction(meeting, message, asks_again=is_new_day)
 
 

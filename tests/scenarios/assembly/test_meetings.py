@@ -261,6 +261,7 @@ async def test_an_rsvp_for_the_new_day_outlasts_the_correction(cluster: World) -
     await edit_meeting(cluster, "Начало", "18 марта 10:00")
     await wait(cluster, minutes=1)
     await cluster.presses(SECOND, "Буду очно")
+    await edit_meeting(cluster, "Начало", "18 марта 11:00")
     await wait(cluster, minutes=10)
     assert await cluster.rows("SELECT organisation_id FROM seats WHERE rsvp IS NOT NULL") == [(2,)]
 

@@ -249,6 +249,21 @@ async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told
     assert any("Стало: 16 марта 2026 г., понедельник, 10:00 (МСК)" in each for each in corrections)
 
 
+async def test_a_new_zone_keeps_the_rsvps_for_an_evening_meeting(world: World) -> None:
+    await set_up_members(world)
+    await call_meeting(world, when="16 марта 22:00")
+    await world.presses(APPLICANT, "Буду очно")
+
+    await edit(world, "Часовой пояс", "Владивосток")
+    await world.presses(ORGANISER, "Сохранить", "Сменить пояс")
+    world.clock.tick(minutes=11)
+    await world.settle()
+
+    assert "сменил часовой пояс" in world.screen(APPLICANT)
+    assert "не действуют" not in world.screen(APPLICANT)
+    assert await world.rows("SELECT count(rsvp) FROM seats") == [(1,)]
+
+
 async def test_a_new_zone_does_not_shorten_an_open_vote(world: World) -> None:
     await set_up_members(world)
     await absentee.send_vote(world)
