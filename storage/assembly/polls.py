@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Mapping
+from collections.abc import Iterable
 from dataclasses import asdict, astuple
+from datetime import datetime
 from typing import Any
 
-from bot.assembly.polls.models import Poll, PollAnswer, PollOption
+from bot.assembly.polls.models import DroppedAnswer, Poll, PollAnswer, PollOption
 from storage.sql import Repository, from_row
 
 
@@ -33,14 +34,23 @@ class PollRepository(Repository):
         """Return the participants that were asked, by name."""
         return self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)
 
-    def replace_answers(self, poll_id: int, marks: Mapping[int, Collection[int]]) -> None:
-        """Ask exactly these organisations; `marks` has the option keys of each, by its id."""
+    def replace_answers(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
+        """Ask exactly these organisations."""
         self._sql.change("delete_poll_answers", poll_id=poll_id)
-        self.save_answers(poll_id, marks)
+        self._save(poll_id, answers)
 
-    def save_answers(self, poll_id: int, marks: Mapping[int, Collection[int]]) -> None:
+    def save_marks(self, poll_id: int, organisation_id: int, keys: frozenset[int]) -> None:
+        """Store a new answer, and forget one that an edit had dropped."""
+        self._save(poll_id, [PollAnswer(organisation_id, "", keys)])
+
+    def _save(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
         rows = [
-            {"id": id_, "marks": " ".join(map(str, sorted(keys)))} for id_, keys in marks.items()
+            {
+                "id": each.organisation_id,
+                "marks": " ".join(map(str, sorted(each.keys))),
+                "dropped": each.dropped and json.dumps(asdict(each.dropped), default=str),
+            }
+            for each in answers
         ]
         self._sql.change("upsert_poll_answers", poll_id=poll_id, rows=json.dumps(rows))
 
@@ -56,4 +66,9 @@ def _poll_from_row(row: Any) -> Poll:  # noqa: ANN401 - untyped database row
 
 
 def _answer_from_row(row: Any) -> PollAnswer:  # noqa: ANN401 - untyped database row
-    return from_row(PollAnswer, row, keys=frozenset(map(int, row["marks"].split())))
+    keys, dropped = frozenset(map(int, row["marks"].split())), None
+    if row["dropped"]:
+        fields = json.loads(row["dropped"])
+        fields["answered_at"] = datetime.fromisoformat(fields["answered_at"])
+        dropped = DroppedAnswer(**fields)
+    return from_row(PollAnswer, row, keys=keys, dropped=dropped)

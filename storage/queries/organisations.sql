@@ -161,7 +161,7 @@ DELETE FROM body_members WHERE organisation_id = :duplicate_id;
 INSERT INTO poll_answers (poll_id, organisation_id, marks)
 SELECT a.poll_id, :survivor_id, a.marks FROM poll_answers a JOIN polls p ON p.id = a.poll_id
 WHERE a.organisation_id = :duplicate_id AND p.closes_at > :now
-ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks WHERE poll_answers.marks = '';
+ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dropped = NULL WHERE poll_answers.marks = '';
 
 -- name: delete_merged_poll_answers!
 -- After copy_open_poll_answers. Closed polls keep both names.

@@ -24,16 +24,16 @@ SELECT * FROM polls ORDER BY closes_at DESC, id DESC;
 
 -- name: list_poll_answers
 -- Those of present participants, by name. A closed poll also keeps the answer of one that was merged since.
-SELECT a.organisation_id, o.short_name AS name, a.marks
+SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped
 FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id
 WHERE a.poll_id = :poll_id AND (o.status <> 'former' OR (o.merged_into_id IS NOT NULL AND a.marks <> ''))
 ORDER BY o.folded_name, o.id;
 
 -- name: upsert_poll_answers!
--- :rows is a JSON array of objects with an organisation's id and its marks.
-INSERT INTO poll_answers (poll_id, organisation_id, marks)
-SELECT :poll_id, CAST(value ->> 'id' AS BIGINT), value ->> 'marks' FROM json_each(:rows) WHERE true
-ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks;
+-- :rows is a JSON array of objects with an organisation's id, its marks and its dropped answer.
+INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped)
+SELECT :poll_id, CAST(value ->> 'id' AS BIGINT), value ->> 'marks', value ->> 'dropped' FROM json_each(:rows) WHERE true
+ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dropped = excluded.dropped;
 
 -- name: delete_poll_answers!
 -- All those of one poll.

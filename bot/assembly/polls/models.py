@@ -35,6 +35,19 @@ class Poll:
 
 
 @dataclass(frozen=True)
+class DroppedAnswer:
+    """An answer as it was before an edit of the options took marks from it."""
+
+    offered: list[str]
+    """The case-folded titles of the options at that time."""
+    marked: list[str]
+    """Those of them that were marked; empty for "None suits"."""
+    answered_by: int
+    answered_at: datetime
+    is_entered: bool
+
+
+@dataclass(frozen=True)
 class PollAnswer:
     """An organisation that was asked, and what it has marked."""
 
@@ -42,3 +55,5 @@ class PollAnswer:
     name: str
     keys: frozenset[int]
     """Empty until it answers."""
+    dropped: DroppedAnswer | None = None
+    """Kept until it answers again, in case the edit is undone."""

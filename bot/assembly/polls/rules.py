@@ -8,7 +8,7 @@ from dataclasses import replace
 from datetime import date, datetime, time, timedelta, tzinfo
 from itertools import zip_longest
 
-from bot.assembly.polls.models import NONE_SUITS, Poll, PollOption
+from bot.assembly.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollOption
 from bot.base.refusal import Refusal
 from bot.parsing.text_folding import fold_case
 
@@ -115,6 +115,19 @@ def surviving_marks(old: Poll, new: Poll, marks: frozenset[int]) -> frozenset[in
     """Return what is left of an answer after an edit. "None suits" says nothing of a new date."""
     kept = marks & set(list_keys(new))
     return kept - {NONE_SUITS} if new.last_key > old.last_key else kept
+
+
+def folded_titles(poll: Poll) -> dict[int, str]:
+    return {option.key: fold_case(option.title) for option in poll.options}
+
+
+def restored_marks(poll: Poll, dropped: DroppedAnswer) -> frozenset[int]:
+    """Return the marks of an earlier answer that apply to the present options."""
+    titles = folded_titles(poll)
+    if dropped.marked:
+        return frozenset(key for key, title in titles.items() if title in dropped.marked)
+    has_no_new_date = option_dates(poll) and {*titles.values()} <= {*dropped.offered}
+    return frozenset({NONE_SUITS} if has_no_new_date else ())
 
 
 def best_meeting_starts(

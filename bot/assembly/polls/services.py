@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from bot.assembly import callbacks
 from bot.assembly.polls import rules, views
-from bot.assembly.polls.models import Poll, PollAnswer
+from bot.assembly.polls.models import DroppedAnswer, Poll, PollAnswer
 from bot.base.refusal import Refusal
 from bot.ui.acting import ActingFor
 from bot.ui.messages import MessageKind
@@ -59,17 +59,22 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     """Store a poll, which is open again if its deadline has moved into the future.
 
     An open one asks its body's present members, and again those whose answer the edit removed.
+    Such an answer returns with its option, unless the organisation has answered since.
     """
     repository, is_open = polls(context), poll.is_open(context.now)
-    old_marks = {each.organisation_id: each.keys for each in repository.list_answers(poll.id)}
-    asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_marks)
-    marks = {
-        id_: rules.surviving_marks(old, poll, old_marks.get(id_, frozenset())) for id_ in asked_ids
+    old_answers = {each.organisation_id: each for each in repository.list_answers(poll.id)}
+    given = {each.organisation_id: each for each in responses.list_for(context, poll)}
+    asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_answers)
+    answers = {
+        id_: _carry_over(context, old, poll, old_answers[id_], given.get(id_))
+        if id_ in old_answers
+        else PollAnswer(id_, "", frozenset())
+        for id_ in asked_ids
     }
     repository.update(poll)
-    repository.replace_answers(poll.id, marks)
-    unanswered_ids = [id_ for id_ in {*old_marks, *marks} if not marks.get(id_)]
-    context.store.responses.clear(Subject.of(poll), unanswered_ids)
+    repository.replace_answers(poll.id, answers.values())
+    answered_ids = {id_ for id_, each in answers.items() if each.keys}
+    context.store.responses.clear(Subject.of(poll), {*old_answers, *answers} - answered_ids)
     if is_open:
         responses.ask(context, poll, asked_ids, poll.closes_at)
         context.store.jobs.schedule(CLOSING_JOB, str(poll.id), poll.closes_at)
@@ -77,6 +82,35 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
         responses.stop_asking(context, poll)
     if poll != old:
         _schedule_refresh(context, poll, len(asked_ids))
+
+
+def _carry_over(
+    context: Context, old: Poll, poll: Poll, answer: PollAnswer, response: Response | None
+) -> PollAnswer:
+    """Return an answer under the edited options. One that returns counts as given again."""
+    keys, dropped = rules.surviving_marks(old, poll, answer.keys), answer.dropped
+    if dropped:
+        keys |= rules.restored_marks(poll, dropped)
+        if keys and not answer.keys:
+            context.store.responses.mark_answered(
+                Subject.of(poll),
+                answer.organisation_id,
+                dropped.answered_by,
+                dropped.answered_at,
+                is_entered=dropped.is_entered,
+            )
+        is_whole = len(keys) >= max(len(dropped.marked), 1)
+        dropped = None if is_whole else dropped
+    elif keys != answer.keys and response and response.answered_at and response.answered_by:
+        titles = rules.folded_titles(old)
+        dropped = DroppedAnswer(
+            offered=[*titles.values()],
+            marked=[title for key, title in titles.items() if key in answer.keys],
+            answered_by=response.answered_by,
+            answered_at=response.answered_at,
+            is_entered=response.is_entered,
+        )
+    return replace(answer, keys=keys, dropped=dropped)
 
 
 def delete(request: Request, poll: Poll) -> None:
@@ -120,7 +154,7 @@ def answer(
         raise Refusal("poll-own-answer-stands", name=acting_for.name)
     old = next(each.keys for each in answers if each.organisation_id == organisation_id)
     marks = rules.updated_marks(poll, old, key, is_ticked=is_ticked)
-    polls(request).save_answers(poll.id, {organisation_id: marks})
+    polls(request).save_marks(poll.id, organisation_id, marks)
     if marks:
         is_whole = is_filed or not rules.takes_several(poll)
         if is_whole and marks != old:
@@ -153,7 +187,7 @@ def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
 
 def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
     marks = frozenset(keys).intersection(rules.list_keys(poll))
-    polls(request).save_answers(poll.id, {earlier.organisation_id: marks})
+    polls(request).save_marks(poll.id, earlier.organisation_id, marks)
     _schedule_refresh(request, poll, len(polls(request).list_answers(poll.id)))
 
 

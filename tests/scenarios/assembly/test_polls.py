@@ -150,6 +150,35 @@ async def test_mended_option_keeps_its_answers_and_a_replaced_one_asks_again(clu
     assert "Этого варианта больше нет" in alert
 
 
+async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluster: World):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
+    await cluster.all_press({FIRST: "На заводе", SECOND: "На заводе"})
+    responses = await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1")
+    await edit_poll(cluster, "Варианты", "В зале\nВ парке")
+    await cluster.presses(SECOND, "В зале")
+
+    card = await edit_poll(cluster, "Варианты", "В зале\nНа заводе")
+
+    assert f"На заводе — 1\n{FIRST_NAME}" in card
+    assert f"В зале — 1\n{SECOND_NAME}" in card
+    assert not await is_awaited(cluster, FIRST)
+    assert await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1") == responses
+
+
+async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта\n11 марта")
+    await cluster.presses(FIRST, "10 марта", "11 марта")
+    await cluster.presses(SECOND, "Ни одна не подходит")
+    await edit_poll(cluster, "Варианты", "10 марта\n11 апреля")
+    assert await is_awaited(cluster, SECOND)
+
+    card = await edit_poll(cluster, "Варианты", "10 марта\n11 марта")
+
+    assert all(f"{day} марта — 1\n{FIRST_NAME}" in card for day in (10, 11))
+    assert f"Ни одна не подходит — 1\n{SECOND_NAME}" in card
+    assert not await is_awaited(cluster, SECOND)
+
+
 async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
