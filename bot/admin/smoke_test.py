@@ -11,6 +11,7 @@ import secrets
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
+from string import ascii_lowercase
 from typing import Any, TypeVar
 
 from bot.admin.checks import load_app_context, probe_email
@@ -308,9 +309,10 @@ async def _send_and_find_email(settings: Settings) -> Finding:
     name, app = "mail round trip", load_app_context(settings)
     _, address = split_sender(settings.mail_from)
     content = screen(Heading(Text("smoke-test-title")), Text("smoke-test-email"))
+    mark = "".join(secrets.choice(ascii_lowercase) for _ in range(12))  # digits could form a code
     email = replace(
         render_email(app.renderer.render(content, app.default_language), to_url=str, footer=""),
-        subject=f"Veche smoke test {secrets.token_hex(8)}",
+        subject=f"Veche smoke test {mark}",
         attachments=(Attachment(FILE_NAME, FILE_CONTENT, "text/plain; charset=utf-8"),),
         is_auto_reply=True,
     )
