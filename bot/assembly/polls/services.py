@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 
 from bot.assembly import callbacks
 from bot.assembly.polls import rules, views
-from bot.assembly.polls.models import DroppedAnswer, Poll, PollAnswer
+from bot.assembly.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollAnswer
 from bot.base.refusal import Refusal
 from bot.ui.acting import ActingFor
 from bot.ui.messages import MessageKind
@@ -92,16 +92,11 @@ def _carry_over(
     if dropped:
         keys |= rules.restored_marks(poll, dropped)
         if keys and not answer.keys:
-            context.store.responses.mark_answered(
-                Subject.of(poll),
-                answer.organisation_id,
-                dropped.answered_by,
-                dropped.answered_at,
-                is_entered=dropped.is_entered,
-            )
-        is_whole = len(keys) >= max(len(dropped.marked), 1)
-        dropped = None if is_whole else dropped
-    elif keys != answer.keys and response and response.answered_at and response.answered_by:
+            _restore_response(context, poll, answer.organisation_id, dropped)
+        is_whole = dropped.marked and len(keys) >= len(dropped.marked)
+        return replace(answer, keys=keys, dropped=None if is_whole else dropped)
+    is_affected = keys != answer.keys or NONE_SUITS in keys  # that one is about every date
+    if is_affected and response and response.answered_at and response.answered_by:
         titles = rules.folded_titles(old)
         dropped = DroppedAnswer(
             offered=[*titles.values()],
@@ -111,6 +106,20 @@ def _carry_over(
             is_entered=response.is_entered,
         )
     return replace(answer, keys=keys, dropped=dropped)
+
+
+def _restore_response(
+    context: Context, poll: Poll, organisation_id: int, dropped: DroppedAnswer
+) -> None:
+    repository, subject = context.store.responses, Subject.of(poll)
+    repository.add_all(subject, [organisation_id], poll.closes_at)  # a closed poll awaits nobody
+    repository.mark_answered(
+        subject,
+        organisation_id,
+        dropped.answered_by,
+        dropped.answered_at,
+        is_entered=dropped.is_entered,
+    )
 
 
 def delete(request: Request, poll: Poll) -> None:

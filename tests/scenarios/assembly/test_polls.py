@@ -179,6 +179,34 @@ async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cl
     assert not await is_awaited(cluster, SECOND)
 
 
+async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: World):
+    await send_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
+    await cluster.presses(FIRST, "Ни одна не подходит")
+    await edit_poll(cluster, "Варианты", "10 марта\n11 марта")
+    assert "Ни одна не подходит — 1" in await edit_poll(cluster, "Варианты", "12 марта")
+
+
+async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(cluster: World):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
+    await cluster.presses(FIRST, "На заводе")
+    await cluster.presses(ORGANISER, "Закрыть опрос")
+    await edit_poll(cluster, "Варианты", "В зале\nВ парке")
+    await edit_poll(cluster, "Варианты", "В зале\nНа заводе")
+    assert "На заводе — 1" in await edit_poll(cluster, "Срок", "20.03.2026 18:00")
+    assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
+
+
+@pytest.mark.parametrize("person", [FIRST, SECOND])
+async def test_answer_returns_with_its_option_after_a_merge(cluster: World, person: int):
+    await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
+    await cluster.presses(person, "На заводе")
+    await edit_poll(cluster, "Варианты", "В зале\nВ парке")
+    await open_organisation(cluster, FIRST_NAME, "Это дубль", SECOND_NAME, "Да, объединить")
+    await cluster.says(ORGANISER, "опрос")
+    await cluster.presses(ORGANISER, "Где встретимся")
+    assert "На заводе — 1" in await edit_poll(cluster, "Варианты", "В зале\nНа заводе")
+
+
 async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
