@@ -1,7 +1,7 @@
 # The targets create .venv and install the Python packages they need. None needs root.
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
-#   make test          unit and scenario tests; ARGS=tests/unit/assembly runs a subset
+#   make test          unit and scenario tests; ARGS=tests/unit/features/assembly runs a subset
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
@@ -30,8 +30,7 @@ INSTALL := $(IN_VENV) pip install --quiet --require-hashes --no-deps --no-input 
 # Fixture snapshots are cached per worker, so all tests of a file go to the same worker.
 PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
-RULES_TESTS := $(addprefix tests/unit/,people assembly roadmap cooperation documents dossier search \
-	test_work_calendar.py)
+RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py
 POSTGRES_TESTS := tests/unit/storage tests/scenarios
 QUERY_RECORD := build/queries.jsonl
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from bot.announcements.models import Announcement, Headline
+from bot.features.announcements.models import Announcement, Headline
 from storage.sql import Repository, from_row
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import asdict
 
-from bot.home.models import ClusterSettings
+from bot.features.home.models import ClusterSettings
 from storage.sql import Repository, from_row
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable
 from concurrent.futures import Future
 from typing import TypeVar
 
-from bot.base.threads import call_for_future
+from bot.lib.threads import call_for_future
 from storage.sql import RawConnection
 
 T = TypeVar("T")

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any
 
-from bot.cooperation.models import Link, Project
+from bot.features.cooperation.models import Link, Project
 from storage.sql import Repository, from_row
 
 

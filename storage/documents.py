@@ -6,8 +6,14 @@ import json
 from dataclasses import asdict
 from datetime import date, datetime
 
-from bot.documents.models import AdoptedDocument, Comment, Document, DocumentVersion, Review
-from bot.documents.word.rules import Comparison, WordContent
+from bot.features.documents.models import (
+    AdoptedDocument,
+    Comment,
+    Document,
+    DocumentVersion,
+    Review,
+)
+from bot.features.documents.word.rules import Comparison, WordContent
 from storage.sql import Repository, from_row
 
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import asdict
 
-from bot.dossier.models import ClusterProfile, StatusChange
+from bot.features.dossier.models import ClusterProfile, StatusChange
 from storage.sql import Repository, from_row
 
 

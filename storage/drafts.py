@@ -6,7 +6,7 @@ import json
 from datetime import datetime
 from sqlite3 import Row
 
-from bot.ui.forms.engine import Draft
+from bot.framework.forms.engine import Draft
 from storage.message_retention import UNCHANGED_DRAFT_TTL
 from storage.sql import Repository, from_row
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from hashlib import sha256
 
-from bot.ui.records.models import Subject
+from bot.framework.records.models import Subject
 from storage.outbox import DeliveryState
 from storage.sql import Repository
 

@@ -1,4 +1,4 @@
-"""File metadata. The contents are managed by `bot.core.file_store`."""
+"""File metadata. The contents are managed by `bot.runtime.file_store`."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from dataclasses import asdict, dataclass
 from datetime import datetime
 from enum import StrEnum
 
-from bot.ui.records.models import StoredFile
+from bot.framework.records.models import StoredFile
 from storage.sql import Repository, from_optional_micros
 
 OUTSIDER_FILE_OVERHEAD_BYTES = 256 * 1024

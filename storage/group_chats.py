@@ -5,9 +5,9 @@ from __future__ import annotations
 from dataclasses import asdict
 from datetime import datetime
 
-from bot.base.refusal import Refusal
-from bot.groups.models import GroupChat
-from bot.ui.records.models import Subject
+from bot.features.groups.models import GroupChat
+from bot.framework.records.models import Subject
+from bot.lib.refusal import Refusal
 from storage.sql import Repository
 
 

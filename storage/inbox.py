@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict
 from datetime import datetime
 
-from bot.inbox.models import HELD_TTL, InboxAnswer, InboxItem
+from bot.features.inbox.models import HELD_TTL, InboxAnswer, InboxItem
 from storage.files import FileRepository
 from storage.sql import Repository
 

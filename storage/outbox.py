@@ -11,7 +11,7 @@ from functools import partial
 from sqlite3 import Row
 from typing import TypedDict
 
-from bot.base.address import TELEGRAM, Address
+from bot.lib.address import TELEGRAM, Address
 from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
 from storage.sql import Repository, from_optional_micros, from_row, to_micros
 
@@ -146,7 +146,7 @@ class OutboxBacklog:
 
 
 class NewMessage(TypedDict):
-    """A message to queue. For the fields, see `Notification` in bot/ui/request.py."""
+    """A message to queue. For the fields, see `Notification` in bot/framework/request.py."""
 
     person_id: int
     kind: str

@@ -9,7 +9,7 @@ from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
-from bot.people.accounts.rules import RemovedAddress
+from bot.features.people.accounts.rules import RemovedAddress
 from storage.database import load_queries
 from storage.files import FileRepository
 from storage.migrate import SchemaError, UnsupportedSchemaError, check_schema

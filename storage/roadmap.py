@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict
 from datetime import date
 
-from bot.roadmap.models import ActionItem, Citation, Report
+from bot.features.roadmap.models import ActionItem, Citation, Report
 from storage.sql import Repository
 
 

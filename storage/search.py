@@ -9,8 +9,8 @@ from itertools import groupby
 from operator import itemgetter
 from zoneinfo import ZoneInfo
 
-from bot.parsing.rich_text import strip_html
-from bot.search.models import Entry, Kind
+from bot.features.search.models import Entry, Kind
+from bot.lib.parsing.rich_text import strip_html
 from storage.sql import Repository
 
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.base.address import Address
-from bot.people.accounts.rules import Session
+from bot.features.people.accounts.rules import Session
+from bot.lib.address import Address
 from storage.sql import Repository
 
 

@@ -12,7 +12,7 @@ from datetime import UTC, date, datetime, timedelta
 from functools import cache
 from typing import Any, Protocol, TypeVar
 
-from bot.base.refusal import Refusal
+from bot.lib.refusal import Refusal
 
 T = TypeVar("T")
 

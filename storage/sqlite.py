@@ -11,7 +11,7 @@ from typing import TypeVar
 
 import aiosqlite
 
-from bot.base.threads import run_in_thread
+from bot.lib.threads import run_in_thread
 from storage.connection import Connection
 from storage.database import (
     Database,

@@ -11,16 +11,16 @@ from contextlib import suppress
 
 import click
 
-from bot.admin import setup
-from bot.admin.database_errors import check_folder_is_unused
-from bot.admin.engine import select_unchecked_engine
+from bot.app.admin import setup
+from bot.app.admin.database_errors import check_folder_is_unused
+from bot.app.admin.engine import select_unchecked_engine
 from bot.cli import questions
 from bot.config.clusters import find_cluster
 from bot.config.draft import SettingsDraft
 from bot.config.errors import FatalError, SettingsError
 from bot.config.logs import configure_logging
 from bot.config.settings import Settings, allowed_env_names, read_settings
-from bot.core.clock import make_clock
+from bot.runtime.clock import make_clock
 
 
 def _parse_assignments(

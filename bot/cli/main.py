@@ -15,15 +15,15 @@ from typing import NoReturn
 
 import click
 
-from bot.admin import checks, exports
-from bot.admin.backups import create_backup
-from bot.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
-from bot.admin.erasure_log import LOST_LOG_MARKER
-from bot.admin.organiser_link import make_organiser_link
-from bot.admin.restore import rehearse_restore, restore_backup
-from bot.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
+from bot.app.admin import checks, exports
+from bot.app.admin.backups import create_backup
+from bot.app.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, verify_ballot_file
+from bot.app.admin.erasure_log import LOST_LOG_MARKER
+from bot.app.admin.organiser_link import make_organiser_link
+from bot.app.admin.restore import rehearse_restore, restore_backup
+from bot.app.admin.smoke_test import NOT_CHECKED, Finding, run_smoke_test
 from bot.app.registry import ALL_FEATURES
-from bot.base.version import VERSION
+from bot.app.server import serve
 from bot.cli.init import init
 from bot.config.clusters import find_cluster, read_clusters
 from bot.config.data_dir import exclusive_lock
@@ -36,10 +36,10 @@ from bot.config.settings import (
     read_settings,
     sandbox_settings,
 )
-from bot.core.failpoints import FAIL_POINTS
+from bot.framework.problems import Problem
+from bot.lib.version import VERSION
+from bot.runtime.failpoints import FAIL_POINTS
 from bot.sandbox.run import run_sandbox
-from bot.server import serve
-from bot.ui.problems import Problem
 
 TOTALS_TEMPLATE = (
     "Verified: {totals[rows]} rows, {totals[files]} files, journal head {totals[journal_head]:.16}"

@@ -10,7 +10,7 @@ from urllib.parse import quote, unquote
 
 import click
 
-from bot.admin import setup
+from bot.app.admin import setup
 from bot.config.draft import SettingsDraft
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings, secret_field_names

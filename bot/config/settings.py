@@ -26,10 +26,10 @@ from pydantic_settings import (
     SettingsConfigDict,
 )
 
-from bot.base.address import EMAIL, TELEGRAM
 from bot.config import validators
 from bot.config.env_file import check_env_file, resolve_secret_files
 from bot.config.errors import SettingsError
+from bot.lib.address import EMAIL, TELEGRAM
 
 MESSAGE_BY_ERROR_TYPE = {
     "int_parsing": "this is not a whole number",

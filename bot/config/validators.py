@@ -19,7 +19,7 @@ from holidays import country_holidays
 from pydantic import AfterValidator, BeforeValidator, SecretStr
 from pydantic_settings import NoDecode
 
-from bot.base.address import EMAIL, TELEGRAM, Address
+from bot.lib.address import EMAIL, TELEGRAM, Address
 
 RESERVED_PATHS = frozenset({"/healthz", "/readyz", "/metrics"})
 POSTGRES_SCHEMES = ("postgresql://", "postgres://")

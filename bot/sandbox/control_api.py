@@ -16,6 +16,7 @@ from starlette.requests import Request
 from starlette.responses import JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.cluster import find_group
 from bot.sandbox.demo.content import load_content
@@ -25,7 +26,6 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Json, Message, StoredFile
 from bot.sandbox.transcript import format_transcript
-from bot.ui.i18n import Language
 
 INLINE_IMAGE_TYPES = frozenset({"image/png", "image/jpeg", "image/gif", "image/webp"})
 MAX_UPLOAD_BYTES = 21 * 1024 * 1024

@@ -10,7 +10,7 @@ from dataclasses import asdict
 from starlette.requests import Request
 from starlette.responses import StreamingResponse
 
-from bot.base.threads import wait_for_event
+from bot.lib.threads import wait_for_event
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Change
 

@@ -19,18 +19,22 @@ from pydantic import SecretStr
 from starlette.applications import Starlette
 from starlette.routing import BaseRoute
 
-from bot.admin import startup
-from bot.admin.backups import BackupWorker
-from bot.app.runtime import App, build_app, build_email_receiver, build_web_routes
-from bot.base.address import telegram_address
+from bot.app.admin import startup
+from bot.app.admin.backups import BackupWorker
+from bot.app.composition import App, build_app, build_email_receiver, build_web_routes
+from bot.app.server.health import STARTING, health_routes, list_problems
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.telegram.client import create_client
 from bot.config import data_dir
 from bot.config.settings import DEMO_LANGUAGE_FILE, Settings, demo_settings
-from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.http_server import start_http_server
-from bot.core.metrics import Metrics
-from bot.core.workers.watchdog import create_stop_event
+from bot.framework.i18n import Language
+from bot.framework.problems import Problem
+from bot.framework.request import Context
+from bot.lib.address import telegram_address
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.http_server import start_http_server
+from bot.runtime.metrics import Metrics
+from bot.runtime.workers.watchdog import create_stop_event
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import DemoInfo
 from bot.sandbox.demo import cluster as demo
@@ -44,10 +48,6 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
 from bot.sandbox.telegram.persistence import TelegramPersistence
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
-from bot.server.health import STARTING, health_routes, list_problems
-from bot.ui.i18n import Language
-from bot.ui.problems import Problem
-from bot.ui.request import Context
 from storage.readonly import has_unsupported_schema
 from storage.store import Store
 

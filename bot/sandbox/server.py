@@ -14,12 +14,12 @@ from starlette.routing import BaseRoute, Mount, Route
 from starlette.staticfiles import StaticFiles
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.control_api import ControlApi, DemoInfo
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
-from bot.ui.i18n import Language
 
 PAGE_DIR = Path(__file__).parent / "page"
 

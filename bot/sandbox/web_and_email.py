@@ -19,12 +19,12 @@ from starlette.responses import HTMLResponse, PlainTextResponse, RedirectRespons
 from starlette.routing import BaseRoute, Route
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from bot.base.address import Address
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import OutgoingEmail
-from bot.parsing.rich_text import sanitise_html
+from bot.framework.i18n import Language
+from bot.lib.address import Address
+from bot.lib.parsing.rich_text import sanitise_html
 from bot.sandbox.demo.content import load_content
-from bot.ui.i18n import Language
 
 PERSON_HOST = re.compile(r"p(\d{1,15})\.localhost(:\d{1,5})?", re.ASCII | re.IGNORECASE)
 _LINK = re.compile(r"https?://[^\s<)]+")

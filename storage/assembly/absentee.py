@@ -6,8 +6,8 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.assembly.models import AbsenteeVote, Ballot, Meeting, RollChange
-from bot.ui.records.models import Subject
+from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, RollChange
+from bot.framework.records.models import Subject
 from storage.assembly.ballots import ballot_from_row
 from storage.assembly.meetings import meeting_from_row
 from storage.sql import Repository, from_micros

@@ -6,7 +6,7 @@ import json
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from bot.assembly.models import Meeting, Rsvp
+from bot.features.assembly.models import Meeting, Rsvp
 from storage.sql import Repository, from_row
 
 

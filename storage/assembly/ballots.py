@@ -9,7 +9,7 @@ from dataclasses import asdict, replace
 from datetime import datetime
 from typing import Any
 
-from bot.assembly.models import (
+from bot.features.assembly.models import (
     Ballot,
     BallotBox,
     Option,
@@ -18,7 +18,7 @@ from bot.assembly.models import (
     Vote,
     VotingTerms,
 )
-from bot.base.refusal import Refusal
+from bot.lib.refusal import Refusal
 from storage.sql import Repository, from_row, to_json_rows
 
 _CHARS_PER_SECRET_VOTE = 44
@@ -101,7 +101,10 @@ def _to_roll_entry(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database ro
 
 
 class VoteRepository(Repository):
-    """Rolls and votes. Only `bot.assembly.services` writes them, together with the journal."""
+    """Rolls and votes.
+
+    Only `bot.features.assembly.services` writes them, together with the journal.
+    """
 
     def load_box(self, ballot: Ballot) -> BallotBox:
         votes = self._sql.list_of("list_votes", Vote, ballot_id=ballot.id)

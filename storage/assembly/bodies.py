@@ -8,8 +8,8 @@ from dataclasses import asdict
 from itertools import groupby
 from typing import Any
 
-from bot.assembly.models import Body, Member, VotingTerms
-from bot.base.refusal import Refusal
+from bot.features.assembly.models import Body, Member, VotingTerms
+from bot.lib.refusal import Refusal
 from storage.sql import Repository, from_row
 
 

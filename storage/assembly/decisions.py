@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import date
 
-from bot.assembly.models import Decision, Dissent
+from bot.features.assembly.models import Decision, Dissent
 from storage.sql import Repository
 
 

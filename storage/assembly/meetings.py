@@ -8,7 +8,14 @@ from dataclasses import asdict, replace
 from datetime import datetime
 from typing import Any, TypeVar
 
-from bot.assembly.models import AbsenteeVote, AgendaItem, Guest, Meeting, PossibleOfficer, Seat
+from bot.features.assembly.models import (
+    AbsenteeVote,
+    AgendaItem,
+    Guest,
+    Meeting,
+    PossibleOfficer,
+    Seat,
+)
 from storage.sql import Repository, from_row, to_json_rows
 
 M = TypeVar("M", bound=Meeting)

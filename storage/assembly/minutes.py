@@ -11,9 +11,9 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from bot.assembly.minutes.models import Content, Edition, Participant
-from bot.assembly.models import Meeting
-from bot.people.models import PowerOfAttorney
+from bot.features.assembly.minutes.models import Content, Edition, Participant
+from bot.features.assembly.models import Meeting
+from bot.features.people.models import PowerOfAttorney
 from storage.assembly.meetings import meeting_from_row
 from storage.sql import Repository, from_row
 

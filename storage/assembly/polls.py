@@ -8,7 +8,7 @@ from dataclasses import asdict, astuple
 from datetime import datetime
 from typing import Any
 
-from bot.assembly.polls.models import DroppedAnswer, Poll, PollAnswer, PollOption
+from bot.features.assembly.polls.models import DroppedAnswer, Poll, PollAnswer, PollOption
 from storage.sql import Repository, from_row
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from bot.base.address import Address
+from bot.lib.address import Address
 from storage.sql import Repository
 
 

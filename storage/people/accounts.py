@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from dataclasses import asdict
 from datetime import datetime
 
-from bot.base.address import TELEGRAM, Address
-from bot.people.accounts.rules import RemovedAddress, SignInCode
+from bot.features.people.accounts.rules import RemovedAddress, SignInCode
+from bot.lib.address import TELEGRAM, Address
 from storage.sql import Repository
 
 ADDRESS_REMOVED = "address removed"

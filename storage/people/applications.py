@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from bot.people.applications.models import ANSWERS_TTL, Application, ApplicationStatus
+from bot.features.people.applications.models import ANSWERS_TTL, Application, ApplicationStatus
 from storage.sql import Repository, from_row
 
 

@@ -8,7 +8,7 @@ from dataclasses import asdict
 from datetime import date, datetime
 from typing import Any
 
-from bot.people.models import (
+from bot.features.people.models import (
     Act,
     Activity,
     Invitation,

@@ -8,12 +8,12 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from bot.people.models import (
+from bot.features.people.models import (
     Organisation,
     OrganisationDetails,
     OrganisationStatus,
 )
-from bot.people.organisations.rules import normalise_name
+from bot.features.people.organisations.rules import normalise_name
 from storage.sql import Repository, from_row
 
 _MERGE_QUERIES = (

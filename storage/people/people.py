@@ -8,9 +8,9 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from bot.base.address import TELEGRAM, Address
-from bot.people.accounts.rules import Consent, Identity, RoleFacts
-from bot.people.models import Person
+from bot.features.people.accounts.rules import Consent, Identity, RoleFacts
+from bot.features.people.models import Person
+from bot.lib.address import TELEGRAM, Address
 from storage.email_stops import EmailStopRepository
 from storage.sql import Repository, from_row
 

@@ -10,7 +10,7 @@ from datetime import datetime
 from functools import cache
 from typing import Any
 
-from bot.people.models import KnownPerson, Person
+from bot.features.people.models import KnownPerson, Person
 from storage.files import FileRepository
 from storage.migrate import create_schema, list_migrations
 from storage.people.spreadsheets import ImportRepository

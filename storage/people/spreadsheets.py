@@ -8,8 +8,14 @@ from dataclasses import asdict
 from datetime import datetime
 from typing import Any
 
-from bot.people.models import Organisation
-from bot.people.spreadsheets.models import IMPORT_TTL, EndedListing, Import, Layout, ParsedList
+from bot.features.people.models import Organisation
+from bot.features.people.spreadsheets.models import (
+    IMPORT_TTL,
+    EndedListing,
+    Import,
+    Layout,
+    ParsedList,
+)
 from storage.files import FileRepository
 from storage.people.organisations import organisation_from_row
 from storage.sql import Repository, from_row

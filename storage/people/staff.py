@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.people.models import Organiser
+from bot.features.people.models import Organiser
 from storage.sql import Repository
 
 

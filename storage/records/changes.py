@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from bot.ui.records.models import Action, Change, Subject
+from bot.framework.records.models import Action, Change, Subject
 from storage.sql import Repository
 
 

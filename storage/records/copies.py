@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from datetime import datetime
 
-from bot.ui.records.models import Addressee, Audience, Copy, Delivered, Holder, Subject
+from bot.framework.records.models import Addressee, Audience, Copy, Delivered, Holder, Subject
 from storage.sql import Repository, from_row
 
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.ui.records.models import Contact, Response, Subject
+from bot.framework.records.models import Contact, Response, Subject
 from storage.sql import EPOCH, Repository
 
 

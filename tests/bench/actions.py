@@ -5,8 +5,8 @@ from __future__ import annotations
 import itertools
 import time
 
-from bot.assembly.callbacks import CastVote, ShowBallot
-from bot.ui.callbacks import CallbackCodec
+from bot.features.assembly.callbacks import CastVote, ShowBallot
+from bot.framework.callbacks import CallbackCodec
 from tests.bench.cluster import BALLOT_ID, ORGANISATIONS, ORGANISER, account_of
 from tests.bench.results import Pair, p99
 from tests.bench.stub_api import StubApi

@@ -9,11 +9,11 @@ from datetime import timedelta
 from itertools import count
 from pathlib import Path
 
-from bot.assembly.callbacks import CheckIn
-from bot.assembly.models import Presence, Rsvp, Seat
-from bot.base.address import telegram_address
-from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.ui.request import Sender
+from bot.features.assembly.callbacks import CheckIn
+from bot.features.assembly.models import Presence, Rsvp, Seat
+from bot.framework.request import Sender
+from bot.lib.address import telegram_address
+from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from tests.bench.cluster import ORGANISATIONS, account_of, create_cluster
 from tests.bench.effort import Effort
 from tests.bench.results import Pair, Result, compare, medians

@@ -7,9 +7,9 @@ from contextlib import closing
 from datetime import UTC, datetime
 from pathlib import Path
 
-from bot.assembly.absentee.services import find, open_vote
-from bot.assembly.models import AbsenteeVote, AgendaItem, Ballot
-from bot.ui.request import Context
+from bot.features.assembly.absentee.services import find, open_vote
+from bot.features.assembly.models import AbsenteeVote, AgendaItem, Ballot
+from bot.framework.request import Context
 from storage.migrate import migrate
 from tests.support.world import Clock, World, make_settings
 

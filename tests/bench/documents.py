@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from bot.core.file_store import FILES_FOLDER, FileStore
+from bot.runtime.file_store import FILES_FOLDER, FileStore
 from storage.documents import DocumentRepository
 from storage.file_contents import FolderContents
 from storage.sqlite import open_database

@@ -8,12 +8,12 @@ import time
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
-from bot.assembly.callbacks import RecordRsvp
-from bot.assembly.models import ASSEMBLY_ID, Meeting, Rsvp
-from bot.groups import services as groups
-from bot.ui.callbacks import CallbackCodec
-from bot.ui.records import responses
-from bot.ui.request import Context
+from bot.features.assembly.callbacks import RecordRsvp
+from bot.features.assembly.models import ASSEMBLY_ID, Meeting, Rsvp
+from bot.features.groups import services as groups
+from bot.framework.callbacks import CallbackCodec
+from bot.framework.records import responses
+from bot.framework.request import Context
 from tests.bench.actions import WARM_UP_PRESSES
 from tests.bench.cluster import account_of, count_rows, create_cluster
 from tests.bench.effort import Effort

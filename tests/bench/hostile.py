@@ -19,10 +19,10 @@ from pathlib import Path
 
 import httpx
 
-from bot.base.address import email_address, telegram_address
 from bot.channels.email.poller import POLL_INTERVAL_SECONDS
 from bot.channels.web.sessions import Authenticator, Visitor
-from bot.people.accounts.rules import SESSION_TTL
+from bot.features.people.accounts.rules import SESSION_TTL
+from bot.lib.address import email_address, telegram_address
 from storage.sqlite import open_database
 from storage.store import Store
 from tests.bench.actions import open_ballot

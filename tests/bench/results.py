@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from pathlib import Path
 
-from bot.base.version import VERSION
+from bot.lib.version import VERSION
 
 Pair = tuple[float, float]
 """A measurement, and that of its baseline in the same round."""

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from bot.app.registry import ALL_FEATURES
-from bot.home.commands import list_commands_for_roles
-from bot.ui.permissions import Role
+from bot.features.home.commands import list_commands_for_roles
+from bot.framework.permissions import Role
 from tests.support.paths import ROOT
 
 DOCS = ROOT / "docs"

@@ -14,4 +14,4 @@ def test_only_routes_builds_the_routers_records() -> None:
         for path, source in sources.items()
         if re.search(r"\b(Form)?Route\(", source) and "starlette.routing" not in source
     ]
-    assert builders == ["bot/ui/routing.py"]
+    assert builders == ["bot/framework/routing.py"]

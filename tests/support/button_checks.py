@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from bot.ui.chat_layout import MAX_ROWS, label_width, max_label_width
-from bot.ui.rendered import RenderedScreen
-from bot.ui.rendering import _Rendering
-from bot.ui.screen import Screen, Text
+from bot.framework.chat_layout import MAX_ROWS, label_width, max_label_width
+from bot.framework.rendered import RenderedScreen
+from bot.framework.rendering import _Rendering
+from bot.framework.screen import Screen, Text
 
 problems: set[str] = set()
 """Problems found since the current test began."""

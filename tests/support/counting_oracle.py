@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.assembly.models import QuorumRule, Threshold, Verdict
+from bot.features.assembly.models import QuorumRule, Threshold, Verdict
 
 HAS_QUORUM = {
     QuorumRule.GTE_HALF: lambda participating, roll: 2 * participating >= roll,

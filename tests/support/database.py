@@ -9,13 +9,13 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
-from bot.base.address import telegram_address
-from bot.people.models import (
+from bot.features.people.models import (
     ListingDetails,
     ListingRole,
     OrganisationDetails,
     OrganisationStatus,
 )
+from bot.lib.address import telegram_address
 from storage.database import Database
 from storage.sql import RawConnection
 from storage.store import Store

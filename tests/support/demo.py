@@ -8,11 +8,11 @@ from datetime import datetime
 from itertools import count
 from pathlib import Path
 
-from bot.base.address import telegram_address
+from bot.framework.i18n import Language
+from bot.lib.address import telegram_address
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import cluster as demo
 from bot.sandbox.demo.content import load_content
-from bot.ui.i18n import Language
 from tests.support.web_client import PUBLIC_URL, FakeMailer
 from tests.support.world import START_TIME, Clock, Snapshot, World, make_settings
 

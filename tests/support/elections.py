@@ -12,10 +12,10 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from bot.assembly.counting.choices import choice_from_keys
-from bot.assembly.counting.rules import count_choices
-from bot.assembly.counting.schulze import count_preferences, schulze_order
-from bot.assembly.models import Ballot, BallotKind, Option, Ranking, Threshold, VotingTerms
+from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.counting.rules import count_choices
+from bot.features.assembly.counting.schulze import count_preferences, schulze_order
+from bot.features.assembly.models import Ballot, BallotKind, Option, Ranking, Threshold, VotingTerms
 
 
 def parse_ranking(text: str) -> Ranking:

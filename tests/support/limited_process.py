@@ -6,7 +6,7 @@ import pickle
 from collections.abc import Callable
 from copy import deepcopy
 
-from bot.base.limited_process import run_limited
+from bot.lib.limited_process import run_limited
 
 _RESULTS: dict[bytes, object] = {}
 

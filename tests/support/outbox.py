@@ -10,19 +10,19 @@ from typing import Any
 import pytest
 
 from bot.app.registry import build_app_context
-from bot.base.address import telegram_address
 from bot.channels.telegram.channel import TelegramChannel
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.outbox import OutboxWorker
-from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.failpoints import FailPoints
-from bot.core.metrics import ClusterMetrics, Metrics
+from bot.framework.messages import MessageKind
+from bot.framework.rendered import RenderedScreen
+from bot.framework.screen import Screen
+from bot.lib.address import telegram_address
+from bot.runtime.delivery.outbox import OutboxWorker
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.failpoints import FailPoints
+from bot.runtime.metrics import ClusterMetrics, Metrics
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
-from bot.ui.messages import MessageKind
-from bot.ui.rendered import RenderedScreen
-from bot.ui.screen import Screen
 from storage.database import Database
 from storage.store import Store
 from tests.support import engines

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bot.ui.i18n import Language
-from bot.ui.problems import Problem
+from bot.framework.i18n import Language
+from bot.framework.problems import Problem
 
 
 def by_code(problems: Iterable[Problem]) -> dict[str, str]:

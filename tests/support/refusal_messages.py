@@ -7,9 +7,9 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.base.refusal import Refusal
-from bot.ui.i18n import Language, Translator
-from bot.ui.screen import Text
+from bot.framework.i18n import Language, Translator
+from bot.framework.screen import Text
+from bot.lib.refusal import Refusal
 
 if TYPE_CHECKING:
     from collections.abc import Callable

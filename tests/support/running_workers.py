@@ -10,8 +10,8 @@ from typing import Any, Self
 
 import pytest
 
-from bot.core.workers.base import SleepingWorker, Worker
-from bot.ui.rendered import RenderedScreen
+from bot.framework.rendered import RenderedScreen
+from bot.runtime.workers.base import SleepingWorker, Worker
 from tests.support.world import World
 
 
@@ -39,7 +39,7 @@ class RunningWorkers:
             self._checked.set()
             wake_if_due(*args)
 
-        self._patch.setattr("bot.core.workers.base.POLL_INTERVAL_SECONDS", 0.005)
+        self._patch.setattr("bot.runtime.workers.base.POLL_INTERVAL_SECONDS", 0.005)
         for name in ("transaction", "read"):
             counted = partial(count_unit, getattr(app.database, name))
             self._patch.setattr(app.database, name, counted)

@@ -18,13 +18,13 @@ from tempfile import TemporaryDirectory
 from PIL import Image
 from playwright.async_api import Browser, Page, ViewportSize, async_playwright
 
+from bot.framework.i18n import Language
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.cluster import find_group
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from bot.sandbox.event_stream import EventStreams
 from bot.sandbox.server import create_sandbox_app
-from bot.ui.i18n import Language
 from tests.support.demo import open_demo
 from tests.support.http_server import serve_asgi
 from tests.support.paths import ROOT

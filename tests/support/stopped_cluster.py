@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import asyncio
 
-from bot.admin.checks import read_database
-from bot.admin.engine import select_engine
-from bot.admin.startup import open_configured_database
+from bot.app.admin.checks import read_database
+from bot.app.admin.engine import select_engine
+from bot.app.admin.startup import open_configured_database
 from bot.config.settings import Settings
 from storage.store import Store
 from tests.support.world import START_TIME

@@ -6,7 +6,7 @@ Run this module before a release to add that version's names to RELEASED_NAMES.
 from __future__ import annotations
 
 from bot.app.registry import ALL_FEATURES
-from bot.ui.messages import MessageKind
+from bot.framework.messages import MessageKind
 from storage.migrate import MIGRATIONS_DIR, checksum, list_migrations
 from tests.support.paths import ROOT
 

@@ -12,8 +12,8 @@ from urllib.parse import parse_qsl
 import pytest
 
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError, SendFailure
-from bot.ui.rendered import RenderedScreen
+from bot.framework.rendered import RenderedScreen
+from bot.runtime.delivery.channel import DeliveryError, SendFailure
 
 TOKEN = "123456:AbCdEfGhIjKlMnOpQrStUvWxYz0123456789"
 HELLO = RenderedScreen("Здравствуйте")

@@ -13,16 +13,16 @@ from typing import TYPE_CHECKING, Self
 import httpx
 from starlette.applications import Starlette
 
-from bot.app.runtime import build_web_routes
-from bot.base.address import telegram_address
+from bot.app.composition import build_web_routes
 from bot.channels.web.sessions import Authenticator, Visitor
-from bot.people.accounts.rules import SESSION_TTL
+from bot.features.people.accounts.rules import SESSION_TTL
+from bot.lib.address import telegram_address
 
 if TYPE_CHECKING:
     from playwright.async_api import SetCookieParam
 
-    from bot.base.address import Address
     from bot.channels.email.rendering import OutgoingEmail
+    from bot.lib.address import Address
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.world import World
 

@@ -15,7 +15,7 @@ from tempfile import TemporaryDirectory
 import psycopg
 from pydantic import SecretStr
 
-from bot.admin.postgres import PostgresEngine
+from bot.app.admin.postgres import PostgresEngine
 from storage.postgresql.adapter import Adapter, Location
 from storage.postgresql.ownership import list_owners
 from tests.support import fork_server

@@ -12,18 +12,18 @@ from typing import Self
 
 from pydantic import SecretStr
 
-from bot.admin.startup import ensure_organisers
-from bot.app.runtime import build_app
-from bot.base.address import telegram_address
+from bot.app.admin.startup import ensure_organisers
+from bot.app.composition import build_app
 from bot.channels.email.channel import Mailer
 from bot.channels.telegram.client import create_client
 from bot.config.settings import Settings
-from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.file_store import FILES_FOLDER
+from bot.framework.request import Context
+from bot.lib.address import telegram_address
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.file_store import FILES_FOLDER
 from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
-from bot.ui.request import Context
 from storage.store import Store
 from tests.support import engines
 

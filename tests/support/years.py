@@ -8,17 +8,17 @@ from datetime import datetime, timedelta
 from functools import cache
 from random import Random
 
-from bot.assembly.minutes import services as minutes
-from bot.assembly.minutes.content import fingerprint
-from bot.assembly.models import ASSEMBLY_ID, FOR, AgendaItem, Ballot, Meeting
-from bot.assembly.services import attendance, ballots, votes
-from bot.assembly.services.roll import list_seats
-from bot.base.address import telegram_address
-from bot.parsing.text_folding import fold_words
+from bot.features.assembly.minutes import services as minutes
+from bot.features.assembly.minutes.content import fingerprint
+from bot.features.assembly.models import ASSEMBLY_ID, FOR, AgendaItem, Ballot, Meeting
+from bot.features.assembly.services import attendance, ballots, votes
+from bot.features.assembly.services.roll import list_seats
+from bot.framework.permissions import load_actor
+from bot.framework.records.models import Subject
+from bot.framework.request import Request, Sender
+from bot.lib.address import telegram_address
+from bot.lib.parsing.text_folding import fold_words
 from bot.sandbox.demo.cluster import load_participants
-from bot.ui.permissions import load_actor
-from bot.ui.records.models import Subject
-from bot.ui.request import Request, Sender
 from storage.store import Store
 from tests.support.world import World
 

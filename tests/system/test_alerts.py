@@ -44,7 +44,7 @@ def run_with_quick_checks(*command: str) -> int:
         "OVER_AFTER_SECONDS": 0.5,
         "OVER_AFTER_START_SECONDS": 2,
     }
-    with patch("shutil.disk_usage", disk_usage), patch.multiple("bot.server.alerts", **seconds):
+    with patch("shutil.disk_usage", disk_usage), patch.multiple("bot.app.server.alerts", **seconds):
         return fork_server.run_cli(*command)
 
 

@@ -18,11 +18,11 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bot.admin.archives import write_archive
-from bot.base.version import VERSION
+from bot.app.admin.archives import write_archive
 from bot.cli.main import veche
 from bot.config import data_dir
 from bot.config.settings import allowed_env_names
+from bot.lib.version import VERSION
 from storage.migrate import migrate
 from tests.support import fork_server
 from tests.support.bot_process import free_port

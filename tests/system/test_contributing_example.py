@@ -34,7 +34,7 @@ def test_the_example_is_a_working_object_type(tmp_path: Path):
     add_example(tmp_path)
     for command in (
         "ruff check bot storage",
-        "pytest -q tests/scenarios/records tests/unit/storage/test_queries.py -k note",
+        "pytest -q tests/scenarios/framework/records tests/unit/storage/test_queries.py -k note",
     ):
         arguments = [sys.executable, "-m", *command.split()]
         result = subprocess.run(

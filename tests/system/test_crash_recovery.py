@@ -194,7 +194,7 @@ async def test_webhook_accepts_updates_only_with_its_secret(deployment: ProcessH
     assert deployment.rows("SELECT COUNT(*) FROM handled_updates WHERE update_id = 1") == [(0,)]
 
 
-ROUTING = "bot.core.inbound.router.Router.route"
+ROUTING = "bot.runtime.inbound.router.Router.route"
 DECODING = "bot.channels.telegram.updates.decode_update"
 STACK_DUMP_HEADING = "Timeout (0:"
 
@@ -262,7 +262,7 @@ async def test_sigterm_ends_a_hung_process_and_the_attempt_counts(
     deployment: ProcessHarness, stage: str
 ) -> None:
     deployment.telegram.say(users.STRANGER, "poison")
-    limits = {"bot.core.workers.watchdog.SHUTDOWN_TIMEOUT_SECONDS": 0.1}
+    limits = {"bot.runtime.workers.watchdog.SHUTDOWN_TIMEOUT_SECONDS": 0.1}
     process = deployment.start(partial(run_poisoned, stage, hang, limits))
     await wait_until(lambda: "poison taken" in deployment.read_output())
     process.terminate()
@@ -278,7 +278,7 @@ async def test_hung_process_exits_by_itself(
     deployment.telegram.say(users.STRANGER, "poison")
     for seconds in (3, 30, 300):  # a slow start-up can exceed the limit before the hang begins
         limits = {
-            "bot.core.workers.watchdog.HANG_TIMEOUT_SECONDS": seconds,
+            "bot.runtime.workers.watchdog.HANG_TIMEOUT_SECONDS": seconds,
             "storage.database._STUCK_AFTER_SECONDS": 1,
         }
         process = deployment.start(partial(run_poisoned, ROUTING, fail, limits))
@@ -342,7 +342,7 @@ async def test_reply_that_crashed_the_process_is_not_attempted_again(
 
 def run_with_crashing_job(*argv: str) -> int:
     pytest.MonkeyPatch().setitem(ALL_FEATURES.jobs, "poison", lambda _: crash())
-    pytest.MonkeyPatch().setattr("bot.core.workers.scheduler.RETRY_DELAY", timedelta())
+    pytest.MonkeyPatch().setattr("bot.runtime.workers.scheduler.RETRY_DELAY", timedelta())
     return fork_server.run_cli(*argv)
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 from unittest.mock import patch
 
 from bot.app.registry import ALL_FEATURES
-from bot.people.callbacks import InviteEverybody
-from bot.ui.feature import Route
-from bot.ui.policies import Policy
+from bot.features.people.callbacks import InviteEverybody
+from bot.framework.feature import Route
+from bot.framework.policies import Policy
 from storage.people.organisations import OrganisationRepository
 from storage.search import SearchRepository
 from tests.support.crawl.chat import ChatCrawler

@@ -9,9 +9,9 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.assembly.models import FOR
-from bot.ui.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
-from bot.ui.forms.engine import new_draft
+from bot.features.assembly.models import FOR
+from bot.framework.forms.callbacks import ChooseAnswer, ResumeForm, SubmitForm
+from bot.framework.forms.engine import new_draft
 from tests.support import users
 from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster

@@ -10,10 +10,10 @@ from base64 import b64decode
 
 import pytest
 
-from bot.base import limited_process
-from bot.base.limited_process import LimitExceededError, ProcessFailedError, run_limited
 from bot.channels.email.parser import parse_in_subprocess
-from bot.core.file_store import MAX_FILE_BYTES
+from bot.lib import limited_process
+from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_limited
+from bot.runtime.file_store import MAX_FILE_BYTES
 from tests.support.child_tasks import (
     describe,
     misbehave,

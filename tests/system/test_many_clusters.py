@@ -25,10 +25,10 @@ from starlette.routing import Mount
 from bot import __main__ as entry_point
 from bot.cli import main as cli
 from bot.config.data_dir import exclusive_lock
-from bot.core.inbound.router import Router
+from bot.framework.request import Request
+from bot.runtime.inbound.router import Router
 from bot.sandbox.telegram.bot_api import BotApi
 from bot.sandbox.telegram.fake import FakeTelegram
-from bot.ui.request import Request
 from tests.support import fork_server
 from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
 from tests.support.http_server import serve_asgi

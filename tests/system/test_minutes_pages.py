@@ -5,7 +5,7 @@ from __future__ import annotations
 import subprocess
 from pathlib import Path
 
-from bot.ui.i18n import Language
+from bot.framework.i18n import Language
 from tests.support.programs import require_program
 from tests.support.samples import minutes as samples
 from tests.support.steps.minutes import issue_minutes

@@ -24,13 +24,13 @@ import psycopg
 import pytest
 from pydantic import SecretStr
 
-from bot.admin.archives import list_backups
-from bot.admin.backups import BackupWorker
-from bot.admin.engine import select_engine
-from bot.admin.startup import is_sqlite_data_left_behind, open_configured_database
+from bot.app.admin.archives import list_backups
+from bot.app.admin.backups import BackupWorker
+from bot.app.admin.engine import select_engine
+from bot.app.admin.startup import is_sqlite_data_left_behind, open_configured_database
 from bot.config.errors import FatalError
 from bot.config.settings import Settings, allowed_env_names
-from bot.core.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
+from bot.runtime.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
 from storage.database import ClusterOwnedError, DatabaseUnavailableError
 from storage.files import NewFile
 from storage.people.privacy import PrivacyRepository

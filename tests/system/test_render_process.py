@@ -12,16 +12,16 @@ from select import select
 import pytest
 from structlog.testing import capture_logs
 
-from bot.reports import render_process
-from bot.reports.docx_model import Document, paragraph
-from bot.reports.render_process import RenderProcess, WorkerProcess
+from bot.lib.reports import render_process
+from bot.lib.reports.docx_model import Document, paragraph
+from bot.lib.reports.render_process import RenderProcess, WorkerProcess
 from tests.support.child_tasks import misbehave
 from tests.support.paths import ROOT
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 DOCUMENT = Document((paragraph("Протокол"),), "Протокол", "Кластер", "ru-RU", date(2026, 12, 17))
 PARENT_SCRIPT = """
-from bot.reports.render_process import WorkerProcess
+from bot.lib.reports.render_process import WorkerProcess
 print(WorkerProcess.spawn().process.pid, flush=True)
 input()
 """

@@ -10,8 +10,8 @@ import sys
 from hashlib import sha256
 from pathlib import Path
 
-from bot.admin.backups import create_backup
-from bot.admin.engine import select_engine
+from bot.app.admin.backups import create_backup
+from bot.app.admin.engine import select_engine
 from bot.config.settings import allowed_env_names
 from tests.support.paths import ROOT
 from tests.support.programs import require_program

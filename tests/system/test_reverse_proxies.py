@@ -13,7 +13,7 @@ import pytest
 from starlette.responses import PlainTextResponse
 from starlette.types import Receive, Scope, Send
 
-from bot.core.http_server import start_http_server
+from bot.runtime.http_server import start_http_server
 from tests.support.bot_process import free_port
 from tests.support.paths import ROOT
 from tests.support.programs import require_program

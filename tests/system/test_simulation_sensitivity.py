@@ -8,10 +8,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.assembly.agenda import hall_views
-from bot.assembly.counting import rules
-from bot.assembly.services import votes
-from bot.ui.records import responses
+from bot.features.assembly.agenda import hall_views
+from bot.features.assembly.counting import rules
+from bot.features.assembly.services import votes
+from bot.framework.records import responses
 from storage.assembly.minutes import MinutesRepository
 from tests.support.simulation.invariants import Invariant, InvariantError
 from tests.support.simulation.machine import simulate

@@ -17,11 +17,11 @@ import psycopg
 import pytest
 from pydantic import SecretStr
 
+from bot.app.server.forwarding import FORWARDED_HEADER
 from bot.channels.web.limits import RateLimit
 from bot.config.keys import sign_request
 from bot.config.settings import Settings
-from bot.core.inbound.router import Router
-from bot.server.forwarding import FORWARDED_HEADER
+from bot.runtime.inbound.router import Router
 from storage.postgresql.adapter import Location, connect
 from storage.postgresql.database import open_postgres
 from storage.postgresql.ownership import ensure_schema, list_owners

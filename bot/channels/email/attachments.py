@@ -4,17 +4,17 @@ from __future__ import annotations
 
 import re
 
-from bot.base.address import Address
 from bot.channels.email.rendering import Attachment
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.core.inbound.reply import render_download
-from bot.reports.ical import CALENDAR_DOWNLOAD, CALENDAR_FILE_NAME, with_attendee
-from bot.ui.callbacks import CallbackCodec
-from bot.ui.email_links import subject_of
-from bot.ui.records.callbacks import GetGeneratedFile
-from bot.ui.rendered import RenderedScreen
-from bot.ui.request import Sender
+from bot.framework.callbacks import CallbackCodec
+from bot.framework.email_links import subject_of
+from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import Sender
+from bot.lib.address import Address
+from bot.lib.reports.ical import CALENDAR_DOWNLOAD, CALENDAR_FILE_NAME, with_attendee
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
+from bot.runtime.inbound.reply import render_download
 
 
 async def build_calendar_files(

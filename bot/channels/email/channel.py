@@ -6,18 +6,18 @@ from dataclasses import dataclass, replace
 from functools import partial
 from typing import Protocol
 
-from bot.base.address import EMAIL, Address
 from bot.channels.email.attachments import build_calendar_files
 from bot.channels.email.links import LinkBuilder
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web import urls
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.link_tokens import LinkTokens, remove_link_tokens
-from bot.ui.app_context import AppContext
-from bot.ui.i18n import Language
-from bot.ui.rendered import RenderedButton, RenderedScreen
-from bot.ui.screen import Text
+from bot.framework.app_context import AppContext
+from bot.framework.i18n import Language
+from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.framework.screen import Text
+from bot.lib.address import EMAIL, Address
+from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.link_tokens import LinkTokens, remove_link_tokens
 from storage.database import Database
 from storage.emails import EmailRecipient, OutboxEmail
 from storage.store import Store

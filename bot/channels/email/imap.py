@@ -13,11 +13,11 @@ from imap_tools import AND, BaseMailBox, MailBox, MailBoxStartTls, MailBoxUnencr
 from imap_tools.consts import MailMessageFlags
 from imap_tools.errors import ImapToolsError
 
-from bot.base.threads import run_in_thread
 from bot.channels.email.parser import MAX_EMAIL_BYTES
 from bot.config.validators import is_loopback
-from bot.ui.problems import Problem
-from bot.ui.screen import Text
+from bot.framework.problems import Problem
+from bot.framework.screen import Text
+from bot.lib.threads import run_in_thread
 
 IMAP_TIMEOUT_SECONDS = 20.0
 MAX_EMAILS_PER_POLL = 50

@@ -10,46 +10,46 @@ from functools import partial
 
 import structlog
 
-from bot.assembly.attendance.replies import (
-    find_calendar_meeting,
-    has_moved_since,
-    list_calendar_rsvps,
-)
-from bot.assembly.callbacks import RecordRsvp
-from bot.assembly.models import Meeting
 from bot.channels.email.channel import EmailChannel, ThreadContext
 from bot.channels.email.links import message_subject
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.reply_text import remove_quotation
-from bot.core.delivery.channel import DeliveryError
-from bot.core.file_quota import remaining_bytes
-from bot.core.file_store import (
+from bot.features.assembly.attendance.replies import (
+    find_calendar_meeting,
+    has_moved_since,
+    list_calendar_rsvps,
+)
+from bot.features.assembly.callbacks import RecordRsvp
+from bot.features.assembly.models import Meeting
+from bot.features.inbox.models import MAX_TEXT_CHARS
+from bot.features.people.models import Person
+from bot.framework.app_context import AppContext
+from bot.framework.email_links import NO_SUBJECT, subject_of
+from bot.framework.feature import Quote, SourceEmail
+from bot.framework.messages import ERROR_NOTICE
+from bot.framework.permissions import is_outsider
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import Context, Sender
+from bot.framework.screen import Text, screen
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import normalise_text
+from bot.runtime.delivery.channel import DeliveryError
+from bot.runtime.file_quota import remaining_bytes
+from bot.runtime.file_store import (
     LOCAL_FILE_PREFIX,
     MAX_FILE_BYTES,
     FileStore,
     content_matches_extension,
 )
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.events import (
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
     IncomingUpdate,
     derive_update_id,
 )
-from bot.core.inbound.masking import CodeMask
-from bot.core.inbound.reply import Reply
-from bot.inbox.models import MAX_TEXT_CHARS
-from bot.parsing.rich_text import strip_html
-from bot.parsing.text import normalise_text
-from bot.people.models import Person
-from bot.ui.app_context import AppContext
-from bot.ui.email_links import NO_SUBJECT, subject_of
-from bot.ui.feature import Quote, SourceEmail
-from bot.ui.messages import ERROR_NOTICE
-from bot.ui.permissions import is_outsider
-from bot.ui.rendered import RenderedScreen
-from bot.ui.request import Context, Sender
-from bot.ui.screen import Text, screen
+from bot.runtime.inbound.masking import CodeMask
+from bot.runtime.inbound.reply import Reply
 from storage.database import Database
 from storage.files import NewFile
 from storage.inbox import InboxRepository

@@ -6,12 +6,12 @@ import html
 from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
-from bot.core.link_tokens import LINK_PATH, STOP_PATH, LinkTokens
-from bot.ui.app_context import AppContext
-from bot.ui.email_links import NO_SUBJECT, find_subject_page, subject_of
-from bot.ui.records.files import with_file_links
-from bot.ui.records.models import Subject
-from bot.ui.rendered import RenderedBlock, RenderedScreen
+from bot.framework.app_context import AppContext
+from bot.framework.email_links import NO_SUBJECT, find_subject_page, subject_of
+from bot.framework.records.files import with_file_links
+from bot.framework.records.models import Subject
+from bot.framework.rendered import RenderedBlock, RenderedScreen
+from bot.runtime.link_tokens import LINK_PATH, STOP_PATH, LinkTokens
 from storage.emails import EmailRecipient, OutboxEmail
 from storage.store import Store
 

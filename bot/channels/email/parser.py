@@ -18,9 +18,9 @@ from mimetypes import guess_extension
 
 from imap_tools import MailAttachment
 
-from bot.base.address import EMAIL, Address
-from bot.base.limited_process import LimitExceededError, run_limited
 from bot.channels.email import body, bounces
+from bot.lib.address import EMAIL, Address
+from bot.lib.limited_process import LimitExceededError, run_limited
 
 MAX_EMAIL_BYTES = 30 * 1024 * 1024
 """Enough for an attachment of 20 MB in base64."""

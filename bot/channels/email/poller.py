@@ -9,15 +9,15 @@ from functools import partial
 
 import structlog
 
-from bot.base.address import EMAIL, Address
-from bot.base.threads import wait_for_event
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
 from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, IncomingEmail
-from bot.core.inbound.quarantine import Quarantine
-from bot.core.workers.base import Worker
-from bot.people.accounts.codes import revoke_codes
-from bot.ui.request import Context
+from bot.features.people.accounts.codes import revoke_codes
+from bot.framework.request import Context
+from bot.lib.address import EMAIL, Address
+from bot.lib.threads import wait_for_event
+from bot.runtime.inbound.quarantine import Quarantine
+from bot.runtime.workers.base import Worker
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 

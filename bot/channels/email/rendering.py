@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from itertools import starmap
 
-from bot.home.callbacks import ShowMenu
-from bot.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
-from bot.ui.rendered import RenderedBlock, RenderedButton, RenderedScreen
-from bot.ui.screen import ButtonKind
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
+from bot.framework.screen import ButtonKind
+from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
 
 MAX_SUBJECT_CHARS = 70
 MIN_SUBJECT_CHARS = 25

@@ -16,12 +16,12 @@ from aiosmtplib import errors
 from aiosmtplib.errors import SMTPException
 from email_validator import EmailNotValidError, validate_email
 
-from bot.base.address import Address
 from bot.channels.email.bounces import is_unknown_mailbox
 from bot.channels.email.mime import build_mime_message
 from bot.channels.email.rendering import OutgoingEmail
 from bot.config.validators import is_loopback
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.lib.address import Address
+from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 
 SMTP_TIMEOUT_SECONDS = 20.0
 MAX_CONNECTIONS = 4

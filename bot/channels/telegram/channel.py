@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.base.address import TELEGRAM, Address
 from bot.channels.telegram.sender import TelegramSender
-from bot.ui.rendered import RenderedScreen
+from bot.framework.rendered import RenderedScreen
+from bot.lib.address import TELEGRAM, Address
 
 
 class TelegramChannel:

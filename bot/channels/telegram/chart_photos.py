@@ -9,11 +9,11 @@ from contextlib import nullcontext
 import structlog
 from telegram import Message
 
-from bot.base.chart import Chart
-from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.inbound.recent_dict import RecentDict
-from bot.reports import chart_cache
+from bot.lib.chart import Chart
+from bot.lib.reports import chart_cache
+from bot.runtime.delivery.channel import DeliveryError, SendOutcome
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.inbound.recent_dict import RecentDict
 
 PHOTO_TIMEOUT_SECONDS = 5.0
 PAUSE_AFTER_FAILURE_SECONDS = 60.0

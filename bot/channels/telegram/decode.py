@@ -25,8 +25,12 @@ from telegram import (
     User,
 )
 
-from bot.base.address import telegram_address
-from bot.core.inbound.events import (
+from bot.features.groups.models import ChatMembership, ChatUpgrade, GroupCommand, GroupPress
+from bot.framework.feature import Command
+from bot.framework.request import Sender
+from bot.lib.address import telegram_address
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
+from bot.runtime.inbound.events import (
     ButtonPress,
     FileMessage,
     InboundEvent,
@@ -37,10 +41,6 @@ from bot.core.inbound.events import (
     TextMessage,
     UnsupportedMessage,
 )
-from bot.groups.models import ChatMembership, ChatUpgrade, GroupCommand, GroupPress
-from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
-from bot.ui.feature import Command
-from bot.ui.request import Sender
 
 MAX_NAME_CHARS = 64
 MAX_UPDATE_DEPTH = 16

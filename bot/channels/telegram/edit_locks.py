@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from bot.base.threads import wait_for_event
+from bot.lib.threads import wait_for_event
 
 REFRESH_WAIT_SECONDS = 1.0
 

@@ -16,8 +16,8 @@ from telegram.error import (
     TelegramError,
 )
 
-from bot.core.delivery.channel import SendFailure, SendOutcome
-from bot.core.delivery.retry import MAX_RETRY_AFTER_SECONDS, MIN_RETRY_AFTER_SECONDS
+from bot.runtime.delivery.channel import SendFailure, SendOutcome
+from bot.runtime.delivery.retry import MAX_RETRY_AFTER_SECONDS, MIN_RETRY_AFTER_SECONDS
 
 CLIENT_ERRORS = (
     TelegramError,

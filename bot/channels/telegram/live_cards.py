@@ -10,15 +10,15 @@ from functools import partial
 
 import structlog
 
-from bot.base.address import telegram_address
-from bot.base.threads import finish_or_cancel
 from bot.channels.telegram.edit_locks import EditLocks
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
-from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.reply import Reply
-from bot.core.workers.base import SleepingWorker
+from bot.lib.address import telegram_address
+from bot.lib.threads import finish_or_cancel
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.reply import Reply
+from bot.runtime.workers.base import SleepingWorker
 from storage.database import Database, DatabaseUnavailableError
 from storage.live_cards import LiveCard
 from storage.store import Store

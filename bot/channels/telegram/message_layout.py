@@ -14,9 +14,9 @@ from telegram import (
 )
 from telegram.constants import KeyboardButtonStyle, MessageLimit, ParseMode
 
-from bot.parsing.text import utf16_length
-from bot.ui.rendered import RenderedButton, RenderedScreen
-from bot.ui.screen import ButtonKind
+from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.framework.screen import ButtonKind
+from bot.lib.parsing.text import utf16_length
 
 _TAG = re.compile(r"<[^<>]*>")
 _SAFE_CHUNK_CHARS = MessageLimit.MAX_TEXT_LENGTH // 2  # a character is one or two UTF-16 units

@@ -13,22 +13,22 @@ from typing import TypeVar
 import structlog
 from telegram import BotCommand, BotCommandScopeChat
 
-from bot.base.address import telegram_address
-from bot.base.threads import await_for_future
 from bot.channels.telegram.live_cards import LiveCardUpdater
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendOutcome
-from bot.core.delivery.rate_limit import RateLimiter
-from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.core.inbound.recent_dict import RecentDict
-from bot.core.inbound.reply import PendingReply, Reply, exceeds_message_limit, render_download
-from bot.core.inbound.throttling import Throttle
-from bot.groups.models import GroupCommand, GroupPress
-from bot.ui.callbacks import ShowPage, mark_permanent
-from bot.ui.i18n import Language, Translator
-from bot.ui.permissions import Role
-from bot.ui.rendered import RenderedScreen
-from bot.ui.screen import LazyFile, Text, TextFile
+from bot.features.groups.models import GroupCommand, GroupPress
+from bot.framework.callbacks import ShowPage, mark_permanent
+from bot.framework.i18n import Language, Translator
+from bot.framework.permissions import Role
+from bot.framework.rendered import RenderedScreen
+from bot.framework.screen import LazyFile, Text, TextFile
+from bot.lib.address import telegram_address
+from bot.lib.threads import await_for_future
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendOutcome
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
+from bot.runtime.inbound.recent_dict import RecentDict
+from bot.runtime.inbound.reply import PendingReply, Reply, exceeds_message_limit, render_download
+from bot.runtime.inbound.throttling import Throttle
 
 MAX_ATTEMPTS_WHEN_QUEUED = 3
 """Limits the attempts only when another reply to the same person is waiting."""

@@ -27,10 +27,10 @@ from bot.channels.telegram.message_layout import (
     split_into_messages,
 )
 from bot.channels.telegram.upload_cache import UploadCache
-from bot.core.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendFailure, SendOutcome
-from bot.core.delivery.rate_limit import ChatRateLimit, RateLimiter
-from bot.core.file_store import MAX_FILE_BYTES
-from bot.ui.rendered import RenderedScreen
+from bot.framework.rendered import RenderedScreen
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError, SendFailure, SendOutcome
+from bot.runtime.delivery.rate_limit import ChatRateLimit, RateLimiter
+from bot.runtime.file_store import MAX_FILE_BYTES
 
 NO_MESSAGE_ID = 0
 NO_LINK_PREVIEW = LinkPreviewOptions(is_disabled=True)

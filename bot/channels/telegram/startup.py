@@ -11,15 +11,15 @@ import structlog
 from telegram import BotCommandScopeAllPrivateChats, MenuButtonCommands, WebhookInfo
 from telegram.constants import BotDescriptionLimit
 
-from bot.base.threads import wait_for_event
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.updates import ALLOWED_UPDATES, UpdateReceiver
 from bot.config.errors import FatalError
 from bot.config.settings import Settings
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.ui.app_context import AppContext
-from bot.ui.i18n import Language
-from bot.ui.permissions import Role
+from bot.framework.app_context import AppContext
+from bot.framework.i18n import Language
+from bot.framework.permissions import Role
+from bot.lib.threads import wait_for_event
+from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 
 CONNECT_RETRY_SECONDS = 5.0
 PROFILE_RETRY_SECONDS = 60.0

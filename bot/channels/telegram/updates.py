@@ -14,22 +14,22 @@ from functools import partial
 import structlog
 from telegram import Update
 
-from bot.base.address import Address, telegram_address
-from bot.base.threads import StallDetector, finish_or_cancel, wait_for_event
 from bot.channels.telegram.decode import Json, decode_update, log_unreadable_update, parse_update
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.core.failpoints import FailPoints
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.events import IncomingUpdate
-from bot.core.inbound.quarantine import Quarantine
-from bot.core.inbound.recent_dict import RecentDict
-from bot.core.inbound.reply import PendingReply, Reply
-from bot.core.inbound.throttling import Throttle
-from bot.core.workers.base import STUCK_AFTER_SECONDS
-from bot.groups.models import GroupCommand
-from bot.ui.screen import Text
+from bot.features.groups.models import GroupCommand
+from bot.framework.screen import Text
+from bot.lib.address import Address, telegram_address
+from bot.lib.threads import StallDetector, finish_or_cancel, wait_for_event
+from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.runtime.failpoints import FailPoints
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.events import IncomingUpdate
+from bot.runtime.inbound.quarantine import Quarantine
+from bot.runtime.inbound.recent_dict import RecentDict
+from bot.runtime.inbound.reply import PendingReply, Reply
+from bot.runtime.inbound.throttling import Throttle
+from bot.runtime.workers.base import STUCK_AFTER_SECONDS
 from storage.database import DatabaseUnavailableError
 
 ALLOWED_UPDATES = ("message", "edited_message", "channel_post", "callback_query", "my_chat_member")

@@ -7,12 +7,12 @@ from datetime import datetime
 
 from telegram import InputFile, Message
 
-from bot.base.address import TELEGRAM, telegram_address
-from bot.core import file_notices
-from bot.core.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.core.file_store import LOCAL_FILE_PREFIX, FileStore
-from bot.ui.app_context import AppContext
-from bot.ui.request import Context
+from bot.framework.app_context import AppContext
+from bot.framework.request import Context
+from bot.lib.address import TELEGRAM, telegram_address
+from bot.runtime import file_notices
+from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
+from bot.runtime.file_store import LOCAL_FILE_PREFIX, FileStore
 from storage.database import Database
 from storage.files import FileRecord, FileState
 from storage.store import Store

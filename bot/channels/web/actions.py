@@ -12,7 +12,6 @@ from functools import partial
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.base.refusal import Refusal
 from bot.channels.web.form_view import without_chat_step
 from bot.channels.web.navigation import Viewer, basic_viewer
 from bot.channels.web.redirects import find_destination, referring_url, to_status
@@ -21,24 +20,25 @@ from bot.channels.web.screen_cache import SavedReply
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import SessionGuard, Visitor, read_form, read_form_field
 from bot.channels.web.urls import form_path
-from bot.core.file_store import FileStore
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.events import (
+from bot.features.people.callbacks import GiveConsent
+from bot.framework.feature import Command
+from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.services import get_resumable_draft
+from bot.framework.rendered import RenderedScreen
+from bot.framework.screen import Text
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.refusal import Refusal
+from bot.runtime.file_store import FileStore
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.events import (
     ButtonPress,
     InboundEvent,
     IncomingUpdate,
     TextMessage,
     derive_update_id,
 )
-from bot.core.inbound.reply import Reply
-from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
-from bot.people.callbacks import GiveConsent
-from bot.ui.feature import Command
-from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.forms.engine import Draft
-from bot.ui.forms.services import get_resumable_draft
-from bot.ui.rendered import RenderedScreen
-from bot.ui.screen import Text
+from bot.runtime.inbound.reply import Reply
 from storage.database import Database, DatabaseUnavailableError
 
 _MAX_REFILLED_CHARS = 4 * MAX_MESSAGE_UTF16_UNITS

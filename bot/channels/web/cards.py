@@ -7,19 +7,19 @@ from dataclasses import dataclass, replace
 
 from bot.channels.web import urls
 from bot.channels.web.navigation import is_waiting_applicant
-from bot.core.inbound.events import IncomingUpdate
-from bot.core.inbound.router import Router
-from bot.home.callbacks import ShowDashboard
-from bot.ui import acting
-from bot.ui.callbacks import CallbackCodec
-from bot.ui.feature import Command
-from bot.ui.i18n import Language
-from bot.ui.permissions import Permission
-from bot.ui.policies import decode_and_authorise
-from bot.ui.rendered import RenderedButton, RenderedScreen
-from bot.ui.rendering import Viewport
-from bot.ui.request import Request
-from bot.ui.screen import ButtonKind, LazyFile, Screen, TextFile, TextInput
+from bot.features.home.callbacks import ShowDashboard
+from bot.framework import acting
+from bot.framework.callbacks import CallbackCodec
+from bot.framework.feature import Command
+from bot.framework.i18n import Language
+from bot.framework.permissions import Permission
+from bot.framework.policies import decode_and_authorise
+from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.framework.rendering import Viewport
+from bot.framework.request import Request
+from bot.framework.screen import ButtonKind, LazyFile, Screen, TextFile, TextInput
+from bot.runtime.inbound.events import IncomingUpdate
+from bot.runtime.inbound.router import Router
 
 ROWS_PER_PAGE = 50
 MIN_LONG_LIST_ROWS = 10

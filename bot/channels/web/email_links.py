@@ -1,7 +1,7 @@
 """The pages behind the links of an email, which work without a session.
 
-What a link may do is decided in `bot.ui.policies`. Nothing here sets a session, and only a POST
-changes anything.
+What a link may do is decided in `bot.framework.policies`. Nothing here sets a session, and only a
+POST changes anything.
 """
 
 from __future__ import annotations
@@ -18,7 +18,6 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.base.refusal import Refusal
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.cards import (
@@ -34,21 +33,22 @@ from bot.channels.web.login import EmailLogin
 from bot.channels.web.redirects import to_status
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import is_same_origin, read_form_field
-from bot.core.delivery.channel import DeliveryError
-from bot.core.inbound.events import ButtonPress, IncomingUpdate, derive_update_id
-from bot.core.inbound.reply import Reply, render_download
-from bot.core.link_tokens import LINK_PATH, STOP_PATH, EmailLink, LinkTokens
-from bot.home.callbacks import ShowMenu
-from bot.reports.render_process import RenderError
-from bot.ui.email_links import find_subject_page, is_open_to_link
-from bot.ui.i18n import Language, refusal_text
-from bot.ui.policies import decode_and_authorise
-from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
-from bot.ui.records.files import build_file, get_listed_file
-from bot.ui.records.models import StoredFile
-from bot.ui.rendered import RenderedBlock, RenderedScreen
-from bot.ui.request import Request, Sender
-from bot.ui.screen import ButtonKind, LazyFile, Text, TextFile
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.email_links import find_subject_page, is_open_to_link
+from bot.framework.i18n import Language, refusal_text
+from bot.framework.policies import decode_and_authorise
+from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.framework.records.files import build_file, get_listed_file
+from bot.framework.records.models import StoredFile
+from bot.framework.rendered import RenderedBlock, RenderedScreen
+from bot.framework.request import Request, Sender
+from bot.framework.screen import ButtonKind, LazyFile, Text, TextFile
+from bot.lib.refusal import Refusal
+from bot.lib.reports.render_process import RenderError
+from bot.runtime.delivery.channel import DeliveryError
+from bot.runtime.inbound.events import ButtonPress, IncomingUpdate, derive_update_id
+from bot.runtime.inbound.reply import Reply, render_download
+from bot.runtime.link_tokens import LINK_PATH, STOP_PATH, EmailLink, LinkTokens
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 _GENERATED_FILE = "generated"

@@ -10,8 +10,8 @@ from urllib.parse import quote
 
 from starlette.responses import Response
 
-from bot.core.delivery.channel import DeliveryError
-from bot.ui.screen import Text
+from bot.framework.screen import Text
+from bot.runtime.delivery.channel import DeliveryError
 
 _IMAGE_SIGNATURES = {
     b"\xff\xd8\xff": "image/jpeg",

@@ -12,7 +12,6 @@ from starlette.exceptions import HTTPException
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 
-from bot.base.refusal import Refusal
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.files import can_send_as_photo
@@ -27,16 +26,17 @@ from bot.channels.web.sessions import (
     read_form,
     read_form_field,
 )
-from bot.core.file_quota import remaining_bytes
-from bot.core.file_store import FILE_HEADER_BYTES, MAX_FILE_BYTES, content_matches_extension
-from bot.core.inbound.events import FileMessage, FormPost
-from bot.core.inbound.reply import Reply
-from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.forms.engine import Draft, Widget
-from bot.ui.permissions import is_outsider
-from bot.ui.policies import authorise_form
-from bot.ui.request import Request
-from bot.ui.screen import Text
+from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.forms.engine import Draft, Widget
+from bot.framework.permissions import is_outsider
+from bot.framework.policies import authorise_form
+from bot.framework.request import Request
+from bot.framework.screen import Text
+from bot.lib.refusal import Refusal
+from bot.runtime.file_quota import remaining_bytes
+from bot.runtime.file_store import FILE_HEADER_BYTES, MAX_FILE_BYTES, content_matches_extension
+from bot.runtime.inbound.events import FileMessage, FormPost
+from bot.runtime.inbound.reply import Reply
 from storage.database import DatabaseUnavailableError, suppress_write_attempt
 
 

@@ -6,16 +6,16 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from bot.base.refusal import Refusal
 from bot.channels.web.cards import without_actions
-from bot.core.inbound.reply import Reply
-from bot.ui.forms import engine, fields, pickers, services, views
-from bot.ui.forms.callbacks import LeaveForm
-from bot.ui.forms.engine import Draft, Form, Question, Widget
-from bot.ui.phones import spell_out_extension
-from bot.ui.rendered import RenderedScreen
-from bot.ui.request import Request
-from bot.ui.screen import Text
+from bot.framework.forms import engine, fields, pickers, services, views
+from bot.framework.forms.callbacks import LeaveForm
+from bot.framework.forms.engine import Draft, Form, Question, Widget
+from bot.framework.phones import spell_out_extension
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import Request
+from bot.framework.screen import Text
+from bot.lib.refusal import Refusal
+from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
 
 

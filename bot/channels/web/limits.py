@@ -15,10 +15,10 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bot.channels.web.rendering import PageRenderer
 from bot.channels.web.sessions import MAX_FORM_BYTES, MAX_FORM_FIELDS, MAX_FORM_FILES
-from bot.core.file_store import MAX_FILE_BYTES
-from bot.core.http_server import client_network
-from bot.core.inbound.recent_dict import RecentDict
-from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.runtime.file_store import MAX_FILE_BYTES
+from bot.runtime.http_server import client_network
+from bot.runtime.inbound.recent_dict import RecentDict
 
 MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
 MAX_OPEN_REQUESTS = 16

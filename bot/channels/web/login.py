@@ -15,8 +15,6 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.base.address import TELEGRAM, Address, canonical_mailbox, email_address
-from bot.base.refusal import Refusal
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web.actions import WebActions
 from bot.channels.web.limits import RateLimit
@@ -28,14 +26,16 @@ from bot.channels.web.sessions import (
     read_form_field,
     read_next_path,
 )
-from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.http_server import client_network
-from bot.parsing.phone_and_email import parse_email
-from bot.people.accounts import codes, rules, services, views
-from bot.people.models import Person
-from bot.ui.i18n import refusal_text
-from bot.ui.request import Context
-from bot.ui.screen import Text
+from bot.features.people.accounts import codes, rules, services, views
+from bot.features.people.models import Person
+from bot.framework.i18n import refusal_text
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.address import TELEGRAM, Address, canonical_mailbox, email_address
+from bot.lib.parsing.phone_and_email import parse_email
+from bot.lib.refusal import Refusal
+from bot.runtime.delivery.channel import DeliveryError, SendOutcome
+from bot.runtime.http_server import client_network
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 

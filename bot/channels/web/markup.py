@@ -7,7 +7,7 @@ from collections.abc import Callable
 
 from markupsafe import Markup, escape
 
-from bot.parsing.rich_text import sanitise_html
+from bot.lib.parsing.rich_text import sanitise_html
 
 _EXPANDABLE_QUOTE = re.compile(r"<blockquote expandable>(.*?)</blockquote>", re.DOTALL)
 _LINKABLE = re.compile(

@@ -11,12 +11,12 @@ from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
 from starlette.routing import Route
 
-from bot.assembly.attendance import projector
 from bot.channels.web.rendering import PageRenderer
-from bot.reports.qr import render_qr_svg
-from bot.ui.rendered import RenderedScreen
-from bot.ui.request import Context
-from bot.ui.screen import Heading, Text, screen
+from bot.features.assembly.attendance import projector
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import Context
+from bot.framework.screen import Heading, Text, screen
+from bot.lib.reports.qr import render_qr_svg
 from storage.database import Database
 from storage.store import Store
 

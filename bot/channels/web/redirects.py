@@ -9,13 +9,13 @@ from urllib.parse import unquote
 
 from starlette.requests import Request as HttpRequest
 
-from bot.base.refusal import Refusal
 from bot.channels.web import urls
 from bot.channels.web.cards import load_screen
-from bot.core.inbound.reply import Reply
-from bot.home.callbacks import ShowMenu
-from bot.ui.request import Request
-from bot.ui.screen import ButtonKind, Screen
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.request import Request
+from bot.framework.screen import ButtonKind, Screen
+from bot.lib.refusal import Refusal
+from bot.runtime.inbound.reply import Reply
 from storage.database import suppress_write_attempt
 
 _MAX_RECEIPT_CHARS = 300

@@ -14,7 +14,6 @@ from jinja2 import Environment
 from starlette.requests import Request as HttpRequest
 from starlette.responses import HTMLResponse, Response
 
-from bot.base.chart import Chart
 from bot.channels.web import navigation, urls
 from bot.channels.web.cards import Card, find_linked_button, without_actions, without_offered
 from bot.channels.web.files import is_inline_image, recording_type
@@ -23,15 +22,16 @@ from bot.channels.web.navigation import Viewer
 from bot.channels.web.screen_cache import ScreenCache
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Authenticator, Visitor
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.throttling import Throttle
-from bot.home.callbacks import ShowMenu
-from bot.reports import chart_cache
-from bot.ui.app_context import AppContext
-from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.i18n import Language, html_to_plain_text, language_from_code, restore_links
-from bot.ui.request import Request
-from bot.ui.screen import ButtonKind, Text
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.app_context import AppContext
+from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.i18n import Language, html_to_plain_text, language_from_code, restore_links
+from bot.framework.request import Request
+from bot.framework.screen import ButtonKind, Text
+from bot.lib.chart import Chart
+from bot.lib.reports import chart_cache
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.throttling import Throttle
 
 WEB_DIR = Path(__file__).parent
 

@@ -14,7 +14,6 @@ from starlette.responses import Response
 from starlette.routing import Mount, Route
 from starlette.staticfiles import StaticFiles
 
-from bot.base.refusal import Refusal
 from bot.channels.web import urls
 from bot.channels.web.actions import WebActions
 from bot.channels.web.cards import Card, load_card, load_screen
@@ -34,18 +33,19 @@ from bot.channels.web.navigation import (
 from bot.channels.web.rendering import WEB_DIR, PageRenderer
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import Visitor
-from bot.core.delivery.channel import DeliveryError
-from bot.core.inbound.reply import render_download
-from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
-from bot.reports import chart_cache
-from bot.reports.render_process import RenderError
-from bot.ui.i18n import refusal_text
-from bot.ui.policies import decode_and_authorise
-from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
-from bot.ui.records.files import build_file, get_listed_file
-from bot.ui.records.models import StoredFile
-from bot.ui.request import Request as BotRequest
-from bot.ui.screen import LazyFile, Text, TextFile
+from bot.framework.i18n import refusal_text
+from bot.framework.policies import decode_and_authorise
+from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.framework.records.files import build_file, get_listed_file
+from bot.framework.records.models import StoredFile
+from bot.framework.request import Request as BotRequest
+from bot.framework.screen import LazyFile, Text, TextFile
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.refusal import Refusal
+from bot.lib.reports import chart_cache
+from bot.lib.reports.render_process import RenderError
+from bot.runtime.delivery.channel import DeliveryError
+from bot.runtime.inbound.reply import render_download
 from storage.database import DatabaseUnavailableError, ReadOnlyError
 
 

@@ -6,8 +6,8 @@ import secrets
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from bot.core.inbound.recent_dict import RecentDict
-from bot.core.inbound.reply import Reply
+from bot.runtime.inbound.recent_dict import RecentDict
+from bot.runtime.inbound.reply import Reply
 
 _MAX_SESSIONS = 2_000
 _REPLIES_PER_SESSION = 8

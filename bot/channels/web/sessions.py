@@ -16,11 +16,11 @@ from starlette.datastructures import FormData
 from starlette.requests import Request
 from starlette.responses import Response
 
-from bot.base.address import Address
 from bot.channels.web.security_headers import redirect
-from bot.parsing.text import MAX_MESSAGE_UTF16_UNITS
-from bot.people.accounts.rules import SESSION_TTL, hash_text
-from bot.ui.request import Sender
+from bot.features.people.accounts.rules import SESSION_TTL, hash_text
+from bot.framework.request import Sender
+from bot.lib.address import Address
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from urllib.parse import quote
 
-from bot.ui.callbacks import Callback, CallbackCodec
-from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.framework.callbacks import Callback, CallbackCodec
+from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 
 FILES_PATH = "/files/"
 

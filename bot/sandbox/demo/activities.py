@@ -6,15 +6,15 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from bot.base.work_calendar import WorkCalendar
-from bot.roadmap import lifecycle
-from bot.roadmap import services as roadmap
-from bot.roadmap.forms import ASSEMBLY_DATE
-from bot.roadmap.models import ActionItem, Phase
-from bot.roadmap.rules import TemplateRole
+from bot.features.roadmap import lifecycle
+from bot.features.roadmap import services as roadmap
+from bot.features.roadmap.forms import ASSEMBLY_DATE
+from bot.features.roadmap.models import ActionItem, Phase
+from bot.features.roadmap.rules import TemplateRole
+from bot.framework.request import Request
+from bot.lib.work_calendar import WorkCalendar
 from bot.sandbox.demo.content import load_content
 from bot.sandbox.demo.driver import ChatDriver
-from bot.ui.request import Request
 
 SINCE_FIRST_ASSEMBLY = timedelta(days=18)
 SINCE_PREPARATION = timedelta(days=4)

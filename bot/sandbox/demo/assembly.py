@@ -11,16 +11,16 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
-from bot.assembly import callbacks
-from bot.assembly.agenda.rules import attendance_checksum
-from bot.assembly.counting.choices import choice_from_keys
-from bot.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
-from bot.reports.spreadsheet_writer import Table, render_xlsx
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.rules import attendance_checksum
+from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.models import ABSTAIN, AGAINST, ASSEMBLY_ID, FOR, AgendaItem, Ballot
+from bot.framework.callbacks import Callback
+from bot.lib.reports.spreadsheet_writer import Table, render_xlsx
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.activities import DemoDates
 from bot.sandbox.demo.content import DemoContent, DemoItem, DemoMeeting, load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
-from bot.ui.callbacks import Callback
 
 
 def _ids(*numbers: int) -> tuple[str, ...]:

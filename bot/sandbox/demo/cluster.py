@@ -9,19 +9,20 @@ from functools import partial
 from pathlib import Path
 from typing import Literal
 
-from bot.assembly.models import ASSEMBLY_ID
-from bot.base.address import email_address, telegram_address
-from bot.groups.services import make_code
-from bot.parsing.phone_and_email import parse_phone
-from bot.people.listings.services import add_listing, list_person
-from bot.people.models import (
+from bot.features.assembly.models import ASSEMBLY_ID
+from bot.features.groups.services import make_code
+from bot.features.people.listings.services import add_listing, list_person
+from bot.features.people.models import (
     ListingDetails,
     ListingRole,
     OrganisationDetails,
     OrganisationStatus,
     PowerOfAttorney,
 )
-from bot.people.organisations.services import add_organisation
+from bot.features.people.organisations.services import add_organisation
+from bot.framework.i18n import Language
+from bot.lib.address import email_address, telegram_address
+from bot.lib.parsing.phone_and_email import parse_phone
 from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo import activities
 from bot.sandbox.demo.assembly import AssemblyScript
@@ -30,7 +31,6 @@ from bot.sandbox.demo.cooperation import seed_links, seed_projects
 from bot.sandbox.demo.documents import seed_strategy
 from bot.sandbox.demo.driver import ChatDriver, button_label
 from bot.sandbox.telegram.fake import FakeTelegram
-from bot.ui.i18n import Language
 from storage.store import Store
 
 ORGANISERS = (1001, 1002)

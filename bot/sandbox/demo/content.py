@@ -7,7 +7,7 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
-from bot.ui.i18n import Language
+from bot.framework.i18n import Language
 
 
 class DemoAccount(BaseModel):

@@ -10,17 +10,17 @@ from pathlib import Path
 
 from pydantic import BaseModel
 
-from bot.cooperation import services
-from bot.cooperation.handlers import LINK, PROJECT
-from bot.cooperation.models import Link, LinkKind, LinkState, Project, Stage
-from bot.people.organisations.services import update_details
-from bot.roadmap.models import ActionItem
-from bot.roadmap.services import create as create_item
+from bot.features.cooperation import services
+from bot.features.cooperation.handlers import LINK, PROJECT
+from bot.features.cooperation.models import Link, LinkKind, LinkState, Project, Stage
+from bot.features.people.organisations.services import update_details
+from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.services import create as create_item
+from bot.framework.acting import ActingFor
+from bot.framework.i18n import Language
+from bot.framework.records.editing import created
+from bot.framework.request import Request
 from bot.sandbox.demo.driver import ChatDriver
-from bot.ui.acting import ActingFor
-from bot.ui.i18n import Language
-from bot.ui.records.editing import created
-from bot.ui.request import Request
 from storage.store import Store
 
 DATA_YEAR = 2016

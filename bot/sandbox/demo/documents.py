@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from bot.base.threads import run_in_thread
-from bot.reports import render_process
-from bot.reports.docx_model import Block, Column, Document, Style, paragraph, table
+from bot.lib.reports import render_process
+from bot.lib.reports.docx_model import Block, Column, Document, Style, paragraph, table
+from bot.lib.threads import run_in_thread
 from bot.sandbox.demo.content import DemoStrategy, load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
 

@@ -8,20 +8,20 @@ from collections.abc import Collection, Iterator, Mapping
 
 from telegram import Update
 
-from bot.app.runtime import App
-from bot.base.address import telegram_address
+from bot.app.composition import App
 from bot.channels.telegram.updates import ALLOWED_UPDATES
-from bot.core.delivery.outbox import MAX_DATETIME
-from bot.core.inbound.router import Router
+from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
+from bot.framework.chat_layout import MAX_ROWS, shorten_label
+from bot.framework.i18n import Language, html_to_plain_text, restore_links
+from bot.framework.permissions import load_actor
+from bot.framework.rendering import Viewport
+from bot.framework.request import Request, Sender
+from bot.framework.screen import Screen, Text
+from bot.lib.address import telegram_address
+from bot.runtime.delivery.outbox import MAX_DATETIME
+from bot.runtime.inbound.router import Router
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import Json, Now
-from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage, is_marked_permanent
-from bot.ui.chat_layout import MAX_ROWS, shorten_label
-from bot.ui.i18n import Language, html_to_plain_text, restore_links
-from bot.ui.permissions import load_actor
-from bot.ui.rendering import Viewport
-from bot.ui.request import Request, Sender
-from bot.ui.screen import Screen, Text
 from storage.store import Store
 
 Buttons = list[tuple[str, str]]

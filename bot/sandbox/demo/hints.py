@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from bot.assembly.callbacks import NewMeeting, ShowBallot
-from bot.people.callbacks import GiveConsent, StartApplication
+from bot.features.assembly.callbacks import NewMeeting, ShowBallot
+from bot.features.people.callbacks import GiveConsent, StartApplication
+from bot.framework.callbacks import CallbackCodec
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS, REPRESENTATIVE_ID_BASE
 from bot.sandbox.telegram.fake import FakeTelegram
-from bot.ui.callbacks import CallbackCodec
 
 UNDECIDED_VOTER = REPRESENTATIVE_ID_BASE + 20
 LEGAL_FORM_BALLOT_ID = 10

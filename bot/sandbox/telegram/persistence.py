@@ -9,7 +9,7 @@ from pathlib import Path
 
 from pydantic import TypeAdapter
 
-from bot.base.threads import run_in_thread
+from bot.lib.threads import run_in_thread
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.models import TelegramData
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 
-from bot.base.threads import wait_for_event
+from bot.lib.threads import wait_for_event
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
 from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
 from bot.sandbox.telegram.params import Params

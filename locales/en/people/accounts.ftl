@@ -62,7 +62,7 @@ code-not-asked-here = This looks like a code from an email. It works for a short
 code-too-many = Too many codes have been requested. Try again in an hour.
 code-only-if-known = A great many codes are being requested. If your address is on the list, or you have signed in with it before, the email will still arrive. If not, try again later.
 code-email-subject = Your code to confirm this address: { $cluster }
-# bot/people/accounts/rules.py recognises these words.
+# bot/features/people/accounts/rules.py recognises these words.
 code-email-code = One-time code: <b>{ $code }</b>
 code-email-to-sign-in = Enter it on the page of the website where you asked for it.
 code-email-to-add = The user { $requester } asked for it, to make this address theirs. If that is you, enter the code where you asked for it.

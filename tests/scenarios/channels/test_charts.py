@@ -10,7 +10,7 @@ from unittest.mock import Mock
 import pytest
 
 from bot.channels.telegram import chart_photos
-from bot.reports import chart_cache, render_process
+from bot.lib.reports import chart_cache, render_process
 from bot.sandbox.demo.driver import button_label
 from bot.sandbox.telegram.faults import Fault
 from tests.support.steps.cooperation import state_link

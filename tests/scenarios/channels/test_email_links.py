@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.assembly.callbacks import CastVote
-from bot.people.privacy.services import erase_person
+from bot.features.assembly.callbacks import CastVote
+from bot.features.people.privacy.services import erase_person
 from tests.support import users
 from tests.support.steps import absentee, documents, meetings, polls
 from tests.support.steps.announcements import (

@@ -11,8 +11,8 @@ import pytest
 from pydantic import SecretStr
 
 from bot.channels.web.urls import to_callback_data
-from bot.core.link_tokens import remove_link_tokens
-from bot.people.models import ListingRole
+from bot.features.people.models import ListingRole
+from bot.runtime.link_tokens import remove_link_tokens
 from tests.support.imap_server import ImapInbox
 from tests.support.steps import absentee, documents, meetings
 from tests.support.steps.announcements import send_announcement

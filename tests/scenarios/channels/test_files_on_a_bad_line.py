@@ -9,12 +9,12 @@ from collections.abc import Awaitable, Callable
 import pytest
 from telegram import Update
 
-from bot.core.workers.file_download import MAX_REFUSALS
+from bot.framework.rendered import RenderedScreen
+from bot.runtime.workers.file_download import MAX_REFUSALS
 from bot.sandbox.telegram import api_sending
 from bot.sandbox.telegram.faults import Fault, FaultKind
 from bot.sandbox.telegram.models import BotApiError, StoredFile, Upload
 from bot.sandbox.telegram.params import Params
-from bot.ui.rendered import RenderedScreen
 from storage.people.privacy import PrivacyRepository
 from tests.support.steps.announcements import (
     ANNA,

@@ -10,10 +10,10 @@ from pathlib import Path
 import pytest
 from pydantic import SecretStr
 
-from bot.app.runtime import build_email_receiver
+from bot.app.composition import build_email_receiver
 from bot.channels.email import parser
-from bot.core import file_quota
-from bot.inbox import services
+from bot.features.inbox import services
+from bot.runtime import file_quota
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.imap_server import ImapInbox
 from tests.support.steps import absentee

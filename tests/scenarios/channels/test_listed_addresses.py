@@ -12,9 +12,9 @@ import httpx
 import pytest
 from pydantic import SecretStr
 
-from bot.base.address import email_address
-from bot.people.privacy.services import erase_person
-from bot.ui.request import Request
+from bot.features.people.privacy.services import erase_person
+from bot.framework.request import Request
+from bot.lib.address import email_address
 from tests.support import users
 from tests.support.imap_server import ImapInbox
 from tests.support.steps.absentee import send_vote

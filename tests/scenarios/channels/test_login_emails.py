@@ -10,7 +10,7 @@ import pytest
 from pydantic import SecretStr
 from structlog.testing import capture_logs
 
-from bot.server.health import can_serve, list_problems
+from bot.app.server.health import can_serve, list_problems
 from tests.support.bot_process import free_port
 from tests.support.problems import by_code
 from tests.support.smtp_server import SENDER, serve_smtp

@@ -6,13 +6,13 @@ from collections.abc import Sequence
 
 import pytest
 
-from bot.assembly.callbacks import ShowBallot
 from bot.channels.email.rendering import render_email
 from bot.channels.web.markup import to_page_html
-from bot.people.callbacks import ShowOrganisation
+from bot.features.assembly.callbacks import ShowBallot
+from bot.features.people.callbacks import ShowOrganisation
+from bot.framework.i18n import Language
+from bot.framework.screen import Deadline, Text, screen
 from bot.sandbox.telegram.models import Json
-from bot.ui.i18n import Language
-from bot.ui.screen import Deadline, Text, screen
 from tests.support.steps.absentee import compose_vote, open_vote_card, send_vote
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat

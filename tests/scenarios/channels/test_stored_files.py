@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.ui.rendered import RenderedScreen
+from bot.framework.rendered import RenderedScreen
 from storage.people.privacy import PrivacyRepository
 from tests.support.steps.announcements import ORGANISER, set_up_audience
 from tests.support.world import World

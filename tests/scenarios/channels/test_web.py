@@ -9,9 +9,9 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.assembly.callbacks import GetMinutesScan, ShowDecisions
-from bot.reports import render_process
-from bot.ui.screen import Text
+from bot.features.assembly.callbacks import GetMinutesScan, ShowDecisions
+from bot.framework.screen import Text
+from bot.lib.reports import render_process
 from storage.database import DatabaseUnavailableError
 from tests.support import users
 from tests.support.steps import announcements, assembly, meetings, minutes

@@ -11,13 +11,13 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.assembly.callbacks import SendNow, SetPresence, ShowAgenda, ShowSeat
-from bot.assembly.models import Presence
 from bot.channels.web import urls
-from bot.people.callbacks import AskToEraseMyData, ShowDirectory
-from bot.ui.callbacks import Callback, CallbackCodec
-from bot.ui.request import Request
-from bot.ui.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.features.assembly.callbacks import SendNow, SetPresence, ShowAgenda, ShowSeat
+from bot.features.assembly.models import Presence
+from bot.features.people.callbacks import AskToEraseMyData, ShowDirectory
+from bot.framework.callbacks import Callback, CallbackCodec
+from bot.framework.request import Request
+from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
 from tests.support import users
 from tests.support.outbox import APP_CONTEXT
 from tests.support.steps import absentee, meetings

@@ -10,7 +10,7 @@ import pytest
 
 from bot.channels.web.limits import MAX_UPLOAD_BYTES
 from bot.channels.web.sessions import MAX_FORM_BYTES
-from bot.core import file_quota
+from bot.runtime import file_quota
 from tests.support import users
 from tests.support.steps.emails import link_email
 from tests.support.steps.people import admit_organisation, open_organisation, register_organisers

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.assembly import callbacks
-from bot.people.listings.services import end_listing
-from bot.people.models import OrganisationStatus
+from bot.features.assembly import callbacks
+from bot.features.people.listings.services import end_listing
+from bot.features.people.models import OrganisationStatus
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, announcements, assembly, meetings, minutes
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks

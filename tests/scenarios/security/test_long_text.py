@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from bot.base.address import telegram_address
 from bot.channels.email.parser import MAX_SUBJECT_CHARS, parse_email
-from bot.core.inbound.events import FileMessage, IncomingUpdate, TextMessage
+from bot.framework.feature import Command
+from bot.framework.request import Sender
+from bot.lib.address import telegram_address
+from bot.runtime.inbound.events import FileMessage, IncomingUpdate, TextMessage
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.ui.feature import Command
-from bot.ui.request import Sender
 from tests.support import users
 from tests.support.steps.concurrent_votes import open_two_channel_world
 from tests.support.steps.people import register_organisers

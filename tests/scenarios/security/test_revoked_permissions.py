@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from bot.people.models import OrganisationStatus
+from bot.features.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import (

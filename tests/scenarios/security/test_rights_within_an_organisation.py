@@ -5,14 +5,14 @@ from __future__ import annotations
 from contextlib import suppress
 from functools import partial
 
-from bot.base.address import telegram_address
-from bot.base.refusal import Refusal
-from bot.people import callbacks
-from bot.people.models import ListingRole
-from bot.ui.callbacks import Callback
-from bot.ui.policies import authorise_callback
-from bot.ui.records.callbacks import EditRecord
-from bot.ui.request import Sender
+from bot.features.people import callbacks
+from bot.features.people.models import ListingRole
+from bot.framework.callbacks import Callback
+from bot.framework.policies import authorise_callback
+from bot.framework.records.callbacks import EditRecord
+from bot.framework.request import Sender
+from bot.lib.address import telegram_address
+from bot.lib.refusal import Refusal
 from tests.support import users
 from tests.support.steps.people import add_colleague
 from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters

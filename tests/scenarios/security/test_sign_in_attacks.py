@@ -9,10 +9,10 @@ import pytest
 from pydantic import SecretStr
 from structlog.testing import capture_logs
 
-from bot.base.address import email_address
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.config.keys import web_signing_key
-from bot.people.accounts import services
+from bot.features.people.accounts import services
+from bot.lib.address import email_address
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.accounts import (

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.core.inbound.events import IncomingUpdate
+from bot.runtime.inbound.events import IncomingUpdate
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
 from tests.support.steps.application_form import chat_transcript, fill_application

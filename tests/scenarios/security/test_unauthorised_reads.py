@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from bot.assembly import callbacks
+from bot.features.assembly import callbacks
+from bot.framework.callbacks import Callback
+from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.forms.subjects import pack_ids
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.ui.callbacks import Callback
-from bot.ui.forms.callbacks import SubmitForm
-from bot.ui.forms.subjects import pack_ids
 from tests.support import users
 from tests.support.steps.absentee import QUESTION, reach_deadline, send_vote
 from tests.support.steps.announcements import (

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from bot.assembly.callbacks import CastVote
-from bot.ui.callbacks import CallbackCodec
+from bot.features.assembly.callbacks import CastVote
+from bot.framework.callbacks import CallbackCodec
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.accounts import emailed_code
 from tests.support.steps.concurrent_votes import (

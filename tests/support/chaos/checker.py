@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from itertools import pairwise, takewhile
 from typing import Any
 
-from bot.base.address import EMAIL, TELEGRAM
-from bot.ui.records.models import Delivered, Subject
+from bot.framework.records.models import Delivered, Subject
+from bot.lib.address import EMAIL, TELEGRAM
 from storage.sqlite import open_database
 from tests.support.chaos.runner import ANNOUNCEMENT_COUNT, ChaosRun, ProcessRecord
 from tests.support.chaos.telegram_server import blocked_accounts

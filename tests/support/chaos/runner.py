@@ -15,12 +15,17 @@ from typing import Any
 
 import httpx
 
-from bot.announcements import forms
-from bot.base.address import Address, telegram_address
-from bot.people.models import ListingDetails, ListingRole, OrganisationDetails, OrganisationStatus
-from bot.ui.forms.questions import NO
-from bot.ui.records.copies import NOTICE
-from bot.ui.rendered import RenderedBlock, RenderedScreen
+from bot.features.announcements import forms
+from bot.features.people.models import (
+    ListingDetails,
+    ListingRole,
+    OrganisationDetails,
+    OrganisationStatus,
+)
+from bot.framework.forms.questions import NO
+from bot.framework.records.copies import NOTICE
+from bot.framework.rendered import RenderedBlock, RenderedScreen
+from bot.lib.address import Address, telegram_address
 from storage.announcements import AnnouncementRepository
 from storage.outbox import Priority
 from storage.sqlite import open_database

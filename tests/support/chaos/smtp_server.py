@@ -12,7 +12,7 @@ from typing import Any
 
 from aiosmtpd.controller import Controller
 
-from bot.base.address import EMAIL, Address
+from bot.lib.address import EMAIL, Address
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
 EMAIL_DOMAIN = "mail.example.org"

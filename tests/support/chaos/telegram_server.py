@@ -12,7 +12,7 @@ from random import Random
 
 import uvicorn
 
-from bot.base.address import TELEGRAM
+from bot.lib.address import TELEGRAM
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault, FaultKind

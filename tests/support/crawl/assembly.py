@@ -11,16 +11,16 @@ from datetime import timedelta
 from functools import partial
 from typing import TYPE_CHECKING
 
-from bot.assembly import callbacks
-from bot.assembly.absentee import forms as absentee_form
-from bot.assembly.absentee import services as absentee
-from bot.assembly.absentee.handlers import ABSENTEE_VOTE
-from bot.assembly.ballots import forms as ballot_form
-from bot.assembly.meetings import forms as meeting_form
-from bot.assembly.meetings import services as meetings
-from bot.assembly.meetings.agenda_question import AGENDA
-from bot.assembly.meetings.handlers import MEETING
-from bot.assembly.models import (
+from bot.features.assembly import callbacks
+from bot.features.assembly.absentee import forms as absentee_form
+from bot.features.assembly.absentee import services as absentee
+from bot.features.assembly.absentee.handlers import ABSENTEE_VOTE
+from bot.features.assembly.ballots import forms as ballot_form
+from bot.features.assembly.meetings import forms as meeting_form
+from bot.features.assembly.meetings import services as meetings
+from bot.features.assembly.meetings.agenda_question import AGENDA
+from bot.features.assembly.meetings.handlers import MEETING
+from bot.features.assembly.models import (
     AGAINST,
     ASSEMBLY_ID,
     FOR,
@@ -31,11 +31,11 @@ from bot.assembly.models import (
     Procedure,
     Rsvp,
 )
-from bot.ui.confirmation import Confirm
-from bot.ui.forms.callbacks import SubmitForm
-from bot.ui.records.callbacks import RemoveRecord
-from bot.ui.records.editing import created
-from bot.ui.request import Request
+from bot.framework.confirmation import Confirm
+from bot.framework.forms.callbacks import SubmitForm
+from bot.framework.records.callbacks import RemoveRecord
+from bot.framework.records.editing import created
+from bot.framework.request import Request
 from tests.support.crawl.roles import NEIGHBOUR, OWN, THIRD, UNREPRESENTED, Role
 from tests.support.records.clients import ChatClient
 from tests.support.records.samples import Sample

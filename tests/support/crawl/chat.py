@@ -13,15 +13,15 @@ from functools import cached_property, partial
 from itertools import chain, islice, product
 
 from bot.app.registry import ALL_FEATURES
-from bot.assembly.callbacks import ShowHands, ShowMeeting
-from bot.core.inbound.events import FileMessage
-from bot.inbox.callbacks import SetItemClosed, ShowInboxItem
-from bot.ui.acting import PickOrganisation
-from bot.ui.callbacks import Callback, ShowMoreButtons, ShowPage
-from bot.ui.confirmation import Confirm
-from bot.ui.feature import Command, Route
-from bot.ui.forms import callbacks as forms
-from bot.ui.forms.engine import Draft, Widget, applicable_questions, current_question
+from bot.features.assembly.callbacks import ShowHands, ShowMeeting
+from bot.features.inbox.callbacks import SetItemClosed, ShowInboxItem
+from bot.framework.acting import PickOrganisation
+from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
+from bot.framework.confirmation import Confirm
+from bot.framework.feature import Command, Route
+from bot.framework.forms import callbacks as forms
+from bot.framework.forms.engine import Draft, Widget, applicable_questions, current_question
+from bot.runtime.inbound.events import FileMessage
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store

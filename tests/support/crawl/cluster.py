@@ -17,49 +17,49 @@ from pathlib import Path
 from typing import Self
 from unittest.mock import patch
 
-from bot.announcements import callbacks as announcements
-from bot.announcements import forms as announcement
-from bot.announcements.handlers import ANNOUNCEMENT
-from bot.assembly.services import integrity
-from bot.base.address import EMAIL
-from bot.cooperation import callbacks as cooperation
-from bot.cooperation.handlers import LINK
-from bot.core.inbound.dispatch import Dispatcher
-from bot.core.inbound.events import (
-    ButtonPress,
-    FileMessage,
-    InboundEvent,
-    IncomingUpdate,
-    TextMessage,
-)
-from bot.documents import callbacks as documents
-from bot.inbox import callbacks as inbox
-from bot.people import callbacks as people
-from bot.people.listings import services as listings
-from bot.people.models import (
+from bot.features.announcements import callbacks as announcements
+from bot.features.announcements import forms as announcement
+from bot.features.announcements.handlers import ANNOUNCEMENT
+from bot.features.assembly.services import integrity
+from bot.features.cooperation import callbacks as cooperation
+from bot.features.cooperation.handlers import LINK
+from bot.features.documents import callbacks as documents
+from bot.features.inbox import callbacks as inbox
+from bot.features.people import callbacks as people
+from bot.features.people.listings import services as listings
+from bot.features.people.models import (
     ListingDetails,
     ListingRole,
     OrganisationDetails,
     OrganisationStatus,
     PowerOfAttorney,
 )
-from bot.people.organisations import services as organisations
-from bot.people.organisations.handlers import ORGANISATION
-from bot.roadmap import callbacks as roadmap
-from bot.roadmap import forms as item
-from bot.roadmap.handlers import ACTION_ITEM
+from bot.features.people.organisations import services as organisations
+from bot.features.people.organisations.handlers import ORGANISATION
+from bot.features.roadmap import callbacks as roadmap
+from bot.features.roadmap import forms as item
+from bot.features.roadmap.handlers import ACTION_ITEM
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
+from bot.framework.feature import Command
+from bot.framework.forms.callbacks import ChooseAnswer, SubmitForm
+from bot.framework.forms.questions import NOW, YES
+from bot.framework.i18n import Language
+from bot.framework.records.callbacks import RemoveRecord
+from bot.framework.rendered import RenderedScreen
+from bot.framework.rendering import FIRST_PAGE, Renderer, Viewport
+from bot.framework.request import Request
+from bot.framework.screen import Heading, Screen, Text
+from bot.lib.address import EMAIL
+from bot.runtime.inbound.dispatch import Dispatcher
+from bot.runtime.inbound.events import (
+    ButtonPress,
+    FileMessage,
+    InboundEvent,
+    IncomingUpdate,
+    TextMessage,
+)
 from bot.sandbox.demo.cluster import requisites_text
-from bot.ui.callbacks import Callback
-from bot.ui.confirmation import Confirm
-from bot.ui.feature import Command
-from bot.ui.forms.callbacks import ChooseAnswer, SubmitForm
-from bot.ui.forms.questions import NOW, YES
-from bot.ui.i18n import Language
-from bot.ui.records.callbacks import RemoveRecord
-from bot.ui.rendered import RenderedScreen
-from bot.ui.rendering import FIRST_PAGE, Renderer, Viewport
-from bot.ui.request import Request
-from bot.ui.screen import Heading, Screen, Text
 from tests.support import users
 from tests.support.crawl.assembly import add_assembly
 from tests.support.crawl.roles import (

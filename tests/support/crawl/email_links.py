@@ -6,21 +6,21 @@ from enum import StrEnum
 from itertools import count
 from pathlib import Path
 
-from bot.base.address import email_address
 from bot.channels.web import urls
-from bot.core.inbound.events import (
+from bot.framework.callbacks import Callback
+from bot.framework.email_links import NO_SUBJECT, subject_of
+from bot.framework.feature import Command
+from bot.framework.records.models import Subject
+from bot.framework.request import Sender
+from bot.lib.address import email_address
+from bot.runtime.inbound.events import (
     ButtonPress,
     FormPost,
     InboundEvent,
     IncomingUpdate,
     TextMessage,
 )
-from bot.core.link_tokens import LINK_PATH
-from bot.ui.callbacks import Callback
-from bot.ui.email_links import NO_SUBJECT, subject_of
-from bot.ui.feature import Command
-from bot.ui.records.models import Subject
-from bot.ui.request import Sender
+from bot.runtime.link_tokens import LINK_PATH
 from storage.store import Store
 from tests.support import users
 from tests.support.steps import absentee, documents, meetings, polls

@@ -12,8 +12,8 @@ from collections.abc import Callable, Iterator
 from graphlib import TopologicalSorter
 from sqlite3 import Connection
 
-from bot.core.inbound.reply import Reply
-from bot.ui.chat_layout import MAX_ITEMS_PER_PAGE
+from bot.framework.chat_layout import MAX_ITEMS_PER_PAGE
+from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.cluster import Cluster, ignore_journal_mismatches
 from tests.support.statements import count_statements
 

@@ -13,14 +13,14 @@ from sqlite3 import Connection
 from typing import get_type_hints
 
 from bot.app.registry import ALL_FEATURES
-from bot.base.refusal import Refusal
-from bot.people.organisations.rules import CLUSTER_ROLES
+from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.framework.callbacks import Callback
+from bot.framework.forms import engine
+from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.framework.records.declaration import RecordType
+from bot.framework.records.models import Subject
+from bot.lib.refusal import Refusal
 from bot.sandbox.demo.cluster import requisites_text
-from bot.ui.callbacks import Callback
-from bot.ui.forms import engine
-from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
-from bot.ui.records.declaration import RecordType
-from bot.ui.records.models import Subject
 from tests.support import users
 from tests.support.crawl.assembly import (
     FOREIGN,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from enum import Enum, auto
 from functools import cached_property
 
-from bot.base.address import email_address, telegram_address
-from bot.ui.request import Sender
+from bot.framework.request import Sender
+from bot.lib.address import email_address, telegram_address
 from tests.support import users
 
 

@@ -6,11 +6,11 @@ import re
 from collections.abc import Sequence
 from dataclasses import astuple, dataclass
 
-from bot.home.callbacks import ShowMenu
-from bot.ui.callbacks import ShowMoreButtons
-from bot.ui.chat_layout import label_width
-from bot.ui.i18n import html_to_plain_text
-from bot.ui.rendered import RenderedBlock, RenderedScreen
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.callbacks import ShowMoreButtons
+from bot.framework.chat_layout import label_width
+from bot.framework.i18n import html_to_plain_text
+from bot.framework.rendered import RenderedBlock, RenderedScreen
 from tests.support.crawl.visits import Visit
 
 MAX_ROWS = 6

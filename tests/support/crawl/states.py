@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.assembly import callbacks as assembly
-from bot.documents import callbacks as documents
-from bot.documents.models import BALLOT_SUBJECT, Conclusion
-from bot.home import callbacks as home
-from bot.home.places import option_id
-from bot.people import callbacks as people
-from bot.ui.callbacks import Callback
-from bot.ui.confirmation import Confirm
-from bot.ui.forms import callbacks as forms
-from bot.ui.records.callbacks import EditRecord
+from bot.features.assembly import callbacks as assembly
+from bot.features.documents import callbacks as documents
+from bot.features.documents.models import BALLOT_SUBJECT, Conclusion
+from bot.features.home import callbacks as home
+from bot.features.home.places import option_id
+from bot.features.people import callbacks as people
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
+from bot.framework.forms import callbacks as forms
+from bot.framework.records.callbacks import EditRecord
 from tests.support.crawl.assembly import (
     FOREIGN,
     FOREIGN_DRAFT,

@@ -14,11 +14,11 @@ from sqlite3 import Connection
 from typing import Any
 from zipfile import ZipFile
 
-from bot.base.chart import Chart
-from bot.core.inbound.reply import Reply
-from bot.ui.forms.engine import Draft
-from bot.ui.rendered import RenderedScreen
-from bot.ui.screen import LazyFile, TextFile
+from bot.framework.forms.engine import Draft
+from bot.framework.rendered import RenderedScreen
+from bot.framework.screen import LazyFile, TextFile
+from bot.lib.chart import Chart
+from bot.runtime.inbound.reply import Reply
 from tests.support.crawl.roles import Role
 
 _BOOKKEEPING = {

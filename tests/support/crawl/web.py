@@ -16,18 +16,18 @@ from unittest.mock import AsyncMock, patch
 import httpx
 from starlette.applications import Starlette
 
+from bot.app.composition import build_web_routes
 from bot.app.registry import ALL_FEATURES
-from bot.app.runtime import build_web_routes
 from bot.channels.web import navigation, urls
 from bot.channels.web.sessions import Authenticator, Visitor
-from bot.people.accounts.rules import SESSION_TTL
-from bot.reports.chart_cache import ChartCache
-from bot.ui.callbacks import Callback
-from bot.ui.feature import Command, Route
-from bot.ui.forms.engine import Draft
-from bot.ui.records.callbacks import GetGeneratedFile, GetStoredFile
-from bot.ui.request import Request
-from bot.ui.screen import LazyFile
+from bot.features.people.accounts.rules import SESSION_TTL
+from bot.framework.callbacks import Callback
+from bot.framework.feature import Command, Route
+from bot.framework.forms.engine import Draft
+from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
+from bot.framework.request import Request
+from bot.framework.screen import LazyFile
+from bot.lib.reports.chart_cache import ChartCache
 from storage.database import load_queries
 from storage.sql import Sql
 from storage.store import Store
@@ -313,6 +313,6 @@ def _skip_repeated_rendering(cluster: Cluster) -> Iterator[None]:
     with (
         patch.multiple(navigation, build_menu=organiser_menu),
         patch.object(translator, "for_language", translate_into),
-        patch("bot.core.inbound.reply.render_file", render_file),
+        patch("bot.runtime.inbound.reply.render_file", render_file),
     ):
         yield

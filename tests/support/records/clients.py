@@ -9,19 +9,26 @@ from collections.abc import Callable
 from typing import Self, TypeVar
 from urllib.parse import unquote, urlsplit
 
-from bot.base.address import telegram_address
 from bot.channels.web import urls
+from bot.framework import acting
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
+from bot.framework.forms import callbacks as forms
+from bot.framework.forms.engine import (
+    HIDDEN_KEY,
+    Draft,
+    InputKind,
+    Question,
+    Widget,
+    current_question,
+)
+from bot.framework.forms.fields import as_typed
+from bot.framework.forms.questions import picked_ids
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
+from bot.framework.records.declaration import RecordType
+from bot.framework.request import Request, Sender
+from bot.lib.address import telegram_address
 from bot.sandbox.telegram.models import Json
-from bot.ui import acting
-from bot.ui.callbacks import Callback
-from bot.ui.confirmation import Confirm
-from bot.ui.forms import callbacks as forms
-from bot.ui.forms.engine import HIDDEN_KEY, Draft, InputKind, Question, Widget, current_question
-from bot.ui.forms.fields import as_typed
-from bot.ui.forms.questions import picked_ids
-from bot.ui.records.callbacks import EditRecord, RemoveRecord
-from bot.ui.records.declaration import RecordType
-from bot.ui.request import Request, Sender
 from tests.support.records import samples
 from tests.support.records.samples import Sample, Samples
 from tests.support.records.setup import MEMBERS

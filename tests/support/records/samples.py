@@ -7,13 +7,13 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 
-from bot.base.refusal import Refusal
-from bot.ui.feature import Route
-from bot.ui.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
-from bot.ui.forms.fields import as_typed, find_condition
-from bot.ui.forms.questions import to_picked
-from bot.ui.records.declaration import RecordType
-from bot.ui.request import Request
+from bot.framework.feature import Route
+from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
+from bot.framework.forms.fields import as_typed, find_condition
+from bot.framework.forms.questions import to_picked
+from bot.framework.records.declaration import RecordType
+from bot.framework.request import Request
+from bot.lib.refusal import Refusal
 from tests.support.users import participant
 
 SAMPLE_WORD = "SampleWording"

@@ -8,9 +8,9 @@ from datetime import UTC, datetime
 from typing import Any
 from zlib import crc32
 
-from bot.assembly.counting.choices import choice_from_keys
-from bot.assembly.counting.rules import count_choices
-from bot.assembly.models import (
+from bot.features.assembly.counting.choices import choice_from_keys
+from bot.features.assembly.counting.rules import count_choices
+from bot.features.assembly.models import (
     BUILT_IN_CHOICES,
     UNDISCLOSED,
     Ballot,

@@ -4,6 +4,6 @@ from __future__ import annotations
 
 from zoneinfo import ZoneInfo
 
-from bot.base.work_calendar import WorkCalendar
+from bot.lib.work_calendar import WorkCalendar
 
 CALENDAR = WorkCalendar("RU", ZoneInfo("Asia/Novosibirsk"))

@@ -5,17 +5,17 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from bot.assembly.minutes import files
-from bot.assembly.minutes.services import issue_automatically
-from bot.assembly.models import Ballot, BallotKind, Meeting, Procedure
-from bot.assembly.services import attendance
-from bot.assembly.services.ballots import cancel_ballot
-from bot.assembly.services.meetings import close_meeting
-from bot.assembly.services.roll import list_seats
-from bot.roadmap.models import ActionItem
-from bot.roadmap.services import create
-from bot.ui.i18n import Language
-from bot.ui.request import Request
+from bot.features.assembly.minutes import files
+from bot.features.assembly.minutes.services import issue_automatically
+from bot.features.assembly.models import Ballot, BallotKind, Meeting, Procedure
+from bot.features.assembly.services import attendance
+from bot.features.assembly.services.ballots import cancel_ballot
+from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.services.roll import list_seats
+from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.services import create
+from bot.framework.i18n import Language
+from bot.framework.request import Request
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps

@@ -14,12 +14,12 @@ from datetime import UTC, datetime, timedelta
 from zlib import crc32
 from zoneinfo import ZoneInfo
 
-from bot.assembly import callbacks
-from bot.core.inbound.events import FileMessage
-from bot.core.inbound.reply import Reply
-from bot.people import callbacks as people
-from bot.ui.feature import Command
-from bot.ui.records.callbacks import EditRecord, RemoveRecord
+from bot.features.assembly import callbacks
+from bot.features.people import callbacks as people
+from bot.framework.feature import Command
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
+from bot.runtime.inbound.events import FileMessage
+from bot.runtime.inbound.reply import Reply
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import Question, Rules, split_marks
 from tests.support.simulation.model import (

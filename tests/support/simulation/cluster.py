@@ -18,20 +18,20 @@ from typing import Any, TypeVar
 
 from structlog.testing import capture_logs
 
-from bot.base.address import TELEGRAM, Address, telegram_address
-from bot.core.inbound.events import (
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
+from bot.framework.forms.callbacks import DeleteDraft, ResumeForm, StepCallback, SubmitForm
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import Sender
+from bot.lib.address import TELEGRAM, Address, telegram_address
+from bot.runtime.inbound.events import (
     ButtonPress,
     FormPost,
     InboundEvent,
     IncomingUpdate,
     TextMessage,
 )
-from bot.core.inbound.reply import Reply
-from bot.ui.callbacks import Callback
-from bot.ui.confirmation import Confirm
-from bot.ui.forms.callbacks import DeleteDraft, ResumeForm, StepCallback, SubmitForm
-from bot.ui.rendered import RenderedScreen
-from bot.ui.request import Sender
+from bot.runtime.inbound.reply import Reply
 from tests.support.world import Clock, World, make_settings
 
 C = TypeVar("C", bound=Callback)

@@ -10,10 +10,10 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from functools import partial
 
-from bot.assembly import callbacks
-from bot.ui.callbacks import Callback
-from bot.ui.records.callbacks import RemoveRecord
-from bot.ui.rendered import RenderedScreen
+from bot.features.assembly import callbacks
+from bot.framework.callbacks import Callback
+from bot.framework.records.callbacks import RemoveRecord
+from bot.framework.rendered import RenderedScreen
 from tests.support.simulation.actions import Actions, sign_button
 from tests.support.simulation.cluster import Cluster, Row
 from tests.support.simulation.counting import split_marks

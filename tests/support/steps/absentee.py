@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from bot.assembly.absentee import services
-from bot.assembly.callbacks import ShowAbsenteeVote
-from bot.assembly.models import CLOSING_GRACE, AbsenteeVote
+from bot.features.assembly.absentee import services
+from bot.features.assembly.callbacks import ShowAbsenteeVote
+from bot.features.assembly.models import CLOSING_GRACE, AbsenteeVote
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from bot.assembly import callbacks
-from bot.assembly.models import AgendaItem, Ballot, Meeting
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting
 from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER
 from tests.support.world import World

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.base.address import telegram_address
+from bot.lib.address import telegram_address
 from bot.sandbox.demo.cluster import DemoParticipant, start_and_consent
 from storage.store import Store
 from tests.support import users

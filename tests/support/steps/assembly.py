@@ -7,12 +7,12 @@ from dataclasses import replace
 from datetime import timedelta
 from typing import Any, TypeVar
 
-from bot.assembly.models import AbsenteeVote, AgendaItem, Ballot, Meeting, Option
-from bot.assembly.services import attendance, ballots, votes
-from bot.assembly.services.roll import list_seats
-from bot.base.address import telegram_address
-from bot.ui.permissions import load_actor
-from bot.ui.request import Request, Sender
+from bot.features.assembly.models import AbsenteeVote, AgendaItem, Ballot, Meeting, Option
+from bot.features.assembly.services import attendance, ballots, votes
+from bot.features.assembly.services.roll import list_seats
+from bot.framework.permissions import load_actor
+from bot.framework.request import Request, Sender
+from bot.lib.address import telegram_address
 from storage.store import Store
 from tests.support.steps.people import as_organiser
 from tests.support.world import World

@@ -6,11 +6,11 @@ import re
 from datetime import timedelta
 from typing import Any
 
-from bot.assembly import callbacks
-from bot.assembly.models import Meeting, Seat
-from bot.assembly.services.roll import list_seats
-from bot.ui.records import copies, responses
-from bot.ui.request import Request
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import Meeting, Seat
+from bot.features.assembly.services.roll import list_seats
+from bot.framework.records import copies, responses
+from bot.framework.request import Request
 from tests.support.steps.assembly import add_meeting
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser

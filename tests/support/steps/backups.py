@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 
-from bot.admin.engine import select_engine
-from bot.admin.restore import restore_backup
+from bot.app.admin.engine import select_engine
+from bot.app.admin.restore import restore_backup
 from tests.support.world import World
 
 

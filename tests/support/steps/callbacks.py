@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from bot.base.address import telegram_address
-from bot.core.inbound.events import ButtonPress, IncomingUpdate
-from bot.ui.callbacks import Callback
-from bot.ui.request import Sender
+from bot.framework.callbacks import Callback
+from bot.framework.request import Sender
+from bot.lib.address import telegram_address
+from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from tests.support.world import World
 
 OUTDATED_ALERT = "Эта кнопка устарела. Показываем, что можно сделать сейчас."

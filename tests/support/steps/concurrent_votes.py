@@ -6,8 +6,8 @@ import asyncio
 from itertools import count, cycle, islice
 from typing import TYPE_CHECKING
 
-from bot.assembly.callbacks import CastVote
-from bot.ui.callbacks import CallbackCodec
+from bot.features.assembly.callbacks import CastVote
+from bot.framework.callbacks import CallbackCodec
 from tests.support import users
 from tests.support.steps.accounts import request_code
 from tests.support.steps.people import admit_organisation, register_organisers

@@ -7,7 +7,7 @@ from functools import cache
 from io import BytesIO
 from zipfile import ZipFile
 
-from bot.ui.callbacks import Callback
+from bot.framework.callbacks import Callback
 from tests.support.samples.word import Heading, word_file
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.users import ORGANISER

@@ -9,8 +9,8 @@ from email.message import EmailMessage
 from itertools import count
 from pathlib import Path
 
-from bot.base.address import EMAIL, Address, telegram_address
 from bot.channels.email.mime import encode_header
+from bot.lib.address import EMAIL, Address, telegram_address
 from storage.store import Store
 from tests.support import users
 from tests.support.smtp_server import SENDER, FakeSmtpServer, open_smtp_client, serve_smtp

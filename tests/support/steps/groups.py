@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bot.groups.callbacks import ShowGroupLink
+from bot.features.groups.callbacks import ShowGroupLink
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER

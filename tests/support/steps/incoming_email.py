@@ -5,7 +5,7 @@ from __future__ import annotations
 from email import message_from_string, policy
 from email.message import EmailMessage
 
-from bot.app.runtime import build_mailbox_poller
+from bot.app.composition import build_mailbox_poller
 from tests.support.imap_server import ImapInbox
 from tests.support.steps.emails import ANNA_EMAIL, EmailWorld
 from tests.support.users import ORGANISER

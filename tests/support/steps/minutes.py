@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.assembly import callbacks
-from bot.assembly.models import Meeting
-from bot.base.address import telegram_address
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import Meeting
+from bot.lib.address import telegram_address
 from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
 from tests.support.users import ORGANISER

@@ -9,25 +9,25 @@ from dataclasses import fields
 from datetime import date, timedelta
 from typing import TypeVar
 
-from bot.base.address import telegram_address
-from bot.parsing.phone_and_email import parse_phone
-from bot.people.listings.services import add_listing, list_person
-from bot.people.models import (
+from bot.features.people.listings.services import add_listing, list_person
+from bot.features.people.models import (
     ListingDetails,
     ListingRole,
     OrganisationDetails,
     OrganisationStatus,
     PowerOfAttorney,
 )
-from bot.people.organisations.rules import default_status, find_same
-from bot.people.organisations.services import add_organisation, set_status
+from bot.features.people.organisations.rules import default_status, find_same
+from bot.features.people.organisations.services import add_organisation, set_status
+from bot.framework.permissions import load_actor
+from bot.framework.request import Context, Request, Sender
+from bot.lib.address import telegram_address
+from bot.lib.parsing.phone_and_email import parse_phone
 from bot.sandbox.demo.cluster import (
     DemoParticipant,
     apply_for,
     start_and_consent,
 )
-from bot.ui.permissions import load_actor
-from bot.ui.request import Context, Request, Sender
 from storage.store import Store
 from tests.support import users
 from tests.support.snapshots import cached_step

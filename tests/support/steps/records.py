@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from bot.base.address import telegram_address
-from bot.people.listings.services import add_listing
-from bot.people.models import ListingDetails, ListingRole
+from bot.features.people.listings.services import add_listing
+from bot.features.people.models import ListingDetails, ListingRole
+from bot.framework.request import Request
+from bot.lib.address import telegram_address
 from bot.sandbox.telegram.models import Upload
-from bot.ui.request import Request
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.people import as_organiser
 from tests.support.world import World

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from bot.roadmap.rules import TEMPLATE
+from bot.features.roadmap.rules import TEMPLATE
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from bot.base.address import telegram_address
-from bot.people.listings.services import find_or_add_person
-from bot.ui.request import Context
+from bot.features.people.listings.services import find_or_add_person
+from bot.framework.request import Context
+from bot.lib.address import telegram_address
 from storage.store import Store
 from tests.support.world import World
 

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from datetime import date
 
-from bot.base.address import telegram_address
-from bot.people.accounts.rules import Consent
-from bot.people.listings.services import add_listing
-from bot.people.models import (
+from bot.features.people.accounts.rules import Consent
+from bot.features.people.listings.services import add_listing
+from bot.features.people.models import (
     ListingDetails,
     OrganisationStatus,
     PowerOfAttorney,
 )
-from bot.people.organisations.rules import find_same
-from bot.people.organisations.services import add_organisation
-from bot.ui.request import Request
+from bot.features.people.organisations.rules import find_same
+from bot.features.people.organisations.services import add_organisation
+from bot.framework.request import Request
+from bot.lib.address import telegram_address
 from tests.support import users
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import as_organiser, organisation_details, register_organisers

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from bot.assembly.callbacks import ShowBallot, ShowBallotDetails
-from bot.assembly.models import Ballot
+from bot.features.assembly.callbacks import ShowBallot, ShowBallotDetails
+from bot.features.assembly.models import Ballot
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER

@@ -12,9 +12,9 @@ import pytest
 import pytest_asyncio
 from playwright.async_api import BrowserContext, Page, expect
 
+from bot.framework.i18n import Language
 from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS
 from bot.sandbox.demo.content import load_content
-from bot.ui.i18n import Language
 from tests.support import fork_server
 from tests.support.bot_process import free_port, wait_for_exit
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button, send_text

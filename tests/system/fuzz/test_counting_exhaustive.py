@@ -8,8 +8,8 @@ from itertools import cycle, product
 
 import pytest
 
-from bot.assembly.counting.majorities import quorum_needed, votes_needed
-from bot.assembly.models import QuorumRule, Threshold, ThresholdBase, Verdict, VotingTerms
+from bot.features.assembly.counting.majorities import quorum_needed, votes_needed
+from bot.features.assembly.models import QuorumRule, Threshold, ThresholdBase, Verdict, VotingTerms
 from tests.support import counting_oracle
 from tests.support.samples.ballots import outcome_from_tallies
 

@@ -12,9 +12,9 @@ from babel.dates import format_date
 from hypothesis import assume, example, given
 from hypothesis import strategies as st
 
-from bot.base.refusal import Refusal
-from bot.parsing.datetimes import parse_future_date, parse_future_datetime
-from bot.ui.i18n import Language, Translator, refusal_text
+from bot.framework.i18n import Language, Translator, refusal_text
+from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.lib.refusal import Refusal
 
 ZONES = {
     name: ZoneInfo(name)

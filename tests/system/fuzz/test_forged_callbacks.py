@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from bot.people import callbacks
+from bot.features.people import callbacks
+from bot.framework.callbacks import Callback
+from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.ui.callbacks import Callback
-from bot.ui.forms.callbacks import ResumeForm
-from bot.ui.records.callbacks import EditRecord, RemoveRecord
 from tests.support import users
 from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks

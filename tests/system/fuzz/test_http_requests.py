@@ -16,17 +16,17 @@ from starlette.applications import Starlette
 from starlette.routing import BaseRoute, Mount, Route
 from structlog.testing import capture_logs
 
-from bot.announcements.callbacks import NewAnnouncement
-from bot.app.runtime import build_web_routes
-from bot.assembly.callbacks import NewAbsenteeVote, NewMeeting
-from bot.base.address import telegram_address
+from bot.app.composition import build_web_routes
+from bot.app.server.health import health_routes
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
 from bot.channels.web.sessions import Authenticator, Visitor
-from bot.people.accounts.rules import SESSION_TTL
-from bot.people.callbacks import StartApplication
+from bot.features.announcements.callbacks import NewAnnouncement
+from bot.features.assembly.callbacks import NewAbsenteeVote, NewMeeting
+from bot.features.people.accounts.rules import SESSION_TTL
+from bot.features.people.callbacks import StartApplication
+from bot.framework.callbacks import Callback
+from bot.lib.address import telegram_address
 from bot.sandbox.demo.cluster import start_and_consent
-from bot.server.health import health_routes
-from bot.ui.callbacks import Callback
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, SECRET, FakeMailer
 from tests.support.world import World

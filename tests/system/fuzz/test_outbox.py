@@ -14,7 +14,7 @@ from typing import Any, TypeVar
 
 import pytest
 
-from bot.core.failpoints import FailPoints
+from bot.runtime.failpoints import FailPoints
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest
 from storage.database import Database

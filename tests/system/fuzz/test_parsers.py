@@ -22,14 +22,14 @@ from telegram import MessageEntity
 
 import bot
 from bot.app.registry import ALL_FEATURES
-from bot.assembly.models import BallotKind
-from bot.base.refusal import Refusal
 from bot.channels.telegram.decode import decode_update, parse_update
-from bot.parsing.matching import Term
-from bot.parsing.rich_text import RichText
-from bot.parsing.text import utf16_length
-from bot.ui.callbacks import CallbackCodec, UnknownCallbackError
-from bot.ui.forms.engine import InputKind, ParseContext, Question, parse_answers
+from bot.features.assembly.models import BallotKind
+from bot.framework.callbacks import CallbackCodec, UnknownCallbackError
+from bot.framework.forms.engine import InputKind, ParseContext, Question, parse_answers
+from bot.lib.parsing.matching import Term
+from bot.lib.parsing.rich_text import RichText
+from bot.lib.parsing.text import utf16_length
+from bot.lib.refusal import Refusal
 from tests.support.samples.ballots import MOTION
 from tests.support.steps.assembly import options
 
@@ -91,7 +91,7 @@ def answer_question(question: Question, text: str) -> None:
 
 
 def discover_parsers() -> Iterator[tuple[str, Callable[[str], object]]]:
-    """Yield all questions, functions named like parsers, and text functions of `bot.parsing`."""
+    """Yield all questions, functions named like parsers, and those of `bot.lib.parsing`."""
     for form in (route.form for route in ALL_FEATURES.forms):
         for question in form.questions:
             yield f"{form.name}.{question.key}", partial(answer_question, question)
@@ -103,7 +103,7 @@ def discover_parsers() -> Iterator[tuple[str, Callable[[str], object]]]:
                 continue
             types = {p.name: p.annotation for p in inspect.signature(function).parameters.values()}
             takes_text = "str" in list(types.values())[:2] and "bytes" not in types.values()
-            reads_text = module.startswith("bot.parsing") and {"text", "cell"} & types.keys()
+            reads_text = module.startswith("bot.lib.parsing") and {"text", "cell"} & types.keys()
             if (reads_text or PARSER_NAME.match(name)) and takes_text:
                 yield f"{module}.{name}", partial(call_parser, function)
 

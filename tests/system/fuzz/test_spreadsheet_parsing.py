@@ -9,23 +9,23 @@ from zoneinfo import ZoneInfo
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.people.callbacks import (
+from bot.features.people.callbacks import (
     AnswerAboutAddress,
     ChangeImportLayout,
     ConfirmImport,
     DiscardImport,
     ShowImport,
 )
-from bot.people.spreadsheets.cells import RowParser, list_choice_spellings
-from bot.people.spreadsheets.headers import HEADING_SYNONYMS
-from bot.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
-from bot.people.spreadsheets.parser import parse_pasted, parse_sheets
-from bot.people.spreadsheets.rules import Register, plan_import
-from bot.people.spreadsheets.views import preview_screen
-from bot.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
-from bot.ui.callbacks import CallbackCodec, ShowPage
-from bot.ui.i18n import Language, Translator
-from bot.ui.rendering import Renderer
+from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
+from bot.features.people.spreadsheets.headers import HEADING_SYNONYMS
+from bot.features.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
+from bot.features.people.spreadsheets.parser import parse_pasted, parse_sheets
+from bot.features.people.spreadsheets.rules import Register, plan_import
+from bot.features.people.spreadsheets.views import preview_screen
+from bot.framework.callbacks import CallbackCodec, ShowPage
+from bot.framework.i18n import Language, Translator
+from bot.framework.rendering import Renderer
+from bot.lib.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
 from tests.support.steps.spreadsheets import participants_xlsx
 
 TEXTS = Translator(ZoneInfo("UTC"))

@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 
-from bot.base.address import telegram_address
 from bot.channels.web.sessions import Authenticator, Visitor
 from bot.config import keys
 from bot.config.clusters import (
@@ -21,6 +20,7 @@ from bot.config.clusters import (
 from bot.config.errors import SettingsError
 from bot.config.logs import list_secret_values
 from bot.config.settings import Settings, read_settings
+from bot.lib.address import telegram_address
 
 MAIL = "MAIL_URL=smtp://mail.example\nMAIL_FROM=a@mail.example\n"
 

@@ -8,9 +8,9 @@ import httpx
 from starlette.responses import PlainTextResponse
 from starlette.routing import Route
 
-from bot.base.address import EMAIL, Address
 from bot.channels.email.parser import IncomingEmail
 from bot.channels.email.rendering import Attachment, OutgoingEmail
+from bot.lib.address import EMAIL, Address
 from bot.sandbox.web_and_email import FakeMailboxes, HostRouter
 from tests.support.paths import ROOT
 from tests.support.web_client import parse_forms

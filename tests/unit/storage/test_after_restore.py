@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from bot.base.address import telegram_address
-from bot.core.failpoints import FailPoints
-from bot.core.inbound.quarantine import Quarantine
-from bot.core.workers.scheduler import Scheduler
-from bot.ui.rendered import RenderedScreen
-from bot.ui.request import JobContext
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import JobContext
+from bot.lib.address import telegram_address
+from bot.runtime.failpoints import FailPoints
+from bot.runtime.inbound.quarantine import Quarantine
+from bot.runtime.workers.scheduler import Scheduler
 from tests.support.engines import open_test_database
 from tests.support.outbox import APP_CONTEXT, OutboxHarness
 

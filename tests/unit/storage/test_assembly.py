@@ -7,7 +7,7 @@ from datetime import date
 
 import pytest
 
-from bot.assembly.models import (
+from bot.features.assembly.models import (
     AgendaItem,
     Ballot,
     BallotKind,
@@ -18,7 +18,7 @@ from bot.assembly.models import (
     Vote,
     VoteSource,
 )
-from bot.base.refusal import Refusal
+from bot.lib.refusal import Refusal
 from storage.store import Store
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS

@@ -9,19 +9,26 @@ from itertools import product
 from pathlib import Path
 
 from bot.app.registry import build_app_context
-from bot.assembly.absentee import services as absentee
-from bot.assembly.ballots.hall import send_ballot
-from bot.assembly.meetings import services as meetings
-from bot.assembly.minutes import services as minutes
-from bot.assembly.models import CLOSING_GRACE, AbsenteeVote, AgendaItem, Ballot, Meeting, Rsvp
-from bot.assembly.services import attendance, ballots, votes
-from bot.assembly.services.roll import list_seats
-from bot.base.address import EMAIL, TELEGRAM, telegram_address
-from bot.ui.i18n import Language
-from bot.ui.permissions import Actor, Role
-from bot.ui.records import copies, responses
-from bot.ui.records.models import Subject
-from bot.ui.request import JobContext, Request, Sender
+from bot.features.assembly.absentee import services as absentee
+from bot.features.assembly.ballots.hall import send_ballot
+from bot.features.assembly.meetings import services as meetings
+from bot.features.assembly.minutes import services as minutes
+from bot.features.assembly.models import (
+    CLOSING_GRACE,
+    AbsenteeVote,
+    AgendaItem,
+    Ballot,
+    Meeting,
+    Rsvp,
+)
+from bot.features.assembly.services import attendance, ballots, votes
+from bot.features.assembly.services.roll import list_seats
+from bot.framework.i18n import Language
+from bot.framework.permissions import Actor, Role
+from bot.framework.records import copies, responses
+from bot.framework.records.models import Subject
+from bot.framework.request import JobContext, Request, Sender
+from bot.lib.address import EMAIL, TELEGRAM, telegram_address
 from storage.store import Store
 from tests.support import engines
 from tests.support.statements import count_statements

@@ -7,7 +7,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.ui.forms.engine import REVIEW_STEP, Draft
+from bot.framework.forms.engine import REVIEW_STEP, Draft
 from tests.support.database import NOW, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 

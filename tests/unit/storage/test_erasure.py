@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from zoneinfo import ZoneInfo
 
-from bot.ui.i18n import Translator
+from bot.framework.i18n import Translator
 from storage.people.privacy import ERASURE, PrivacyRepository, list_references
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 

@@ -9,11 +9,11 @@ from typing import Any
 
 import pytest
 
-from bot.base.address import telegram_address
-from bot.ui.messages import ERROR_NOTICE
-from bot.ui.records.models import Addressee
-from bot.ui.request import Notification
-from bot.ui.screen import screen
+from bot.framework.messages import ERROR_NOTICE
+from bot.framework.records.models import Addressee
+from bot.framework.request import Notification
+from bot.framework.screen import screen
+from bot.lib.address import telegram_address
 from storage.database import Database
 from storage.outbox import AttemptResult, Delivery, DeliveryState, NewMessage
 from storage.people.privacy import PrivacyRepository

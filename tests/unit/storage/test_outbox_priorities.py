@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from bot.base.address import TELEGRAM
+from bot.lib.address import TELEGRAM
 from storage.database import Database, load_queries
 from storage.migrate import migrate
 from storage.outbox import AttemptResult, Delivery, DeliveryState, Priority

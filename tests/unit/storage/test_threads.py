@@ -8,8 +8,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from bot.base.threads import run_in_thread
-from bot.core.inbound.reply import render_file
+from bot.lib.threads import run_in_thread
+from bot.runtime.inbound.reply import render_file
 from storage.store import Store
 from tests.support.database import NOW, DatabaseHarness
 

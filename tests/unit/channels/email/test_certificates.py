@@ -14,7 +14,7 @@ import pytest
 
 from bot.channels.email.imap import IMAP_ERRORS, ImapClient
 from bot.channels.email.smtp import SmtpClient
-from bot.core.delivery.channel import DeliveryError
+from bot.runtime.delivery.channel import DeliveryError
 from tests.support.world import Clock
 
 # Self-signed for "localhost" and valid until 2120. The key is used only by these tests.

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from bot.base.limited_process import LimitExceededError
 from bot.channels.email.bounces import is_unknown_mailbox
 from bot.channels.email.parser import Bounce, IncomingEmail, parse_email
+from bot.lib.limited_process import LimitExceededError
 from tests.support.steps.emails import ANNA_EMAIL, make_email, make_nested_email
 
 OUR_ID = f"7.{'a' * 20}"

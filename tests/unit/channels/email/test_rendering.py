@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 
 from bot.channels.email.rendering import render_email
-from bot.home.callbacks import ShowMenu
-from bot.ui.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
-from bot.ui.screen import ButtonKind
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
+from bot.framework.screen import ButtonKind
 
 ITEM = RenderedRow(("Budget", "", "Kim"), 1, "item:1", (RenderedButton("Vote", "vote:1"),))
 NOTICE = RenderedScreen(

@@ -10,7 +10,7 @@ import pytest
 from bot.channels.email.body import html_to_text
 from bot.channels.email.rendering import render_email
 from bot.channels.email.reply_text import remove_quotation
-from bot.ui.rendered import RenderedBlock, RenderedButton, RenderedScreen
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 
 OURS = render_email(
     RenderedScreen(

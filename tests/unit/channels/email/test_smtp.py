@@ -7,12 +7,12 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.base.address import EMAIL, Address
 from bot.channels.email.mime import build_mime_message
 from bot.channels.email.rendering import Attachment, OutgoingEmail
 from bot.channels.email.smtp import SmtpClient
-from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.delivery.retry import OUTAGE_THRESHOLD, OutageTracker
+from bot.lib.address import EMAIL, Address
+from bot.runtime.delivery.channel import DeliveryError, SendOutcome
+from bot.runtime.delivery.retry import OUTAGE_THRESHOLD, OutageTracker
 from tests.support.smtp_server import FakeSmtpServer, open_smtp_client, serve_smtp
 
 ANN = Address(EMAIL, "ann@example.org")

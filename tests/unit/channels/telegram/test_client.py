@@ -9,8 +9,8 @@ import pytest
 
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.ui.rendered import RenderedButton, RenderedScreen
+from bot.framework.rendered import RenderedButton, RenderedScreen
+from bot.runtime.delivery.channel import DeliveryError, SendOutcome
 from tests.support.stub_http_server import (
     HELLO,
     MESSAGE_FIELDS,

@@ -7,9 +7,12 @@ from typing import Any
 import pytest
 from telegram import Update
 
-from bot.base.address import telegram_address
 from bot.channels.telegram.decode import decode_update
-from bot.core.inbound.events import (
+from bot.features.groups.models import GroupCommand, GroupPress
+from bot.framework.feature import Command
+from bot.framework.request import Sender
+from bot.lib.address import telegram_address
+from bot.runtime.inbound.events import (
     ButtonPress,
     FileMessage,
     InboundEvent,
@@ -19,9 +22,6 @@ from bot.core.inbound.events import (
     TextMessage,
     UnsupportedMessage,
 )
-from bot.groups.models import GroupCommand, GroupPress
-from bot.ui.feature import Command
-from bot.ui.request import Sender
 
 ANNA = {"id": 201, "is_bot": False, "first_name": "Анна", "last_name": "Демидова"}
 OTHER_BOT = {"id": 999, "is_bot": True, "first_name": "Bot", "username": "other_bot"}

@@ -13,8 +13,8 @@ from bot.channels.telegram import request
 from bot.channels.telegram.client import MAX_POLL_CONNECTIONS, create_client
 from bot.channels.telegram.failures import NotSentError, classify_error
 from bot.channels.telegram.sender import TelegramSender
-from bot.core.delivery.channel import SendOutcome
-from bot.ui.rendered import RenderedScreen
+from bot.framework.rendered import RenderedScreen
+from bot.runtime.delivery.channel import SendOutcome
 from tests.support.stub_http_server import (
     MESSAGE_FIELDS,
     TOKEN,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 
 from bot.channels.telegram.message_layout import split_html, split_into_messages
-from bot.ui.rendered import RenderedButton, RenderedScreen
+from bot.framework.rendered import RenderedButton, RenderedScreen
 from tests.support.stub_http_server import HELLO
 
 

@@ -10,10 +10,10 @@ import pytest
 from starlette.responses import HTMLResponse, JSONResponse, Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from bot.base.address import TELEGRAM
-from bot.core.delivery.channel import DeliveryError, SendOutcome
-from bot.core.file_store import FileStore, FolderContents
-from bot.core.workers.file_download import FileDownloadWorker
+from bot.lib.address import TELEGRAM
+from bot.runtime.delivery.channel import DeliveryError, SendOutcome
+from bot.runtime.file_store import FileStore, FolderContents
+from bot.runtime.workers.file_download import FileDownloadWorker
 from bot.sandbox.telegram.bot_api import create_bot_api_app
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.models import Upload

@@ -18,7 +18,7 @@ from starlette.routing import Route
 from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
-from bot.core.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
+from bot.runtime.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users

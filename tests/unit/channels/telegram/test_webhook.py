@@ -14,12 +14,12 @@ from starlette.applications import Starlette
 from starlette.responses import StreamingResponse
 from starlette.routing import Route
 
+from bot.app.server.health import STARTING, health_routes
 from bot.channels.telegram.webhook import MAX_BODY_BYTES, webhook_route
 from bot.config.errors import FatalError
-from bot.core.http_server import bind_socket, start_http_server
-from bot.server.health import STARTING, health_routes
-from bot.ui.problems import Problem
-from bot.ui.screen import Text
+from bot.framework.problems import Problem
+from bot.framework.screen import Text
+from bot.runtime.http_server import bind_socket, start_http_server
 from storage.database import DatabaseUnavailableError
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 

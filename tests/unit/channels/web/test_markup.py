@@ -8,8 +8,8 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.channels.web.markup import to_page_html
-from bot.ui.i18n import Language, Translator
-from bot.ui.screen import Linkified, Markup, Value
+from bot.framework.i18n import Language, Translator
+from bot.framework.screen import Linkified, Markup, Value
 
 
 @pytest.mark.parametrize(

@@ -18,7 +18,7 @@ from telegram.error import (
 )
 
 from bot.channels.telegram.failures import classify_error
-from bot.core.delivery.channel import SendOutcome
+from bot.runtime.delivery.channel import SendOutcome
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.faults import Fault
 from bot.sandbox.telegram.in_process import InProcessRequest

@@ -7,9 +7,9 @@ from dataclasses import replace
 
 import pytest
 
-from bot.base.address import telegram_address
-from bot.people.accounts.rules import Consent, RoleFacts
-from bot.people.models import Person
+from bot.features.people.accounts.rules import Consent, RoleFacts
+from bot.features.people.models import Person
+from bot.lib.address import telegram_address
 from tests.support.database import MINUTE, NOW, OTHER_INN, DatabaseHarness
 from tests.support.engines import INTEGRITY_ERRORS
 

@@ -1,0 +1,234 @@
+"""Making backups, on demand and daily, and expiring them. The bot may be running meanwhile."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable, Collection
+from contextlib import suppress
+from datetime import UTC, date, datetime, timedelta
+from pathlib import Path
+from typing import ClassVar
+
+import structlog
+
+from bot.app.admin.archives import Archive, list_backups, name_archive
+from bot.app.admin.checks import find_backup_problems
+from bot.app.admin.engine import Engine, select_engine, select_unchecked_engine
+from bot.app.admin.erasure_log import LOST_LOG_MARKER, cluster_entry
+from bot.config.errors import FatalError
+from bot.config.settings import Settings
+from bot.framework.problems import Problem
+from bot.framework.screen import Text
+from bot.lib.threads import run_in_thread, wait_for_event
+from bot.runtime.clock import make_clock
+from bot.runtime.file_store import FileStore
+from bot.runtime.workers.base import SleepingWorker, Worker
+from storage.database import Database
+from storage.sql import EPOCH
+
+DAILY_BACKUPS = 7
+WEEKLY_BACKUPS = 3
+MAX_BACKUP_AGE = timedelta(days=30)
+"""The consent text promises that erased data is gone from all backups after this time."""
+
+BACKUP_STUCK_AFTER_SECONDS = 1800.0
+MAX_CONCURRENT_BACKUPS = 2
+"""The clusters of a process would otherwise all start theirs at the same time."""
+BACKUP_CHECK_INTERVAL = timedelta(hours=1)
+
+log = structlog.get_logger("veche.backups")
+
+
+def create_backup(settings: Settings, destination: Path | None) -> Archive:
+    """Back up the database and stored files.
+
+    `destination` is a new file, an existing folder, or None for the backups folder. Raises
+    FatalError if there is no sound database or the backup fails.
+    """
+    engine, now = select_engine(settings), make_clock(settings.test_clock_file)()
+    if not engine.exists():
+        raise FatalError(f"nothing to back up: {engine.name} does not exist; see `check`")
+    return _back_up(engine, settings, destination, now)
+
+
+def _back_up(
+    engine: Engine, settings: Settings, destination: Path | None, now: datetime
+) -> Archive:
+    _update_erasure_log(engine, settings)
+    target = destination or settings.backups_dir
+    if destination is None or destination.is_dir():
+        target /= name_archive(now, engine.find_cluster_uid())
+    return engine.back_up(target, now)
+
+
+def _update_erasure_log(engine: Engine, settings: Settings) -> None:
+    """See to it that the backups folder has the log, marked as this cluster's if it is whole."""
+    is_whole = not (settings.data_dir / LOST_LOG_MARKER).exists()
+    engine.log_erasures([cluster_entry(engine.find_cluster_uid())] if is_whole else [])
+    settings.backups_dir.mkdir(mode=0o700, exist_ok=True)
+
+
+def ensure_daily_backup(settings: Settings, now: datetime) -> None:
+    """Make today's archive unless there is one, and then delete the expired ones.
+
+    Raises FatalError if the backup fails. The old ones are then the only way to recover, and stay.
+    """
+    engine = select_unchecked_engine(settings)
+    cluster_uid = engine.find_cluster_uid()
+    if now.astimezone(UTC).date() in list_backups(settings, cluster_uid).values():
+        _update_erasure_log(engine, settings)
+    else:
+        archive = _back_up(engine, settings, None, now)
+        log.info("backup created", path=str(archive.path), sha256=archive.sha256)
+        if archive.missing_files:
+            log.error("stored files are missing or corrupt", count=archive.missing_files)
+    _delete_expired_backups(settings, cluster_uid, now)
+
+
+def _delete_expired_backups(settings: Settings, cluster_uid: str, now: datetime) -> None:
+    """Delete the cluster's automatically named archives, except those of the `days_to_retain`.
+
+    Also deletes databases left by migrations and restores once they exceed MAX_BACKUP_AGE, and
+    what interrupted backups and restores left. Several workers may do so at once.
+    """
+    backups = list_backups(settings, cluster_uid)
+    retained_days = days_to_retain(backups.values(), now.astimezone(UTC).date())
+    if retained_days is None:
+        return
+    for path, day in backups.items():
+        if day not in retained_days:
+            path.unlink(missing_ok=True)
+    database = settings.database_path
+    migrated = database.parent.glob(f"{database.name}.before-*")
+    replaced = database.parent.glob(f"{database.name}.replaced-*")
+    interrupted = (
+        *database.parent.glob(".restoring-*"),
+        *database.parent.glob(".copying-*"),
+        *settings.backups_dir.glob(".copying-*"),
+    )
+    for leftover in (*migrated, *replaced, *interrupted):
+        with suppress(FileNotFoundError):
+            if now.timestamp() - leftover.stat().st_mtime <= MAX_BACKUP_AGE.total_seconds():
+                continue
+            if leftover.is_dir():
+                shutil.rmtree(leftover)
+            else:
+                leftover.unlink()
+
+
+def days_to_retain(days: Collection[date], today: date) -> set[date] | None:
+    """Select the seven latest backup days and, of the rest, the first of up to three weeks.
+
+    Only days within MAX_BACKUP_AGE of today are selected. Those after today are selected in
+    addition, since they may be the real ones. Returns None, for "delete nothing", if fewer than
+    seven days up to today are that recent: the clock may be wrong.
+    """
+    near = {day for day in days if abs(today - day) <= MAX_BACKUP_AGE}
+    recent = sorted((day for day in near if day <= today), reverse=True)
+    if len(recent) < DAILY_BACKUPS:
+        return None
+    first_of_week = {day.isocalendar()[:2]: day for day in recent[DAILY_BACKUPS:]}
+    weekly = list(first_of_week.values())[:WEEKLY_BACKUPS]
+    return {*recent[:DAILY_BACKUPS], *weekly, *(day for day in near if day > today)}
+
+
+class BackupWorker(SleepingWorker):
+    """Makes one backup a day, deletes old ones, and logs erasures and mail stops at once."""
+
+    name = "backup"
+    _running: ClassVar[set[BackupWorker]] = set()
+    """The workers, of all clusters in this process, that are making their daily backup."""
+
+    def __init__(
+        self,
+        settings: Settings,
+        database: Database,
+        files: FileStore,
+        *,
+        now: Callable[[], datetime],
+    ) -> None:
+        super().__init__(database, now=now)
+        self._stalls.limit_seconds = BACKUP_STUCK_AFTER_SECONDS
+        self._settings = settings
+        self._engine = select_unchecked_engine(settings)
+        self._logged_entries: set[str] = set()
+        self._files = files
+        self._erasures_logged_until = self._backup_checked_at = EPOCH
+        self._is_wal_clean = False
+
+    def list_problems(self) -> list[Problem]:
+        return [*super().list_problems(), *find_backup_problems(self._settings, self._now())]
+
+    def _has_work(self) -> bool:
+        return not self._is_wal_clean or self._can_back_up()
+
+    def _can_back_up(self) -> bool:
+        is_due = abs(self._now() - self._backup_checked_at) >= BACKUP_CHECK_INTERVAL
+        return is_due and len(self._running) < MAX_CONCURRENT_BACKUPS
+
+    async def _run_once(self) -> None:
+        await self.finish_erasures()
+        if self._can_back_up():
+            self._backup_checked_at = self._now()
+            self._running.add(self)
+            try:
+                await run_in_thread(self._ensure_daily_backup)
+            finally:
+                self._running.remove(self)
+
+    async def finish_erasures(self) -> None:
+        """Log newly erased people, delete their files and truncate the WAL, which has old rows."""
+        since, until = self._erasures_logged_until, self._now() - BACKUP_CHECK_INTERVAL
+        refs, stops = await self._database.read(
+            lambda store: (
+                store.people.list_erased_refs(since),
+                store.email_stops.list_log_entries(),
+            )
+        )
+        entries, is_new = {*refs, *stops}, False
+        if unlogged := entries - self._logged_entries:
+            is_new = await run_in_thread(self._engine.log_erasures, unlogged)
+        if is_new:
+            self._is_wal_clean = False
+            await self._files.delete_unreferenced()
+            await run_in_thread(self._engine.discard_old_rows)
+        self._logged_entries, self._erasures_logged_until = entries, until
+        if not self._is_wal_clean:
+            self._is_wal_clean = await self._database.truncate_wal()
+
+    def _ensure_daily_backup(self) -> None:
+        now = self._now()
+        try:
+            ensure_daily_backup(self._settings, now)
+        except (FatalError, OSError) as error:
+            log.error("daily backup failed", reason=str(error))  # noqa: TRY400 - the message needs no traceback
+            since = self._found_problems[0].since if self._found_problems else now
+            text = Text.of("problem-backup-failed", detail=str(error))
+            self._found_problems = [Problem(text, since)]
+        else:
+            self._found_problems = []
+
+
+class StandbyBackupWorker(Worker):
+    """Keeps this process's backups folders complete while other workers own the clusters."""
+
+    name = "standby backup"
+
+    def __init__(
+        self, list_clusters: Callable[[], list[Settings]], *, now: Callable[[], datetime]
+    ) -> None:
+        """`list_clusters` returns the clusters that other workers own."""
+        super().__init__()
+        self._list_clusters = list_clusters
+        self._now = now
+        self._stalls.limit_seconds = BACKUP_STUCK_AFTER_SECONDS
+
+    async def _run_once(self) -> None:
+        for settings in self._list_clusters():
+            try:
+                await run_in_thread(ensure_daily_backup, settings, self._now())
+            except FatalError as error:
+                log.warning("daily backup failed", cluster=settings.cluster_id, reason=str(error))
+
+    async def _wait_for_work(self) -> None:
+        await wait_for_event(self._wakeup, BACKUP_CHECK_INTERVAL.total_seconds())

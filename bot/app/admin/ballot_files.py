@@ -1,0 +1,88 @@
+"""Exports the published file of a ballot, and recounts such a file."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from hashlib import sha256
+from pathlib import Path
+
+from bot.app.admin.checks import read_database
+from bot.app.admin.exports import write_new_file
+from bot.config.errors import FatalError
+from bot.config.settings import Settings
+from bot.features.assembly.counting.ballot_file import (
+    MAX_FILE_BYTES,
+    BallotFileError,
+    recount_ballot_file,
+)
+from bot.features.assembly.models import BallotKind
+from bot.features.assembly.services import integrity
+from storage.store import Store
+
+RECOUNT_TEMPLATE = """SHA-256 {sha256}
+Ballot {number}: {question}
+The recount agrees: {verdict}; {took_part} of {eligible} took part
+Winners: {winners}
+Tied: {tied}
+{standings}
+Compare the SHA-256 with the ballot's details; its first 8 digits are the result's check code."""
+
+
+def export_ballot_file(settings: Settings, number: int, file: Path) -> str:
+    """Write the file of the ballot with this number and return its SHA-256.
+
+    Raises:
+        FatalError: If there is no such file, it differs from the journal or cannot be written.
+    """
+
+    def query(store: Store) -> bytes:
+        if integrity.find_mismatches(store, number):
+            raise FatalError(f"ballot {number} differs from the journal")
+        ballot = store.ballots.find(number)
+        if ballot is None:
+            raise FatalError(f"there is no ballot {number}")
+        if not ballot.verdict:
+            raise FatalError(f"ballot {number} has no file: it has not been counted")
+        return integrity.ballot_file(store, ballot).encode()
+
+    data = read_database(settings, query)
+    write_new_file(file, data)
+    return sha256(data).hexdigest()
+
+
+def verify_ballot_file(file: Path) -> dict[str, object]:
+    """Recount a file and return its hash, question and result; raise FatalError if wrong."""
+    try:
+        with file.open("rb") as stream:
+            data = stream.read(MAX_FILE_BYTES + 1)
+        content = recount_ballot_file(data)
+    except OSError as error:
+        raise FatalError(f"{file} cannot be read: {error.strerror}") from None
+    except BallotFileError as error:
+        raise FatalError(f"{file} fails verification: {error}") from None
+    ballot, result = content["ballot"], content["result"]
+    titles = {option["key"]: _printable(option["title"]) for option in content["options"]}
+
+    def name(keys: Iterable[str], separator: str = "; ") -> str:
+        return separator.join(titles.get(key, key) for key in keys) or "none"
+
+    if content["rules"]["kind"] == BallotKind.RANKING and result["order"]:
+        places = enumerate(result["order"], 1)
+        standings = ["Order:", *(f"{number}. {name(keys, ' = ')}" for number, keys in places)]
+    else:
+        totals = sorted(result["tallies"].items(), key=lambda total: -total[1])
+        heading = "Totals:" if totals else "Totals: withheld, since fewer than a quorum voted"
+        standings = [heading, *(f"{name([key])}: {votes}" for key, votes in totals)]
+    return {
+        "sha256": sha256(data).hexdigest(),
+        "number": ballot["number"],
+        "question": _printable(" ".join(ballot["question"].split())),
+        **{field: result[field] for field in ("verdict", "took_part", "eligible")},
+        "winners": name(result["winners"]),
+        "tied": name(result["tied"]),
+        "standings": "\n  ".join(standings),
+    }
+
+
+def _printable(text: str) -> str:
+    return "".join(filter(str.isprintable, text))

@@ -1,0 +1,250 @@
+"""Finds a cluster's problems without changing anything; safe while the bot is running.
+
+`check_cluster` is what the `check` command lists. For the running bot, see `bot.app.server.health`.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import os
+import sqlite3
+from collections.abc import Callable
+from contextlib import suppress
+from datetime import UTC, datetime, time, timedelta
+from pathlib import Path
+from typing import TypeVar
+
+from bot.app.admin.archives import list_backups
+from bot.app.admin.database_errors import describe_database_error
+from bot.app.admin.engine import Engine, select_engine, select_unchecked_engine
+from bot.app.admin.erasure_log import LOST_LOG_MARKER
+from bot.app.registry import build_app_context
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
+from bot.channels.email.smtp import SmtpClient
+from bot.channels.telegram.client import create_configured_client
+from bot.channels.telegram.sender import TelegramSender
+from bot.channels.telegram.startup import find_webhook_fault
+from bot.config import data_dir
+from bot.config.errors import FatalError, SettingsError
+from bot.config.settings import Settings
+from bot.framework.app_context import AppContext, BotIdentity
+from bot.framework.problems import Problem, without_repeats
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.runtime.clock import make_clock
+from bot.runtime.delivery.channel import DeliveryError
+from bot.runtime.file_store import open_file_contents
+from bot.runtime.workers.monitor import find_current_problems
+from storage.migrate import SchemaError
+from storage.store import Store
+
+T = TypeVar("T")
+
+BACKUP_OVERDUE_AT = time(2)
+"""UTC time by which a day's backup should exist: the bot starts it within an hour of midnight."""
+
+
+class NoDatabaseError(FatalError):
+    """The cluster is new: nothing has created its database yet."""
+
+
+def read_database(settings: Settings, query: Callable[[Store], T]) -> T:
+    """Run `query` on a read-only connection and return its result.
+
+    Raises:
+        NoDatabaseError: If the cluster is new.
+        FatalError: If the database is lost, unreachable, corrupt or has another schema version.
+    """
+    return _read(select_engine(settings), settings, query)
+
+
+def _read(engine: Engine, settings: Settings, query: Callable[[Store], T]) -> T:
+    if not engine.exists():
+        raise NoDatabaseError(f"there is no {engine.name} yet: the first start creates it")
+    try:
+        return engine.read(query)
+    except (SchemaError, sqlite3.DatabaseError) as error:
+        raise FatalError(describe_database_error(error, settings)) from None
+
+
+def load_app_context(settings: Settings) -> AppContext:
+    """Return the context of a console command: with the stored description, if that is readable."""
+    app = build_app_context(settings)
+    with suppress(FatalError, OSError):
+        _read(select_unchecked_engine(settings), settings, app.cluster.load)
+    return app
+
+
+def check_cluster(settings: Settings) -> list[Problem]:
+    """Return every problem that can be found from outside the bot's process.
+
+    Blocks while it reads all the data and signs in to Telegram and the mail servers.
+    """
+    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
+    problems = []
+    try:
+        settings.check_secret_key()
+    except SettingsError as error:
+        problems.append(settings_problem(str(error)))
+    if settings.data_dir.exists():  # otherwise the first start creates it
+        problems += find_folder_problems(settings)
+    problems += asyncio.run(probe_telegram(settings, app.identity))
+    problems += asyncio.run(probe_email(settings))
+    try:
+        problems += find_damage(settings, app, now)
+        problems += select_unchecked_engine(settings).read(
+            lambda store: find_current_problems(Context(now, store, app))
+        )
+    except NoDatabaseError:
+        return problems
+    except FatalError as error:
+        return [*problems, database_problem(str(error))]
+    if settings.has_bot_token or settings.has_email:  # the sandbox makes no backups
+        problems += find_backup_problems(settings, now)
+    return without_repeats(problems)
+
+
+def find_folder_problems(settings: Settings) -> list[Problem]:
+    """Check the data folder's permissions, file system and free space."""
+    folder = settings.data_dir
+    if not os.access(folder, os.R_OK | os.W_OK | os.X_OK):
+        return [Problem(Text.of("problem-folder-unwritable", folder=folder), stops_service=True)]
+    problems = []
+    if folder.stat().st_mode & 0o077:
+        problems.append(Problem(Text.of("problem-folder-public", folder=folder)))
+    filesystem = data_dir.filesystem_type(folder)
+    if filesystem in data_dir.NETWORK_FILESYSTEMS and not settings.uses_postgres:
+        problems.append(Problem(Text.of("problem-network-disk", filesystem=filesystem)))
+    if not data_dir.has_free_space(folder):
+        megabytes = data_dir.MIN_FREE_BYTES // 2**20
+        problems.append(Problem(Text.of("problem-disk-full", megabytes=megabytes)))
+    return problems
+
+
+def find_backup_problems(settings: Settings, now: datetime) -> list[Problem]:
+    """Check that there is a recent archive, and that no restore went without the erasure log."""
+    problems = []
+    if os.path.exists(marker := settings.data_dir / LOST_LOG_MARKER):  # noqa: PTH110 - never raises
+        problems.append(lost_log_problem(marker))
+    today = now.astimezone(UTC).date()
+    days = [day for day in list_backups(settings).values() if day <= today]
+    if not days:
+        return [*problems, Problem(Text("problem-backup-missing"))]
+    due_at = datetime.combine(max(days) + timedelta(days=1), BACKUP_OVERDUE_AT, UTC)
+    if now >= due_at:
+        problems.append(Problem(Text.of("problem-backup-overdue", day=max(days)), since=due_at))
+    return problems
+
+
+def find_damage(settings: Settings, app: AppContext, now: datetime) -> list[Problem]:
+    """Verify the database file, the journal, `Feature.integrity_checks` and the stored files.
+
+    Blocks while it reads all the data. Raises the errors of `read_database`.
+    """
+    engine = select_engine(settings)
+    problems = _read(engine, settings, lambda store: verify_records(Context(now, store, app)))
+    if count := count_missing_files(engine, settings):
+        problems.append(lost_files_problem(count))
+    return problems
+
+
+def verify_records(context: Context) -> list[Problem]:
+    """Verify the journal's hash chain and run `Feature.integrity_checks`."""
+    problems = []
+    if (entry := context.store.journal.verify().first_broken) is not None:
+        problems.append(Problem(Text.of("problem-journal-broken", entry=str(entry))))
+    for check in context.app.features.integrity_checks:
+        problems += check(context)
+    return problems
+
+
+def verify_journal(settings: Settings) -> list[Problem]:
+    """Run `verify_records` on the cluster's database; raise the errors of `read_database`."""
+    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
+    return read_database(settings, lambda store: verify_records(Context(now, store, app)))
+
+
+def count_missing_files(engine: Engine, settings: Settings) -> int:
+    """Return how many stored files the database refers to that are absent or corrupt."""
+    needed = engine.read(lambda store: store.files.list_digests())
+    contents = open_file_contents(settings)
+    return sum(not contents.is_intact(digest) for digest in set(needed))
+
+
+def settings_problem(detail: str) -> Problem:
+    return Problem(Text.of("problem-settings-invalid", detail=detail), stops_service=True)
+
+
+def database_problem(detail: str) -> Problem:
+    return Problem(Text.of("problem-database-unusable", detail=detail), stops_service=True)
+
+
+def lost_log_problem(marker: Path) -> Problem:
+    return Problem(Text.of("problem-erasures-unknown", marker=marker))
+
+
+def lost_files_problem(count: int) -> Problem:
+    return Problem(Text.of("problem-files-lost", count=count))
+
+
+async def probe_telegram(settings: Settings, identity: BotIdentity) -> list[Problem]:
+    """Ask Telegram about the bot token and the webhook, if there are any; set `identity.link`."""
+    if not settings.has_bot_token:
+        return []
+    sender = TelegramSender(create_configured_client(settings))
+    try:
+        me = await sender.call_api(lambda client: client.get_me())
+        identity.link = f"https://t.me/{me.username}"
+        info = (
+            await sender.call_api(lambda c: c.get_webhook_info()) if settings.webhook_url else None
+        )
+        fault = find_webhook_fault(info, settings.webhook_url) if info and info.url else ""
+    except DeliveryError as error:
+        fault = _describe(error)
+    finally:
+        await sender.close()
+    return [Problem(Text.of("problem-telegram-down", detail=fault))] if fault else []
+
+
+async def probe_email(settings: Settings) -> list[Problem]:
+    """Sign in to the SMTP and IMAP servers that are configured, without sending anything."""
+    problems = []
+    if settings.has_email:
+        url, now = settings.mail_url.get_secret_value(), make_clock(settings.test_clock_file)
+        try:
+            await SmtpClient(url, settings.mail_from, now=now).check_login()
+        except DeliveryError as error:
+            problems.append(Problem(Text.of("problem-email-down", detail=_describe(error))))
+    if settings.has_mailbox:
+        try:
+            await ImapClient(settings.mailbox_url.get_secret_value()).count_unread()
+        except IMAP_ERRORS as error:
+            problems.append(mailbox_problem(error))
+    return problems
+
+
+def _describe(error: DeliveryError) -> str:
+    return error.failure.reason or f"no answer: {error.failure.detail}"
+
+
+def list_advice(settings: Settings) -> list[str]:
+    """Return English notes on a set-up that works but could be safer."""
+    notes = []
+    if not settings.uses_postgres and not _has_wal_reset_fix(sqlite3.sqlite_version_info[:3]):
+        notes.append(
+            f"SQLite {sqlite3.sqlite_version} can damage a database to which two programs write at "
+            "once (fixed in 3.51.3, 3.50.7 and 3.44.6): only the bot and its commands may write"
+        )
+    has_channel = settings.has_bot_token or settings.has_email
+    if has_channel and not any(to.channel in settings.channels for to in settings.operator_contact):
+        notes.append(
+            "nobody is told of problems: OPERATOR_CONTACT has no address that can be reached"
+        )
+    if settings.has_mailbox and not settings.mailbox_authserv_id:
+        notes.append("set MAILBOX_AUTHSERV_ID to verify the senders of replies")
+    return notes
+
+
+def _has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
+    fixed_patch = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
+    return version >= (3, 51, 3) or (fixed_patch is not None and version[2] >= fixed_patch)

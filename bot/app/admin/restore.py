@@ -1,0 +1,257 @@
+"""Restores a backup without resending messages or bringing back erased people."""
+
+from __future__ import annotations
+
+import asyncio
+import sqlite3
+from dataclasses import dataclass
+from datetime import UTC, datetime
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from pydantic import SecretStr
+
+from bot.app.admin.archives import (
+    DATABASE_NAME,
+    FILES_DIR,
+    Totals,
+    UnpackedBackup,
+    extract_database,
+    unpack_backup,
+)
+from bot.app.admin.checks import count_missing_files, find_damage
+from bot.app.admin.database_errors import unsupported_schema_message
+from bot.app.admin.engine import Engine, SqliteEngine, select_unchecked_engine
+from bot.app.admin.erasure_log import LOST_LOG_MARKER, cluster_entry, read_log
+from bot.app.registry import build_app_context
+from bot.config import data_dir
+from bot.config.errors import FatalError
+from bot.config.settings import Settings
+from bot.features.assembly.ballots.restore import cancel_open_ballots
+from bot.features.home.after_restore import RESTORE_NOTICE_DELAY, RESTORE_NOTICE_JOB
+from bot.features.people.accounts.rules import RemovedAddress
+from bot.features.people.privacy.services import erase_person
+from bot.framework.problems import Problem
+from bot.framework.request import Context
+from bot.runtime.clock import make_clock
+from storage.database import ClusterOwnedError
+from storage.migrate import NewerSchemaError, SchemaError
+from storage.readonly import find_cluster_uid, has_unsupported_schema, list_removed_addresses
+from storage.sql import EPOCH
+from storage.sqlite import open_database
+from storage.store import Store
+
+
+@dataclass(frozen=True)
+class RestoreReport:
+    """What a restore did, or would do. Field names appear in `--json` output."""
+
+    cluster_name: str
+    made_at: datetime
+    """When the backup was made, in UTC."""
+    totals: Totals
+    """What the backup held, before the restore added its own journal entry and notices."""
+    organisations: int
+    erased_again: int
+    """People who were erased after the backup."""
+    stopped_again: int
+    """Addresses whose mail was stopped after the backup."""
+    cancelled_ballots: int
+    has_erasure_log: bool
+    """False if later erasures and stops are unknown."""
+
+
+@dataclass(frozen=True)
+class RestoreResult(RestoreReport):
+    kept: Path | None
+    """Where the replaced data were saved; None if there were none."""
+    missing_files: int
+    """How many stored files the restored database needs that are not there."""
+
+
+def rehearse_restore(
+    settings: Settings, file: Path, *, force: bool = False
+) -> tuple[RestoreReport, list[Problem]]:
+    """Restore a backup into a temporary folder; return the report and the damage found there.
+
+    Changes nothing, so the bot may be running. Raises the other errors of `restore_backup`.
+    """
+    engine, now = select_unchecked_engine(settings), make_clock(settings.test_clock_file)()
+    parent = settings.database_path.parent
+    with TemporaryDirectory(dir=parent if parent.exists() else None, prefix=".restoring-") as name:
+        backup = _unpack_own_backup(engine, file, Path(name), force=force)
+        entries, removed = _list_withdrawals(engine, settings, file, Path(name))
+        copy = settings.model_copy(update={"data_dir": Path(name), "database_url": SecretStr("")})
+        report = asyncio.run(_prepare_database(backup, copy, entries, removed, {}, now))
+        return report, find_damage(copy, build_app_context(copy), now)
+
+
+def restore_backup(settings: Settings, file: Path, *, force: bool = False) -> RestoreResult:
+    """Replace the database with a backup, saving the current one in a file that can be restored.
+
+    Also restores stored files, repeats later erasures and mail stops (from the cluster's erasure
+    log and the one beside `file`), and holds overdue messages until an organiser decides whether
+    to send them. All sessions, signed links, codes and invitations end, because the backup does
+    not know which of them were used or revoked later. Removed addresses stay removed, and ids
+    given out since the backup are not used again, if the current database is readable. Open
+    ballots are cancelled.
+
+    Raises:
+        FatalError: If the bot is running, or the backup is corrupt, of an unsupported version or
+            (unless `force`) of another cluster than the present one.
+    """
+    engine = select_unchecked_engine(settings)
+    try:
+        with engine.lock():
+            return _restore_locked(engine, settings, file, force=force)
+    except data_dir.DataDirLockedError as error:
+        raise FatalError(
+            f'the bot is running (process {error.pid}): stop it, for example with "systemctl stop '
+            'veche", then restore again'
+        ) from None
+    except ClusterOwnedError:
+        raise FatalError(
+            "the bot is running: stop all workers that serve this cluster, then restore again"
+        ) from None
+
+
+def _restore_locked(
+    engine: Engine, settings: Settings, file: Path, *, force: bool
+) -> RestoreResult:
+    now = make_clock(settings.test_clock_file)()
+    data_dir.ensure_private_dir(settings.data_dir)
+    with TemporaryDirectory(dir=settings.database_path.parent, prefix=".restoring-") as name:
+        folder = Path(name)
+        backup = _unpack_own_backup(engine, file, folder, force=force)
+        entries, removed = _list_withdrawals(engine, settings, file, folder)
+        engine.log_erasures(entries)
+        last_ids = _list_last_ids(engine)
+        report = asyncio.run(_prepare_database(backup, settings, entries, removed, last_ids, now))
+        previous = _save_present_data(engine, settings, now) if engine.exists() else None
+        (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
+        engine.replace(backup.path, folder / FILES_DIR)
+    if report.has_erasure_log:
+        (settings.data_dir / LOST_LOG_MARKER).unlink(missing_ok=True)
+    else:
+        (settings.data_dir / LOST_LOG_MARKER).touch()
+    missing_files = count_missing_files(engine, settings)
+    return RestoreResult(**vars(report), kept=previous, missing_files=missing_files)
+
+
+def _unpack_own_backup(engine: Engine, file: Path, folder: Path, *, force: bool) -> UnpackedBackup:
+    try:
+        backup = unpack_backup(file, folder)
+    finally:  # such a backup may also fail to unpack, with a less helpful message
+        if has_unsupported_schema(folder / DATABASE_NAME):
+            raise FatalError(unsupported_schema_message("the backup")) from None
+    present_uid, backup_uid = engine.find_cluster_uid(), find_cluster_uid(backup.path)
+    if present_uid not in {"", backup_uid} and not force:
+        raise FatalError(
+            f"nothing was restored: {file} is a backup of another cluster ({backup_uid}) than the "
+            f"one in {engine.name} ({present_uid}); to replace that one, for example because it "
+            "was started empty, add --force"
+        )
+    return backup
+
+
+def _list_withdrawals(
+    engine: Engine, settings: Settings, file: Path, folder: Path
+) -> tuple[set[str], list[RemovedAddress]]:
+    """Return the erasure log's entries and the removed addresses from everywhere that has any."""
+    entries = engine.read_erasure_log() | read_log(file.parent)
+    removed = _list_earlier_removed_addresses(settings.database_path, folder)
+    is_log_whole = not (settings.data_dir / LOST_LOG_MARKER).exists()
+    # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
+    for source in [engine, SqliteEngine(settings)] if settings.uses_postgres else [engine]:
+        own_entries, own_removed = source.list_withdrawals()
+        entries.update(own_entries)
+        removed += own_removed
+        if is_log_whole and (cluster_uid := source.find_cluster_uid()):
+            entries.add(cluster_entry(cluster_uid))
+    return entries, removed
+
+
+def _list_last_ids(engine: Engine) -> dict[str, int]:
+    """Return the highest ids that the present database has given out; {} if it is unreadable."""
+    try:
+        return engine.read(lambda store: store.ids.list_last()) if engine.exists() else {}
+    except (FatalError, SchemaError, sqlite3.Error):
+        return {}
+
+
+def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Path:
+    """Archive the database with its files, which the next start deletes as unreferenced.
+
+    Returns the archive, or the bare database if it is too damaged for one.
+    """
+    name = f"{settings.database_path}.replaced-{now.astimezone(UTC):%Y-%m-%d-%H%M%S}"
+    while Path(name).exists() or Path(f"{name}.zip").exists():  # two restores in one second
+        name += "-2"
+    try:
+        return engine.back_up(Path(f"{name}.zip"), now).path
+    except FatalError as error:
+        engine.save_unarchived(Path(name), error)
+    return Path(name)
+
+
+def _list_earlier_removed_addresses(database: Path, folder: Path) -> list[RemovedAddress]:
+    """Read the databases that restores replaced. `folder` is for unpacking."""
+    replaced = database.parent.glob(f"{database.name}.replaced-*[0-9]")
+    archives = database.parent.glob(f"{database.name}.replaced-*.zip")
+    unpacked = [extract_database(archive, folder / archive.stem) for archive in archives]
+    paths = (*replaced, *unpacked)
+    return [address for path in paths for address in list_removed_addresses(path)]
+
+
+async def _prepare_database(
+    backup: UnpackedBackup,
+    settings: Settings,
+    entries: set[str],
+    removed: list[RemovedAddress],
+    last_ids: dict[str, int],
+    now: datetime,
+) -> RestoreReport:
+    """Migrate, repeat erasures, hold overdue work and schedule the question to organisers."""
+    app_context = build_app_context(settings)
+    has_erasure_log = cluster_entry(find_cluster_uid(backup.path)) in entries
+
+    def prepare(store: Store) -> RestoreReport:
+        app_context.cluster.load(store)
+        app_context.cluster.load(store)
+        context = Context(now, store, app_context)
+        store.ids.reserve(last_ids)
+        erased_before = set(store.people.list_erased_refs(EPOCH))
+        for ref in sorted(entries):
+            if person := store.people.find_by_ref(ref):
+                erase_person(context, person)
+        erased_again = len(set(store.people.list_erased_refs(EPOCH)) - erased_before)
+        stopped_again = store.email_stops.repeat_logged(entries, since=backup.made_at)
+        store.accounts.repeat_removals(removed)
+        store.accounts.revoke_all_credentials()
+        store.held_messages.start_hold(backup.made_at, now)
+        details = {"copied": backup.made_at.isoformat()}
+        entry_hash = store.journal.append(
+            "database restored", actor_ref="console", details=details, now=now
+        )
+        open_ballots = sum(ballot.is_open for ballot in store.ballots.list_unfinished())
+        cancel_open_ballots(context)
+        store.jobs.schedule(RESTORE_NOTICE_JOB, entry_hash, now + RESTORE_NOTICE_DELAY)
+        return RestoreReport(
+            cluster_name=app_context.cluster_name,
+            made_at=backup.made_at.astimezone(UTC),
+            totals=backup.totals,
+            organisations=len(store.organisations.list_all()),
+            erased_again=erased_again,
+            stopped_again=stopped_again,
+            cancelled_ballots=open_ballots,
+            has_erasure_log=has_erasure_log,
+        )
+
+    try:
+        database = await open_database(backup.path)
+    except NewerSchemaError:
+        raise FatalError("the backup is from a newer version: upgrade the bot first") from None
+    try:
+        return await database.transaction(prepare)
+    finally:
+        await database.close()

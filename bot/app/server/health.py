@@ -1,0 +1,116 @@
+"""The running bot's list of problems, and the endpoints /healthz, /readyz and /metrics."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import replace
+
+from prometheus_client import CONTENT_TYPE_LATEST, CollectorRegistry, generate_latest
+from starlette.requests import Request
+from starlette.responses import JSONResponse, PlainTextResponse, Response
+from starlette.routing import Route
+
+from bot.app.admin.checks import find_folder_problems
+from bot.app.composition import App
+from bot.framework.problems import Problem, without_repeats
+from bot.framework.screen import Text
+from bot.lib.address import TELEGRAM
+from bot.runtime.delivery.outbox import OutboxWorker
+from storage.database import Database
+
+ProblemSource = Callable[[], list[Problem]]
+"""Returns a cluster's current problems without waiting for anything."""
+
+STARTING = Problem(Text("problem-cluster-starting"), stops_service=True)
+
+
+def cluster_down(detail: str) -> Problem:
+    return Problem(Text.of("problem-cluster-down", detail=detail), stops_service=True)
+
+
+def list_problems(app: App) -> list[Problem]:
+    """Return the current problems of a cluster that this process serves.
+
+    Nothing here waits for the database, which may be stuck: what needs it is found by workers,
+    with the same functions as in the `check` command.
+    """
+    problems = [
+        *find_database_blockage(app.database, app.update_receiver.storage_problem),
+        *find_folder_problems(app.settings),
+        *_list_channel_problems(app),
+    ]
+    for worker in app.workers:
+        if not isinstance(worker, OutboxWorker):  # those belong to their channels
+            problems += worker.list_problems()
+    return without_repeats(problems)
+
+
+def find_database_blockage(database: Database, write_error: str = "") -> list[Problem]:
+    return [
+        Problem(Text.of("problem-database-blocked", detail=detail), stops_service=True)
+        for detail in database.readiness_problems() or filter(None, [write_error])
+    ]
+
+
+def _list_channel_problems(app: App) -> list[Problem]:
+    """Return the problems of the channels, which stop the service only if all have one."""
+    by_channel = []
+    if TELEGRAM in app.context.channels:
+        errors = app.update_receiver.readiness_problems()
+        by_channel.append(_check_channel("problem-telegram-down", errors, app.telegram_outbox))
+    if app.email_outbox:
+        errors = app.smtp_client.readiness_problems() if app.smtp_client else []
+        by_channel.append(_check_channel("problem-email-down", errors, app.email_outbox))
+    return [
+        replace(problem, stops_service=all(by_channel))
+        for problems in by_channel
+        for problem in problems
+    ]
+
+
+def _check_channel(key: str, errors: list[str], outbox: OutboxWorker) -> list[Problem]:
+    detail = "; ".join(dict.fromkeys([*errors, *outbox.readiness_problems()]))
+    outage = [Problem(Text.of(key, detail=detail), since=outbox.failing_since)] if detail else []
+    return [*outage, *outbox.list_problems()]
+
+
+def can_serve(problems: Iterable[Problem]) -> bool:
+    return not any(problem.stops_service for problem in problems)
+
+
+def health_routes(*, find_problems: ProblemSource, metrics: CollectorRegistry) -> list[Route]:
+    """Return the routes `/healthz`, `/readyz` and `/metrics` (Prometheus format).
+
+    `/healthz` always answers 200. `/readyz` answers with a list of `Problem.to_json` in English:
+    status 503 if one of the problems stops the service, otherwise 200.
+    """
+
+    async def healthz(_: Request) -> Response:
+        return PlainTextResponse("ok\n")
+
+    async def readyz(_: Request) -> Response:
+        problems = find_problems()
+        rows = [problem.to_json() for problem in problems]
+        return JSONResponse(rows, status_code=200 if can_serve(problems) else 503)
+
+    async def export_metrics(_: Request) -> Response:
+        return Response(generate_latest(metrics), media_type=CONTENT_TYPE_LATEST)
+
+    return [Route("/healthz", healthz), Route("/readyz", readyz), Route("/metrics", export_metrics)]
+
+
+def clusters_readiness_route(sources: Mapping[str, ProblemSource]) -> Route:
+    """Return the `/readyz` of many clusters, in which each problem also has the key `cluster`.
+
+    The status is 200 while any cluster is served, so that one failing cluster does not take the
+    process out of a load balancer. `?cluster=NAME` asks about that cluster alone.
+    """
+    unknown = cluster_down("no such cluster")
+
+    async def readyz(request: Request) -> Response:
+        names = request.query_params.getlist("cluster") or sources
+        found = {name: sources[name]() if name in sources else [unknown] for name in names}
+        rows = [{"cluster": name, **problem.to_json()} for name in found for problem in found[name]]
+        return JSONResponse(rows, status_code=200 if any(map(can_serve, found.values())) else 503)
+
+    return Route("/readyz", readyz)

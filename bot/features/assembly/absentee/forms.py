@@ -1,0 +1,196 @@
+"""The form of an absentee vote, and its conversion to and from the record."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import UTC, datetime
+
+from bot.features.assembly.absentee import rules
+from bot.features.assembly.ballots import forms as ballot_forms
+from bot.features.assembly.bodies.forms import pick_body
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Option
+from bot.framework.forms import questions
+from bot.framework.forms.engine import (
+    HIDDEN_KEY,
+    PRESET_KEY,
+    Answers,
+    Form,
+    ParseContext,
+    Question,
+    Tell,
+)
+from bot.framework.forms.questions import NOW
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+from storage.assembly.absentee import AbsenteeRepository
+
+MAX_QUESTIONS = 20
+MAX_TEXT_CHARS = 3500
+"""Leaves room in one chat message for the lines below the questions."""
+
+DEADLINE = "absentee_open_until"
+BODY = "absentee_body"
+OPENS_AT = "absentee_opens_at"
+FILES = "absentee_files"
+ITEM = "absentee_item"
+USUAL = "usual"
+"""The deadline that follows from the opening and the body."""
+
+
+def _parse_text(text: str, _context: ParseContext) -> str:
+    text = paragraph_parser(MAX_TEXT_CHARS)(text)
+    motions = rules.split_questions(text)
+    if len(motions) > MAX_QUESTIONS:
+        raise Refusal("absentee-too-many-questions", most=MAX_QUESTIONS)
+    for motion in motions:
+        ballot_forms.parse_question(motion)
+    return text
+
+
+def _deadline_question() -> Question:
+    time_question = questions.now_or_later(DEADLINE)
+
+    def parse(text: str, context: ParseContext) -> str:
+        if text == NOW:
+            raise Refusal("date-shape", typed=text)
+        return text if text == USUAL else time_question.parse(text, context)
+
+    return replace(
+        time_question,
+        parse=parse,
+        choices=(USUAL,),
+        label_prefix="absentee-deadline",
+        display=lambda value: (
+            Text("absentee-deadline-usual") if value == USUAL else datetime.fromisoformat(value)
+        ),
+        default=USUAL,
+        tell=Tell.ALWAYS,
+    )
+
+
+def _list_coming_items(context: Context) -> dict[int, str]:
+    items = context.store.use(AbsenteeRepository).list_coming_items(context.now)
+    return {id_: f"{at.astimezone(context.app.zone):%d.%m}: {title}" for id_, at, title in items}
+
+
+def _unless_at_meeting(question: Question) -> Question:
+    return replace(question, when=lambda answers: not answers.get(ITEM))
+
+
+_BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)
+_VOTE_QUESTIONS = (
+    _deadline_question(),
+    pick_body(BODY, tell=Tell.NEVER),
+    replace(questions.now_or_later(OPENS_AT), tell=Tell.NEVER),
+    questions.files(FILES),
+)
+_TEXT_QUESTION = replace(
+    ballot_forms.TEXT_QUESTION, parse=_parse_text, prompt_key=lambda _answers: "absentee_text"
+)
+
+ABSENTEE_FORM = Form(
+    "absentee_vote",
+    (
+        _TEXT_QUESTION,
+        ballot_forms.CORRECTION_QUESTION,
+        *_BALLOT_QUESTIONS,
+        *_VOTE_QUESTIONS,
+        *ballot_forms.RULE_QUESTIONS,
+    ),
+)
+PROPOSAL_FORM = Form(
+    "proposal",
+    (
+        _TEXT_QUESTION,
+        *_BALLOT_QUESTIONS,
+        questions.pick(ITEM, options=_list_coming_items, optional=True),
+        *map(_unless_at_meeting, _VOTE_QUESTIONS),
+        *ballot_forms.RULE_QUESTIONS,
+    ),
+)
+"""The same for a prefilled ballot, which may also go to an item of a coming meeting."""
+QUESTION_FORM = Form(
+    "absentee_question",
+    (ballot_forms.TEXT_QUESTION, *_BALLOT_QUESTIONS, *ballot_forms.RULE_QUESTIONS),
+)
+
+
+def initial_answers(context: Context) -> Answers:
+    """Propose to open at the end of quiet hours while they last. "Now" ignores them."""
+    opens_at = context.app.calendar.next_sending_time(context.now)
+    later = {} if opens_at == context.now else {OPENS_AT: opens_at.astimezone(UTC).isoformat()}
+    return ballot_forms.initial_answers(context) | later
+
+
+def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:
+    """Return the answers to PROPOSAL_FORM for an unsaved ballot.
+
+    What its subject or previous round has fixed is not asked, and is carried in the preset.
+    """
+    hidden = [*ballot_forms.list_fixed_keys(ballot), *([BODY, ITEM] if ballot.previous_id else [])]
+    preset = {name: getattr(ballot, name) for name in _PRESET_FIELDS} | {
+        "options": [(option.key, option.title) for option in ballot.options],
+        "body_id": body_id,
+    }
+    answers = {key: value for key, value in ballot_forms.to_answers(ballot).items() if value}
+    return {
+        ballot_forms.KIND: str(ballot.kind),
+        **answers,
+        BODY: str(body_id),
+        HIDDEN_KEY: " ".join(hidden),
+        PRESET_KEY: json.dumps(preset),
+    }
+
+
+_PRESET_FIELDS = (
+    *("question", "kind", "seats", "max_marks"),
+    *("previous_id", "subject_kind", "subject_id"),
+)
+
+
+def read_body_id(answers: Answers, default: int) -> int:
+    preset = json.loads(answers.get(PRESET_KEY, "{}"))
+    return int(answers.get(BODY) or preset.get("body_id", default))
+
+
+def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
+    """Return the unsaved ballots of a submitted form: several, for a numbered list of motions."""
+    base = Ballot(question="")
+    if PRESET_KEY in answers:
+        preset = json.loads(answers[PRESET_KEY])
+        base = Ballot(
+            **{name: preset[name] for name in _PRESET_FIELDS}
+            | {"kind": BallotKind(preset["kind"])},
+            options=tuple(Option(*pair) for pair in preset["options"]),
+        )
+    ballot = ballot_forms.from_answers(context, answers, base)
+    if ballot.options or ballot.subject_kind or ballot.previous_id:
+        return [ballot]
+    first, *others = rules.split_questions(ballot.question)  # the first one decides the milestone
+    return [
+        replace(ballot, question=first),
+        *(replace(ballot, question=text, milestone_id=None) for text in others),
+    ]
+
+
+def join_questions(ballots: Sequence[Ballot]) -> str:
+    """Return motions as the numbered list that `read_ballots` takes apart."""
+    texts = (ballot.correction or ballot.question for ballot in ballots)
+    return "\n".join(f"{number}. {text}" for number, text in enumerate(texts, 1))
+
+
+def to_answers(vote: AbsenteeVote) -> Answers:
+    """Return what can still be changed. Each of several questions is edited on its own card."""
+    answers = {FILES: vote.files}
+    if not vote.closed_at:
+        answers[DEADLINE] = vote.ends_at.isoformat()
+    if not vote.called_at:
+        answers |= {BODY: str(vote.body_id), OPENS_AT: vote.starts_at.isoformat()}
+    if len(vote.ballots) == 1:
+        answers |= ballot_forms.to_answers(vote.ballots[0])
+        answers.pop(ballot_forms.IS_PROCEDURAL, None)
+    return answers

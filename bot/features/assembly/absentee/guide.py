@@ -1,0 +1,76 @@
+"""The guide to legal forms, and the ready-made ballot on them."""
+
+from __future__ import annotations
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.absentee.legal_forms import LegalForm, load_guide
+from bot.features.assembly.absentee.proposals import propose
+from bot.features.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Option
+from bot.features.roadmap.rules import LEGAL_FORM_CODE
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+
+_FACTS = ("pros", "cons", "founders", "governance", "profit", "member_liability", "exit")
+
+routes = Routes(Permission.READ)
+
+
+@routes.page(callbacks.ShowGuide, path="/legal-forms")
+def show_guide(request: Request) -> Screen:
+    guide, language = load_guide(), request.language
+
+    def to_row(form: LegalForm) -> Row:
+        details = (Text(f"guide-fit-{form.fit}"), form.fit_reason[language])
+        link = callbacks.ShowLegalForm(guide.forms.index(form))
+        return Row(form.short_name[language], details, link)
+
+    columns = ("guide-column-form", "guide-column-fit", "guide-column-reason")
+    put_to_vote = Button(Text("guide-put-to-vote"), callbacks.NewLegalFormBallot()).as_primary()
+    return screen(
+        Heading(Text("guide")),
+        Text("guide-body"),
+        Table(guide.forms, to_row, columns, main_columns=2),
+        Text.of("as-is", text=guide.disclaimer[language]),
+        buttons=[
+            put_to_vote if request.actor.is_organiser else None,
+            Button(Text("menu-ballots"), callbacks.ShowBallots()).as_back(),
+        ],
+        source=callbacks.ShowGuide(),
+    )
+
+
+@routes.page(callbacks.ShowLegalForm, path="/legal-forms/{}")
+def show_legal_form(request: Request, index: int) -> Screen:
+    guide, language = load_guide(), request.language
+    if index >= len(guide.forms):
+        raise Refusal("button-expired")
+    form = guide.forms[index]
+    facts = {f"guide-{name}": getattr(form, name)[language] for name in _FACTS}
+    return screen(
+        Heading(form.name[language]),
+        Text.of("guide-form", fit=Text(f"guide-fit-{form.fit}"), reason=form.fit_reason[language]),
+        Facts({**facts, "guide-laws": "; ".join(law[language] for law in form.laws)}),
+        Text.of("as-is", text=guide.disclaimer[language]),
+        buttons=[Button(Text("guide-back"), callbacks.ShowGuide()).as_back()],
+        source=callbacks.ShowLegalForm(index),
+    )
+
+
+@routes.button(callbacks.NewLegalFormBallot, permission=Permission.MANAGE, refresh=show_guide)
+def propose_legal_forms(request: Request) -> Screen:
+    translate = request.app.in_default_language
+    options = tuple(Option(key, translate(Text(f"guide-option-{key}"))) for key in LEGAL_FORM_KEYS)
+    question = translate(Text("guide-question"))
+    ballot = Ballot(
+        question=question,
+        kind=BallotKind.CHOICE,
+        options=options,
+        milestone_id=request.store.action_items.find_id_by_code(LEGAL_FORM_CODE),
+    )
+    return propose(request, ballot)
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,363 @@
+"""Scheduling, opening and closing an absentee vote, and telling its result."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from bot.features.assembly.absentee import forms, rules, views
+from bot.features.assembly.ballots import record
+from bot.features.assembly.counting.rules import has_every_own_vote
+from bot.features.assembly.minutes.services import issue_automatically
+from bot.features.assembly.models import CLOSING_GRACE, AbsenteeVote, AgendaItem, Ballot, Stage
+from bot.features.assembly.services import absentee, ballots, meetings
+from bot.features.assembly.services.roll import build_roll
+from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.forms.questions import NOW
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies
+from bot.framework.records.models import Action, Audience, Subject
+from bot.framework.request import Context, JobContext, Notification, Request
+from bot.framework.screen import Button
+from bot.lib.refusal import Refusal
+from storage.assembly.absentee import AbsenteeRepository
+
+OPEN_JOB = "open absentee vote"
+WATCH_JOB = "watch absentee vote"
+"""Runs every few minutes of the last day to notice outages, and at the deadline closes the vote."""
+CATCH_UP_JOB = "catch up with absentee votes"
+
+
+def _is_running(context: Context, _person_id: int, subject: Subject) -> bool:
+    return context.store.meetings.get(subject.id).stage(context.now) is Stage.RUNNING
+
+
+def _is_unsent(context: Context, _person_id: int, subject: Subject) -> bool:
+    return context.store.meetings.get(subject.id).stage(context.now) is Stage.BEFORE
+
+
+RESULT = MessageKind("absentee result", is_bulk=True)
+EXTENDED = MessageKind("absentee vote extended", before_send=_is_running, is_bulk=True)
+NOT_OPENED = MessageKind("absentee vote not opened", before_send=_is_unsent)
+
+
+def find(context: Context, vote_id: int) -> AbsenteeVote | None:
+    """Return an absentee vote with its ballots; None for a meeting."""
+    vote = context.store.meetings.find(vote_id)
+    if not isinstance(vote, AbsenteeVote):
+        return None
+    return replace(vote, ballots=tuple(context.store.ballots.list_for_meeting(vote_id)))
+
+
+def _reload(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
+    return find(context, vote.id) or vote
+
+
+def audience(context: Context, vote: AbsenteeVote) -> Audience:
+    """The roll. Contacts, and the people of those left out of every question, are only informed."""
+    roll = context.store.use(AbsenteeRepository).list_roll(vote.id)
+    if not roll:
+        return Audience()
+    by_organisation = context.store.listings.list_by_organisation()
+    listings = [listing for id_ in roll for listing in by_organisation.get(id_, ())]
+    voter_ids = {
+        listing.person_id
+        for listing in listings
+        if roll[listing.organisation_id] and not listing.is_contact
+    }
+    return Audience(list(roll), informed_ids={each.person_id for each in listings} - voter_ids)
+
+
+# Preparing
+
+
+def apply_answers(context: Context, vote: AbsenteeVote, answers: Answers) -> AbsenteeVote:
+    """Return a vote with the body, times and files of a form. Nothing is checked or saved."""
+    vote = replace(vote, body_id=forms.read_body_id(answers, vote.body_id))
+    if opens_at := answers.get(forms.OPENS_AT):
+        starts_at = context.now if opens_at == NOW else datetime.fromisoformat(opens_at)
+        vote = replace(vote, starts_at=starts_at)
+    if answers.get(forms.DEADLINE) == forms.USUAL:
+        min_days = context.store.bodies.get(vote.body_id).min_ballot_days
+        deadline = rules.usual_deadline(context.app.calendar, vote.starts_at, min_days)
+        vote = replace(vote, ends_at=deadline)
+    elif forms.DEADLINE in answers:
+        vote = replace(vote, ends_at=datetime.fromisoformat(answers[forms.DEADLINE]))
+    return replace(vote, files=answers.get(forms.FILES, vote.files))
+
+
+def draft_vote(context: Context, answers: Answers) -> AbsenteeVote:
+    """Return the unsaved vote that a form describes, with its ballots."""
+    questions = tuple(forms.read_ballots(context, answers))
+    blank = AbsenteeVote(
+        ref="",
+        title=absentee.make_title(context, questions),
+        starts_at=context.now,
+        ends_at=context.now,
+        ballots=questions,
+    )
+    return apply_answers(context, blank, answers)
+
+
+def _earliest_deadline(context: Context, vote: AbsenteeVote) -> datetime:
+    min_days = context.store.bodies.get(vote.body_id).min_ballot_days
+    return rules.earliest_deadline(context.app.calendar, vote.starts_at, min_days)
+
+
+def _check_length(context: Context, vote: AbsenteeVote) -> None:
+    if vote.ends_at < (earliest := _earliest_deadline(context, vote)):
+        days = context.store.bodies.get(vote.body_id).min_ballot_days
+        reason = Refusal("absentee-too-short", days=days, earliest=earliest)
+        raise QuestionNeededError(reason, {forms.DEADLINE: None})
+
+
+def add(request: Request, answers: Answers) -> int:
+    """Save a new vote, open it if its time has come, and return its id. The caller sends it."""
+    draft = draft_vote(request, answers)
+    _check_length(request, draft)
+    vote = request.store.meetings.add(
+        replace(draft, ref=request.app.new_ref(), secretary_id=request.actor.id, ballots=())
+    )
+    add_questions(request, vote, draft.ballots)
+    _schedule_or_open(request, _reload(request, vote))
+    return vote.id
+
+
+def add_questions(request: Request, vote: AbsenteeVote, questions: Sequence[Ballot]) -> None:
+    """Add ballots to a vote that has not been sent, each under an item of its own."""
+    store = request.store
+    if len(vote.ballots) + len(questions) > forms.MAX_QUESTIONS:
+        raise Refusal("absentee-too-many-questions", most=forms.MAX_QUESTIONS)
+    for number, ballot in enumerate(questions, len(vote.ballots) + 1):
+        check_may_propose(request, ballot)
+        if all(entry.is_left_out for entry in build_roll(request, vote, ballot)):
+            raise Refusal("ballot-has-no-voters")
+        item = store.agenda.add(AgendaItem(meeting_id=vote.id, number=number, title=vote.title))
+        store.ballots.add(replace(ballot, meeting_id=vote.id, agenda_item_id=item.id))
+    absentee.sync_with_ballots(request, vote)
+
+
+def check_may_propose(context: Context, ballot: Ballot) -> None:
+    """Raise Refusal if an unsaved ballot's subject or previous round no longer calls for it."""
+    if ballot.previous_id:
+        ballots.prepare_next_round(context, context.store.ballots.get(ballot.previous_id))
+    if ballot.subject_kind:
+        context.app.features.ballot_subjects[ballot.subject_kind].check_may_open(context, ballot)
+
+
+def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
+    vote = apply_answers(request, old, answers)
+    if not old.called_at:
+        _check_length(request, vote)
+    elif vote.ends_at < old.ends_at:
+        reason = Refusal("absentee-only-later", at=old.ends_at)
+        raise QuestionNeededError(reason, {forms.DEADLINE: None})
+    request.store.meetings.update(vote)
+    if len(old.ballots) == 1:
+        record.save_answers(request, old.ballots[0], answers)
+    absentee.sync_with_ballots(request, vote)
+    if not old.called_at:
+        _schedule_or_open(request, _reload(request, vote))
+    elif vote.ends_at != old.ends_at:
+        request.store.use(AbsenteeRepository).save_progress(replace(vote, down_minutes=0))
+        _schedule_watch(request, vote)
+
+
+def is_relied_on(context: Context, vote: AbsenteeVote) -> bool:
+    return any(ballots.is_relied_on(context, ballot) for ballot in vote.ballots)
+
+
+def delete(request: Request, vote: AbsenteeVote) -> None:
+    """Its ballots get an entry in the history too, so that their buttons say what happened."""
+    for ballot in request.store.ballots.list_for_meeting(vote.id):
+        request.store.changes.erase_values(Subject.of(ballot))
+        request.store.changes.add(Subject.of(ballot), Action.DELETED, request.actor.id, request.now)
+    meetings.delete_meeting(request, vote)
+
+
+def cancel(request: Request, vote: AbsenteeVote, reason: str) -> Button | None:
+    """Its ballots get an entry in the history too, which also ends their editing.
+
+    The files go: nobody could delete them later.
+    """
+    standing = views.list_standing(vote)
+    for subject in map(Subject.of, standing):
+        request.store.changes.add(
+            subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason
+        )
+    meetings.cancel_meeting(request, replace(vote, files=""), reason)
+    return record.corrected_button(standing[0]) if standing else None
+
+
+# Opening
+
+
+def _schedule_or_open(context: Context, vote: AbsenteeVote) -> None:
+    if vote.starts_at > context.now:
+        context.store.jobs.schedule(OPEN_JOB, str(vote.id), vote.starts_at)
+    else:
+        open_vote(context, vote)
+
+
+def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
+    """Open every question, which gives the vote an audience. The caller sends the notice.
+
+    If it opens later than planned, its deadline moves as far as the body's minimum needs.
+
+    Raises:
+        Refusal: If it was sent before, or one of its ballots cannot be opened.
+    """
+    if vote.stage(context.now) is not Stage.BEFORE:
+        raise Refusal("absentee-is-sent")
+    vote = replace(vote, starts_at=context.now, called_at=context.now)
+    if vote.ends_at < (earliest := _earliest_deadline(context, vote)):
+        vote = replace(vote, ends_at=rules.round_up_deadline(context.app.calendar, earliest))
+    context.store.meetings.update(vote)
+    for ballot in views.list_standing(vote):
+        ballots.open_ballot(context, ballot)
+    absentee.sync_with_ballots(context, vote)
+    _schedule_watch(context, vote)
+    return _reload(context, vote)
+
+
+def open_on_schedule(job: JobContext) -> None:
+    vote = find(job, int(job.key))
+    if vote is None or vote.stage(job.now) is not Stage.BEFORE:
+        return
+    try:
+        with job.store.savepoint():
+            copies.send_notice(job, open_vote(job, vote))
+    except Refusal as refusal:
+        job.notify_all(
+            job.store.organisers.list_all(),
+            views.not_opened_notice(vote, refusal),
+            kind=NOT_OPENED,
+            key=job.due_at.isoformat(),
+            about=vote,
+        )
+
+
+def schedule_catch_up(context: Context) -> None:
+    if context.store.use(AbsenteeRepository).list_running():
+        context.store.jobs.schedule(CATCH_UP_JOB, "", context.now)
+
+
+def catch_up(job: JobContext) -> None:
+    """Send running votes to those who were listed since, and give a new voter the buttons."""
+    for running in job.store.use(AbsenteeRepository).list_running():
+        if (vote := find(job, running.id)) and vote.stage(job.now) is Stage.RUNNING:
+            copies.update_copies(job, vote)
+            copies.catch_up(job, vote)
+
+
+# Closing
+
+
+def _schedule_watch(context: Context, vote: AbsenteeVote) -> None:
+    next_check = max(context.now + rules.CHECK_INTERVAL, vote.ends_at - rules.LAST_DAY)
+    closes_at = vote.ends_at + CLOSING_GRACE
+    due_at = closes_at if vote.is_extended else min(next_check, closes_at)
+    context.store.jobs.schedule(WATCH_JOB, str(vote.id), due_at)
+
+
+def watch(job: JobContext) -> None:
+    """Add up the downtime of the last day, and after the deadline close the vote or extend it."""
+    vote, availability = find(job, int(job.key)), job.app.availability
+    if vote is None or vote.closed_at or vote.cancel_reason:
+        return
+    lost_minutes = rules.count_down_minutes(
+        vote.ends_at,
+        job.due_at,
+        availability.up_since,
+        is_telegram_down=availability.is_telegram_down(),
+    )
+    vote = replace(vote, down_minutes=vote.down_minutes + lost_minutes)
+    if lost_minutes:
+        job.store.use(AbsenteeRepository).save_progress(vote)
+    if vote.stage(job.now) is Stage.RUNNING:
+        _schedule_watch(job, vote)
+    elif vote.down_minutes > rules.TOLERATED_DOWNTIME_MINUTES and not vote.is_extended:
+        _extend(job, vote)
+    else:
+        close(job, vote)
+
+
+def _extend(context: Context, vote: AbsenteeVote) -> None:
+    deadline = rules.extended_deadline(context.app.calendar, vote.ends_at, context.now)
+    vote = replace(vote, ends_at=deadline, is_extended=True)
+    context.store.meetings.update(vote)
+    context.store.use(AbsenteeRepository).save_progress(vote)
+    context.audit("absentee vote extended", absentee_vote=vote.id, minutes=vote.down_minutes)
+    absentee.sync_with_ballots(context, vote)
+    _schedule_watch(context, vote)
+    copies.update_copies(context, vote)
+    context.notify_all(
+        context.store.copies.list_addressees(_with_staff(context, audience(context, vote))),
+        views.extension_notice(vote),
+        kind=EXTENDED,
+        about=vote,
+        not_before=context.app.calendar.next_sending_time(context.now),
+    )
+
+
+def _with_staff(context: Context, others: Audience) -> Audience:
+    staff_ids = [each.person_id for each in context.store.organisers.list_all()]
+    return Audience(others.organisation_ids, staff_ids)
+
+
+def may_close_early(context: Context, vote: AbsenteeVote) -> bool:
+    return vote.stage(context.now) is Stage.RUNNING and all(
+        has_every_own_vote(context.store.votes.load_box(ballot))
+        for ballot in views.list_standing(vote)
+    )
+
+
+def close(context: Context, vote: AbsenteeVote) -> None:
+    """Count every question, take the buttons out of the notices, and tell the result."""
+    meetings.close_meeting(context, vote)
+    context.store.responses.delete_all(Subject.of(vote))
+    copies.update_copies(context, vote)
+    tell_result(context, _reload(context, vote))
+
+
+def tell_result(context: Context, vote: AbsenteeVote) -> None:
+    """Issue the minutes if all is final, and tell the body and staff unless nothing has changed."""
+    issue_automatically(context, vote)
+    outcomes = {ballot.id: ballots.count(context, ballot) for ballot in views.list_standing(vote)}
+    summary = "; ".join(
+        " ".join([str(ballot.id), str(outcome.verdict), *outcome.winners, *outcome.leaders])
+        + (" final" if ballot.final_at else "")
+        for ballot, outcome in zip(views.list_standing(vote), outcomes.values(), strict=True)
+    )
+    if (summary or "cancelled") == vote.announced_result:
+        return
+    store = context.store
+    store.use(AbsenteeRepository).save_progress(
+        replace(vote, announced_result=summary or "cancelled")
+    )
+
+    message = views.result_notice(context, vote, outcomes)
+    for_staff = message.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
+    member_ids = {member.organisation_id for member in store.bodies.list_members(vote.body_id)}
+    roll_ids = store.use(AbsenteeRepository).list_roll(vote.id).keys()
+    everybody = _with_staff(context, Audience(member_ids | roll_ids))
+    key, send_at = context.app.new_ref(), context.app.calendar.next_sending_time(context.now)
+    context.notify_each(
+        Notification(
+            each,
+            for_staff if each.person_id in everybody.person_ids else message,
+            RESULT,
+            key,
+            not_before=send_at,
+            about=vote,
+        )
+        for each in store.copies.list_addressees(everybody)
+        if each.person_id != context.actor_id
+    )
+
+
+def tell_recount(job: JobContext) -> None:
+    vote = find(job, int(job.key))
+    if vote and vote.closed_at and not vote.cancel_reason:
+        tell_result(job, vote)

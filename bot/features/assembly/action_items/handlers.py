@@ -1,0 +1,94 @@
+"""Listing and adding the action items of an agenda item.
+
+Everything else about action items is in `bot.features.roadmap`.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.action_items import forms, services
+from bot.features.assembly.models import AgendaItem
+from bot.features.assembly.policies import runs_meeting
+from bot.features.assembly.views import show_meeting
+from bot.features.roadmap import forms as item_forms
+from bot.features.roadmap.callbacks import ShowActionItems
+from bot.features.roadmap.models import ActionItem
+from bot.features.roadmap.services import create
+from bot.features.roadmap.views import item_table
+from bot.framework.forms.engine import Answers, Draft
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.RUN_MEETING)
+
+
+@routes.page(
+    ShowActionItems, permission=Permission.SEE_MEETINGS, path="/agenda-items/{}/action-items"
+)
+def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
+    meeting = request.store.meetings.get(agenda_item.meeting_id)
+    items = services.list_visible(request, meeting, agenda_item.id)
+    adding = [
+        Button(Text("action-give"), callbacks.NewActionItems(agenda_item.id)).as_primary(),
+        Button(Text("action-give-stepwise"), callbacks.NewActionItem(agenda_item.id)),
+    ]
+    may_add = runs_meeting(request, meeting) and not meeting.cancel_reason
+    back = show_meeting(meeting) if meeting.is_remote else callbacks.ShowAgendaItem(agenda_item.id)
+    table = replace(item_table(items, request.today), main_columns=4)
+    return screen(
+        Heading(Text.of("action-of-item", title=agenda_item.title)),
+        table if items else Text("action-none"),
+        buttons=[*(adding if may_add else ()), Button(Text("form-back"), back).as_back()],
+        source=ShowActionItems(agenda_item.id),
+    )
+
+
+def _check_may_add(request: Request, agenda_item: AgendaItem) -> Answers:
+    if request.store.meetings.get(agenda_item.meeting_id).cancel_reason:
+        raise Refusal("record-is-cancelled")
+    return {}
+
+
+def _add(request: Request, agenda_item: AgendaItem, item: ActionItem) -> Screen:
+    """An item that is added after the minutes were issued is told at once."""
+    _check_may_add(request, agenda_item)
+    is_published = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
+    return create(request, replace(item, agenda_item_id=agenda_item.id), is_published=is_published)
+
+
+def _check_assignees(request: Request, _draft: Draft, answer: str) -> None:
+    services.from_lines(request, answer)
+
+
+@routes.form(
+    callbacks.NewActionItems,
+    forms.PASTE_FORM,
+    refresh=show_action_items,
+    initial=_check_may_add,
+    checks={forms.LINES: _check_assignees},
+)
+def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    items = services.from_lines(request, answers[forms.LINES])
+    for item in items:
+        _add(request, agenda_item, item)
+    is_told = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
+    key = "action-given-notice" if is_told else "action-given"
+    return show_action_items(request, agenda_item).prepend(Text.of(key, count=len(items)))
+
+
+@routes.form(
+    callbacks.NewActionItem,
+    item_forms.MEETING_ITEM_FORM,
+    refresh=show_action_items,
+    initial=_check_may_add,
+)
+def submit_action_item(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
+    return _add(request, agenda_item, item_forms.from_answers(request, answers))
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,170 @@
+"""The routes of an agenda item: its screen, its notes, and moving through the agenda."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda import cards, forms, rules, services
+from bot.features.assembly.agenda.parser import MAX_AGENDA_ITEMS
+from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.policies import PART_POLICY
+from bot.features.assembly.services.agenda import find_current, make_current
+from bot.features.assembly.services.meetings import close_meeting
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers
+from bot.framework.permissions import Permission
+from bot.framework.records import access
+from bot.framework.records.declaration import RecordType
+from bot.framework.records.editing import created
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Block, Button, Heading, Screen, Text
+from bot.lib.parsing.rich_text import html_to_text_with_urls
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+
+AGENDA_ITEM = RecordType(
+    model=AgendaItem,
+    load=lambda context, item_id: context.store.agenda.find(item_id),
+    policy=PART_POLICY,
+    edit_permission=Permission.RUN_MEETING,
+    title=lambda item: item.title,
+    show=callbacks.ShowAgendaItem,
+    show_list=callbacks.ShowMeetings(),
+    show_parent=lambda item: callbacks.ShowMeeting(item.meeting_id),
+    form=forms.ITEM_FORM,
+    to_answers=forms.to_answers,
+    editable=services.list_editable,
+    save=services.save_edit,
+    delete=services.delete_item,
+    is_relied_on=services.is_relied_on,
+    audience=services.audience,
+    files=lambda item: item.files.split(),
+)
+
+_parse_note = paragraph_parser(rules.MAX_NOTES_CHARS)
+
+routes = Routes(Permission.RUN_MEETING)
+
+
+@routes.page(callbacks.ShowAgendaItem, permission=Permission.SEE_MEETINGS, path="/agenda/{}")
+def show_item(request: Request, agenda_item: AgendaItem) -> Screen:
+    meeting = request.store.meetings.get(agenda_item.meeting_id)
+    if meeting.is_remote:
+        return access.show_card(request, meeting)
+    return cards.item_screen(request, agenda_item)
+
+
+def show_meeting(request: Request, meeting: Meeting) -> Screen:
+    return access.show_card(request, meeting)
+
+
+def check_may_add(request: Request, meeting: Meeting) -> Answers:
+    if meeting.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    if len(request.store.agenda.list_for(meeting.id)) >= MAX_AGENDA_ITEMS:
+        raise Refusal("item-too-many", limit=MAX_AGENDA_ITEMS)
+    return {}
+
+
+@routes.form(callbacks.NewAgendaItem, forms.ITEM_FORM, refresh=show_meeting, initial=check_may_add)
+def submit_item(request: Request, meeting: Meeting, answers: Answers) -> Screen:
+    check_may_add(request, meeting)
+    return created(request, AGENDA_ITEM, services.add_item(request, meeting, answers).id)
+
+
+# Moving through the agenda
+
+
+def show_current_item(request: Request, agenda_item: AgendaItem) -> Screen:
+    meeting = services.get_meeting(request, agenda_item)
+    current = find_current(request.store.agenda.list_for(meeting.id), meeting)
+    return cards.item_screen(request, current or agenda_item)
+
+
+@routes.button(callbacks.GoToItem, refresh=show_current_item)
+def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen:
+    """The first item is current from the start, so it counts as considered when it is left."""
+    meeting = _get_minuted_meeting(request, agenda_item)
+    current = find_current(request.store.agenda.list_for(meeting.id), meeting) or agenda_item
+    if current.number != number:
+        raise Refusal("item-moved-on")
+    if agenda_item.number == number + 1 and current.id != meeting.current_item_id:
+        request.store.agenda.update(replace(current, is_reached=True))
+    make_current(request, meeting, agenda_item)
+    request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
+    return cards.item_screen(request, request.store.agenda.get(agenda_item.id))
+
+
+def _get_minuted_meeting(request: Request, item: AgendaItem) -> Meeting:
+    meeting = services.get_meeting(request, item)
+    if not services.is_being_minuted(request, meeting):
+        is_early = meeting.stage(request.now) is Stage.BEFORE
+        raise Refusal("item-not-begun" if is_early else "item-minutes-issued")
+    return meeting
+
+
+def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
+    if meeting.stage(request.now) is not Stage.RUNNING:
+        raise Refusal("item-not-running")
+    items, ballots = request.store.agenda, request.store.ballots.list_for_meeting(meeting.id)
+    skipped = [str(item.number) for item in items.list_for(meeting.id) if not item.is_reached]
+    has_open = any(ballot.is_open and not ballot.is_on_paper for ballot in ballots)
+    blocks: list[Block | None] = [
+        Heading(Text("item-finish-sure")),
+        Text("item-finish-effect"),
+        Text("item-finish-open") if has_open else None,
+        Text.of("item-finish-skipped", numbers=", ".join(skipped), count=len(skipped))
+        if skipped
+        else None,
+    ]
+    return Confirmation(blocks, Text("item-finish-yes"))
+
+
+@routes.button(callbacks.FinishMeeting, refresh=show_meeting, confirm=warn_of_finishing)
+def finish_meeting(request: Request, meeting: Meeting) -> Screen:
+    return show_meeting(request, close_meeting(request, meeting)).prepend(Text("item-finished"))
+
+
+# Notes
+
+
+@routes.button(callbacks.AddNote, refresh=show_item)
+def save_empty_note(request: Request, agenda_item: AgendaItem) -> Screen:
+    """A page passes the text of its field to `take_note`, so here the field was empty."""
+    return show_item(request, agenda_item).prepend(Text("item-note-empty"))
+
+
+def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessage) -> Screen | None:
+    """Add a text to the notes of the item on whose screen it was typed."""
+    item = request.store.agenda.get(callback.agenda_item_id)
+    text = html_to_text_with_urls(message.content.html)
+    if message.is_from_field:
+        _get_minuted_meeting(request, item)
+    elif request.app.find_menu_entry(text, request.language) or not services.takes_chat_notes(
+        request, request.store.meetings.get(item.meeting_id)
+    ):
+        return None
+    if message.forwarded_from:
+        text = f"{message.forwarded_from}: {text}"
+    noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
+    request.store.agenda.update(noted)
+    undo = callbacks.UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
+    shown = replace(cards.item_screen(request, noted), live=None)  # a refresh would drop "Undo"
+    shown = shown.prepend_buttons(Button(Text("item-note-undo"), undo).as_option())
+    return shown.prepend(Text.of("item-noted", number=item.number))
+
+
+@routes.button(callbacks.UndoNote, refresh=show_item)
+def undo_note(
+    request: Request, agenda_item: AgendaItem, digest: int, lengths: callbacks.NoteLengths
+) -> Screen:
+    _get_minuted_meeting(request, agenda_item)
+    item = rules.undo_note(agenda_item, digest, lengths)
+    request.store.agenda.update(item)
+    return cards.item_screen(request, item).prepend(Text("item-note-undone"))
+
+
+FEATURE = routes.feature(AGENDA_ITEM, hooks=Feature(text_handlers={callbacks.AddNote: take_note}))

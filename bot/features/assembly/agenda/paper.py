@@ -1,0 +1,128 @@
+"""The form with the totals of a ballot held on paper. It closes the ballot, and corrects it."""
+
+from __future__ import annotations
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda import rules, services
+from bot.features.assembly.agenda.hall import show_hands, show_result
+from bot.features.assembly.ballots.views import choice_text, key_text
+from bot.features.assembly.models import Ballot, PaperCount
+from bot.features.assembly.services import ballots, votes
+from bot.framework.forms.engine import (
+    Answers,
+    Draft,
+    Form,
+    ParseContext,
+    Question,
+    Suggestions,
+    Widget,
+)
+from bot.framework.forms.questions import text_question
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Screen, Text
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, paragraph_parser
+from bot.lib.refusal import Refusal
+
+ISSUED, INVALID, TOTALS = "paper_issued", "paper_invalid", "paper_totals"
+LEGEND, PROMPT = "legend", "prompt"
+"""Initial answers that describe the ballot's choices, and are not asked."""
+
+_parse_lines = paragraph_parser(MAX_MESSAGE_UTF16_UNITS // 2)
+
+
+def _parse_invalid(text: str, context: ParseContext) -> str:
+    invalid = rules.parse_number(text)
+    if invalid > (issued := int(context.answers.get(ISSUED, invalid))):
+        raise Refusal("paper-too-many-invalid", issued=issued)
+    return str(invalid)
+
+
+PAPER_COUNT_FORM = Form(
+    "paper_count",
+    (
+        text_question(ISSUED, lambda text: str(rules.parse_number(text))),
+        Question(INVALID, _parse_invalid),
+        Question(
+            TOTALS,
+            lambda text, _context: _parse_lines(text),
+            widget=Widget.TEXTAREA,
+            suggest=lambda answers: Suggestions(
+                hint=Text.of("as-is", text=answers.get(LEGEND, ""))
+            ),
+            prompt_key=lambda answers: answers.get(PROMPT, TOTALS),
+        ),
+    ),
+)
+
+routes = Routes(Permission.RUN_MEETING)
+
+
+def start_count(request: Request, ballot: Ballot) -> Answers:
+    """Return the legend and, for a correction, the numbers that were entered."""
+    services.get_meeting(request, ballot)
+    ballots.check_is_unfinished(ballot)
+    if not (ballot.is_on_paper and ballot.opened_at):
+        raise Refusal("ballot-is-not-open")
+    lines = tuple(
+        Text.of("paper-legend", number=n, choice=key_text(ballot, key))
+        for n, key in rules.number_keys(ballot).items()
+    )
+    translator = request.app.renderer.translator
+    answers = {
+        LEGEND: translator.to_plain_text(Text.of("lines", lines=lines), request.language),
+        PROMPT: "paper_rankings" if rules.is_ranked(ballot) else TOTALS,
+    }
+    if count := ballot.paper_count:
+        totals = rules.format_totals(ballot, count)
+        answers |= {ISSUED: str(count.issued), INVALID: str(count.invalid), TOTALS: totals}
+    return answers
+
+
+def check_issued(request: Request, draft: Draft, answer: str) -> None:
+    box = request.store.votes.load_box(request.store.ballots.get(draft.subject))
+    if int(answer) > (present := sum(entry.is_present for entry in box.voters)):
+        raise Refusal("paper-too-many-issued", present=present)
+
+
+def check_totals(request: Request, draft: Draft, answer: str) -> None:
+    ballot, answers = request.store.ballots.get(draft.subject), {**draft.answers, TOTALS: answer}
+    rules.parse_totals(ballot, answer)
+    if answers.keys() >= {ISSUED, INVALID}:
+        rules.check_totals(ballot, _read_count(ballot, answers))
+
+
+def _read_count(ballot: Ballot, answers: Answers) -> PaperCount:
+    totals = rules.parse_totals(ballot, answers[TOTALS])
+    return PaperCount(int(answers[ISSUED]), int(answers[INVALID]), totals)
+
+
+def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
+    """Show the totals as they were understood, and how many papers they leave unaccounted for."""
+    count = _read_count(ballot, answers)
+    lines = [Text.of("paper-review", question=ballot.question)]
+    lines += [
+        Text.of("paper-tally", choice=choice_text(ballot, choice), papers=papers)
+        for choice, papers in count.totals.items()
+    ]
+    missing = count.issued - count.invalid - sum(count.totals.values())
+    if missing > 0:
+        lines.append(Text.of("paper-missing", count=missing))
+    return Text.of("lines", lines=tuple(lines))
+
+
+@routes.form(
+    callbacks.EnterPaperCount,
+    PAPER_COUNT_FORM,
+    refresh=show_hands,
+    initial=start_count,
+    preview=describe_count,
+    checks={ISSUED: check_issued, TOTALS: check_totals},
+)
+def submit_count(request: Request, ballot: Ballot, answers: Answers) -> Screen:
+    counted = votes.enter_paper_count(request, ballot, _read_count(ballot, answers))
+    return show_result(request, counted)
+
+
+FEATURE = routes.feature()

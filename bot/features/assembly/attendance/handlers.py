@@ -1,0 +1,275 @@
+"""The routes of RSVPs, check-in and "Who came?"."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.attendance import forms, projector, rules, services, views
+from bot.features.assembly.attendance.export import export_rsvps
+from bot.features.assembly.attendance.seats import get_seat, list_invited_ids
+from bot.features.assembly.callbacks import Arrivals
+from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.policies import may_see
+from bot.features.assembly.services import attendance
+from bot.features.assembly.services.roll import list_seats
+from bot.features.people.callbacks import NewListing
+from bot.features.people.policies import may_manage_people
+from bot.framework.acting import Acting, ActingFor
+from bot.framework.callbacks import Callback
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import picked_ids
+from bot.framework.permissions import Permission
+from bot.framework.policies import authorise_callback
+from bot.framework.records import responses
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text_folding import contains_words
+from bot.lib.refusal import Refusal
+
+MAX_MATCHES = 5
+MAX_UNNAMED_LISTED = 3
+
+routes = Routes(Permission.RUN_MEETING)
+
+
+def _show_page(request: Request, callback: Callback) -> Screen:
+    """Show the page of a button, as if it had been pressed."""
+    authorise_callback(request, callback)
+    return request.app.routes[type(callback)].handler(request, callback)
+
+
+def show_card(request: Request, meeting: Meeting) -> Screen:
+    return _show_page(request, callbacks.ShowMeeting(meeting.id))
+
+
+@routes.page(
+    callbacks.ShowAttendance, permission=Permission.SEE_MEETINGS, path="/meetings/{}/attendance"
+)
+def show_attendance(request: Request, meeting: Meeting) -> Screen:
+    return views.list_screen(request, meeting)
+
+
+# RSVPs
+
+
+@routes.button(
+    callbacks.RecordRsvp,
+    permission=Permission.READ,
+    refresh=show_card,
+    acting=Acting(among=list_invited_ids, by_contacts=True),
+    allows_email_link=True,
+)
+def record_rsvp(
+    request: Request, meeting: Meeting, answer: Rsvp, acting_for: ActingFor, version: int
+) -> Screen:
+    services.save_rsvp(request, meeting, acting_for, answer, version)
+    if acting_for.is_entered:
+        entered = Text.of("rsvp-entered", name=acting_for.name, answer=Text(f"rsvp-is-{answer}"))
+        return responses.call_list_screen(request, meeting).prepend(entered)
+    receipt = views.rsvp_receipt(meeting, acting_for.name, answer)
+    if answer is not Rsvp.COLLEAGUE:
+        return receipt
+    if not may_manage_people(request, request.actor.id, acting_for.organisation_id):
+        return receipt.append(Text("rsvp-colleague-ask"))
+    add = Button(Text("listing-add"), NewListing(acting_for.organisation_id))
+    return receipt.append(Text("rsvp-colleague-add")).prepend_buttons(add)
+
+
+# Checking oneself in
+
+
+def list_own_invited_ids(request: Request, meeting: Meeting) -> list[int]:
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    return [seat.organisation_id for seat in list_seats(request, meeting, own_ids)]
+
+
+@routes.button(
+    callbacks.CheckIn,
+    permission=Permission.REPRESENT,
+    refresh=show_card,
+    acting=Acting(among=list_own_invited_ids),
+)
+def check_in(request: Request, meeting: Meeting, mode: Presence, acting_for: ActingFor) -> Screen:
+    services.check_is_open(request, meeting)
+    if acting_for.is_entered:  # an organiser who is only a contact there
+        raise Refusal("attendance-not-representative")
+    if mode not in rules.list_modes(meeting):
+        raise Refusal("attendance-mode-impossible")
+    seat = get_seat(request, meeting, acting_for.organisation_id)
+    services.check_in_self(request, meeting, seat, mode)
+    return _show_after_check_in(request, meeting, [seat])
+
+
+def check_in_by_link(request: Request, payload: str) -> Screen | None:
+    """Check in a guest, or all the organisations that the user represents, from the QR code."""
+    match = re.fullmatch(rf"{projector.CHECK_IN_PREFIX}([0-9]{{1,15}})", payload)
+    if not match:
+        return None
+    meeting = request.store.meetings.find(int(match[1]))
+    if meeting is None or meeting.is_remote or not may_see(request, meeting):
+        raise Refusal("attendance-not-representative")
+    services.check_is_open(request, meeting)
+    seats = list_seats(request, meeting, request.list_acting_ids())
+    for seat in seats:
+        services.check_in_self(request, meeting, seat, rules.expected_mode(meeting, seat))
+    if seats:
+        return _show_after_check_in(request, meeting, seats)
+    if all(g.person_id != request.actor.id for g in request.store.meetings.list_guests(meeting.id)):
+        raise Refusal("attendance-not-representative")
+    services.set_guests_present(request, meeting, [request.actor.id], is_present=True)
+    return show_card(request, meeting).prepend(Text("attendance-guest-checked-in"))
+
+
+def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Screen:
+    """A latecomer goes straight to a ballot that awaits their vote."""
+    ids = {seat.organisation_id for seat in seats}
+    receipt = Text.of("attendance-checked-in", names=", ".join(seat.name for seat in seats))
+    for ballot in request.store.ballots.list_for_meeting(meeting.id):
+        if ballot.is_open and not ballot.is_on_paper:
+            box = request.store.votes.load_part(ballot.id, ids, request.actor.id)
+            if ids & {entry.organisation_id for entry in box.voters} - box.votes.keys():
+                return _show_page(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
+    return show_card(request, meeting).prepend(receipt)
+
+
+# Who came?
+
+
+@routes.button(callbacks.CheckInAll, refresh=show_attendance)
+def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seats = list_seats(request, meeting)
+    arrived = [seat for seat in seats if who is Arrivals.EVERYBODY or seat.rsvp in rules.PROMISES]
+    services.enter_arrivals(request, meeting, arrived)
+    return _show_after_entry(request, meeting, seats)
+
+
+def default_ticks(request: Request, meeting: Meeting) -> Answers:
+    """Tick those who are present and, until staff have entered anybody, those who promised."""
+    rules.check_takes_attendance(meeting, request.now)
+    seats = list_seats(request, meeting)
+    rows: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
+    present = [row for row in rows if row.is_present]
+    is_first_entry = rules.awaits_entry(meeting, seats)
+    promised = [seat for seat in seats if is_first_entry and seat.rsvp in rules.PROMISES]
+    return {
+        forms.TICKS: forms.to_ticks([*present, *promised]),
+        forms.WERE_PRESENT: forms.to_ticks(present),
+    }
+
+
+@routes.form(
+    callbacks.TickAttendance, forms.TICKS_FORM, refresh=show_attendance, initial=default_ticks
+)
+def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen:
+    """Save only what the user changed: people go on checking in while the form is open."""
+    rules.check_takes_attendance(meeting, request.now)
+    draft = request.store.drafts.find(request.actor.id, forms.TICKS_FORM.name, meeting.id)
+    were_present = set(picked_ids(draft.initial_answers[forms.WERE_PRESENT] if draft else ""))
+    ticked = set(picked_ids(answers[forms.TICKS]))
+    added, removed = ticked - were_present, were_present - ticked
+    seats, guests = list_seats(request, meeting), request.store.meetings.list_guests(meeting.id)
+    absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
+    attendance.remove_attendance(request, meeting, absent)
+    services.enter_arrivals(request, meeting, [s for s in seats if forms.option_id(s) in added])
+    for options, is_present in ((added, True), (removed, False)):
+        person_ids = [guest.person_id for guest in guests if forms.option_id(guest) in options]
+        services.set_guests_present(request, meeting, person_ids, is_present=is_present)
+    return _show_after_entry(request, meeting, seats)
+
+
+def _show_after_entry(request: Request, meeting: Meeting, before: Sequence[Seat]) -> Screen:
+    """Go on to the agenda, and say for whom no attendee could be assumed."""
+    if rules.is_correction(meeting, before):
+        return show_attendance(request, meeting).prepend(Text("attendance-saved"))
+    present = [seat for seat in list_seats(request, meeting) if seat.is_present]
+    unnamed = [seat.name for seat in present if not (seat.attendee_id or seat.attendee_name)]
+    lines = [Text.of("attendance-entered", count=len(present))]
+    if unnamed:
+        names = ", ".join(unnamed[:MAX_UNNAMED_LISTED])
+        others = max(len(unnamed) - MAX_UNNAMED_LISTED, 0)
+        lines.append(Text.of("attendance-unnamed", names=names, others=others))
+    following = _show_page(request, views.show_current_item(request, meeting))
+    return following.prepend(Text.of("lines", lines=tuple(lines)))
+
+
+# One row of the list
+
+
+@routes.page(callbacks.ShowSeat, path="/meetings/{}/attendance/{}")
+def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
+    if not views.may_edit_rows(request, meeting):
+        return show_attendance(request, meeting)
+    if invitee:
+        return views.seat_screen(request, meeting, get_seat(request, meeting, invitee))
+    return views.seat_picker_screen(meeting, list_seats(request, meeting), is_filtered=False)
+
+
+def find_seat(request: Request, target: callbacks.ShowSeat, message: FreeMessage) -> Screen | None:
+    """Find the organisations that a typed text names; None if there are none."""
+    meeting, words = request.store.meetings.get(target.meeting_id), strip_html(message.content.html)
+    matches = [seat for seat in list_seats(request, meeting) if contains_words(seat.name, words)]
+    if not (words.strip() and matches):
+        return None
+    if len(matches) == 1:
+        return show_seat(request, meeting, matches[0].organisation_id)
+    return views.seat_picker_screen(meeting, matches[:MAX_MATCHES], is_filtered=True)
+
+
+@routes.button(callbacks.SetPresence, refresh=show_attendance)
+def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Presence) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seat = get_seat(request, meeting, invitee)
+    services.enter_presence(request, meeting, seat, presence)
+    receipt = Text.of("attendance-row", name=seat.name, status=Text(f"attendance-is-{presence}"))
+    return show_attendance(request, meeting).prepend(receipt)
+
+
+def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
+    rules.check_takes_attendance(meeting, request.now)
+    seat = get_seat(request, meeting, invitee)
+    named = forms.list_named(request.store.listings.list_for(seat.organisation_id))
+    return {forms.LISTED: "\n".join(named)}
+
+
+@routes.form(callbacks.NameAttendee, forms.ATTENDEE_FORM, refresh=show_seat, initial=list_people)
+def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: Answers) -> Screen:
+    rules.check_takes_attendance(meeting, request.now)
+    seat, answer = get_seat(request, meeting, invitee), answers[forms.ATTENDEE]
+    attendee = forms.to_attendee(answer, request.store.listings.list_for(invitee))
+    services.enter_attendee(request, meeting, seat, attendee)
+    receipt = Text.of("attendance-row", name=seat.name, status=answer or Text("attendance-no-name"))
+    return show_attendance(request, meeting).prepend(receipt)
+
+
+# The projector
+
+
+@routes.page(callbacks.ShowProjectorLink, path="/meetings/{}/projector")
+def show_projector_link(request: Request, meeting: Meeting) -> Screen:
+    if not request.app.public_url or meeting.stage(request.now) is Stage.AFTER:
+        raise Refusal("projector-ended")
+    url = f"{request.app.public_url}{projector.PATH}{projector.make_token(request, meeting)}"
+    return screen(
+        Heading(Text("projector")),
+        Text.of("projector-link", url=Linkified(url)),
+        buttons=[
+            Button(Text("projector-open"), url=url).as_primary(),
+            Button(Text("form-back"), callbacks.ShowMeeting(meeting.id)).as_back(),
+        ],
+        source=callbacks.ShowProjectorLink(meeting.id),
+    )
+
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        deep_links=(check_in_by_link,),
+        text_handlers={callbacks.ShowSeat: find_seat},
+        exports={"replies": export_rsvps},
+    )
+)

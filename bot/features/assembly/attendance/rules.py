@@ -1,0 +1,109 @@
+"""Which RSVPs and check-ins a meeting takes, and who is assumed to come."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import datetime
+
+from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.people.models import Listing
+from bot.lib.refusal import Refusal
+
+PROMISES = frozenset({Rsvp.COMING, Rsvp.ONLINE, Rsvp.COLLEAGUE})
+
+
+def list_modes(meeting: Meeting) -> tuple[Presence, ...]:
+    """Return the ways to attend, the usual one first."""
+    if not meeting.link:
+        return (Presence.IN_PERSON,)
+    return (Presence.IN_PERSON, Presence.ONLINE) if meeting.place else (Presence.ONLINE,)
+
+
+def list_answers(meeting: Meeting) -> tuple[Rsvp, ...]:
+    """Return the RSVPs on offer, the usual way of saying yes first."""
+    coming = (Rsvp.ONLINE if m is Presence.ONLINE else Rsvp.COMING for m in list_modes(meeting))
+    return (*coming, Rsvp.COLLEAGUE, Rsvp.NOT_COMING)
+
+
+def takes_rsvps(meeting: Meeting, now: datetime) -> bool:
+    return now < meeting.starts_at and meeting.stage(now) is not Stage.AFTER
+
+
+def check_rsvp(meeting: Meeting, answer: Rsvp, now: datetime) -> None:
+    if meeting.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    if not takes_rsvps(meeting, now):
+        raise Refusal("rsvp-closed")
+    if answer not in list_answers(meeting):
+        raise Refusal("attendance-mode-impossible")
+
+
+def takes_attendance(meeting: Meeting, now: datetime) -> bool:
+    """Return whether those who run it can enter who came. They still can once it is over."""
+    return not meeting.cancel_reason and meeting.stage(now) is not Stage.BEFORE
+
+
+def check_takes_attendance(meeting: Meeting, now: datetime) -> None:
+    if meeting.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    if not takes_attendance(meeting, now):
+        raise Refusal("attendance-not-open", at=meeting.starts_at)
+
+
+def is_correction(meeting: Meeting, seats: Sequence[Seat]) -> bool:
+    """Return whether the meeting is closed and has its attendance already."""
+    return meeting.closed_at is not None and any(seat.is_present for seat in seats)
+
+
+def awaits_entry(meeting: Meeting, seats: Sequence[Seat]) -> bool:
+    """Return whether staff have yet to say who came. Until then, promises are the best guess."""
+    return not (is_correction(meeting, seats) or any(seat.is_entered for seat in seats))
+
+
+def answer_from_calendar(meeting: Meeting, seat: Seat, *, is_accepted: bool) -> Rsvp:
+    """A calendar knows only yes and no, so an answer that says the same in more detail stays."""
+    if is_accepted:
+        stays_online = seat.rsvp is Rsvp.ONLINE and meeting.link
+        return Rsvp.ONLINE if stays_online else list_answers(meeting)[0]
+    return Rsvp.COLLEAGUE if seat.rsvp is Rsvp.COLLEAGUE else Rsvp.NOT_COMING
+
+
+def presence_of(seat: Seat) -> Presence:
+    if not seat.is_in_hall:
+        return Presence.LEFT if seat.is_present else Presence.ABSENT
+    return Presence.ONLINE if seat.is_online else Presence.IN_PERSON
+
+
+def expected_mode(meeting: Meeting, seat: Seat) -> Presence:
+    modes = list_modes(meeting)
+    return modes[-1] if seat.rsvp is Rsvp.ONLINE else modes[0]
+
+
+def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
+    """Return the representative who said that they would come, else the main or the only one.
+
+    After "a colleague will come" or "cannot come" nobody is assumed: the minutes must not name
+    somebody who was away.
+    """
+    if seat.rsvp in {Rsvp.COLLEAGUE, Rsvp.NOT_COMING}:
+        return None
+    representatives = [listing for listing in listings if not listing.is_contact]
+    candidates = [
+        *(listing for listing in representatives if listing.person_id == seat.rsvp_by),
+        *(listing for listing in representatives if listing.is_main or len(representatives) == 1),
+    ]
+    return candidates[0] if candidates else None
+
+
+def as_entered(meeting: Meeting, seat: Seat, listings: Sequence[Listing]) -> Seat:
+    """Return a seat as staff's tick checks it in. One that is present keeps its details."""
+    if seat.is_present:
+        return seat
+    attendee = expected_attendee(seat, listings)
+    return replace(
+        seat,
+        is_entered=True,
+        is_online=expected_mode(meeting, seat) is Presence.ONLINE,
+        attendee_id=attendee.person_id if attendee else None,
+    )

@@ -1,0 +1,73 @@
+"""Sends the ballots that are open in a hall to the representatives who are there."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from bot.features.assembly.ballots.views import voting_notice
+from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.services.votes import is_taking_votes
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Notification
+from bot.framework.screen import Screen
+
+
+def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
+    ballot = context.store.ballots.get(subject.id)
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    return is_taking_votes(context, meeting, ballot) and voting_notice(ballot)
+
+
+HALL_BALLOT = MessageKind("hall ballot", before_send=_current_notice)
+
+
+def send_ballot(
+    context: Context, meeting: Meeting, ballot: Ballot, only_ids: Collection[int] | None = None
+) -> None:
+    """Send a ballot at once to those who are present and have no vote yet. Nobody gets it twice.
+
+    Nothing is sent for a paper ballot, or once the meeting is over.
+
+    Args:
+        only_ids: Limits it to these organisations.
+    """
+    if not is_taking_votes(context, meeting, ballot):
+        return
+    box, listings = (
+        context.store.votes.load_box(ballot),
+        context.store.listings.list_by_organisation(),
+    )
+    recipients = [
+        listing
+        for entry in box.voters
+        if entry.is_present and entry.organisation_id not in box.votes
+        if only_ids is None or entry.organisation_id in only_ids
+        for listing in listings.get(entry.organisation_id, ())
+        if not listing.is_contact
+    ]
+    context.notify_all(recipients, voting_notice(ballot), kind=HALL_BALLOT, about=ballot)
+
+
+def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collection[int]) -> None:
+    """Send the open ballots to organisations that have just been checked in."""
+    for ballot in context.store.ballots.list_for_meeting(meeting.id):
+        send_ballot(context, meeting, ballot, arrived_ids)
+
+
+def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
+    """Edit the messages in place, so that nobody votes on words that have been corrected."""
+    notice, key = voting_notice(ballot), context.app.new_ref()
+    context.notify_each(
+        Notification(
+            copy,
+            notice,
+            copies.REPLACEMENT,
+            f"{key}:{copy.id}",
+            about=ballot,
+            replaces_message_id=copy.message_id,
+        )
+        for copy in context.store.copies.list_current(Subject.of(ballot))
+        if copy.kind == HALL_BALLOT.name and copy.message_id
+    )

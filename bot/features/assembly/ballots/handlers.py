@@ -1,0 +1,45 @@
+"""The pages of a ballot, and everything else that this package registers."""
+
+from __future__ import annotations
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballots import cards, details, typed, verification, voting
+from bot.features.assembly.models import Ballot
+from bot.framework.feature import Feature, merge_features
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Screen
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.SEE_MEETINGS)
+
+
+@routes.page(callbacks.ShowBallot, path="/ballots/{}", allows_email_link=True)
+def show_ballot(request: Request, ballot: Ballot) -> Screen:
+    return cards.show_card(request, ballot)
+
+
+@routes.page(callbacks.ShowBallotDetails, path="/ballots/{}/details", allows_email_link=True)
+def show_ballot_details(request: Request, ballot: Ballot) -> Screen:
+    return details.show_details(request, ballot)
+
+
+@routes.page(callbacks.ShowBallotSubject, permission=Permission.READ)
+def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
+    subject = request.app.features.ballot_subjects.get(ballot.subject_kind or "")
+    if subject is None:
+        raise Refusal("button-expired")
+    return subject.show(request, ballot)
+
+
+_HOOKS = Feature(
+    confidential_message_handlers=(typed.look_up_tracking_code, typed.keep_vote_secret),
+    text_handlers={callbacks.ShowBallotDetails: typed.refuse_other_than_code},
+    message_handlers=(typed.answer_typed_vote,),
+    exports={"votes": details.export_votes},
+    problems=(verification.find_altered_results,),
+    integrity_checks=(verification.find_altered_ballots,),
+)
+
+FEATURE = merge_features([routes.feature(hooks=_HOOKS), voting.routes.feature()])

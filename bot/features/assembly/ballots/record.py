@@ -1,0 +1,114 @@
+"""Editing, deleting and cancelling one ballot."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballots import downloads, forms
+from bot.features.assembly.ballots.hall import correct_sent_ballot
+from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.policies import PART_POLICY
+from bot.features.assembly.services import absentee, ballots
+from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.permissions import Permission
+from bot.framework.records import copies, editing
+from bot.framework.records.declaration import RecordType
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Text
+
+
+def list_editable(request: Request, ballot: Ballot) -> Collection[str]:
+    keys = set(forms.to_answers(ballot))
+    if request.store.meetings.get(ballot.meeting_id).is_remote:
+        keys.discard(forms.IS_PROCEDURAL)
+    is_without_bodies = forms.ELECTED_BODY in forms.initial_answers(request)[HIDDEN_KEY]
+    return keys - {forms.ELECTED_BODY} if is_without_bodies else keys
+
+
+def save_answers(request: Request, ballot: Ballot, answers: Answers) -> None:
+    """Store an edit: anything before the opening, and after it only words."""
+    edited = forms.from_answers(request, answers, ballot)
+    if ballot.opened_at:
+        saved = ballots.save_wording(request, edited)
+        if saved.is_open:
+            correct_sent_ballot(request, saved)
+    else:
+        request.store.ballots.update(edited)
+
+
+def _save(request: Request, ballot: Ballot, answers: Answers) -> None:
+    save_answers(request, ballot, answers)
+    _update_absentee_vote(request, request.store.meetings.get(ballot.meeting_id))
+
+
+def _update_absentee_vote(context: Context, meeting: Meeting) -> None:
+    if meeting.is_remote:
+        absentee.sync_with_ballots(context, meeting)
+        copies.update_copies(context, meeting)
+
+
+def _delete(request: Request, ballot: Ballot) -> None:
+    """An absentee vote goes with its last question."""
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if not meeting.is_remote:
+        request.store.ballots.delete(ballot.id)
+    elif len(request.store.ballots.list_for_meeting(meeting.id)) == 1:
+        editing.delete_record(request, meeting)
+    else:
+        request.store.ballots.delete(ballot.id)
+        request.store.agenda.delete(ballot.agenda_item_id)
+        _update_or_cancel(request, meeting, None)
+
+
+def _cancel(request: Request, ballot: Ballot, reason: str) -> Button | None:
+    ballots.cancel_ballot(request, ballot, reason)
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    if not meeting.is_remote:
+        return None
+    _update_or_cancel(request, meeting, reason)
+    return corrected_button(ballot)
+
+
+def _update_or_cancel(request: Request, meeting: Meeting, reason: str | None) -> None:
+    """Cancel an absentee vote that has nothing left to vote on. A counted one keeps its minutes."""
+    reasons = [each.cancel_reason for each in request.store.ballots.list_for_meeting(meeting.id)]
+    if all(reasons) and not meeting.closed_at:
+        editing.cancel_record(request, meeting, reason or str(reasons[-1]))
+    else:
+        _update_absentee_vote(request, meeting)
+
+
+def _list_remote_voter_ids(context: Context, ballot: Ballot) -> list[int]:
+    if not context.store.meetings.get(ballot.meeting_id).is_remote:
+        return []
+    roll = context.store.votes.list_roll(ballot.id)
+    return [entry.organisation_id for entry in roll if not entry.is_left_out]
+
+
+def corrected_button(ballot: Ballot) -> Button:
+    return Button(Text("ballot-send-corrected"), callbacks.SendCorrected(ballot.id))
+
+
+BALLOT = RecordType(
+    model=Ballot,
+    load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
+    policy=PART_POLICY,
+    edit_permission=Permission.RUN_MEETING,
+    title=lambda ballot: absentee.shorten(ballot.correction or ballot.question),
+    show=callbacks.ShowBallot,
+    show_list=callbacks.ShowBallots(),
+    form=forms.BALLOT_FORM,
+    to_answers=forms.to_answers,
+    editable=list_editable,
+    save=_save,
+    delete=_delete,
+    is_relied_on=ballots.is_relied_on,
+    cancel=_cancel,
+    concerned_ids=_list_remote_voter_ids,
+    is_permanent=lambda _context, ballot: bool(ballot.final_at or ballot.cancel_reason),
+    downloads=downloads.DOWNLOADS,
+)
+
+FEATURE = Routes(BALLOT.edit_permission).feature(BALLOT)

@@ -1,0 +1,59 @@
+"""Cancels the voting that a restored backup has interrupted."""
+
+from __future__ import annotations
+
+from bot.features.assembly.ballots.voting import VOTING_CANCELLED
+from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.services import ballots, meetings
+from bot.features.assembly.services.absentee import shorten
+from bot.features.assembly.views import show_meeting
+from bot.framework.records import copies, responses
+from bot.framework.records.models import Action, Audience, Subject
+from bot.framework.request import Context
+from bot.framework.screen import Button, Text, screen
+
+
+def cancel_open_ballots(context: Context) -> None:
+    """Cancel open ballots, and absentee votes that were due to open, and tell the voters and staff.
+
+    Votes cast since the backup are lost, so a count could contradict a result that members have.
+    """
+    store = context.store
+    reason = context.app.in_default_language(Text("ballot-restore-reason"))
+    for vote in store.meetings.list_all(is_remote=True):
+        if vote.starts_at <= context.now and not (vote.closed_at or vote.cancel_reason):
+            meetings.cancel_meeting(context, vote, reason)
+            responses.stop_asking(context, vote)
+            _announce(context, vote, vote, vote.title, reason)
+    for ballot in store.ballots.list_unfinished():
+        if ballot.is_open:
+            ballots.cancel_ballot(context, ballot, reason)
+            meeting = store.meetings.get(ballot.meeting_id)
+            _announce(context, meeting, ballot, shorten(ballot.question), reason)
+
+
+def _announce(
+    context: Context, meeting: Meeting, record: Meeting | Ballot, title: str, reason: str
+) -> None:
+    """Whoever has the record's notice learns of it from the recall."""
+    store = context.store
+    store.changes.add(Subject.of(record), Action.CANCELLED, None, context.now, new_value=reason)
+    told_ids = {
+        copy.person_id for copy in copies.list_notices(context, record) if copy.may_have_arrived
+    }
+    copies.update_copies(context, record)
+    audience = Audience(
+        [member.organisation_id for member in store.bodies.list_members(meeting.body_id)],
+        [organiser.person_id for organiser in store.organisers.list_all()],
+    )
+    context.notify_all(
+        (each for each in store.copies.list_addressees(audience) if each.person_id not in told_ids),
+        screen(
+            Text.of(
+                "ballot-cancelled-by-restore", title=title, reason=Text("ballot-restore-reason")
+            ),
+            buttons=[Button(Text("record-open"), show_meeting(meeting))],
+        ),
+        kind=VOTING_CANCELLED,
+        about=record,
+    )

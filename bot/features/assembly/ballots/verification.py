@@ -1,0 +1,40 @@
+"""Reports ballots that differ from the journal."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from bot.features.assembly.services import integrity
+from bot.framework.problems import Problem
+from bot.framework.request import Context
+from bot.framework.screen import Text
+
+
+def find_altered_ballots(context: Context) -> list[Problem]:
+    """Compare every ballot with the journal, whose hash chain is trusted here."""
+    ids = {*context.store.journal.list_ballot_ids(), *context.store.ballots.list_opened_ids()}
+    return _find_problems(context, sorted(ids))
+
+
+def find_altered_results(context: Context) -> list[Problem]:
+    """Compare only the results that await a signature, which a mismatch keeps from being final."""
+    unfinished = context.store.ballots.list_unfinished()
+    return _find_problems(context, (each.id for each in unfinished if each.verdict))
+
+
+def _find_problems(context: Context, ballot_ids: Iterable[int]) -> list[Problem]:
+    """Cancelling an altered ballot ends its problem."""
+    return [
+        Problem(Text.of("problem-ballot-altered", number=str(id_), parts=", ".join(parts)))
+        for id_ in ballot_ids
+        if (parts := integrity.find_mismatches(context.store, id_))
+        and not _was_cancelled(context, id_)
+    ]
+
+
+def _was_cancelled(context: Context, ballot_id: int) -> bool:
+    try:
+        entries = context.store.journal.list_for_ballot(ballot_id)
+    except ValueError:  # an entry is damaged
+        return False
+    return any(entry.action == "voting cancelled" for entry in entries)

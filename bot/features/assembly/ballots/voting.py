@@ -1,0 +1,357 @@
+"""Casting a vote: the screen for one organisation, the receipt, and who else is told."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.ballots import cards, views
+from bot.features.assembly.ballots.voters import (
+    Voter,
+    get_voter,
+    list_enterable_ids,
+    list_own_voters,
+)
+from bot.features.assembly.counting.choices import check_choice
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
+from bot.features.assembly.services import ballots, votes
+from bot.framework.acting import Acting, ActingFor
+from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
+from bot.framework.records.callbacks import ShowCallList
+from bot.framework.records.models import Audience
+from bot.framework.request import JobContext, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+
+VOTE_ENTERED = MessageKind("vote entered")
+VOTE_REPLACED = MessageKind("vote replaced")
+VOTING_CANCELLED = MessageKind("voting cancelled")
+TELL_ENTRIES_JOB = "notify of entered votes"
+NEXT_ENTRY_WAIT = timedelta(minutes=10)
+"""How long the message about a phoned vote waits for the answers to the remaining questions."""
+
+routes = Routes(Permission.VOTE)
+
+
+def _list_voter_ids(request: Request, ballot: Ballot) -> list[int]:
+    if not ballot.opened_at:
+        raise Refusal("ballot-is-not-open")
+    return [entry.organisation_id for entry in votes.load_accessible_box(request, ballot).voters]
+
+
+_VOTERS = Acting(among=_list_voter_ids, with_former=True)
+"""A roll is fixed, and what was entered for anybody on it must remain correctable."""
+
+
+@routes.button(callbacks.Choose, refresh=cards.show_card, acting=_VOTERS)
+def choose(
+    request: Request, ballot: Ballot, acting_for: ActingFor, choice: callbacks.Choice
+) -> Screen:
+    """Show an organisation's choices, with a `choice` that is still to be confirmed.
+
+    That screen has no source, so the choice appears in no address. Nothing is saved.
+    """
+    ballots.check_is_unfinished(ballot)
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    box = votes.load_accessible_box(request, ballot)
+    voter = get_voter(request, ballot, box, acting_for.organisation_id)
+    if voter.is_entered and ballot.is_secret:
+        raise Refusal("ballot-secret-no-entry")
+    if not (voter.is_entered or votes.is_taking_votes(request, meeting, ballot)):
+        raise Refusal("ballot-is-on-paper" if ballot.is_on_paper else "ballot-is-not-open")
+    if not voter.may_vote:
+        key = "ballot-secret-vote-stands" if ballot.is_secret else "ballot-own-vote-stands"
+        raise Refusal(key, name=voter.name)
+    is_only_voter = list_own_voters(request, ballot, box) == [voter] and not voter.is_entered
+    if is_only_voter and not (choice or voter.has_voted):
+        return cards.show_card(request, ballot)
+
+    alert = None
+    if choice.isupper():
+        if len(choice) > ballot.max_marks:
+            alert = Text.of("ballot-too-many-marks", most=ballot.max_marks)
+        marks = choice[: ballot.max_marks]
+        choice = marks if ballot.kind is BallotKind.RANKING else "".join(sorted(marks))
+    if choice:
+        check_choice(ballot, choice)
+    return replace(_voting_screen(ballot, voter, choice), alert=alert)
+
+
+def _voting_screen(ballot: Ballot, voter: Voter, choice: str) -> Screen:
+    target, vote = (ballot.id, voter.organisation_id), voter.visible_vote
+    chosen = choice or (vote.choice if vote and not views.takes_several(ballot) else "")
+    pending = None
+    if choice:
+        key = "ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open"
+        pending = Text.of(key, choice=views.choice_text(ballot, choice))
+    cast = callbacks.CastVote(*target, ballot.wording_version, choice)
+    confirm = Button(Text("ballot-confirm"), cast).as_primary()
+    take_back = Button(Text("ballot-take-back"), callbacks.TakeBackVote(*target))
+    return screen(
+        Heading(views.number(ballot)),
+        *views.question_blocks(ballot, lists_options=views.has_long_options(ballot)),
+        views.lines(
+            cards.voter_line(ballot, voter),
+            Text("ballot-entering") if voter.is_entered else views.publicity_text(ballot),
+            views.marking_hint(ballot),
+        ),
+        pending,
+        buttons=[
+            *views.choice_buttons(ballot, voter.organisation_id, chosen),
+            confirm if choice else None,
+            take_back.as_destructive() if voter.is_entered and voter.has_voted else None,
+            Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back(),
+        ],
+    )
+
+
+def show_after_vote(request: Request, ballot: Ballot) -> Screen:
+    """Show the card or, to whoever has cast a secret vote, that it counted.
+
+    That is a new message, because the pressed one may now hold the only copy of the code.
+    """
+    box = votes.load_accessible_box(request, ballot)
+    has_voted = any(vote.person_id == request.actor.id for vote in box.votes.values())
+    has_more = any(voter.may_vote for voter in list_own_voters(request, ballot, box))
+    if ballot.is_secret and has_voted and not has_more:
+        return replace(_secret_reminder(ballot), permanent=True)
+    return cards.show_card(request, ballot)
+
+
+def _secret_reminder(ballot: Ballot) -> Screen:
+    text = Text.of("ballot-secret-counted", number=str(ballot.id))
+    return screen(text, buttons=[views.card_button(ballot)])
+
+
+@routes.button(callbacks.CastVote, refresh=show_after_vote, acting=_VOTERS)
+def cast_vote(
+    request: Request, ballot: Ballot, acting_for: ActingFor, version: int, choice: callbacks.Choice
+) -> Screen:
+    """Save a vote and return its receipt. That of a secret vote is the only copy of its code."""
+    if version != ballot.wording_version:
+        card = cards.show_card(request, ballot).prepend(Text("ballot-was-reworded"))
+        return replace(card, is_refusal=True)
+    receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
+    meeting, vote = request.store.meetings.get(ballot.meeting_id), receipt.vote
+    if vote != receipt.previous:
+        _tell_others(request, meeting, ballot, acting_for, receipt)
+
+    values = {"number": str(ballot.id), "name": acting_for.name, "code": vote.tracking_code}
+    if ballot.is_secret:
+        text = Text.of("ballot-receipt-secret", **values)
+    else:
+        key = "ballot-receipt-entered" if acting_for.is_entered else "ballot-receipt"
+        text = Text.of(key, choice=views.choice_text(ballot, choice), **values)
+    is_marked = vote.source.is_pressed and not vote.is_own
+    shown = screen(
+        views.lines(text, Text(f"ballot-not-own-{vote.source}") if is_marked else None),
+        buttons=_list_next_steps(request, meeting, ballot, acting_for),
+    )
+    if ballot.is_secret:
+        key = f"{ballot.id}:{vote.organisation_id}"
+        request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
+        return replace(shown, has_secret=True)
+    return request.queue_receipt(shown, key=str(vote.tracking_code))
+
+
+def _list_next_steps(
+    request: Request, meeting: Meeting, ballot: Ballot, acting_for: ActingFor
+) -> list[Button | None]:
+    ballot, organisation_id = request.store.ballots.get(ballot.id), acting_for.organisation_id
+    buttons: list[Button | None] = []
+    if following := _find_unanswered(request, meeting, acting_for):
+        choose_next = callbacks.Choose(following.id, organisation_id, "")
+        buttons.append(Button(Text("ballot-next-question"), choose_next).as_primary())
+    elif not acting_for.is_entered:
+        voters = list_own_voters(request, ballot, votes.load_accessible_box(request, ballot))
+        waiting = [v for v in voters if v.may_vote and not (v.has_voted or v.is_entered)]
+        buttons += [cards.vote_for_button(ballot, each) for each in waiting]
+    if not (ballot.is_secret or ballot.final_at):
+        change = callbacks.Choose(ballot.id, organisation_id, "")
+        buttons.append(Button(Text("ballot-change-vote"), change))
+    if acting_for.is_entered and meeting.is_remote and ballot.is_open:
+        return [*buttons, Button(Text("call-list-button"), ShowCallList.of(meeting))]
+    return [*buttons, views.card_button(ballot)]
+
+
+def _list_open_ballots(request: Request, meeting: Meeting, acting_for: ActingFor) -> list[Ballot]:
+    """Return those in which the user's kind of vote can be cast."""
+    return [
+        each
+        for each in request.store.ballots.list_for_meeting(meeting.id)
+        if votes.is_taking_votes(request, meeting, each)
+        and not (acting_for.is_entered and each.is_secret)
+    ]
+
+
+def _find_unanswered(request: Request, meeting: Meeting, acting_for: ActingFor) -> Ballot | None:
+    awaited_ids = request.store.votes.list_awaited_ballot_ids(
+        meeting.id, acting_for.organisation_id
+    )
+    open_ballots = _list_open_ballots(request, meeting, acting_for)
+    return next((each for each in open_ballots if each.id in awaited_ids), None)
+
+
+def _tell_others(
+    request: Request,
+    meeting: Meeting,
+    ballot: Ballot,
+    acting_for: ActingFor,
+    receipt: votes.Receipt,
+) -> None:
+    """A hand in a hall is reported with the minutes instead."""
+    vote, previous = receipt.vote, receipt.previous
+    if acting_for.is_entered and meeting.is_remote:
+        has_more = _find_unanswered(request, meeting, acting_for) is not None
+        due_at = request.now + NEXT_ENTRY_WAIT if has_more else request.now
+        key = f"{meeting.id}:{acting_for.organisation_id}"
+        request.store.jobs.schedule(TELL_ENTRIES_JOB, key, due_at)
+    elif previous and previous.source.is_pressed and previous.person_id != vote.person_id:
+        _tell_colleague(request, ballot, previous, vote)
+
+
+@routes.job(TELL_ENTRIES_JOB)
+def tell_entries(job: JobContext) -> None:
+    """Send an organisation one message with all that staff have entered in an absentee vote."""
+    meeting_id, organisation_id = map(int, job.key.split(":"))
+    entries = [
+        (ballot, vote)
+        for ballot in job.store.ballots.list_for_meeting(meeting_id)
+        if not ballot.cancel_reason
+        and (vote := job.store.votes.load_box(ballot).votes.get(organisation_id))
+        and not vote.source.is_pressed
+    ]
+    if not entries:
+        return
+    meeting, name = (
+        job.store.meetings.get(meeting_id),
+        job.store.organisations.get(organisation_id).name,
+    )
+    answers = (
+        Text.of(
+            "ballot-entered-answer",
+            number=str(ballot.id),
+            question=views.short_question(ballot),
+            choice=views.choice_text(ballot, vote.choice),
+        )
+        for ballot, vote in entries
+    )
+    last_ballot, last_vote = max(entries, key=lambda entry: entry[1].at)
+    open_vote = Button(Text("record-open"), callbacks.ShowAbsenteeVote(meeting_id))
+    job.notify_all(
+        job.store.copies.list_addressees(Audience([organisation_id])),
+        screen(
+            Heading(Text.of("ballot-entered-title", title=meeting.title)),
+            views.lines(Text.of("ballot-vote-entered", name=name, count=len(entries)), *answers),
+            Text("ballot-entered-if-wrong"),
+            buttons=[open_vote if entries[1:] else views.card_button(last_ballot)],
+        ),
+        kind=VOTE_ENTERED,
+        key=job.app.new_ref(),
+        about=meeting,
+        exclude_id=last_vote.person_id,
+    )
+
+
+def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) -> None:
+    question, name = views.short_question(ballot), acting_for.name
+    text = Text.of("ballot-vote-taken-back", number=str(ballot.id), question=question, name=name)
+    request.notify_all(
+        request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
+        screen(text, buttons=[views.card_button(ballot)]),
+        kind=VOTE_ENTERED,
+        key=request.app.new_ref(),
+        about=ballot,
+        exclude_id=request.actor.id,
+    )
+
+
+def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote) -> None:
+    """Somebody whose vote was not the organisation's own does not learn the new choice."""
+    listings = request.store.listings.list_for(vote.organisation_id)
+    values = {"number": str(ballot.id), "question": views.short_question(ballot)}
+    text = Text.of("ballot-vote-replaced", person=request.actor.name, **values)
+    now = Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice))
+    request.notify_all(
+        (each for each in listings if each.person_id == previous.person_id),
+        screen(
+            views.lines(text, now if previous.is_own else None), buttons=[views.card_button(ballot)]
+        ),
+        kind=VOTE_REPLACED,
+        key=request.app.new_ref(),
+        about=ballot,
+        mentions_id=request.actor.id,
+    )
+
+
+def _list_enterable_ids(request: Request, ballot: Ballot) -> set[int]:
+    return list_enterable_ids(request, ballot, request.store.votes.load_box(ballot))
+
+
+@routes.button(
+    callbacks.EnterVote,
+    permission=Permission.MANAGE,
+    refresh=cards.show_card,
+    acting=Acting(among=_list_enterable_ids, with_former=True),
+)
+def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
+    return choose(request, ballot, acting_for, "")
+
+
+@routes.button(
+    callbacks.TakeBackVote, permission=Permission.MANAGE, refresh=cards.show_card, acting=_VOTERS
+)
+def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
+    """Remove a vote that counts as entered by staff, and tell the organisation."""
+    had_voted = acting_for.organisation_id in request.store.votes.load_box(ballot).votes
+    ballot = votes.enter_hands(request, ballot, {acting_for.organisation_id: None})
+    if had_voted and request.store.meetings.get(ballot.meeting_id).is_remote:
+        _tell_taken_back(request, ballot, acting_for)
+    status = Text.of("ballot-taken-back", name=acting_for.name)
+    return cards.show_card(request, ballot).prepend(status)
+
+
+def show_absentee_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
+    callback = callbacks.ShowAbsenteeVote(absentee_vote.id)
+    return request.app.routes[type(callback)].handler(request, callback)
+
+
+def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[int]:
+    questions = request.store.ballots.list_for_meeting(absentee_vote.id)
+    open_ballots = [each for each in questions if each.is_open]
+    if not open_ballots:
+        raise Refusal("ballot-is-not-open")
+    return {id_ for each in open_ballots for id_ in _list_voter_ids(request, each)}
+
+
+@routes.button(
+    callbacks.StartVoting, refresh=show_absentee_vote, acting=Acting(among=_list_all_voter_ids)
+)
+def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: ActingFor) -> Screen:
+    """Show the first question that an organisation has not answered, or else all its answers."""
+    if ballot := _find_unanswered(request, absentee_vote, acting_for):
+        return choose(request, ballot, acting_for, "")
+    open_ballots = _list_open_ballots(request, absentee_vote, acting_for)
+    if not open_ballots:
+        raise Refusal("ballot-secret-no-entry" if acting_for.is_entered else "ballot-is-not-open")
+    organisation_id = acting_for.organisation_id
+    if len(open_ballots) == 1 and not open_ballots[0].is_secret:
+        return choose(request, open_ballots[0], acting_for, "")
+
+    def to_row(ballot: Ballot) -> Row:
+        box = request.store.votes.load_box(ballot)
+        if all(entry.organisation_id != organisation_id for entry in box.voters):
+            return Row(views.short_question(ballot), [Text("ballot-not-on-roll")])
+        voter = get_voter(request, ballot, box, organisation_id)
+        link = callbacks.Choose(ballot.id, organisation_id, "") if voter.may_vote else None
+        return Row(views.short_question(ballot), [cards.voter_line(ballot, voter)], link=link)
+
+    return screen(
+        Heading(absentee_vote.title),
+        Text("ballot-all-answered"),
+        Table(open_ballots, to_row),
+        buttons=[Button(Text("form-back"), callbacks.ShowAbsenteeVote(absentee_vote.id)).as_back()],
+    )

@@ -1,0 +1,137 @@
+"""The form of a body, and the question by which other forms choose one."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly.models import (
+    ASSEMBLY_ID,
+    Body,
+    LegalForce,
+    QuorumRule,
+    Threshold,
+    ThresholdBase,
+    VotingTerms,
+)
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, Question, Tell
+from bot.framework.forms.questions import in_user_language, picked_ids, to_picked
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.lib.parsing.text import name_parser
+from bot.lib.refusal import Refusal
+
+MAX_NAME_CHARS = 80
+MAX_NOTICE_DAYS = 90
+MAX_BALLOT_DAYS = 30
+
+NAME = "body_name"
+MEMBERS = "body_members"
+QUORUM = "body_quorum"
+THRESHOLD = "body_threshold"
+BASE = "body_base"
+NOTICE_DAYS = "body_notice_days"
+BALLOT_DAYS = "body_ballot_days"
+LEGAL_FORCE = "body_legal_force"
+
+
+def list_body_names(context: Context) -> dict[int, str]:
+    """Return {id: name}, with the dissolved ones."""
+    assembly = in_user_language(context, Text("body-assembly"))
+    return {body.id: body.name or assembly for body in context.store.bodies.list_all()}
+
+
+def list_active_bodies(context: Context) -> dict[int, str]:
+    assembly = in_user_language(context, Text("body-assembly"))
+    bodies = context.store.bodies.list_all()
+    return {body.id: body.name or assembly for body in bodies if not body.cancel_reason}
+
+
+def pick_body(key: str, *, tell: Tell = Tell.ON_REQUEST) -> Question:
+    """Build the question "Which body?"; read its answer with `picked_body_id`.
+
+    It defaults to the general assembly, and is hidden while there is no other body.
+    """
+    picker = questions.pick(key, options=list_active_bodies, labels=list_body_names, tell=tell)
+    return replace(picker, default=str(ASSEMBLY_ID))
+
+
+def picked_body_id(answers: Answers, key: str) -> int:
+    return int(answers.get(key) or ASSEMBLY_ID)
+
+
+def _rule(key: str, choices: tuple[str, ...], default: str) -> Question:
+    return questions.choice_question(
+        key, tuple(map(str, choices)), default=str(default), tell=Tell.ALWAYS
+    )
+
+
+def _days(key: str, least: int, most: int, default: int) -> Question:
+    def parse(text: str) -> str:
+        number, *unit = text.split() or [""]
+        if number not in map(str, range(least, most + 1)) or not _is_days(unit):
+            raise Refusal("body-days-shape", least=least, most=most)
+        return number
+
+    return replace(questions.text_question(key, parse), default=str(default), tell=Tell.ALWAYS)
+
+
+def _is_days(words: list[str]) -> bool:
+    """Return whether the words after a number, if any, say "days" and not, say, "weeks"."""
+    return not words or words[-1].casefold().startswith(("дн", "день", "day"))
+
+
+_DEFAULTS = Body(name=None)
+
+BODY_FORM = Form(
+    "body",
+    (
+        questions.text_question(NAME, name_parser(MAX_NAME_CHARS)),
+        # Asked, but it may stay empty until an election.
+        replace(
+            questions.pick_organisation(MEMBERS, many=True, optional=True, tell=Tell.NEVER),
+            default=None,
+        ),
+        _rule(QUORUM, tuple(QuorumRule), _DEFAULTS.terms.quorum),
+        _rule(
+            THRESHOLD,
+            tuple(each for each in Threshold if each is not Threshold.PLURALITY),
+            _DEFAULTS.terms.threshold,
+        ),
+        _rule(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
+        _days(NOTICE_DAYS, 0, MAX_NOTICE_DAYS, _DEFAULTS.notice_days),
+        _days(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
+        _rule(LEGAL_FORCE, tuple(LegalForce), _DEFAULTS.terms.legal_force),
+    ),
+)
+
+
+def to_answers(body: Body) -> Answers:
+    """The general assembly has only rules: its name is built in, and its list is the register."""
+    rules = {
+        QUORUM: str(body.terms.quorum),
+        THRESHOLD: str(body.terms.threshold),
+        BASE: str(body.terms.base),
+        NOTICE_DAYS: str(body.notice_days),
+        BALLOT_DAYS: str(body.min_ballot_days),
+        LEGAL_FORCE: str(body.terms.legal_force),
+    }
+    if body.is_assembly:
+        return rules
+    return {NAME: body.name or "", MEMBERS: to_picked(body.member_ids), **rules}
+
+
+def apply_answers(body: Body, answers: Answers) -> Body:
+    return replace(
+        body,
+        name=answers.get(NAME, body.name),
+        member_ids=tuple(picked_ids(answers.get(MEMBERS, ""))),
+        terms=VotingTerms(
+            QuorumRule(answers[QUORUM]),
+            Threshold(answers[THRESHOLD]),
+            ThresholdBase(answers[BASE]),
+            LegalForce(answers[LEGAL_FORCE]),
+        ),
+        notice_days=int(answers[NOTICE_DAYS]),
+        min_ballot_days=int(answers[BALLOT_DAYS]),
+    )

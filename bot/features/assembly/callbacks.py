@@ -1,0 +1,487 @@
+"""The buttons of the assembly.
+
+Those for Edit, Delete, History and files serve every record, and are in `bot.framework.records`.
+"""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import Annotated
+
+from bot.features.assembly.models import Presence, Rsvp
+from bot.framework.callbacks import Callback
+from bot.framework.i18n import Language
+
+# Bodies
+
+
+class ShowBodies(Callback, tag="bodies"):
+    pass
+
+
+class ShowBody(Callback, tag="body"):
+    body_id: int
+
+
+class NewBody(Callback, tag="bodynew"):
+    pass
+
+
+class ShowBodyMeetings(Callback, tag="bodymtgs"):
+    body_id: int
+
+
+class CallMeeting(Callback, tag="bodycall"):
+    """Open the meeting form for a body."""
+
+    body_id: int
+    start: Annotated[str, 32] = ""
+    """A time with its offset in ISO format, as from a poll on dates; "" to ask for it."""
+
+
+# Polls
+
+
+class ShowPolls(Callback, tag="polls"):
+    pass
+
+
+class NewPoll(Callback, tag="pollnew"):
+    pass
+
+
+class ShowPoll(Callback, tag="poll"):
+    poll_id: int
+
+
+class ShowPollFor(Callback, tag="pollfor"):
+    """The options as one organisation has marked them."""
+
+    poll_id: int
+    organisation_id: int
+
+
+class ShowPollAnswers(Callback, tag="pollwho"):
+    poll_id: int
+
+
+class AnswerPoll(Callback, tag="pollans"):
+    poll_id: int
+    acting_for: int
+    option: int
+    is_ticked: int
+
+
+class ClosePoll(Callback, tag="pollend"):
+    poll_id: int
+
+
+# Meetings
+
+
+class ShowMeetings(Callback, tag="mtgs"):
+    pass
+
+
+class ShowMeeting(Callback, tag="mtg"):
+    meeting_id: int
+
+
+class ShowNextMeeting(Callback, tag="mtgnext"):
+    pass
+
+
+class ShowAgenda(Callback, tag="agenda"):
+    """The items and the files of a meeting."""
+
+    meeting_id: int
+
+
+class NewMeeting(Callback, tag="mtgnew"):
+    pass
+
+
+class CopyMeeting(Callback, tag="mtgcopy"):
+    """Call a meeting like this one."""
+
+    meeting_id: int
+
+
+# Attendance
+
+
+class ShowAttendance(Callback, tag="att"):
+    meeting_id: int
+
+
+class RecordRsvp(Callback, tag="rsvp"):
+    meeting_id: int
+    answer: Rsvp
+    acting_for: int = 0
+    version: int = 0
+    """Of the answer that staff saw when they entered this one."""
+
+
+class CheckIn(Callback, tag="here"):
+    meeting_id: int
+    mode: Presence
+    acting_for: int = 0
+
+
+class Arrivals(StrEnum):
+    PROMISED = "promised"
+    EVERYBODY = "everybody"
+
+
+class CheckInAll(Callback, tag="attall"):
+    meeting_id: int
+    who: Arrivals
+
+
+class TickAttendance(Callback, tag="atttick"):
+    meeting_id: int
+
+
+class ShowSeat(Callback, tag="seat"):
+    meeting_id: int
+    invitee: int = 0
+    """The id of an organisation; 0 asks for one."""
+
+
+class SetPresence(Callback, tag="seatset"):
+    meeting_id: int
+    invitee: int
+    presence: Presence
+
+
+class NameAttendee(Callback, tag="seatwho"):
+    meeting_id: int
+    invitee: int
+
+
+class ShowProjectorLink(Callback, tag="projector"):
+    meeting_id: int
+
+
+# Agenda and voting in the hall
+
+NoteLengths = Annotated[str, 20]
+"""Those of an item's three sections of notes, separated by spaces."""
+HandMark = Annotated[str, 11]
+"""A built-in choice, an option's letter, or "absent"."""
+
+
+class ShowAgendaItem(Callback, tag="item"):
+    agenda_item_id: int
+
+
+class NewAgendaItem(Callback, tag="itemnew"):
+    meeting_id: int
+
+
+class GoToItem(Callback, tag="itemgo"):
+    agenda_item_id: int
+    number: int
+    """Of the item that was the current one when the button was shown."""
+
+
+class AddNote(Callback, tag="itemnote"):
+    """Where a text typed on an item's screen goes."""
+
+    agenda_item_id: int
+
+
+class UndoNote(Callback, tag="itemundo"):
+    agenda_item_id: int
+    digest: int
+    """Of the notes, with the one that is to be undone."""
+    lengths: NoteLengths
+    """As they were before it."""
+
+
+class FinishMeeting(Callback, tag="mtgend"):
+    meeting_id: int
+
+
+class NewMotion(Callback, tag="motion"):
+    agenda_item_id: int
+
+
+class ShowHands(Callback, tag="hands"):
+    """The screen on which those who run a meeting hold and correct one of its ballots."""
+
+    ballot_id: int
+
+
+class AskForHands(Callback, tag="handsof"):
+    """The same screen, with buttons that enter this mark."""
+
+    ballot_id: int
+    mark: HandMark
+
+
+class EnterHand(Callback, tag="hand"):
+    ballot_id: int
+    voter: int
+    """The id of an organisation on the ballot's roll."""
+    is_ticked: int
+    mark: HandMark
+
+
+class EnterOtherHands(Callback, tag="handrest"):
+    """Give the mark to all the others present, and count. If prepared: "Unanimously"."""
+
+    ballot_id: int
+    attendance_checksum: int
+    mark: HandMark
+
+
+class NewAmendment(Callback, tag="amend"):
+    ballot_id: int
+    """The prepared motion that is to be amended."""
+
+
+class PutToVote(Callback, tag="hallopen"):
+    ballot_id: int
+
+
+class CloseInHall(Callback, tag="hallclose"):
+    ballot_id: int
+
+
+class EnterPaperCount(Callback, tag="papers"):
+    ballot_id: int
+
+
+class NextRoundInHall(Callback, tag="hallround"):
+    ballot_id: int
+
+
+# Absentee votes
+
+
+class ShowBallots(Callback, tag="blts"):
+    pass
+
+
+class ShowAbsenteeVote(Callback, tag="abs"):
+    absentee_vote_id: int
+
+
+class NewElection(Callback, tag="elect"):
+    body_id: int
+
+
+class ShowOpenBallots(Callback, tag="bltsopen"):
+    pass
+
+
+class NewAbsenteeVote(Callback, tag="absnew"):
+    pass
+
+
+class AddQuestion(Callback, tag="absadd"):
+    absentee_vote_id: int
+
+
+class SendNow(Callback, tag="absnow"):
+    absentee_vote_id: int
+
+
+class CloseEarly(Callback, tag="absend"):
+    absentee_vote_id: int
+
+
+class ShowGuide(Callback, tag="forms"):
+    pass
+
+
+class ShowLegalForm(Callback, tag="form"):
+    index: int
+
+
+class NewLegalFormBallot(Callback, tag="formvote"):
+    pass
+
+
+class SendCorrected(Callback, tag="absagain"):
+    """Open the form with the questions of a cancelled ballot."""
+
+    ballot_id: int
+
+
+class NextRound(Callback, tag="round"):
+    ballot_id: int
+
+
+# A ballot
+
+
+class NewBallot(Callback, tag="bltnew"):
+    agenda_item_id: int
+
+
+class ShowBallot(Callback, tag="blt"):
+    ballot_id: int
+
+
+class ShowBallotDetails(Callback, tag="bltinfo"):
+    ballot_id: int
+
+
+class ShowBallotSubject(Callback, tag="bltabout"):
+    """Show what the ballot decides on, such as a document."""
+
+    ballot_id: int
+
+
+Choice = Annotated[str, 20]
+"""As in `Vote.choice`."""
+
+
+class StartVoting(Callback, tag="votes"):
+    absentee_vote_id: int
+    acting_for: int
+
+
+class Choose(Callback, tag="choose"):
+    """Show an organisation's choices; `choice` is what it has marked so far, or ""."""
+
+    IS_CONFIDENTIAL = True
+
+    ballot_id: int
+    acting_for: int
+    choice: Choice
+
+
+class CastVote(Callback, tag="cv"):
+    IS_CONFIDENTIAL = True
+
+    ballot_id: int
+    acting_for: int
+    version: int
+    """The `Ballot.wording_version` that was shown with the button."""
+    choice: Choice
+
+
+class EnterVote(Callback, tag="phoned"):
+    """Asks staff for which organisation, and shows its choices."""
+
+    ballot_id: int
+    acting_for: int
+
+
+class TakeBackVote(Callback, tag="unvote"):
+    ballot_id: int
+    acting_for: int
+
+
+# Minutes
+
+
+class ShowMinutes(Callback, tag="min"):
+    minutes_id: int
+    """The id of the meeting or absentee vote."""
+
+
+class ShowAllMinutes(Callback, tag="mins"):
+    pass
+
+
+class ShowMinutesFiles(Callback, tag="minfiles"):
+    """Extracts, earlier editions and the other language."""
+
+    minutes_id: int
+
+
+class IssueMinutes(Callback, tag="minissue"):
+    """Also reissues them."""
+
+    minutes_id: int
+
+
+class CloseWithoutMinutes(Callback, tag="minnone"):
+    """Cancels an absentee vote that has ended without deciding anything."""
+
+    minutes_id: int
+
+
+class FixMinutesTypo(Callback, tag="mintypo"):
+    minutes_id: int
+
+
+class SignMinutes(Callback, tag="minsign"):
+    minutes_id: int
+    number: int
+    """Of the edition that was shown."""
+    fingerprint: int
+    """Of the dissents that were shown."""
+
+
+class AddMinutesScan(Callback, tag="minscan"):
+    minutes_id: int
+    number: int
+    """Of the edition that was signed."""
+
+
+class GetMinutesScan(Callback, tag="mingetscan"):
+    minutes_id: int
+    number: int
+    """Of the edition."""
+
+
+class GetMinutesFile(Callback, tag="minfile"):
+    minutes_id: int
+    number: int
+    """Of the edition; 0 for the latest one, or for the draft."""
+    language: Language
+
+
+class GetExtract(Callback, tag="extract"):
+    agenda_item_id: int
+
+
+# Decisions and dissents
+
+
+class ShowDecisions(Callback, tag="decs"):
+    pass
+
+
+class ShowDecision(Callback, tag="dec"):
+    decision_id: int
+
+
+class RepealDecision(Callback, tag="repeal"):
+    decision_id: int
+
+
+class UndoRepeal(Callback, tag="unrepeal"):
+    decision_id: int
+
+
+class AddDissent(Callback, tag="dissent"):
+    ballot_id: int
+    acting_for: int
+
+
+class WithdrawDissent(Callback, tag="undissent"):
+    ballot_id: int
+    acting_for: int
+
+
+class ChooseDissent(Callback, tag="dissentto"):
+    """Asks which of a meeting's ballots the dissent is about."""
+
+    minutes_id: int
+
+
+# Action items
+
+
+class NewActionItems(Callback, tag="actnew"):
+    agenda_item_id: int
+
+
+class NewActionItem(Callback, tag="actone"):
+    agenda_item_id: int

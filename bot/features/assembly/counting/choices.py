@@ -1,0 +1,56 @@
+"""How a vote's choice is written: a built-in choice, or a letter for each option.
+
+"CA" is the third option and then the first, so that twenty options fit into a button.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from string import ascii_uppercase
+
+from bot.features.assembly.models import BUILT_IN_CHOICES, FOR, Ballot, BallotKind, Option, Outcome
+from bot.lib.refusal import Refusal
+
+MAX_OPTIONS = 20
+
+
+def selected_keys(ballot: Ballot, choice: str) -> tuple[str, ...]:
+    """Return the `Ballot.keys` that a valid choice names, a ranking's best first."""
+    if choice in BUILT_IN_CHOICES:
+        return (choice,)
+    return tuple(ballot.options[ascii_uppercase.index(letter)].key for letter in choice)
+
+
+def choice_from_keys(ballot: Ballot, keys: Iterable[str]) -> str:
+    """Invert `selected_keys`. Marks are sorted, so that their order reveals nothing.
+
+    Raises:
+        ValueError: If a key is not in `Ballot.keys`.
+    """
+    keys = list(keys)
+    letters = [ascii_uppercase[ballot.keys.index(key)] for key in keys]
+    if len(keys) == 1 and keys[0] in BUILT_IN_CHOICES:
+        return keys[0]
+    return "".join(letters if ballot.kind is BallotKind.RANKING else sorted(letters))
+
+
+def check_choice(ballot: Ballot, choice: str) -> None:
+    """Raise Refusal unless the choice is one that `choice_from_keys` gives for a valid vote."""
+    if choice in ballot.built_in_choices:
+        return
+    if not choice:
+        raise Refusal("ballot-nothing-marked")
+    offered = set(choice) & set(ascii_uppercase[: len(ballot.options)])
+    is_in_order = ballot.kind is BallotKind.RANKING or list(choice) == sorted(choice)
+    if ballot.is_for_or_against or len(offered) < len(choice) or not is_in_order:
+        raise Refusal("ballot-no-such-choice")
+    if len(choice) > ballot.max_marks:
+        raise Refusal("ballot-too-many-marks", most=ballot.max_marks)
+
+
+def winning_options(ballot: Ballot, outcome: Outcome) -> tuple[Option, ...]:
+    """Return the options that won, best first; a single candidate too. None for a motion."""
+    if ballot.is_for_or_against:
+        return ballot.options if FOR in outcome.winners else ()
+    by_key = {option.key: option for option in ballot.options}
+    return tuple(by_key[key] for key in outcome.winners)

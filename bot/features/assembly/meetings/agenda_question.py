@@ -1,0 +1,99 @@
+"""The question that takes a pasted agenda, and after that corrections of single items."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from bot.features.assembly.agenda.parser import (
+    MAX_AGENDA_ITEMS,
+    decode_agenda,
+    format_agenda,
+    parse_agenda,
+    parse_edited_agenda,
+    parse_item,
+)
+from bot.features.assembly.models import AgendaLine
+from bot.framework.forms.engine import Answers, ParseContext, Question, Widget
+from bot.framework.forms.questions import ORIGINAL_TEXT_KEY, left_out_text
+from bot.framework.screen import Text
+from bot.lib.parsing.text import paragraph_parser
+from bot.lib.refusal import Refusal
+
+AGENDA = "meeting_agenda"
+MAX_AGENDA_CHARS = 2500
+"""With the other answers, the review must fit in one chat message."""
+MAX_PASTED_CHARS = 4000
+
+_CORRECTION = re.compile(
+    r"(?:[−–—-]|убрать|удалить|remove|delete) ?(?:(?:пункты?|п\.|вопросы?|items?) ?)?(?:№ ?)?"
+    r"(?P<removed>[0-9]{1,2}(?:(?:, ?| и | and )[0-9]{1,2}){0,30})\.?$"
+    r"|(?!1[.)].*\s2[.)])[0-9]{1,2}[.)](?![0-9])|\+",
+    re.IGNORECASE | re.DOTALL,
+)
+"""The start of "remove 2", "2. New text" or "+ New item", but not of a whole numbered agenda."""
+
+
+def _apply_text(text: str, context: ParseContext) -> dict[str, str]:
+    """Return the answers that a new agenda or a correction changes; raise Refusal if invalid."""
+    paragraph_parser(MAX_PASTED_CHARS)(text)
+    stored = context.answers.get(AGENDA, "")
+    if context.is_whole_answer and (edited := parse_edited_agenda(text, stored)):
+        return {AGENDA: _format_within_limits(edited)}
+    lines = [] if context.is_whole_answer else list(decode_agenda(stored))
+    correction = _CORRECTION.match(text)
+    if not (lines and correction):
+        agenda = parse_agenda(text).items
+        if len(lines) > 1 and len(agenda) == 1 and "\n" not in text:
+            raise Refusal("meeting-agenda-not-a-correction")
+        return {AGENDA: _format_within_limits(agenda), ORIGINAL_TEXT_KEY: text}
+    numbers = set(map(int, re.findall("[0-9]+", correction[0]))) or {len(lines) + 1}
+    typed = paragraph_parser(MAX_AGENDA_CHARS)(text.removeprefix("+"))
+    new_lines = [] if correction["removed"] else [parse_item(typed)]
+    for number in sorted(numbers, reverse=True):
+        if not 1 <= number <= len(lines) + len(new_lines):
+            raise Refusal("meeting-agenda-no-such-number", number=number, count=len(lines))
+        lines[number - 1 : number] = new_lines
+    return {AGENDA: _format_within_limits(lines)}
+
+
+def _format_within_limits(lines: Sequence[AgendaLine]) -> str:
+    if not lines:
+        raise Refusal("meeting-agenda-last-item")
+    if len(lines) > MAX_AGENDA_ITEMS:
+        raise Refusal("agenda-too-many", count=len(lines), limit=MAX_AGENDA_ITEMS)
+    return paragraph_parser(MAX_AGENDA_CHARS)(format_agenda(lines))
+
+
+def _list_left_out(answers: Answers) -> list[Text]:
+    original = answers.get(ORIGINAL_TEXT_KEY)
+    left_out = parse_agenda(original).left_out if original else ()
+    return left_out_text([line for line in left_out if line not in answers[AGENDA]])
+
+
+def describe_line(number: int, line: AgendaLine, *, is_late: bool = False) -> Text:
+    """The speaker is labelled, so that a wrong guess of the parser cannot pass for the title."""
+    return Text.of(
+        "meeting-agenda-line",
+        number=number,
+        title=line.title,
+        speaker=Text.of("meeting-agenda-speaker", name=line.speaker) if line.speaker else "",
+        minutes=line.duration_minutes or 0,
+        is_late=int(is_late),
+    )
+
+
+def _display(stored: str) -> Text:
+    lines = (describe_line(*each) for each in enumerate(decode_agenda(stored), 1))
+    return Text.of("meeting-agenda-lines", lines=tuple(lines))
+
+
+AGENDA_QUESTION = Question(
+    AGENDA,
+    lambda stored, _context: stored,
+    widget=Widget.TEXTAREA,
+    parse_many=_apply_text,
+    display=_display,
+    notes=_list_left_out,
+    correction_hint=Text("meeting-agenda-how-to-correct"),
+)

@@ -1,0 +1,192 @@
+"""The routes of meetings and their record type."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.cards import agenda_table
+from bot.features.assembly.attendance import cards as attendance
+from bot.features.assembly.attendance import replies
+from bot.features.assembly.meetings import forms, services, views
+from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
+from bot.features.assembly.models import Body, Meeting, Stage
+from bot.features.assembly.policies import MEETING_POLICY, runs_meeting
+from bot.features.assembly.services.meetings import has_final_result
+from bot.features.home.views import menu_button
+from bot.features.people.reachability import unreachable_lines
+from bot.framework.forms.engine import Answers, ParseContext
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.permissions import Permission
+from bot.framework.records.declaration import RecordType
+from bot.framework.records.editing import created
+from bot.framework.records.files import file_table
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+from bot.lib.reports.ical import CALENDAR_DOWNLOAD
+from bot.lib.work_calendar import MIN_LEAD_TIME
+
+_SEE, _MANAGE = Permission.SEE_MEETINGS, Permission.MANAGE
+
+
+MEETING = RecordType(
+    model=Meeting,
+    load=services.find,
+    policy=MEETING_POLICY,
+    edit_permission=_MANAGE,
+    title=lambda meeting: meeting.title,
+    show=callbacks.ShowMeeting,
+    show_list=callbacks.ShowMeetings(),
+    form=forms.MEETING_FORM,
+    to_answers=forms.to_answers,
+    related_answers=forms.related_answers,
+    editable=services.list_editable_keys,
+    save=services.save_edit,
+    delete=services.delete,
+    is_relied_on=services.is_relied_on,
+    cancel=services.cancel,
+    cancel_wording="meeting",
+    is_permanent=has_final_result,
+    audience=services.audience,
+    notice=views.notice,
+    needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
+    list_scheduled_ids=lambda context: [
+        each.id for each in context.store.meetings.list_unclosed() if each.starts_at > context.now
+    ],
+    amend_correction=services.amend_correction,
+    cancellation_notice=views.cancellation_notice,
+    recall_notice=views.recall_notice,
+    entry_button=attendance.entry_button,
+    filing=replies.FILING,
+    files=lambda meeting: meeting.files.split(),
+    downloads={CALENDAR_DOWNLOAD: views.calendar_file, **attendance.DOWNLOADS},
+)
+
+routes = Routes(_SEE)
+routes.job(services.INVITE_JOB)(services.invite_newcomers)
+routes.job(services.REMIND_JOB)(services.remind_those_coming)
+routes.job(services.CLOSE_JOB)(services.close_overrun)
+
+
+def _new_button(request: Request) -> Button | None:
+    button = Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary()
+    return button if request.has_permission(_MANAGE) else None
+
+
+@routes.page(
+    callbacks.ShowMeetings, path="/meetings", command="meetings", menu=("menu-meetings", 1)
+)
+def show_meetings(request: Request) -> Screen:
+    """List the coming meetings, nearest first, and then the past ones. A guest sees their own."""
+    store, is_insider = request.store, request.has_permission(Permission.READ)
+    meetings = store.meetings.list_all(is_remote=False)
+    if not is_insider:
+        own_ids = store.meetings.list_ids_of_guest(request.actor.id)
+        meetings = [meeting for meeting in meetings if meeting.id in own_ids]
+    coming = [each for each in reversed(meetings) if each.stage(request.now) is not Stage.AFTER]
+    past = [each for each in meetings if each.stage(request.now) is Stage.AFTER]
+    bodies = {body.id: body for body in store.bodies.list_all()}
+    return screen(
+        Heading(Text("menu-meetings")),
+        Table(
+            coming + past,
+            lambda m: views.list_row(m, bodies, request.now),
+            views.LIST_COLUMNS,
+        ),
+        None if meetings else Text("meetings-none"),
+        buttons=[
+            _new_button(request),
+            Button(Text("bodies"), callbacks.ShowBodies()) if is_insider else None,
+            menu_button(),
+        ],
+        source=callbacks.ShowMeetings(),
+    )
+
+
+@routes.page(callbacks.ShowMeeting, path="/meetings/{}", allows_email_link=True)
+def show_meeting(request: Request, meeting: Meeting) -> Screen:
+    return meeting_card(request, meeting)
+
+
+@routes.page(callbacks.ShowAgenda, path="/meetings/{}/agenda", allows_email_link=True)
+def show_agenda(request: Request, meeting: Meeting) -> Screen:
+    may_add = runs_meeting(request, meeting) and not meeting.cancel_reason
+    return screen(
+        Heading(Text("label-meeting_agenda")),
+        agenda_table(request, meeting),
+        file_table(request, meeting),
+        buttons=[
+            Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id)) if may_add else None,
+            views.open_button(meeting).as_back(),
+        ],
+        source=callbacks.ShowAgenda(meeting.id),
+    )
+
+
+@routes.page(callbacks.ShowNextMeeting, path="/meetings/next", dashboard=("meeting-next", 20))
+def show_next_meeting(request: Request) -> Screen:
+    if upcoming := services.list_upcoming(request):
+        return next_meeting_screen(request, upcoming[0])
+    return screen(
+        Heading(Text("meeting-next")),
+        Text("meeting-next-none"),
+        buttons=[_new_button(request), menu_button()],
+        source=callbacks.ShowNextMeeting(),
+    )
+
+
+# Calling a meeting
+
+
+def describe_calling(request: Request, answers: Answers) -> Text:
+    """Say who gets the notice, whom it will not reach, and whether it is late."""
+    meeting = forms.from_answers(answers)
+    if meeting.ends_at <= request.now:
+        return Text("meeting-preview-past")
+    body = request.store.bodies.get(meeting.body_id)
+    member_ids = [each.organisation_id for each in request.store.bodies.list_members(body.id)]
+    days = (meeting.starts_at.astimezone(request.app.zone).date() - request.today).days
+    when = views.period(request, meeting, is_short=True)
+    lines = [Text.of("meeting-preview", when=when, count=len(member_ids))]
+    if days < body.notice_days:
+        lines.append(Text.of("meeting-short-notice", days=max(days, 0), required=body.notice_days))
+    return Text.of("lines", lines=(*lines, *unreachable_lines(request, member_ids)))
+
+
+def _submit_label(request: Request, answers: Answers) -> Text:
+    is_past = forms.from_answers(answers).ends_at <= request.now
+    return Text("meeting-record-past" if is_past else "form-send-meeting")
+
+
+@routes.form(
+    callbacks.NewMeeting,
+    forms.MEETING_FORM,
+    permission=_MANAGE,
+    refresh=show_meetings,
+    initial=forms.default_secretary,
+    preview=describe_calling,
+    submit_label=_submit_label,
+)
+def submit_meeting(request: Request, answers: Answers) -> Screen:
+    return created(request, MEETING, services.add(request, answers))
+
+
+@routes.button(callbacks.CopyMeeting, permission=_MANAGE, refresh=show_meeting)
+def start_copy(request: Request, meeting: Meeting) -> Screen:
+    answers = forms.copy_answers(request, meeting)
+    return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
+
+
+@routes.button(callbacks.CallMeeting, permission=_MANAGE, refresh=show_meetings)
+def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> Screen:
+    if body.cancel_reason:
+        raise Refusal("body-is-dissolved", name=body.name)
+    answers = {forms.BODY: str(body.id)}
+    if start:
+        answers |= forms.apply_start(start, ParseContext({}, request.local_now))
+    return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
+
+
+FEATURE = routes.feature(MEETING)

@@ -1,0 +1,315 @@
+"""Calling, editing and removing a meeting, and its jobs. Copies and recall are the platform's."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+
+from bot.features.assembly.agenda import rules as item_rules
+from bot.features.assembly.agenda import services as item_services
+from bot.features.assembly.agenda.parser import decode_agenda
+from bot.features.assembly.meetings import forms, rules, views
+from bot.features.assembly.meetings.agenda_question import AGENDA
+from bot.features.assembly.meetings.rules import GuestLine
+from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
+from bot.features.assembly.services import meetings
+from bot.features.assembly.services.roll import list_seats
+from bot.features.people.listings.services import find_or_add_person, find_other_holder
+from bot.framework.forms.engine import Answers
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies, editing, responses
+from bot.framework.records.models import Action, Audience, Change, Subject
+from bot.framework.request import Context, JobContext, Request
+from bot.framework.screen import Screen
+from bot.lib.refusal import Refusal
+
+INVITE_JOB = "invite to meeting"
+REMIND_JOB = "remind of meeting"
+CLOSE_JOB = "close meeting"
+INVITE_INTERVAL = timedelta(hours=1)
+"""How often those who have joined since the notice are looked for."""
+RSVP_DEADLINE_TIME = time(12)
+REMINDER_TIME = time(15)
+"""Both are on the last working day before the meeting, whose afternoon is left for telephoning."""
+
+REMINDER = MessageKind("meeting reminder", is_bulk=True)
+
+
+def find(context: Context, meeting_id: int) -> Meeting | None:
+    meeting = context.store.meetings.find(meeting_id)
+    return None if meeting is None or meeting.is_remote else meeting
+
+
+def audience(context: Context, meeting: Meeting) -> Audience:
+    """The body's members, the guests and the officers; nobody if it was recorded afterwards."""
+    if meeting.called_at is None:
+        return Audience()
+    organisation_ids = [seat.organisation_id for seat in list_seats(context, meeting)]
+    return Audience(organisation_ids, context.store.meetings.list_invited_person_ids(meeting))
+
+
+def list_upcoming(request: Request) -> list[Meeting]:
+    """Return those to which the user is invited, for staff all, and the nearest first."""
+    repository = request.store.meetings
+    upcoming = [m for m in repository.list_unclosed() if m.stage(request.now) is not Stage.AFTER]
+    if request.actor.is_organiser or not upcoming:
+        return upcoming
+    body_ids = repository.list_body_ids_of(request.actor.id)
+    guest_of_ids = repository.list_ids_of_guest(request.actor.id)
+    return [each for each in upcoming if each.body_id in body_ids or each.id in guest_of_ids]
+
+
+# Calling and editing
+
+
+def add(request: Request, answers: Answers) -> int:
+    meeting = replace(forms.from_answers(answers), ref=request.app.new_ref())
+    meeting = request.store.meetings.add(meeting)
+    _save(request, meeting, answers, old=None)
+    return meeting.id
+
+
+def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
+    keys = {question.key for question in forms.MEETING_FORM.questions}
+    has_choice = len(request.store.bodies.list_all()) > 1
+    return keys if has_choice and not _has_begun(request, meeting) else keys - {forms.BODY}
+
+
+def _has_begun(context: Context, meeting: Meeting) -> bool:
+    """Return whether anybody has come or anything has been put to the vote or minuted."""
+    store = context.store
+    return (
+        any(seat.is_present for seat in store.seats.list_for(meeting.id))
+        or any(ballot.opened_at for ballot in store.ballots.list_for_meeting(meeting.id))
+        or store.minutes.find_latest(meeting.id) is not None
+    )
+
+
+def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
+    """A meeting that was closed without having begun opens again for a new date or body."""
+    meeting = forms.from_answers(answers, old)
+    if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
+        raise Refusal("date-end-early")
+    has_begun, day = _has_begun(request, old), _local_day(request, meeting)
+    is_new_day = day != _local_day(request, old)
+    if has_begun and is_new_day and day > request.today:
+        raise Refusal("meeting-has-begun")
+    is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
+    if not has_begun and (is_postponed or meeting.body_id != old.body_id):
+        meeting = replace(meeting, closed_at=None, quorum=None)
+    _save(request, meeting, answers, old=old)
+
+
+def amend_correction(
+    context: Context, meeting: Meeting, changes: Sequence[Change], message: Screen
+) -> Screen:
+    """Ask for the RSVPs anew if the day differs from the one that people were last told.
+
+    They are dropped only now, so that a date that is mistyped and mended at once loses none.
+    """
+    if meeting.starts_at <= context.now:
+        return message
+
+    def is_from_another_day(move: Change) -> bool:
+        old_start = datetime.fromisoformat(move.old_value or meeting.starts_at.isoformat())
+        return old_start.astimezone(context.app.zone).date() != _local_day(context, meeting)
+
+    moves = [change for change in changes if change.field == forms.START]
+    is_new_day = bool(moves) and is_from_another_day(moves[0])
+    if is_new_day:
+        moved_at = max(move.at for move in filter(is_from_another_day, moves))
+        _drop_rsvps(context, meeting, given_until=moved_at)
+    return views.amend_correction(meeting, message, asks_again=is_new_day)
+
+
+def _drop_rsvps(context: Context, meeting: Meeting, *, given_until: datetime) -> None:
+    given = responses.list_for(context, meeting)
+    fresh_ids = {r.organisation_id for r in given if r.answered_at and r.answered_at > given_until}
+    seats = context.store.seats.list_for(meeting.id)
+    outdated = [seat for seat in seats if seat.organisation_id not in fresh_ids]
+    context.store.seats.save(meeting.id, [replace(s, rsvp=None, rsvp_by=None) for s in outdated])
+    context.store.responses.clear(Subject.of(meeting), [s.organisation_id for s in outdated])
+    _ask_for_rsvps(context, meeting)
+    copies.schedule_posts(context, meeting)
+
+
+def _local_day(context: Context, meeting: Meeting) -> date:
+    return meeting.starts_at.astimezone(context.app.zone).date()
+
+
+def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting | None) -> None:
+    """Store a meeting with its agenda and guests, and call it unless it is already over."""
+    files = request.store.files.list_by_reference(meeting.files.split())
+    newest_by_name = {file.name.casefold(): file.reference for file in files}
+    meeting = replace(meeting, files=" ".join(newest_by_name.values()))
+    if meeting.called_at is None and not meeting.closed_at and meeting.ends_at > request.now:
+        meeting = replace(meeting, called_at=request.now)
+    request.store.meetings.update(meeting)
+    _save_agenda(request, meeting, answers[AGENDA])
+    _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
+    if meeting.called_at is None:
+        meetings.close_meeting(request, meeting)
+        return
+    jobs, key = request.store.jobs, str(meeting.id)
+    _ask_for_rsvps(request, meeting)
+    jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN)
+    if (remind_at := _on_day_before(request, meeting, REMINDER_TIME)) > request.now:
+        jobs.schedule(REMIND_JOB, key, remind_at)
+    elif old and old.starts_at != meeting.starts_at:
+        jobs.cancel(REMIND_JOB, key, request.now)
+
+
+def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
+    """Raise Refusal if an item with notes, ballots or action items would go."""
+    repository = request.store.agenda
+    old_items = repository.list_for(meeting.id)
+    is_late = any(copy.may_have_arrived for copy in copies.list_notices(request, meeting))
+    items = rules.merge_agenda(old_items, decode_agenda(stored), is_late=is_late)
+    kept_ids = {item.id for item in items}
+    for item in (item for item in old_items if item.id not in kept_ids):
+        has_notes = any(item_rules.get_notes(item).values())
+        has_ballots = bool(item_services.list_ballots(request, item))
+        if has_notes or has_ballots or item_services.is_relied_on(request, item):
+            raise Refusal("meeting-agenda-item-in-use", title=item.title)
+        editing.delete_record(request, item)
+    for item in items:
+        if item.id:
+            repository.update(item)
+        else:
+            repository.add(replace(item, meeting_id=meeting.id))
+
+
+def _save_guests(
+    request: Request, meeting: Meeting, lines: Sequence[GuestLine], *, old: Meeting | None
+) -> None:
+    """A guest of another meeting who is to chair or minute this one becomes its guest too."""
+    repository = request.store.meetings
+    guests = repository.list_guests(meeting.id)
+    person_ids = [_find_or_add_guest(request, line, guests) for line in lines]
+    new_officer_ids = {meeting.chair_id, meeting.secretary_id}
+    new_officer_ids -= {old.chair_id, old.secretary_id} if old else set()
+    person_ids += [
+        person.id
+        for person in repository.list_possible_officers()
+        if person.id in new_officer_ids and not person.is_insider
+    ]
+    repository.replace_guests(meeting.id, person_ids, request.now)
+
+
+def _find_or_add_guest(request: Request, line: GuestLine, guests: Sequence[Guest]) -> int:
+    """Return a guest's id. Their name can be mended only while nothing else uses it.
+
+    Raises:
+        Refusal: If the address is known under another name, or as a shared mailbox.
+    """
+    store = request.store
+    if unchanged := next((g for g in guests if (g.name, g.email) == line), None):
+        return unchanged.person_id
+    if line.email is None:
+        namesake_id = store.meetings.find_guest_without_address(line.name)
+        return namesake_id or find_or_add_person(request, line.name, None).id
+    person = find_or_add_person(request, line.name, line.email)
+    is_only_here = store.listings.count_places(person.id) == 1 and not person.has_signed_in
+    if is_only_here and any(guest.person_id == person.id for guest in guests):
+        store.people.rename(person.id, line.name)
+    elif person.is_shared_mailbox or find_other_holder(request, line.name, line.email):
+        raise Refusal("meeting-guest-address-known", email=line.email, name=person.name)
+    elif person.name is None:
+        store.people.rename(person.id, line.name)
+    return person.id
+
+
+# Removing
+
+
+def is_relied_on(context: Context, meeting: Meeting) -> bool:
+    has_action_items = bool(context.store.action_items.list_for_meeting(meeting.id))
+    return has_action_items or meetings.is_relied_on(context, meeting)
+
+
+def delete(request: Request, meeting: Meeting) -> None:
+    items = request.store.agenda.list_for(meeting.id)
+    ballots = request.store.ballots.list_for_meeting(meeting.id)
+    meetings.delete_meeting(request, meeting)
+    for part in (*map(Subject.of, items), *map(Subject.of, ballots)):
+        request.store.changes.erase_values(part)
+        request.store.changes.add(part, Action.DELETED, request.actor.id, request.now)
+        copies.update_copies(request, part)
+    request.store.files.delete_unused([file for item in items for file in item.files.split()])
+
+
+def cancel(request: Request, meeting: Meeting, reason: str) -> None:
+    """The files go: nobody could delete them later."""
+    for ballot in reversed(request.store.ballots.list_for_meeting(meeting.id)):
+        if not ballot.cancel_reason:
+            editing.cancel_record(request, ballot, reason)
+    for item in request.store.agenda.list_for(meeting.id):
+        if item.files:
+            request.store.agenda.update(replace(item, files=""))
+            copies.update_copies(request, item)
+            request.store.files.delete_unused(item.files.split())
+    meetings.cancel_meeting(request, replace(meeting, files=""), reason)
+
+
+# Jobs
+
+
+def _on_day_before(context: Context, meeting: Meeting, at: time) -> datetime:
+    day = context.app.calendar.add_working_days(_local_day(context, meeting), -1)
+    return datetime.combine(day, at, context.app.zone)
+
+
+def _is_ahead(context: Context, meeting: Meeting) -> bool:
+    return context.now < meeting.starts_at and meeting.stage(context.now) is not Stage.AFTER
+
+
+def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
+    """Await the present members' RSVPs until the start, and arrange to look for new members."""
+    if not _is_ahead(context, meeting):
+        responses.stop_asking(context, meeting)
+        return
+    due_at = _on_day_before(context, meeting, RSVP_DEADLINE_TIME)
+    asked = {each.organisation_id: each.due_at for each in responses.list_for(context, meeting)}
+    if due_at.date() <= context.today and due_at not in asked.values():  # at short notice
+        due_at = meeting.starts_at
+    wanted = {seat.organisation_id: due_at for seat in list_seats(context, meeting)}
+    if wanted != asked:  # asking anew would skip a reminder that is due today
+        responses.ask(context, meeting, wanted, due_at)
+    look_at = context.app.calendar.next_sending_time(context.now + INVITE_INTERVAL)
+    context.store.jobs.schedule(INVITE_JOB, str(meeting.id), min(look_at, meeting.starts_at))
+
+
+def invite_newcomers(job: JobContext) -> None:
+    """Send the notice to those who have joined the body, or been listed, since it went out."""
+    meeting = find(job, int(job.key))
+    if meeting is None:
+        return
+    _ask_for_rsvps(job, meeting)
+    if _is_ahead(job, meeting):
+        copies.catch_up(job, meeting)
+
+
+def remind_those_coming(job: JobContext) -> None:
+    """Guests are not asked for an RSVP, so they count as coming."""
+    meeting = find(job, int(job.key))
+    if meeting is None or not _is_ahead(job, meeting):
+        return
+    seats = list_seats(job, meeting)
+    coming_ids = [s.organisation_id for s in seats if s.rsvp not in {None, Rsvp.NOT_COMING}]
+    guest_ids = [guest.person_id for guest in job.store.meetings.list_guests(meeting.id)]
+    job.notify_all(
+        job.store.copies.list_addressees(Audience(coming_ids, guest_ids)),
+        views.reminder(job, meeting),
+        kind=REMINDER,
+        key=_local_day(job, meeting).isoformat(),
+        about=meeting,
+        not_before=job.app.calendar.next_sending_time(job.now),
+        expires_at=meeting.starts_at,
+    )
+
+
+def close_overrun(job: JobContext) -> None:
+    meeting = find(job, int(job.key))
+    if meeting and job.now >= meeting.ends_at + OVERRUN:
+        meetings.close_meeting(job, meeting)

@@ -1,0 +1,191 @@
+"""The messages about a meeting, its calendar file, and the parts of its list and card."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime
+from itertools import accumulate
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.agenda.parser import format_agenda
+from bot.features.assembly.attendance.views import rsvp_buttons
+from bot.features.assembly.meetings import rules
+from bot.features.assembly.meetings.agenda_question import describe_line
+from bot.features.assembly.models import AgendaItem, Body, Meeting, Stage
+from bot.features.assembly.views import body_name
+from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import (
+    Button,
+    Facts,
+    Heading,
+    Linkified,
+    Row,
+    Screen,
+    ShortTime,
+    Status,
+    Text,
+    TextFile,
+    Value,
+    screen,
+)
+from bot.lib.address import EMAIL
+from bot.lib.reports.ical import CALENDAR_DOWNLOAD, CALENDAR_FILE_NAME, CalendarEvent, render_ical
+
+MAX_NOTICE_AGENDA_CHARS = 1500
+
+
+def period(context: Context, meeting: Meeting, *, is_short: bool = False) -> Text:
+    """Return the start and the end. A short one depends on today, so it is not for notices."""
+    start, end = (at.astimezone(context.app.zone) for at in (meeting.starts_at, meeting.ends_at))
+    first, last = (ShortTime(at, context.now) if is_short else at for at in (start, end))
+    is_one_day = start.date() == end.date()
+    return Text.of("meeting-period", start=first, end=f"{end:%H:%M}" if is_one_day else last)
+
+
+def plan_facts(context: Context, meeting: Meeting, *, is_short: bool = False) -> dict[str, Value]:
+    """The body is named unless it is the general assembly."""
+    body = context.store.bodies.get(meeting.body_id)
+    return {
+        "label-body": None if body.is_assembly else body_name(body),
+        "meeting-when": period(context, meeting, is_short=is_short),
+        "label-meeting_place": Linkified(meeting.place) if meeting.place else None,
+        "label-meeting_link": Linkified(meeting.link) if meeting.link else None,
+    }
+
+
+def people_facts(context: Context, meeting: Meeting) -> dict[str, Value]:
+    """Guests are shown without their addresses, which only the form has."""
+
+    def name(person_id: int | None) -> str | None:
+        return context.store.people.get(person_id).name if person_id else None
+
+    guests = context.store.meetings.list_guests(meeting.id)
+    return {
+        "label-meeting_chair": name(meeting.chair_id),
+        "label-meeting_secretary": name(meeting.secretary_id),
+        "label-meeting_guests": "; ".join(guest.name for guest in guests) or None,
+    }
+
+
+def open_button(meeting: Meeting) -> Button:
+    return Button(Text("meeting-open"), callbacks.ShowMeeting(meeting.id))
+
+
+def calendar_button(meeting: Meeting) -> Button:
+    """An email with this button gets the calendar file as an attachment."""
+    label = Text("meeting-calendar-remove" if meeting.cancel_reason else "meeting-calendar")
+    return Button(label, GetGeneratedFile.of(meeting, CALENDAR_DOWNLOAD))
+
+
+def notice(context: Context, meeting: Meeting) -> Screen:
+    day = meeting.starts_at.astimezone(context.app.zone).date()
+    return screen(
+        Heading(Text.of("meeting-notice-title", day=day, title=meeting.title)),
+        Facts(plan_facts(context, meeting)),
+        _agenda_text(context.store.agenda.list_for(meeting.id)),
+        buttons=[*rsvp_buttons(meeting), calendar_button(meeting), open_button(meeting)],
+    )
+
+
+def _agenda_text(items: Sequence[AgendaItem]) -> Text:
+    lengths = accumulate(len(item.title) + len(item.speaker or "") for item in items)
+    shown = items[: sum(length <= MAX_NOTICE_AGENDA_CHARS for length in lengths)]
+    lines = [
+        describe_line(item.number, line, is_late=item.is_late)
+        for item, line in zip(shown, rules.to_lines(shown), strict=True)
+    ]
+    if omitted := len(items) - len(shown):
+        lines.append(Text.of("meeting-agenda-more", count=omitted))
+    return Text.of("meeting-notice-agenda", lines=tuple(lines))
+
+
+def amend_correction(meeting: Meeting, message: Screen, *, asks_again: bool) -> Screen:
+    """Add the ways to answer anew and to correct one's calendar."""
+    buttons = (*rsvp_buttons(meeting), calendar_button(meeting), open_button(meeting))
+    message = replace(message, buttons=buttons)
+    return message.append(Text("meeting-asked-again")) if asks_again else message
+
+
+def reminder(context: Context, meeting: Meeting) -> Screen:
+    return screen(
+        Heading(Text.of("reminder-title", title=meeting.title)),
+        Facts(plan_facts(context, meeting)),
+        buttons=[open_button(meeting)],
+    )
+
+
+def cancellation_notice(meeting: Meeting) -> Screen:
+    return screen(
+        Heading(Text.of("meeting-cancelled-title", title=meeting.title)),
+        Text.of("meeting-was-planned", at=meeting.starts_at),
+        Text.of("record-reason", reason=meeting.cancel_reason),
+        buttons=[calendar_button(meeting)],
+    )
+
+
+def recall_notice(context: Context, meeting: Meeting) -> Screen:
+    """Name only the time: any of the words may have been the mistake."""
+    day = meeting.starts_at.astimezone(context.app.zone).date()
+    title = context.app.in_default_language(Text("record-name-meeting"))
+    event = replace(_calendar_event(context, meeting), title=title, is_cancelled=True)
+    message = screen(
+        Heading(Text.of("meeting-recalled-title", day=day)),
+        Text.of("meeting-recalled", at=meeting.starts_at),
+    )
+    return replace(message, calendar=render_ical(event))
+
+
+def _calendar_event(context: Context, meeting: Meeting) -> CalendarEvent:
+    """Return the event without its words. Every edit, and the removal, raises its version."""
+    return CalendarEvent(
+        uid=f"{meeting.ref}@veche",
+        version=len(context.store.changes.list_for(Subject.of(meeting))[1:]),
+        starts_at=meeting.starts_at,
+        ends_at=meeting.ends_at,
+        created_at=context.now,
+        title="",
+        place=None,
+        link=None,
+        description="",
+        organiser_name=context.app.cluster_name,
+        organiser_email=context.app.sender_email,
+        attendee_email=None,
+    )
+
+
+def calendar_file(request: Request, meeting: Meeting) -> TextFile:
+    identities = request.store.people.list_identities(request.actor.id)
+    event = replace(
+        _calendar_event(request, meeting),
+        title=meeting.title,
+        place=meeting.place,
+        link=meeting.link,
+        description=format_agenda(rules.to_lines(request.store.agenda.list_for(meeting.id))),
+        attendee_email=next((each.address for each in identities if each.channel == EMAIL), None),
+        is_cancelled=bool(meeting.cancel_reason),
+    )
+    return TextFile(CALENDAR_FILE_NAME, render_ical(event))
+
+
+def _status(meeting: Meeting, now: datetime) -> Status | None:
+    if meeting.cancel_reason:
+        return Status(Text("meeting-status-cancelled"), "bad")
+    return {
+        Stage.RUNNING: Status(Text("meeting-status-running"), "active"),
+        Stage.AFTER: Status(Text("meeting-status-over")),
+    }.get(meeting.stage(now))
+
+
+LIST_COLUMNS = ("label-meeting_title", "meeting-when", "meeting-status", "label-body")
+
+
+def list_row(meeting: Meeting, bodies: Mapping[int, Body], now: datetime) -> Row:
+    details = [
+        ShortTime(meeting.starts_at, now),
+        _status(meeting, now),
+        body_name(bodies[meeting.body_id]),
+    ]
+    return Row(meeting.title, details, link=callbacks.ShowMeeting(meeting.id))

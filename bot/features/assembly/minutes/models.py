@@ -1,0 +1,216 @@
+"""The editions of minutes, and the content that an issue freezes.
+
+`Content` is stored as JSON and has no words of the interface, so it prints in any language. A
+field that is added to it, or to a record inside it, needs a default.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
+
+from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Outcome, VoteSource
+from bot.features.people.models import PowerOfAttorney
+
+
+@dataclass(frozen=True)
+class Participant:
+    """A person as the minutes name them."""
+
+    person_id: int | None
+    """None for an attendee whose name was only typed."""
+    name: str | None
+    position: str | None = None
+    organisation: str | None = None
+    power: PowerOfAttorney | None = None
+    """Without its scan."""
+
+
+@dataclass(frozen=True)
+class Attendance:
+    """An invited organisation."""
+
+    organisation_id: int
+    name: str
+    votes: bool
+    took_part: bool
+    """Whether it came or, in an absentee vote, voted on any question."""
+    attendee: Participant | None = None
+    is_online: bool = False
+    has_left: bool = False
+    is_entered: bool = False
+    """Whether somebody else checked it in."""
+
+
+@dataclass(frozen=True)
+class NamedVote:
+    """What an organisation that took part in an open ballot did."""
+
+    organisation_id: int
+    name: str
+    choice: str | None
+    """As in `Vote.choice`; None if it was in the hall and did not vote."""
+    source: VoteSource | None
+
+    @property
+    def is_entered(self) -> bool:
+        return self.source is not None and not self.source.is_pressed
+
+
+@dataclass(frozen=True)
+class Result:
+    """A counted ballot, which may have been cancelled since."""
+
+    ballot: Ballot
+    """Without `final_at`, and always with `file_sha256`: signing must not change a result."""
+    outcome: Outcome
+    """Without `pairwise`."""
+    votes: tuple[NamedVote, ...] = ()
+    """Empty for a secret ballot."""
+    left_out: tuple[str, ...] = ()
+    """The names of the members that had no vote in it."""
+    own_count: int = 0
+    """How many of the votes are the organisations' own."""
+    present_ids: tuple[int, ...] = field(default=(), compare=False)
+    """The organisations that were in the hall during it. The file's hash covers the voters."""
+    round_number: int = 1
+    earlier_winners: tuple[str, ...] = field(default=(), compare=False)
+    """The titles of the options that won in its earlier rounds, which are results of their own."""
+
+
+@dataclass(frozen=True)
+class Assignment:
+    """An action item."""
+
+    text: str
+    assignee: str | None
+    """None if it is for every organisation."""
+    due: date
+
+
+@dataclass(frozen=True)
+class Section:
+    """An agenda item with what came of it."""
+
+    item: AgendaItem
+    results: tuple[Result, ...] = ()
+    assignments: tuple[Assignment, ...] = ()
+
+    @property
+    def was_considered(self) -> bool:
+        item = self.item
+        has_notes = item.heard or item.spoke or item.decided
+        return bool(item.is_reached or has_notes or self.results or self.assignments)
+
+
+@dataclass(frozen=True, kw_only=True)
+class Content:
+    """Everything that minutes print."""
+
+    cluster: str
+    time_zone: str
+    """A key of the tz database, so that a later change of the cluster's moves no time."""
+    body: str | None
+    """None for the general assembly."""
+    title: str
+    is_remote: bool
+    starts_at: datetime
+    ends_at: datetime
+    day: date
+    """The date of the minutes: that of the meeting, or the last day of an absentee vote."""
+    place: str | None = None
+    chair: Participant | None = None
+    secretary: Participant | None = None
+    signer_name: str | None = None
+    """Who was asked to sign, if neither the chair nor the secretary."""
+    counters: str | None = None
+    """Who counted the votes, as typed; None for the secretary."""
+    quorum: int
+    """How many of the voters had to take part."""
+    attendance: tuple[Attendance, ...] = ()
+    guests: tuple[Participant, ...] = ()
+    """Those who came."""
+    sections: tuple[Section, ...] = ()
+    dissents: tuple[Dissent, ...] = ()
+
+    @property
+    def results(self) -> list[Result]:
+        return [result for section in self.sections for result in section.results]
+
+    @property
+    def plain_text(self) -> str:
+        """The title, the agenda and the notes, in lines."""
+        items = (section.item for section in self.sections)
+        texts = (text for i in items for text in (i.title, i.speaker, i.heard, i.spoke, i.decided))
+        return "\n".join([self.title, *filter(None, texts)])
+
+    @property
+    def voters(self) -> list[Attendance]:
+        return [each for each in self.attendance if each.votes]
+
+    @property
+    def voter_count(self) -> int:
+        """How many of the voters took part."""
+        return sum(each.took_part for each in self.voters)
+
+    @property
+    def is_turnout_withheld(self) -> bool:
+        """Whether its only turnout is that of secret ballots which publish no numbers."""
+        are_withheld = [result.outcome.is_withheld for result in self.results]
+        return self.is_remote and bool(are_withheld) and all(are_withheld)
+
+    def has_same_results(self, results: list[Result]) -> bool:
+        """Compare everything about the ballots but their editorial corrections."""
+        return _without_corrections(self.results) == _without_corrections(results)
+
+    def differs_in_substance(self, other: Content) -> bool:
+        """Return whether the results differ, or the organisations that took part."""
+        own, others = (
+            {each.organisation_id for each in content.attendance if each.took_part}
+            for content in (self, other)
+        )
+        return own != others or not self.has_same_results(other.results)
+
+
+def _without_corrections(results: list[Result]) -> dict[int, Result]:
+    return {r.ballot.id: replace(r, ballot=replace(r.ballot, correction=None)) for r in results}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Edition:
+    """One issue of a meeting's minutes, without its content."""
+
+    meeting_id: int
+    edition: int
+    """From 1."""
+    body_id: int
+    year: int
+    number: int
+    """Within the body and year; the same in all editions."""
+    issued_at: datetime
+    issued_by: int | None
+    """None if it was issued automatically."""
+    needs_signature: bool
+    """False for results that were final at once, as long as nobody is asked to sign."""
+    signer_ids: tuple[int, ...]
+    """The people who could sign when it was issued."""
+    asked_id: int | None
+    """Who was asked to sign; None if it is to be signed on paper."""
+    typo: str | None = None
+    """The correction that it was issued for, as "wrong → right"."""
+    signed_at: datetime | None = None
+    signed_by: int | None = None
+    """Who pressed "Sign"; None if only the paper was signed."""
+    signer_name: str | None = None
+    scan: str = ""
+    """The references of the signed paper's files, separated by spaces."""
+    scanned_by: int | None = None
+    scanner_name: str | None = None
+
+    @property
+    def is_signed(self) -> bool:
+        return self.signed_at is not None
+
+    @property
+    def awaits_signature(self) -> bool:
+        return self.needs_signature and not self.is_signed

@@ -1,0 +1,83 @@
+"""Where a meeting's minutes stand: what keeps them from being issued or signed."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import datetime
+
+from bot.features.assembly.minutes.content import list_results
+from bot.features.assembly.minutes.models import Content, Edition, Result
+from bot.features.assembly.models import Ballot, Meeting, Stage, Verdict
+from bot.framework.request import Context
+from bot.lib.refusal import Refusal
+
+_UNDECIDED = {Verdict.NO_QUORUM, Verdict.RUN_OFF, Verdict.TIE}
+
+
+@dataclass(frozen=True)
+class MinutesState:
+    meeting: Meeting
+    edition: Edition | None
+    """The latest; None before the issue, like `content`."""
+    content: Content | None
+    ballots: list[Ballot]
+    """All of the meeting's, as they stand."""
+    results: list[Result]
+    """Those that are counted, as they stand."""
+    has_scan: bool
+    """False also if a file of the scan never arrived from Telegram, so that it can be sent anew."""
+
+    @property
+    def open_ballot(self) -> Ballot | None:
+        return next((ballot for ballot in self.ballots if ballot.is_open), None)
+
+    @property
+    def is_all_final(self) -> bool:
+        """Whether it has a final result, and none that awaits a signature."""
+        is_waiting = any(ballot.awaits_signature for ballot in self.ballots)
+        return not is_waiting and any(ballot.final_at for ballot in self.ballots)
+
+    @property
+    def has_decided_nothing(self) -> bool:
+        """Whether it is an absentee vote that neither adopted nor rejected anything.
+
+        Such a vote needs no minutes, and can still be cancelled: nothing in it is final.
+        """
+        meeting = self.meeting
+        is_over = meeting.is_remote and meeting.closed_at and not meeting.cancel_reason
+        is_signed = self.edition and self.edition.is_signed
+        if not is_over or is_signed or any(ballot.final_at for ballot in self.ballots):
+            return False
+        outcomes = [each.outcome for each in self.results if not each.ballot.cancel_reason]
+        return all(each.verdict in _UNDECIDED and not each.winners for each in outcomes)
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether a result was corrected, cancelled or added after the issue."""
+        return self.content is not None and not self.content.has_same_results(self.results)
+
+    def find_obstacle(self, now: datetime) -> Refusal | None:
+        """Return why nobody can issue the minutes now, or None."""
+        meeting = self.meeting
+        if meeting.cancel_reason:
+            return Refusal("record-is-cancelled")
+        if meeting.is_remote and not meeting.closed_at:
+            return Refusal("minutes-voting-runs")
+        if meeting.stage(now) is Stage.BEFORE:
+            return Refusal("minutes-too-early")
+        if ballot := self.open_ballot:
+            return Refusal("minutes-ballot-is-open", question=ballot.question)
+        return None
+
+
+def load_state(context: Context, meeting: Meeting) -> MinutesState:
+    edition = context.store.minutes.find_latest(meeting.id)
+    scan = (edition.scan or "").split() if edition else []
+    return MinutesState(
+        meeting,
+        edition,
+        context.store.minutes.load_content(edition) if edition else None,
+        context.store.ballots.list_for_meeting(meeting.id),
+        list_results(context, meeting),
+        has_scan=bool(scan) and not context.store.files.has_any_failed(scan),
+    )

@@ -1,0 +1,75 @@
+"""Who may see and run meetings, and see and change their items, ballots and minutes.
+
+Every participant reads every body's meetings, and a guest their own. Whether a vote is valid is
+decided in `services/votes.py`.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeVar
+
+from bot.features.assembly.models import AgendaItem, Ballot, Decision, Meeting
+from bot.framework.permissions import Permission, Role
+from bot.framework.policies import Condition, Policy
+from bot.framework.request import Request
+
+T = TypeVar("T")
+
+
+def may_see(request: Request, meeting: Meeting) -> bool:
+    """An absentee vote is for staff only until it is sent."""
+    if meeting.is_remote and meeting.called_at is None:
+        return request.actor.is_organiser
+    if request.has_permission(Permission.READ):
+        return True
+    is_guest = Role.GUEST in request.actor.roles
+    return is_guest and meeting.id in request.store.meetings.list_ids_of_guest(request.actor.id)
+
+
+def runs_meeting(request: Request, meeting: Meeting) -> bool:
+    """Staff do, and its chair and secretary while they may see it, but not by an emailed link."""
+    if request.actor.is_organiser:
+        return True
+    is_officer = request.actor.person_id in {meeting.chair_id, meeting.secretary_id} - {None}
+    return is_officer and request.actor.link_subject is None and may_see(request, meeting)
+
+
+def _by_meeting(get_meeting: Callable[[Request, T], Meeting]) -> dict[Permission, Condition]:
+    visible = Condition(lambda request, record: may_see(request, get_meeting(request, record)))
+    run = Condition(lambda request, record: runs_meeting(request, get_meeting(request, record)))
+    return {
+        Permission.READ: visible,
+        Permission.SEE_MEETINGS: visible,
+        Permission.REPRESENT: visible,
+        Permission.VOTE: visible,
+        Permission.RUN_MEETING: run,
+    }
+
+
+def _get_parent(request: Request, part: AgendaItem | Ballot | Decision) -> Meeting:
+    return request.store.meetings.get(part.meeting_id)
+
+
+def _load_meeting(request: Request, meeting_id: int) -> Meeting:
+    return request.store.meetings.get(meeting_id)
+
+
+def _load_decision(request: Request, decision_id: int) -> Decision:
+    return request.store.decisions.get(decision_id)
+
+
+_OF_MEETING = _by_meeting(lambda _request, meeting: meeting)
+_OF_PART = _by_meeting(_get_parent)
+
+MEETING_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_MEETING)
+"""Also that of an absentee vote."""
+PART_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_PART)
+"""That of an agenda item or a ballot."""
+BODY_POLICY = Policy(any_object={Permission.READ, Permission.MANAGE})
+
+POLICIES = {
+    "minutes": Policy({Permission.MANAGE}, _OF_MEETING, load=_load_meeting),
+    "decision": Policy({Permission.MANAGE}, _OF_PART, load=_load_decision),
+}
+"""Those of the types that are not a `RecordType`. A handler's `minutes` is the `Meeting`."""

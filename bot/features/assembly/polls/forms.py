@@ -1,0 +1,183 @@
+"""The one form that sends and edits a poll."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import UTC, datetime
+from typing import cast
+from zoneinfo import ZoneInfo
+
+from bot.features.assembly.bodies.forms import pick_body, picked_body_id
+from bot.features.assembly.polls import rules
+from bot.features.assembly.polls.models import Poll
+from bot.features.assembly.polls.wording import option_labels
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
+from bot.framework.forms.questions import NO, YES
+from bot.framework.screen import Text
+from bot.lib.parsing.date_words import tokenise
+from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.refusal import Refusal
+
+MAX_QUESTION_CHARS = 200
+MAX_OPTION_CHARS = 60
+MIN_OPTIONS, MAX_OPTIONS = 2, 20
+
+QUESTION = "poll_question"
+OPTIONS = "poll_options"
+BODY = "body"
+SEVERAL = "poll_several"
+DEADLINE = "poll_until"
+USUAL = "usual"
+"""The answer that stands for `rules.default_deadline`."""
+
+_parse_lines = paragraph_parser(2000)
+_NONE_SUITS = re.compile(
+    r"(мне |нам )?(ни ?(од|как|когда|чего|в од|в как)|не (подход|смо[гж]|мо[гж]))"
+    r"|(none|neither|never|no (date|day))\b"
+)
+"""Matches the start of a typed option that a poll on dates has anyway."""
+
+
+def read_date(title: str, local_now: datetime) -> str | None:
+    """Return the stored title of the future date that an option names. A time alone names none."""
+    zone = cast("ZoneInfo", local_now.tzinfo)
+    with suppress(Refusal):
+        return rules.date_title(parse_future_date(title, local_now, zone))
+    with suppress(Refusal):
+        if tokenise(title).keys() & {"date", "weekday"}:
+            return rules.date_title(parse_future_datetime(title, local_now, zone, is_start=True))
+    return None
+
+
+def _parse_options(text: str, context: ParseContext) -> str:
+    """Read one option per line. In a chat, a single line is added to those already there."""
+    current = context.answers.get(OPTIONS, "").splitlines()
+    titles = strip_list_markers(_parse_lines(text).splitlines())
+    if len(titles) == 1 and not context.is_whole_answer:
+        titles = [*current, *titles]
+    titles = _convert_dates(titles, current, context.now)
+    if len(titles) < MIN_OPTIONS:
+        raise Refusal("poll-needs-options")
+    if len(titles) > MAX_OPTIONS:
+        raise Refusal("poll-too-many-options", most=MAX_OPTIONS)
+    if too_long := [title for title in titles if len(title) > MAX_OPTION_CHARS]:
+        raise Refusal("poll-option-too-long", option=too_long[0], longest=MAX_OPTION_CHARS)
+    if len({fold_case(title) for title in titles}) < len(titles):
+        raise Refusal("poll-same-options")
+    return "\n".join(titles)
+
+
+def _convert_dates(titles: list[str], current: Sequence[str], local_now: datetime) -> list[str]:
+    """Return the stored titles of dates if all are dates, and otherwise the titles as typed.
+
+    A date that the poll already has may have passed. A mistyped one is refused rather than turn a
+    poll on dates into another kind.
+    """
+    current_dates = current if rules.read_dates(current) else ()
+    dates = {
+        title: title if title in current_dates else read_date(title, local_now)
+        for title in titles
+        if not _NONE_SUITS.match(fold_case(title))
+    }
+    others = [title for title, day in dates.items() if day is None]
+    if dates and not others:
+        return [day for title in titles if (day := dates.get(title))]
+    if others and (rules.read_dates(titles) or (current_dates and len(others) < len(dates))):
+        raise Refusal("poll-bad-date", option=others[0])
+    return titles
+
+
+def _parse_question(text: str, _context: ParseContext) -> str:
+    return parse_line(text, limit=MAX_QUESTION_CHARS)
+
+
+def _parse_question_with_options(text: str, context: ParseContext) -> Mapping[str, str]:
+    question, *lines = _parse_lines(text).splitlines()
+    answers = {QUESTION: _parse_question(question, context)}
+    whole = replace(context, is_whole_answer=True)
+    return answers | {OPTIONS: _parse_options("\n".join(lines), whole)} if lines else answers
+
+
+def _display_options(answer: str) -> object:
+    """A text stays a string, which a chat offers for copying."""
+    titles = answer.splitlines()
+    if not rules.read_dates(titles):
+        return answer
+    return Text.of("lines", lines=tuple(option_labels(titles)))
+
+
+def _parse_deadline(text: str, context: ParseContext) -> str:
+    if text == USUAL:
+        return text
+    zone = cast("ZoneInfo", context.now.tzinfo)
+    with suppress(Refusal):
+        day = parse_future_date(text, context.now, zone)
+        text = f"{day:%d.%m.%Y} {rules.END_OF_DAY:%H:%M}"
+    return parse_future_datetime(text, context.now, zone).astimezone(UTC).isoformat()
+
+
+POLL_FORM = Form(
+    "poll",
+    (
+        Question(QUESTION, _parse_question, parse_many=_parse_question_with_options),
+        Question(
+            OPTIONS,
+            _parse_options,
+            widget=Widget.TEXTAREA,
+            display=_display_options,
+            tell=Tell.ALWAYS,
+        ),
+        pick_body(BODY, tell=Tell.NEVER),
+        replace(
+            questions.switch(SEVERAL, default=False),
+            when=lambda answers: not rules.read_dates(answers.get(OPTIONS, "").splitlines()),
+        ),
+        Question(
+            DEADLINE,
+            _parse_deadline,
+            choices=(USUAL,),
+            label_prefix="poll-until",
+            widget=Widget.DATETIME,
+            display=lambda value: (
+                Text("poll-until-usual") if value == USUAL else datetime.fromisoformat(value)
+            ),
+            default=USUAL,
+            tell=Tell.ALWAYS,
+        ),
+    ),
+)
+
+
+def to_answers(poll: Poll) -> Answers:
+    return {
+        QUESTION: poll.question,
+        OPTIONS: "\n".join(option.title for option in poll.options),
+        BODY: str(poll.body_id),
+        SEVERAL: YES if poll.allows_several else NO,
+        DEADLINE: poll.closes_at.isoformat(),
+    }
+
+
+def from_answers(answers: Answers, local_now: datetime, old: Poll | None = None) -> Poll:
+    """Return an unsaved poll or, given `old`, that poll as edited."""
+    titles, deadline = answers[OPTIONS].splitlines(), answers[DEADLINE]
+    is_usual = deadline == USUAL
+    poll = Poll(
+        body_id=picked_body_id(answers, BODY),
+        question=answers[QUESTION],
+        allows_several=answers.get(SEVERAL) == YES,
+        closes_at=(
+            rules.default_deadline(titles, local_now)
+            if is_usual
+            else datetime.fromisoformat(deadline)
+        ),
+    )
+    if old:
+        poll = replace(poll, id=old.id, options=old.options, last_key=old.last_key)
+    return rules.with_options(poll, titles)

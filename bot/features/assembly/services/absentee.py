@@ -1,0 +1,62 @@
+"""Keeps an absentee vote's title, agenda and list of awaited answers in step with its ballots."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+from bot.features.assembly.models import Ballot, Meeting
+from bot.framework.records import copies, responses
+from bot.framework.records.models import Subject
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from storage.assembly.absentee import AbsenteeRepository
+
+MAX_TITLE_CHARS = 80
+MAX_ITEM_TITLE_CHARS = 300
+
+
+def shorten(question: str, limit: int = MAX_TITLE_CHARS) -> str:
+    """Return a question on one line, cut between words if it is longer than `limit`."""
+    text = " ".join(question.split())
+    if len(text) <= limit:
+        return text
+    return f"{text[: limit - 1].rsplit(' ', 1)[0].rstrip(',.:;—')}…"
+
+
+def make_title(context: Context, ballots: Sequence[Ballot]) -> str:
+    """Name an absentee vote after its first question, in the cluster's language."""
+    first, *others = [ballot for ballot in ballots if not ballot.cancel_reason] or ballots
+    title = shorten(first.correction or first.question)
+    if not others:
+        return title
+    translated = context.app.in_default_language(Text.of("absentee-and-more", count=len(others)))
+    return f"{title} {translated}"
+
+
+def sync_with_ballots(context: Context, vote: Meeting) -> None:
+    """Call after a question was added, reworded, cancelled or deleted."""
+    store = context.store
+    vote, ballots = store.meetings.get(vote.id), store.ballots.list_for_meeting(vote.id)
+    store.meetings.update(replace(vote, title=make_title(context, ballots)))
+    for number, ballot in enumerate(ballots, 1):
+        title = shorten(ballot.correction or ballot.question, MAX_ITEM_TITLE_CHARS)
+        item = store.agenda.get(ballot.agenda_item_id)
+        store.agenda.update(replace(item, number=number, title=title))
+    if vote.called_at and not vote.closed_at:
+        voter_ids = list_voter_ids(context, vote)
+        responses.ask(context, vote, voter_ids, vote.ends_at)
+        update_responses(context, vote, voter_ids)
+
+
+def list_voter_ids(context: Context, vote: Meeting) -> list[int]:
+    """Return the organisations that have a vote on at least one question that stands."""
+    roll = context.store.use(AbsenteeRepository).list_roll(vote.id)
+    return [organisation_id for organisation_id, has_vote in roll.items() if has_vote]
+
+
+def update_responses(context: Context, vote: Meeting, organisation_ids: Collection[int]) -> None:
+    """Count these organisations as having answered if they have voted on every question."""
+    context.store.responses.clear(Subject.of(vote), organisation_ids)
+    context.store.use(AbsenteeRepository).mark_responses(Subject.of(vote), organisation_ids)
+    copies.schedule_posts(context, vote)

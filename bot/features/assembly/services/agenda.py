@@ -1,0 +1,21 @@
+"""The item that a meeting is discussing."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.assembly.models import AgendaItem, Meeting
+from bot.framework.request import Context
+
+
+def find_current(items: Sequence[AgendaItem], meeting: Meeting) -> AgendaItem | None:
+    """Return the current item among a meeting's items; None only if the agenda is empty."""
+    current = (item for item in items if item.id == meeting.current_item_id)
+    return next(current, items[0] if items else None)
+
+
+def make_current(context: Context, meeting: Meeting, item: AgendaItem) -> None:
+    """Move the meeting to an item, which then counts as considered."""
+    context.store.meetings.update(replace(meeting, current_item_id=item.id))
+    context.store.agenda.update(replace(item, is_reached=True))

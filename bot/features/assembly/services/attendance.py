@@ -1,0 +1,79 @@
+"""Records who came, and keeps the presence in a meeting's ballots in step. Nothing is sent."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import replace
+
+from bot.features.assembly.models import Meeting, Seat, Stage
+from bot.features.assembly.services import ballots, integrity
+from bot.features.assembly.services.roll import list_seats
+from bot.framework.request import Context
+from bot.lib.refusal import Refusal
+
+
+def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
+    """Save these seats as present, with the attendees that they name.
+
+    A latecomer takes part in the ballots that are open. After the meeting a check-in is a
+    correction, and counts for every result that is not final.
+    """
+    ids = {seat.organisation_id for seat in seats}
+    in_hall_ids = {s.organisation_id for s in list_seats(context, meeting, ids) if s.is_in_hall}
+    seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
+    context.store.seats.save(meeting.id, seats)
+    arrived_ids = ids - in_hall_ids
+    if not arrived_ids:
+        return
+    _audit(context, "checked in", meeting, arrived_ids)
+    is_correction = meeting.stage(context.now) is Stage.AFTER
+    for ballot in context.store.ballots.list_for_meeting(meeting.id):
+        if ballot.is_open or (is_correction and ballot.awaits_signature):
+            if ballot.verdict:
+                ballots.check_is_intact(context, ballot)
+            context.store.votes.set_presence(ballot.id, arrived_ids, is_present=True)
+            ballots.recount(context, ballot)
+
+
+def set_left(context: Context, meeting: Meeting, seat: Seat) -> None:
+    """Note that an organisation has gone. It stays in the ballots that it saw counted."""
+    ids, votes = [seat.organisation_id], context.store.votes
+    context.store.seats.save(meeting.id, [replace(seat, has_left=True)])
+    _audit(context, "left the meeting", meeting, ids)
+    for ballot in context.store.ballots.list_for_meeting(meeting.id):
+        if ballot.is_open and seat.organisation_id not in votes.load_box(ballot).votes:
+            votes.set_presence(ballot.id, ids, is_present=False)
+
+
+def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
+    """Take back mistaken check-ins with the hands entered for them, and recount.
+
+    Raises:
+        Refusal: If one of the organisations pressed a vote, or took part in a final result.
+    """
+    store, ids = context.store, {seat.organisation_id for seat in seats}
+    if not ids:
+        return
+    for ballot in store.ballots.list_for_meeting(meeting.id):
+        box = store.votes.load_box(ballot)
+        present = [e for e in box.roll if e.is_present and e.organisation_id in ids]
+        if ballot.cancel_reason or not present:
+            continue
+        for entry in present:
+            vote = box.votes.get(entry.organisation_id)
+            if ballot.final_at:
+                raise Refusal("attendance-is-final", name=entry.name)
+            if vote and vote.source.is_pressed:
+                raise Refusal("attendance-has-vote", name=entry.name)
+        ballots.check_is_intact(context, ballot)
+        store.votes.delete(ballot.id, ids)
+        store.votes.set_presence(ballot.id, ids, is_present=False)
+        integrity.commit_votes(context, ballot, (), ids & box.votes.keys())
+        ballots.recount(context, ballot)
+    absent = (Seat(s.organisation_id, s.name, s.votes, s.rsvp, s.rsvp_by) for s in seats)
+    store.seats.save(meeting.id, absent)
+    _audit(context, "check-in removed", meeting, ids)
+
+
+def _audit(context: Context, action: str, meeting: Meeting, ids: Collection[int]) -> None:
+    context.audit(action, meeting=meeting.id, organisations=" ".join(map(str, sorted(ids))))

@@ -1,0 +1,245 @@
+"""The life of a ballot: opening, counting, finality and cancellation. Nothing here is sent."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.counting import rules
+from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
+from bot.features.assembly.counting.majorities import apply_body_terms
+from bot.features.assembly.models import Ballot, Meeting, Outcome
+from bot.features.assembly.services import integrity
+from bot.features.assembly.services.roll import build_roll
+from bot.features.roadmap.lifecycle import close as close_milestone
+from bot.framework.records import copies
+from bot.framework.request import Context
+from bot.lib.refusal import Refusal
+
+RESULT_JOB = "send absentee result"
+"""Scheduled, with the absentee vote's id, when one of its ballots is recounted or cancelled."""
+
+
+def count(context: Context, ballot: Ballot) -> Outcome:
+    """Count the votes as they stand. Show the outcome only once the ballot is closed."""
+    return rules.count_box(ballot, context.store.votes.load_box(ballot))
+
+
+def check_is_unfinished(ballot: Ballot) -> None:
+    """Raise Refusal if the ballot is final or cancelled."""
+    if ballot.final_at:
+        raise Refusal("ballot-is-final")
+    if ballot.cancel_reason:
+        raise Refusal("ballot-is-cancelled", reason=ballot.cancel_reason)
+
+
+def check_is_intact(context: Context, ballot: Ballot) -> None:
+    """Raise Refusal if the ballot differs from the journal. It can then only be cancelled."""
+    if integrity.find_mismatches(context.store, ballot.id):
+        raise Refusal("ballot-differs-from-journal", number=str(ballot.id))
+
+
+def open_ballot(context: Context, ballot: Ballot) -> Ballot:
+    """Fix a prepared ballot's roll and rules, and return it as opened.
+
+    Raises:
+        Refusal: If it was opened before, nobody could vote, or its subject forbids it.
+    """
+    check_is_unfinished(ballot)
+    if ballot.opened_at:
+        raise Refusal("ballot-is-opened")
+    store, meeting = context.store, context.store.meetings.get(ballot.meeting_id)
+    if meeting.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    roll = build_roll(context, meeting, ballot)
+    if all(entry.is_left_out for entry in roll):
+        raise Refusal("ballot-has-no-voters")
+    subject = context.app.features.ballot_subjects.get(ballot.subject_kind or "")
+    if subject:
+        subject.check_may_open(context, ballot)
+
+    terms = apply_body_terms(ballot, store.bodies.get(meeting.body_id).terms)
+    ballot = replace(ballot, terms=terms, opened_at=context.now)
+    store.ballots.update(ballot)
+    store.votes.add_roll(ballot.id, roll)
+    store.agenda.update(replace(store.agenda.get(ballot.agenda_item_id), is_reached=True))
+    integrity.commit(context, "ballot opened", ballot, "definition")
+    if subject:
+        subject.on_opened(context, ballot)
+    return ballot
+
+
+def close_ballot(context: Context, ballot: Ballot) -> Ballot:
+    """End the voting and count. A remote result that own votes decide becomes final.
+
+    Raises:
+        Refusal: If it is not open, or is on paper and has no totals yet.
+    """
+    check_is_unfinished(ballot)
+    if not ballot.is_open:
+        raise Refusal("ballot-is-not-open")
+    if ballot.is_on_paper and not ballot.paper_count:
+        raise Refusal("ballot-needs-totals")
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    closed_at = min(context.now, meeting.ends_at) if meeting.is_remote else context.now
+    context.store.votes.refresh_names(ballot.id)
+    return _save_count(context, meeting, replace(ballot, closed_at=closed_at))
+
+
+def recount(context: Context, ballot: Ballot) -> Ballot:
+    """Count again after a correction, if the ballot is closed, and return it as saved.
+
+    Call `check_is_intact` before the correction: the new commitment would cover up a mismatch.
+    """
+    if not ballot.closed_at:
+        _refresh(context, ballot)
+        return ballot
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    _schedule_result(context, meeting)
+    return _save_count(context, meeting, ballot)
+
+
+def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
+    box = context.store.votes.load_box(ballot)
+    ballot = replace(ballot, verdict=rules.count_box(ballot, box).verdict)
+    context.store.ballots.update(ballot)
+    integrity.commit(context, "ballot counted", ballot, "result")
+    _refresh(context, ballot)
+    is_decided = meeting.is_remote and rules.is_decided_by_own_votes(ballot, box)
+    if is_decided and not integrity.find_mismatches(context.store, ballot.id):
+        return finalise(context, ballot)
+    return ballot
+
+
+def _refresh(context: Context, ballot: Ballot) -> None:
+    context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
+    copies.schedule_posts(context, context.store.meetings.get(ballot.meeting_id))
+
+
+def _schedule_result(context: Context, meeting: Meeting) -> None:
+    if meeting.is_remote and meeting.closed_at:
+        context.store.jobs.schedule(RESULT_JOB, str(meeting.id), context.now)
+
+
+def finalise(context: Context, ballot: Ballot) -> Ballot:
+    """Let a counted result take effect: register its decision and apply it to its subject.
+
+    Only two things may call this: own votes that decide a remote ballot, and signed minutes.
+
+    Raises:
+        Refusal: If it does not await a signature, or differs from the journal.
+    """
+    check_is_unfinished(ballot)
+    if not ballot.verdict:
+        raise Refusal("ballot-is-not-counted")
+    check_is_intact(context, ballot)
+    store, box = context.store, context.store.votes.load_box(ballot)
+    sha256 = file_sha256(write_ballot_file(ballot, box))
+    ballot = replace(ballot, final_at=context.now, file_sha256=sha256)
+    store.ballots.update(ballot)
+    integrity.commit(context, "ballot final", ballot, "final")
+    _refresh(context, ballot)
+
+    if (winners := integrity.list_registered_titles(ballot, box)) is not None:
+        meeting = store.meetings.get(ballot.meeting_id)
+        decided_at = (ballot.closed_at if meeting.is_remote else None) or meeting.starts_at
+        decided_on = decided_at.astimezone(context.app.zone).date()
+        decision_id = store.decisions.add(ballot.id, decided_on, winners)
+        integrity.commit_decision(context, ballot)
+        if milestone := store.action_items.find(ballot.milestone_id or 0):
+            close_milestone(context, milestone, decision_id)
+    if ballot.subject_kind and not ballot.is_procedural:
+        subject = context.app.features.ballot_subjects[ballot.subject_kind]
+        subject.on_final(context, ballot, rules.count_box(ballot, box))
+    return ballot
+
+
+def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
+    """Cancel a ballot that is not final. An open one is never counted; a counted one stays so."""
+    check_is_unfinished(ballot)
+    ballot = replace(ballot, cancel_reason=reason)
+    context.store.ballots.update(ballot)
+    context.audit("voting cancelled", ballot=ballot.id)
+    _refresh(context, ballot)
+    _schedule_result(context, context.store.meetings.get(ballot.meeting_id))
+    return ballot
+
+
+def is_relied_on(context: Context, ballot: Ballot) -> bool:
+    """Return whether it was voted on, counted or objected to, so that it cannot be deleted."""
+    if ballot.is_pressed or ballot.verdict or context.store.votes.load_box(ballot).votes:
+        return True
+    dissents = context.store.dissents.list_for_meeting(ballot.meeting_id)
+    return any(dissent.ballot_id == ballot.id for dissent in dissents)
+
+
+def may_reword(ballot: Ballot) -> bool:
+    return not (ballot.is_pressed or ballot.final_at or ballot.cancel_reason)
+
+
+def may_take_wording(ballot: Ballot, edited: Ballot) -> bool:
+    """Return whether its words may become those of `edited`.
+
+    Words that say what it will do outside the meeting stay, or the minutes could say one thing and
+    the signature do another: those of its subject's options and, without options, the question.
+    """
+    if ballot.subject_kind and ballot.options:
+        return may_reword(ballot) and edited.options == ballot.options
+    return may_reword(ballot) and edited.keys == ballot.keys and not ballot.subject_kind
+
+
+def _extend_correction(ballot: Ballot, correction: str | None) -> str | None:
+    """People may have voted because of a correction, so from then on it is only added to."""
+    earlier = ballot.correction
+    if not (earlier and ballot.is_pressed) or earlier in (correction or ""):
+        return correction
+    if correction is None:
+        raise Refusal("ballot-words-are-fixed")
+    return f"{earlier} → {correction}"
+
+
+def save_wording(context: Context, edited: Ballot) -> Ballot:
+    """Save an opened ballot's correction, question, option titles, milestone and `is_procedural`.
+
+    Raises:
+        Refusal: If the words changed although somebody has pressed a vote on them, or anything but
+            the correction changed in a final ballot.
+    """
+    old = context.store.ballots.get(edited.id)
+    old = replace(old, correction=_extend_correction(old, edited.correction))
+    context.store.ballots.save_correction(old.id, old.correction)
+    if edited.milestone_id != old.milestone_id:
+        old = replace(old, milestone_id=edited.milestone_id)
+        context.store.ballots.update(old)
+    new = replace(
+        old, question=edited.question, options=edited.options, is_procedural=edited.is_procedural
+    )
+    if new == old:
+        return old
+    check_is_unfinished(old)
+    if (new.question, new.options) != (old.question, old.options):
+        if not may_take_wording(old, new):
+            raise Refusal("ballot-words-are-fixed")
+        new = replace(new, wording_version=old.wording_version + 1)
+    check_is_intact(context, old)
+    context.store.ballots.update(new)
+    integrity.commit(context, "ballot reworded", new, "definition")
+    return recount(context, new)
+
+
+def prepare_next_round(context: Context, ballot: Ballot) -> Ballot:
+    """Return the unsaved round after a counted ballot; raise Refusal if it needs or has none."""
+    outcome, following = count(context, ballot), context.store.ballots.find_next_round(ballot.id)
+    if following or not rules.may_have_next_round(ballot, outcome):
+        raise Refusal("ballot-has-no-next-round")
+    return rules.next_round(ballot, outcome)
+
+
+def add_next_round(context: Context, ballot: Ballot) -> Ballot:
+    """Prepare the next round under the same agenda item."""
+    following = replace(
+        prepare_next_round(context, ballot),
+        meeting_id=ballot.meeting_id,
+        agenda_item_id=ballot.agenda_item_id,
+    )
+    return context.store.ballots.add(following)

@@ -1,0 +1,235 @@
+"""Saves votes, hands and paper totals together with their journal entries. Nothing is sent."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+
+from bot.features.assembly.counting import rules
+from bot.features.assembly.counting.choices import check_choice
+from bot.features.assembly.counting.tracking_codes import make_tracking_code
+from bot.features.assembly.models import (
+    UNDISCLOSED,
+    Ballot,
+    BallotBox,
+    Meeting,
+    PaperCount,
+    RollEntry,
+    Stage,
+    Vote,
+    VoteSource,
+)
+from bot.features.assembly.services import absentee, attendance, ballots, integrity
+from bot.features.assembly.services.roll import list_seats
+from bot.framework.request import Context, Request
+from bot.lib.refusal import Refusal
+
+
+@dataclass(frozen=True)
+class Receipt:
+    vote: Vote
+    """With its choice and tracking code. Of a secret vote this is the only link: never store it."""
+    previous: Vote | None
+    """The organisation's vote until now; `vote` itself if the press changed nothing."""
+
+
+def is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> bool:
+    """Return whether representatives can press a vote now."""
+    is_running = meeting.stage(context.now) is Stage.RUNNING
+    return is_running and ballot.is_open and not ballot.is_on_paper
+
+
+def load_accessible_box(request: Request, ballot: Ballot) -> BallotBox:
+    """Return as much of the box as the user can vote for, which must not be counted.
+
+    For a member that is their own organisations, so a vote takes as long in a cluster of any size.
+    """
+    if request.actor.is_organiser:
+        return request.store.votes.load_box(ballot)
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    return request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
+
+
+def find_source(request: Request, box: BallotBox, entry: RollEntry) -> VoteSource | None:
+    """Return how the user's vote for an organisation would count; None if they cannot cast it."""
+    for listing in request.store.listings.list_for_person(request.actor.id):
+        is_theirs = listing.organisation_id == entry.organisation_id
+        if is_theirs and request.may_act_for(entry.organisation_id):
+            # Or an organiser could list themselves everywhere, and step down before voting.
+            is_organiser = request.store.votes.has_been_organiser(
+                listing.person_id, since=listing.listed_at
+            )
+            return rules.classify_press(
+                listing, entry, box.votes.values(), is_organiser=is_organiser, today=request.today
+            )
+    return VoteSource.ENTERED if request.actor.is_organiser else None
+
+
+def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: str) -> Receipt:
+    """Save the vote that the user presses for their organisation or, as staff, enters for another.
+
+    In a hall it also checks the organisation in. Staff can enter a vote until the result is final.
+
+    Raises:
+        Refusal: If the voting is over, the choice is invalid, the organisation has no vote, or the
+            vote would replace a secret one or, not being the organisation's own, one that is.
+    """
+    ballots.check_is_unfinished(ballot)
+    _check_was_opened(ballot)
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
+    entry = _get_voter(box, organisation_id)
+    source, previous = find_source(request, box, entry), box.votes.get(organisation_id)
+    if source is None:
+        raise Refusal("acting-for-nobody")
+    if source.is_pressed and not is_taking_votes(request, meeting, ballot):
+        raise Refusal("ballot-is-on-paper" if ballot.is_on_paper else "ballot-is-not-open")
+    if ballot.is_secret and source is VoteSource.LISTED_LATE and request.actor.is_organiser:
+        raise Refusal("ballot-secret-no-entry")  # not by listing oneself either
+    if previous:
+        _check_is_replaceable(ballot, entry, previous, source)
+    if not source.is_pressed:
+        ballot = enter_hands(request, ballot, {organisation_id: choice})
+        return Receipt(request.store.votes.load_box(ballot).votes[organisation_id], previous)
+
+    check_choice(ballot, choice)
+    if previous and (previous.choice, previous.source) == (choice, source):
+        return Receipt(previous, previous)
+    vote = stored = _new_vote(request, organisation_id, choice, source)
+    if ballot.is_secret:
+        request.store.votes.add_secret_choice(ballot.id, str(vote.tracking_code), choice)
+        stored = replace(vote, choice=UNDISCLOSED, tracking_code=None, salt=None)
+    if not ballot.is_pressed:
+        request.store.ballots.update(replace(ballot, is_pressed=True))
+    request.store.votes.save(ballot.id, [stored])
+    integrity.commit_votes(request, ballot, [stored])
+    if meeting.is_remote:
+        absentee.update_responses(request, meeting, [organisation_id])
+    else:
+        _check_in_voter(request, meeting, ballot, organisation_id)
+    return Receipt(vote, previous)
+
+
+def _check_is_replaceable(ballot: Ballot, entry: RollEntry, vote: Vote, source: VoteSource) -> None:
+    if ballot.is_secret:
+        raise Refusal("ballot-secret-vote-stands", name=entry.name)
+    if vote.is_own and source is not VoteSource.OWN:
+        raise Refusal("ballot-own-vote-stands", name=entry.name)
+
+
+def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | None]) -> Ballot:
+    """Enter or correct open votes for organisations, and recount if the ballot is closed.
+
+    In a hall, a hand shows that the organisation was there. The caller checks who may enter.
+
+    Args:
+        choices: By organisation id. None takes an entry back.
+
+    Raises:
+        Refusal: If the ballot is secret or finished, or an organisation has cast its own vote.
+    """
+    ballots.check_is_unfinished(ballot)
+    if ballot.is_secret:
+        raise Refusal("ballot-secret-no-entry")
+    store, box = request.store, _load_box(request, ballot)
+    meeting = store.meetings.get(ballot.meeting_id)
+    source = VoteSource.ENTERED if meeting.is_remote else VoteSource.HAND
+    saved, removed_ids = [], []
+    for organisation_id, choice in choices.items():
+        entry, previous = _get_voter(box, organisation_id), box.votes.get(organisation_id)
+        if previous and previous.is_own:
+            raise Refusal("ballot-own-vote-stands", name=entry.name)
+        if choice is None:
+            removed_ids += [organisation_id] if previous else []
+        elif not previous or previous.choice != choice or previous.source.is_pressed:
+            check_choice(ballot, choice)
+            saved.append(_new_vote(request, organisation_id, choice, source))
+    if not (saved or removed_ids):
+        return ballot
+    if ballot.verdict:
+        ballots.check_is_intact(request, ballot)
+    store.votes.delete(ballot.id, removed_ids)
+    store.votes.save(ballot.id, saved)
+    integrity.commit_votes(request, ballot, saved, removed_ids)
+    if meeting.is_remote:
+        absentee.update_responses(request, meeting, choices.keys())
+        return ballots.recount(request, ballot)
+
+    voter_ids = {vote.organisation_id for vote in saved}
+    store.votes.set_presence(ballot.id, voter_ids, is_present=True)
+    ballot = ballots.recount(request, ballot)
+    overlooked = [
+        replace(seat, is_entered=True)
+        for seat in list_seats(request, meeting)
+        if seat.organisation_id in voter_ids and not seat.is_present
+    ]
+    attendance.check_in(request, meeting, overlooked)
+    return ballot
+
+
+def mark_absent(request: Request, ballot: Ballot, organisation_id: int) -> Ballot:
+    """Record that an organisation was out of the hall during one ballot, and recount.
+
+    Raises:
+        Refusal: If the ballot is finished, or the organisation pressed a vote in it.
+    """
+    ballots.check_is_unfinished(ballot)
+    box = _load_box(request, ballot)
+    entry, vote = _get_voter(box, organisation_id), box.votes.get(organisation_id)
+    if vote and vote.source.is_pressed:
+        raise Refusal("attendance-has-vote", name=entry.name)
+    ballots.check_is_intact(request, ballot)
+    request.store.votes.delete(ballot.id, [organisation_id])
+    request.store.votes.set_presence(ballot.id, [organisation_id], is_present=False)
+    integrity.commit_votes(request, ballot, (), [organisation_id])
+    return ballots.recount(request, ballot)
+
+
+def enter_paper_count(request: Request, ballot: Ballot, paper_count: PaperCount) -> Ballot:
+    """Save or correct the totals of a paper ballot, which closes and counts it.
+
+    Raises:
+        Refusal: If it is not an opened paper ballot, or is finished.
+    """
+    ballots.check_is_unfinished(ballot)
+    if not (ballot.is_on_paper and ballot.opened_at):
+        raise Refusal("ballot-is-not-open")
+    ballots.check_is_intact(request, ballot)
+    counted = replace(ballot, paper_count=paper_count)
+    return (ballots.recount if ballot.verdict else ballots.close_ballot)(request, counted)
+
+
+def _check_was_opened(ballot: Ballot) -> None:
+    if not ballot.opened_at:
+        raise Refusal("ballot-is-not-open")
+
+
+def _load_box(context: Context, ballot: Ballot) -> BallotBox:
+    _check_was_opened(ballot)
+    return context.store.votes.load_box(ballot)
+
+
+def _get_voter(box: BallotBox, organisation_id: int) -> RollEntry:
+    for entry in box.voters:
+        if entry.organisation_id == organisation_id:
+            return entry
+    raise Refusal("ballot-not-on-roll")
+
+
+def _new_vote(request: Request, organisation_id: int, choice: str, source: VoteSource) -> Vote:
+    new_ref = request.app.new_ref
+    code, salt = make_tracking_code(new_ref()), new_ref() + new_ref()
+    return Vote(organisation_id, choice, source, request.actor.id, request.now, code, salt)
+
+
+def _check_in_voter(
+    request: Request, meeting: Meeting, ballot: Ballot, organisation_id: int
+) -> None:
+    request.store.votes.set_presence(ballot.id, [organisation_id], is_present=True)
+    arrived = [
+        replace(seat, attendee_id=request.actor.id, attendee_name=None, attendee_position=None)
+        for seat in list_seats(request, meeting, [organisation_id])
+        if not seat.is_in_hall
+    ]
+    if arrived:
+        attendance.check_in(request, meeting, arrived)

@@ -1,0 +1,70 @@
+"""The organiser's checklist that leads from an empty cluster to its first meeting."""
+
+from __future__ import annotations
+
+from bot.features.assembly.callbacks import NewMeeting
+from bot.features.assembly.models import ASSEMBLY_ID
+from bot.features.home.callbacks import EditClusterSettings, ShowChecklist
+from bot.features.home.views import menu_button
+from bot.features.people.callbacks import ImportList, NewOrganisation, ShowNotJoined
+from bot.framework.feature import URGENT
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.MANAGE)
+
+
+@routes.page(ShowChecklist, dashboard=("checklist", URGENT))
+def show_checklist(request: Request) -> Screen:
+    """Show the steps, with the next one as the primary action.
+
+    Raises:
+        Refusal: Once a meeting has been held, or most have joined and a meeting or ballot has
+            been called. Never before somebody has joined.
+    """
+    store = request.store
+    total = len(store.bodies.list_members(ASSEMBLY_ID))
+    listings = store.listings.list_of_participants()
+    joined = len({each.organisation_id for each in listings if each.has_signed_in})
+    have_most_joined = 2 * joined > total
+    has_meeting = store.meetings.has_any(is_remote=False)
+    if have_most_joined and (has_meeting or store.meetings.has_any(is_remote=True)):
+        raise Refusal("checklist-done")
+    if joined and store.meetings.has_any(is_remote=False, must_be_closed=True):
+        raise Refusal("checklist-done")
+
+    joining = Text.of("checklist-joined", joined=joined, total=total)
+    steps = [
+        _step(Text.of("checklist-add", count=total), is_done=total > 0),
+        _step(joining if total else Text("checklist-wait"), is_done=0 < total == joined),
+        _step(Text("checklist-meeting"), is_done=has_meeting),
+    ]
+    actions = []
+    if not request.app.cluster.get().is_described:
+        steps.insert(0, _step(Text("checklist-describe"), is_done=False))
+        actions.append(Button(Text("checklist-describe-cluster"), EditClusterSettings()))
+    if not total:
+        actions.append(Button(Text("directory-import"), ImportList()))
+        actions.append(Button(Text("organisation-new"), NewOrganisation()))
+    if joined < total:
+        actions.append(Button(Text("checklist-invite"), ShowNotJoined()))
+    if total and not has_meeting:
+        call_meeting = Button(Text("checklist-call-meeting"), NewMeeting())
+        actions.insert(0 if have_most_joined else len(actions), call_meeting)
+    next_step, *others = actions
+    return screen(
+        Heading(Text("checklist")),
+        Table(steps, lambda row: row),
+        buttons=[next_step.as_primary(), *others, menu_button()],
+        source=ShowChecklist(),
+    )
+
+
+def _step(text: Text, *, is_done: bool) -> Row:
+    return Row(Text.of("checklist-step-done", step=text) if is_done else text)
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,395 @@
+"""The routes and record types of documents and their versions. Reviews are in `review`."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+from dataclasses import replace
+
+from bot.features.assembly.absentee.proposals import propose
+from bot.features.assembly.callbacks import ShowBallot, ShowBallotSubject
+from bot.features.assembly.models import Ballot
+from bot.features.documents import callbacks, forms, policies, services, views
+from bot.features.documents.models import BALLOT_SUBJECT, Document, DocumentVersion, VersionStatus
+from bot.features.documents.review import handlers as review_handlers
+from bot.features.documents.review import services as reviews
+from bot.features.documents.services import documents
+from bot.features.documents.word.rules import Readability
+from bot.features.home.views import menu_button
+from bot.features.people.reachability import unreachable_lines
+from bot.features.roadmap.rules import find_document_code
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import BallotSubject, Feature, merge_features
+from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.questions import NO, YES, list_participants
+from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
+from bot.framework.records import copies
+from bot.framework.records.callbacks import GetGeneratedFile
+from bot.framework.records.cards import card
+from bot.framework.records.declaration import RecordType
+from bot.framework.records.editing import created
+from bot.framework.records.files import file_table
+from bot.framework.records.models import Audience
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+
+UPLOADED = MessageKind("version uploaded")
+_UNREADABLE = set(Readability) - {Readability.READ, Readability.OTHER_FORMAT}
+
+
+def _list_editable(request: Request, version: DocumentVersion) -> Collection[str]:
+    keys = (
+        [forms.NOTE]
+        if services.is_version_relied_on(request, version)
+        else [forms.NOTE, forms.FILE]
+    )
+    return [*keys, forms.SEND] if request.actor.is_organiser else keys
+
+
+DOCUMENT = RecordType(
+    model=Document,
+    load=lambda context, document_id: documents(context).find(document_id),
+    policy=policies.DOCUMENT_POLICY,
+    edit_permission=Permission.MANAGE,
+    title=lambda document: document.title,
+    show=callbacks.ShowDocument,
+    show_list=callbacks.ShowDocuments(),
+    form=forms.DOCUMENT_FORM,
+    to_answers=lambda document: {
+        forms.TITLE: document.title,
+        forms.DRAFTER: str(document.drafter_id or ""),
+    },
+    save=services.save_document,
+    delete=services.remove_document,
+    is_relied_on=services.is_document_relied_on,
+    cancel=services.remove_document,
+    is_permanent=services.is_document_permanent,
+    audience=lambda _context, document: Audience([*filter(None, [document.drafter_id])]),
+    notice=views.drafter_notice,
+    filing=reviews.filing(lambda context, document: reviews.find_latest(context, document.id)),
+)
+
+VERSION = RecordType(
+    model=DocumentVersion,
+    load=lambda context, version_id: documents(context).find_version(version_id),
+    policy=policies.VERSION_POLICY,
+    edit_permission=Permission.REPRESENT,
+    title=views.version_title,
+    show=callbacks.ShowVersion,
+    show_list=callbacks.ShowDocuments(),
+    show_parent=lambda version: callbacks.ShowDocument(version.document_id),
+    form=forms.VERSION_FORM,
+    to_answers=lambda version: {
+        forms.FILE: version.file,
+        forms.NOTE: version.note,
+        forms.SEND: YES if version.is_sent else NO,
+    },
+    editable=_list_editable,
+    save=services.save_version,
+    delete=services.remove_version,
+    is_relied_on=services.is_version_relied_on,
+    cancel=services.remove_version,
+    is_permanent=services.is_version_permanent,
+    audience=services.version_audience,
+    notice=views.version_notice,
+    files=lambda version: version.file.split(),
+    downloads={"changes": services.changes_file},
+    filing=reviews.filing(
+        lambda context, version: (
+            reviews.find(context, version.review_id or 0)
+            or reviews.find_latest(context, version.document_id)
+        )
+    ),
+)
+
+routes = Routes(Permission.READ)
+
+
+@routes.page(
+    callbacks.ShowDocuments, path="/documents", menu=("menu-documents", 7), command="documents"
+)
+def show_documents(request: Request) -> Screen:
+    is_staff, own_ids = request.actor.is_organiser, request.list_acting_ids()
+    versions = defaultdict(list)
+    for version in documents(request).list_all_versions():
+        if version.is_public or is_staff or version.drafter_id in own_ids:
+            versions[version.document_id].append(version)
+    visible = [
+        document
+        for document in documents(request).list_all()
+        if versions[document.id] or is_staff or document.drafter_id in own_ids
+    ]
+
+    def to_row(document: Document) -> Row:
+        cells = views.document_status(document, versions[document.id]), views.drafter_name(document)
+        return Row(document.title, cells, callbacks.ShowDocument(document.id))
+
+    columns = (f"label-{forms.TITLE}", "document-status", f"label-{forms.DRAFTER}")
+    new = Button(Text("document-new"), callbacks.NewDocument()).as_primary()
+    return screen(
+        Heading(Text("menu-documents")),
+        Table(visible, to_row, columns) if visible else Text("documents-none"),
+        buttons=[new if is_staff else None, menu_button()],
+        source=callbacks.ShowDocuments(),
+    )
+
+
+@routes.page(callbacks.ShowDocument, path="/documents/{}", allows_email_link=True)
+def show_document(request: Request, document: Document) -> Screen:
+    """The file on the card is the text in force or, failing that, the latest."""
+    is_drafter = policies.is_drafter(request, document.drafter_id)
+    versions = [
+        version
+        for version in documents(request).list_versions(document.id)
+        if version.is_public or is_drafter
+    ]
+    uncancelled = [version for version in versions if not version.cancel_reason]
+    current = [
+        version for version in uncancelled if version.status is VersionStatus.IN_FORCE
+    ] or uncancelled
+    review = reviews.find_latest(request, document.id)
+    upload = Button(Text("version-new"), callbacks.NewVersion(document.id))
+    steps = _next_steps(request, uncancelled[0]) if uncancelled else []
+    facts = {
+        "document-status": views.document_status(document, versions),
+        f"label-{forms.DRAFTER}": views.drafter_name(document),
+    }
+    columns = ("record-name-document_version", "document-status", f"label-{forms.NOTE}")
+    return card(
+        request,
+        document,
+        views.cancellation(document.cancel_reason),
+        Facts(facts),
+        file_table(request, current[0]) if current else None,
+        Table(versions, views.version_row, columns, min_chat_rows=2),
+        buttons=[
+            _review_button(review.id) if review else None,
+            *steps[:1],
+            upload if is_drafter and not document.cancel_reason else None,
+            *steps[1:],
+        ],
+        has_progress=False,
+    )
+
+
+def _review_button(review_id: int) -> Button:
+    return Button(Text("review-show"), callbacks.ShowReview(review_id))
+
+
+def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
+    """Return what staff can do next with a version."""
+    if not request.actor.is_organiser or version.cancel_reason:
+        return []
+    is_free = services.find_obstacle(request, version) is None
+    steps = {
+        "review-new": is_free and not version.review_id and callbacks.NewReview(version.id),
+        "version-to-ballot": is_free and callbacks.PutVersionToBallot(version.id),
+        "version-publish": not version.is_sent and callbacks.PublishVersion(version.id),
+    }
+    return [Button(Text(label), callback) for label, callback in steps.items() if callback]
+
+
+@routes.form(
+    callbacks.NewDocument, forms.DOCUMENT_FORM, permission=Permission.MANAGE, refresh=show_documents
+)
+def submit_document(request: Request, answers: Answers) -> Screen:
+    drafter_id = int(answers.get(forms.DRAFTER) or 0) or None
+    document_id = documents(request).add(answers[forms.TITLE], drafter_id)
+    if file := answers[forms.FIRST_FILE]:
+        version_id = documents(request).add_version(
+            document_id, file, "", request.now, is_sent=False
+        )
+        created(request, VERSION, version_id)
+    return created(request, DOCUMENT, document_id)
+
+
+@routes.page(callbacks.ShowVersion, path="/documents/versions/{}", allows_email_link=True)
+def show_version(request: Request, document_version: DocumentVersion) -> Screen:
+    version, changes = document_version, services.find_changes(request, document_version)
+    is_drafter = policies.is_drafter(request, version.drafter_id)
+    is_unread = version.readability is None and version.edition > 1 and not version.cancel_reason
+    refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id)).as_primary()
+    has_problem = is_drafter and version.readability in _UNREADABLE
+    all_changes = Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
+    decision = Button(Text("version-ballot"), ShowBallot(version.adopted_by_id or 0))
+    facts = {
+        "document-status": views.status_badge(version.status),
+        f"label-{forms.DRAFTER}": views.drafter_name(version),
+        "version-uploaded": version.uploaded_at,
+        f"label-{forms.NOTE}": version.note or None,
+    }
+    return card(
+        request,
+        version,
+        views.cancellation(version.cancel_reason),
+        Facts(facts),
+        Text("version-is-draft") if version.status is VersionStatus.DRAFT else None,
+        Text("version-being-compared") if is_unread else None,
+        Text(f"version-unreadable-{version.readability}") if has_problem else None,
+        *(views.describe_changes(*changes) if changes else ()),
+        buttons=[
+            refresh if is_unread else None,
+            all_changes if changes and changes[0].paragraphs else None,
+            _review_button(version.review_id) if version.review_id else None,
+            decision if version.adopted_by_id else None,
+            *_next_steps(request, version),
+        ],
+        is_being_read=is_unread,
+    )
+
+
+def prepare_upload(request: Request, document: Document) -> Answers:
+    if document.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    return {} if request.actor.is_organiser else {HIDDEN_KEY: forms.SEND}
+
+
+def describe_upload(request: Request, document: Document, answers: Answers) -> Text:
+    if answers.get(forms.SEND) == YES:
+        return _describe_publishing(request, document.title, answers[forms.FILE])
+    return Text.of("version-preview-draft", title=document.title)
+
+
+def _describe_publishing(request: Request, title: str | Text, file: str) -> Text:
+    name, count = services.file_name(request, file), len(list_participants(request))
+    question = Text.of("version-preview-sending", title=title, name=name, count=count)
+    return Text.of("lines", lines=(question, *unreachable_lines(request)))
+
+
+@routes.form(
+    callbacks.NewVersion,
+    forms.VERSION_FORM,
+    permission=Permission.REPRESENT,
+    refresh=show_document,
+    initial=prepare_upload,
+    preview=describe_upload,
+)
+def submit_version(request: Request, document: Document, answers: Answers) -> Screen:
+    """Add a draft, unless staff send it at once. Staff are told of a drafter's upload."""
+    prepare_upload(request, document)
+    reviews.count_upload(request)
+    is_staff = request.actor.is_organiser
+    version_id = documents(request).add_version(
+        document.id,
+        answers[forms.FILE],
+        answers[forms.NOTE],
+        request.now,
+        is_sent=is_staff and answers.get(forms.SEND) == YES,
+    )
+    if not is_staff:
+        version = VERSION.get(request, version_id)
+        text = Text.of("version-was-uploaded", name=version.drafter, title=VERSION.title(version))
+        request.notify_all(
+            request.store.organisers.list_all(),
+            screen(text, buttons=[Button(Text("record-open"), callbacks.ShowVersion(version_id))]),
+            kind=UPLOADED,
+            about=version,
+            not_before=request.app.calendar.next_sending_time(request.now),
+        )
+    return created(request, VERSION, version_id)
+
+
+def confirm_publishing(request: Request, document_version: DocumentVersion) -> Confirmation | None:
+    version = document_version
+    if version.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    question = _describe_publishing(request, views.version_title(version), version.file)
+    return None if version.is_sent else Confirmation([question], Text("version-publish-yes"))
+
+
+@routes.button(
+    callbacks.PublishVersion,
+    permission=Permission.MANAGE,
+    refresh=show_version,
+    confirm=confirm_publishing,
+)
+def publish_version(request: Request, document_version: DocumentVersion) -> Screen:
+    sent = replace(document_version, is_sent=True)
+    if not document_version.is_sent:
+        services.update_version(request, document_version, sent)
+        request.audit("document_version published", document_version=sent.id)
+        copies.send_notice(request, sent)
+    return show_version(request, VERSION.get(request, sent.id))
+
+
+@routes.button(callbacks.PutVersionToBallot, permission=Permission.MANAGE, refresh=show_version)
+def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen:
+    """Open the form of a ballot on this exact version, with the milestone that asks for it."""
+    code = find_document_code(document_version.title)
+    ballot = Ballot(
+        question=services.ballot_question(request, document_version),
+        subject_kind=BALLOT_SUBJECT,
+        subject_id=document_version.id,
+        milestone_id=request.store.action_items.find_id_by_code(code) if code else None,
+    )
+    return propose(request, ballot)
+
+
+def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
+    """Show voters the very file that the ballot adopts, and what changed in it."""
+    version = services.get_version(request, ballot.subject_id)
+    back = Button(Text("version-ballot"), ShowBallot(ballot.id)).as_back()
+    if not policies.may_read_version(request, version):
+        key = "record-file-is-deleted" if version.cancel_reason else "version-shown-at-opening"
+        return screen(Text(key), buttons=[back])
+    changes = services.find_changes(request, version)
+    all_changes = Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
+    return screen(
+        Heading(views.version_title(version)),
+        file_table(request, version),
+        *(views.describe_changes(*changes) if changes else ()),
+        buttons=[all_changes if changes and changes[0].paragraphs else None, back],
+        source=ShowBallotSubject(ballot.id),
+    )
+
+
+def prepare_review(request: Request, document_version: DocumentVersion) -> Answers:
+    if obstacle := services.find_obstacle(request, document_version):
+        raise obstacle
+    if document_version.review_id:
+        raise Refusal("review-exists")
+    if not reviews.list_asked_ids(request, document_version.drafter_id):
+        raise Refusal("review-nobody-to-ask")
+    return {forms.DUE: reviews.default_due(request).isoformat()}
+
+
+def describe_review(request: Request, document_version: DocumentVersion) -> Text:
+    version = document_version
+    ids = reviews.list_asked_ids(request, version.drafter_id)
+    title, name = views.version_title(version), services.file_name(request, version.file)
+    lines = [Text.of("review-preview", title=title, name=name, count=len(ids))]
+    if any(each.is_in_review for each in documents(request).list_versions(version.document_id)):
+        lines.append(Text("review-will-close-earlier"))
+    return Text.of("lines", lines=(*lines, *unreachable_lines(request, ids)))
+
+
+@routes.form(
+    callbacks.NewReview,
+    forms.REVIEW_FORM,
+    permission=Permission.MANAGE,
+    refresh=show_version,
+    initial=prepare_review,
+    preview=describe_review,
+)
+def submit_review(request: Request, document_version: DocumentVersion, answers: Answers) -> Screen:
+    prepare_review(request, document_version)
+    return created(request, review_handlers.REVIEW, reviews.add(request, document_version, answers))
+
+
+_ADOPTION = BallotSubject(
+    show=show_ballot_version,
+    on_final=services.on_final_result,
+    check_may_open=services.check_ballot_may_open,
+    on_opened=services.on_ballot_opened,
+    list_preview_notes=services.list_ballot_notes,
+)
+FEATURE = merge_features(
+    [
+        routes.feature(DOCUMENT, VERSION),
+        review_handlers.FEATURE,
+        Feature(ballot_subjects={BALLOT_SUBJECT: _ADOPTION}),
+    ]
+)

@@ -1,0 +1,75 @@
+"""Who may read and change documents, versions, reviews and comments.
+
+Only staff change what the participants have been shown, so a member never sends to everybody.
+"""
+
+from __future__ import annotations
+
+from bot.features.documents.models import Comment, Document, DocumentVersion
+from bot.framework.permissions import Permission
+from bot.framework.policies import Condition, Policy
+from bot.framework.request import Request
+from storage.documents import DocumentRepository, ReviewRepository
+
+
+def is_drafter(request: Request, drafter_id: int | None) -> bool:
+    """Staff, and those who act for the drafter, see drafts, upload versions and answer comments."""
+    if request.actor.link_subject:  # the email may have been forwarded
+        return False
+    return request.actor.is_organiser or request.may_act_for(drafter_id)
+
+
+def _may_read_document(request: Request, document: Document) -> bool:
+    versions = request.store.use(DocumentRepository).list_versions(document.id)
+    return any(each.is_public for each in versions) or is_drafter(request, document.drafter_id)
+
+
+def may_read_version(request: Request, version: DocumentVersion) -> bool:
+    return version.is_public or is_drafter(request, version.drafter_id)
+
+
+def _may_edit_version(request: Request, version: DocumentVersion) -> bool:
+    is_own_draft = not version.is_public and is_drafter(request, version.drafter_id)
+    return request.actor.is_organiser or is_own_draft
+
+
+def _may_read_comment(request: Request, comment: Comment) -> bool:
+    """Those of a cancelled review quote a file that was recalled."""
+    review = request.store.use(ReviewRepository).find(comment.review_id)
+    return request.actor.is_organiser or bool(review and not review.cancel_reason)
+
+
+def _may_edit_comment(request: Request, comment: Comment) -> bool:
+    """An organisation changes its own until it is answered or the review is closed."""
+    if request.actor.is_organiser:
+        return True
+    repository = request.store.use(ReviewRepository)
+    review = repository.find(comment.review_id)
+    is_answered = any(each.conclusion for each in (comment, *repository.list_remarks(comment.id)))
+    is_open = bool(review and review.is_open)
+    return is_open and not is_answered and request.may_act_for(comment.organisation_id)
+
+
+DOCUMENT_POLICY = Policy(
+    any_object={Permission.MANAGE},
+    only_if={
+        Permission.READ: Condition(_may_read_document, "document-missing"),
+        Permission.REPRESENT: Condition(
+            lambda request, document: is_drafter(request, document.drafter_id), "document-not-yours"
+        ),
+    },
+)
+VERSION_POLICY = Policy(
+    any_object={Permission.MANAGE},
+    only_if={
+        Permission.READ: Condition(may_read_version, "document-missing"),
+        Permission.REPRESENT: Condition(_may_edit_version, "version-not-yours"),
+    },
+)
+REVIEW_POLICY = Policy(any_object={Permission.READ, Permission.REPRESENT, Permission.MANAGE})
+COMMENT_POLICY = Policy(
+    only_if={
+        Permission.READ: Condition(_may_read_comment, "document-missing"),
+        Permission.REPRESENT: Condition(_may_edit_comment, "comment-not-yours"),
+    },
+)

@@ -1,0 +1,96 @@
+"""The dossier's page, the cluster's profile, and the downloads. All of it is for staff."""
+
+from __future__ import annotations
+
+from bot.features.dossier import callbacks, forms, rules
+from bot.features.dossier.archive import pack
+from bot.features.dossier.contents import load_contents
+from bot.features.dossier.models import ALL_TIME, Period
+from bot.features.dossier.summary import profile_facts
+from bot.features.home.views import menu_button
+from bot.framework.forms.engine import Answers, Draft
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Facts, Heading, LazyFile, Screen, Text, screen
+from bot.lib.parsing.tax_numbers import parse_ogrn
+from storage.dossier import DossierRepository
+
+routes = Routes(Permission.MANAGE)
+
+
+@routes.page(callbacks.ShowDossier, path="/dossier", menu=("dossier", 9))
+def show_dossier(request: Request) -> Screen:
+    store = request.store
+    profile = store.use(DossierRepository).get_profile()
+    participants = [each for each in store.organisations.list_all() if each.is_participant]
+    needs_inn = store.cluster_settings.get().requires_identifiers
+    gaps = {
+        "dossier-lacks-profile": int(profile.cluster_type is None),
+        "dossier-lacks-inn": sum(needs_inn and not each.details.inn for each in participants),
+        "dossier-lacks-role": sum(o.votes and not o.details.cluster_role for o in participants),
+        "dossier-lacks-minutes": len(store.minutes.list_unfinished_meetings()),
+    }
+    lines = tuple(Text.of(key, count=count) for key, count in gaps.items() if count)
+    return screen(
+        Heading(Text("dossier")),
+        Text("dossier-about"),
+        Facts(profile_facts(profile)) if profile.cluster_type else None,
+        Text.of("dossier-lacks", lines=lines) if lines else None,
+        buttons=[
+            Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
+            Button(Text("dossier-report-new"), callbacks.NewAnnualReport()),
+            Button(Text("dossier-edit-profile"), callbacks.EditClusterProfile()),
+            menu_button(),
+        ],
+        source=callbacks.ShowDossier(),
+    )
+
+
+@routes.page(callbacks.DownloadDossier, path="/dossier/archive")
+def download_dossier(request: Request) -> Screen:
+    return _archive_screen(request, ALL_TIME)
+
+
+def suggest_period(request: Request) -> Answers:
+    """A cluster's record starts with its first participant or its first decision."""
+    changes = request.store.use(DossierRepository).list_status_changes()
+    days = [change.at.astimezone(request.app.zone).date() for change in changes]
+    days += [decision.decided_on for decision in request.store.decisions.list_all()]
+    return forms.from_period(rules.default_period(request.today, min(days, default=request.today)))
+
+
+@routes.form(
+    callbacks.NewAnnualReport, forms.REPORT_FORM, refresh=show_dossier, initial=suggest_period
+)
+def submit_report(request: Request, answers: Answers) -> Screen:
+    return _archive_screen(request, forms.to_period(answers))
+
+
+def _archive_screen(request: Request, period: Period) -> Screen:
+    contents = load_contents(request, period, request.language)
+    file = LazyFile(rules.file_name(contents.name, ".zip"), lambda: pack(contents).content)
+    back = Button(Text("form-back"), callbacks.ShowDossier()).as_back()
+    return Screen((Heading(contents.name), Text("dossier-archive"), file), (back,), permanent=True)
+
+
+def check_registration_number(request: Request, _draft: Draft, answer: str) -> None:
+    """Refuse an invalid OGRN, unless the cluster does without Russian identifiers."""
+    if answer and request.store.cluster_settings.get().requires_identifiers:
+        parse_ogrn(answer)
+
+
+@routes.form(
+    callbacks.EditClusterProfile,
+    forms.PROFILE_FORM,
+    refresh=show_dossier,
+    initial=lambda request: forms.from_profile(request.store.use(DossierRepository).get_profile()),
+    checks={forms.REGISTRATION_NUMBER: check_registration_number},
+)
+def submit_profile(request: Request, answers: Answers) -> Screen:
+    request.store.use(DossierRepository).save_profile(forms.to_profile(answers))
+    request.audit("cluster profile changed")
+    return show_dossier(request)
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,63 @@
+"""The cluster's profile, and the period of a report."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, datetime
+from enum import StrEnum
+
+from bot.features.people.models import OrganisationStatus
+
+
+class ClusterType(StrEnum):
+    """The official track on which a cluster is formalised."""
+
+    INDUSTRIAL = "industrial"
+    """Federal Law 488-FZ and Government decree 779."""
+    INNOVATIVE = "innovative"
+    REGIONAL = "regional"
+    """Entered in a region's register of clusters."""
+
+
+@dataclass(frozen=True)
+class ClusterProfile:
+    """What organisers state about the cluster. The field names are those of table columns."""
+
+    cluster_type: ClusterType | None = None
+    specialisation: str | None = None
+    specialised_organisation: str | None = None
+    """The name of the legal entity that runs the cluster."""
+    registration_number: str | None = None
+    """Its OGRN or foreign equivalent; None until it is registered."""
+
+
+@dataclass(frozen=True)
+class Period:
+    """The days from `first` to `last`, both included."""
+
+    first: date
+    last: date
+
+    def __contains__(self, day: date) -> bool:
+        return self.first <= day <= self.last
+
+    def overlaps(self, first: date | None, last: date | None) -> bool:
+        """Return whether it shares a day with these; None is an open end."""
+        return (first or date.min) <= self.last and self.first <= (last or date.max)
+
+    @classmethod
+    def of_year(cls, year: int) -> Period:
+        return cls(date(year, 1, 1), date(year, 12, 31))
+
+
+ALL_TIME = Period(date.min, date.max)
+"""The period of the dossier."""
+
+
+@dataclass(frozen=True)
+class StatusChange:
+    """An organisation's admission, or a later change of its status."""
+
+    organisation_id: int
+    at: datetime
+    status: OrganisationStatus

@@ -1,0 +1,207 @@
+"""Connects chats, posts what they lack, and tells staff when that fails."""
+
+from __future__ import annotations
+
+import hmac
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.features.assembly.polls.services import polls
+from bot.features.assembly.views import body_name
+from bot.features.groups import callbacks, posts
+from bot.features.groups.models import ChatProblem, GroupChat
+from bot.framework.messages import MessageKind
+from bot.framework.records import copies
+from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Addressee, Record, Subject
+from bot.framework.request import Context, JobContext, Request
+from bot.framework.screen import Button, Heading, Text, screen
+from bot.lib.address import telegram_address
+from bot.lib.refusal import Refusal
+from storage.assembly.absentee import AbsenteeRepository
+
+CODE_TTL = timedelta(days=7)
+_USED_CODE = "group code"
+_SHOWN_CODE = "group code shown"
+_SIGNATURE_CHARS = 24
+CONNECTED = MessageKind("chat connected")
+FAILED = MessageKind("chat failed")
+
+
+# Connecting
+
+
+def _sign(context: Context, fields: str) -> str:
+    return f"{fields}-{context.app.hash_address(f'group {fields}')[:_SIGNATURE_CHARS]}"
+
+
+def make_code(request: Request, body_id: int) -> str:
+    """Return a code that connects one chat to a body. It is signed, and so is not stored."""
+    expires_at = int((request.now + CODE_TTL).timestamp())
+    return _sign(request, f"{body_id}-{request.actor.id}-{expires_at}")
+
+
+def claim_code(context: Context, code: str, telegram_id: int) -> int:
+    """Return the id of a code's body. Everybody in this chat has seen it, so no other can use it.
+
+    Raises:
+        Refusal: If it is forged, used, expired or another chat's, or its maker or body is gone.
+    """
+    store, fields = context.store, code.rpartition("-")[0]
+    if not hmac.compare_digest(code.encode(), _sign(context, fields).encode()):
+        raise Refusal("group-code-refused")
+    body_id, maker_id, expires_at = map(int, fields.split("-"))
+    body, here = store.bodies.find(body_id), f"{code} {telegram_id}"
+    shown, shown_here = (store.rate_limits.count(_SHOWN_CODE, k, context.now) for k in (code, here))
+    if (
+        expires_at <= context.now.timestamp()
+        or store.rate_limits.count(_USED_CODE, code, context.now)
+        or shown > shown_here
+        or maker_id not in store.organisers.list_ids()
+        or body is None
+        or body.cancel_reason
+    ):
+        raise Refusal("group-code-refused")
+    for key in (code, here):
+        store.rate_limits.add(_SHOWN_CODE, key, context.now + CODE_TTL)
+    return body_id
+
+
+def use_code(context: Context, code: str) -> None:
+    context.store.rate_limits.add(_USED_CODE, code, context.now + CODE_TTL)
+
+
+def connect(
+    context: Context, telegram_id: int, title: str, body_id: int, topic_id: int | None = None
+) -> GroupChat:
+    """Give a chat to a body, post its current events there, and tell staff."""
+    store = context.store
+    known = store.group_chats.find_by_telegram_id(telegram_id)
+    recipient = known or store.people.add_with_identity(
+        telegram_address(telegram_id),
+        ref=context.app.new_ref(),
+        name=title,
+        language=context.app.default_language,
+        now=context.now,
+    )
+    if recipient is None:  # the address is somebody else's
+        raise Refusal("group-code-refused")
+    chat = GroupChat(id=recipient.id, title=title, body_id=body_id, topic_id=topic_id)
+    if known and known.topic_id != topic_id:
+        _recall_current(context, chat.id)
+    set_connected(context, chat, is_connected=True)
+    heading = Text.of("group-chat-connected-notice", title=title)
+    _tell_staff(context, chat, CONNECTED, heading, describe_purpose(context, chat))
+    return chat
+
+
+def describe_purpose(context: Context, chat: GroupChat) -> Text:
+    return Text.of("group-purpose", body=body_name(context.store.bodies.get(chat.body_id)))
+
+
+def set_connected(context: Context, chat: GroupChat, *, is_connected: bool) -> None:
+    """Disconnecting takes the current events out of the chat, which may have been the wrong one."""
+    context.store.group_chats.save(replace(chat, is_connected=is_connected, problem=None))
+    action = "chat connected" if is_connected else "chat disconnected"
+    context.audit(action, chat=chat.id, body=chat.body_id)
+    if is_connected:
+        context.store.people.mark_reachable(chat.id)
+        context.store.group_chats.retry_edits(chat.id, context.now)
+        catch_up(context, chat.id)
+    else:
+        _recall_current(context, chat.id)
+
+
+def _tell_staff(
+    context: Context, chat: GroupChat, kind: MessageKind, heading: Text, text: Text
+) -> None:
+    again = Button(Text("group-chat-again"), callbacks.SetChatConnected(chat.id, 1))
+    show = Button(Text("group-chats"), callbacks.ShowGroupChats())
+    context.notify_all(
+        context.store.organisers.list_all(),
+        screen(Heading(heading), text, buttons=[again if kind is FAILED else None, show]),
+        kind=kind,
+        key=context.app.new_ref(),
+        about=chat,
+        exclude_id=context.actor_id,
+    )
+
+
+def set_problem(context: Context, chat_id: int, problem: ChatProblem | None) -> None:
+    """Note why a connected chat cannot be posted in, or that it can. Staff are told once."""
+    chat = context.store.group_chats.find(chat_id)
+    if chat is None or not chat.is_connected or problem is chat.problem:
+        return
+    is_connected = problem is not ChatProblem.REMOVED
+    context.store.group_chats.save(replace(chat, problem=problem, is_connected=is_connected))
+    if problem:
+        heading = Text.of("group-chat-failed", title=chat.title)
+        _tell_staff(context, chat, FAILED, heading, Text(f"group-chat-problem-{problem}"))
+
+
+# Posting
+
+
+def _list_current(context: Context) -> list[Record]:
+    return [
+        *context.store.meetings.list_unclosed(),
+        *context.store.use(AbsenteeRepository).list_running(),
+        *(poll for poll in polls(context).list_all() if poll.is_open(context.now)),
+    ]
+
+
+def _recall_current(context: Context, chat_id: int) -> None:
+    for record in _list_current(context):
+        copies.recall_posts(context, record, chat_id)
+
+
+def catch_up(context: Context, chat_id: int) -> None:
+    """Post the current events that a chat lacks, and repeat its recent posts that failed.
+
+    It also lacks those from before an upgrade to a supergroup, which can no longer be edited.
+    """
+    store, current = context.store, _list_current(context)
+    failed = store.group_chats.list_failed_subjects(chat_id, context.now - posts.NEWS_TTL)
+    for subject in dict.fromkeys([*map(Subject.of, current), *failed]):
+        record = type_of(context, subject).load(context, subject.id)
+        lost_ids = [
+            copy.id
+            for copy in copies.list_posts(context, subject)
+            if copy.person_id == chat_id and copy.is_lost_post
+        ]
+        store.copies.mark_recalled(lost_ids, context.now)
+        if record:
+            _post_missing(context, record, send_at=context.now)
+            copies.schedule_posts(context, record)
+
+
+def update_posts(job: JobContext) -> None:
+    """Edit, recall and add the posts about the record of the job's key."""
+    subject = Subject.from_key(job.key)
+    record_type = type_of(job, subject)
+    record = record_type.load(job, subject.id)
+    if record is None:
+        return
+    declared = posts.POSTS[subject.type]
+    if (changes_at := declared.changes_at(record)) and changes_at > job.now:
+        job.store.jobs.schedule(copies.UPDATE_POSTS_JOB, job.key, changes_at)
+    copies.update_posts(job, record)
+    send_at = copies.unless_too_late(job, record, job.app.calendar.next_sending_time(job.now))
+    if record_type.chooses_own_time and declared.is_news(job, record):
+        send_at = job.now
+    _post_missing(job, record, send_at=send_at)
+
+
+def _post_missing(context: Context, record: Record, *, send_at: datetime) -> None:
+    subject = Subject.of(record)
+    declared = posts.POSTS[subject.type]
+    held = {(copy.person_id, copy.kind) for copy in copies.list_posts(context, subject)}
+    for chat in context.store.group_chats.list_connected():
+        has_card = (chat.id, posts.CARD.name) in held
+        kind = posts.RESULT if has_card else posts.CARD
+        if (chat.id, kind.name) in held or not (has_card or declared.is_news(context, record)):
+            continue
+        if post := posts.build(context, record, chat.id, kind.name):
+            recipient = Addressee(chat.id, context.app.default_language)
+            key = context.app.new_ref()
+            context.notify(recipient, post, kind=kind, key=key, about=record, not_before=send_at)

@@ -1,0 +1,101 @@
+"""Lets an organiser send or discard the messages held after restoring a backup."""
+
+from __future__ import annotations
+
+from collections import Counter
+from datetime import timedelta
+
+from bot.features.home import callbacks
+from bot.features.home.views import menu_button
+from bot.framework.feature import Feature, Task
+from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
+from bot.framework.request import Context, JobContext, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Screen, Text, screen
+from bot.lib.refusal import Refusal
+
+RESTORE_NOTICE_DELAY = timedelta(seconds=10)
+"""Lets overdue jobs run first, so that their messages are counted too."""
+
+RESTORE_NOTICE_JOB = "notify of restore"
+RESTORE_NOTICE = MessageKind("restore notice")
+
+routes = Routes(Permission.MANAGE)
+
+
+@routes.job(RESTORE_NOTICE_JOB)
+def notify_organisers_of_restore(job: JobContext) -> None:
+    """Report a restored backup to organisers and ask what to do with the held messages.
+
+    If none are held, no decision is needed and the hold ends at once.
+    """
+    job.notify_organisers(show_held_messages(job), kind=RESTORE_NOTICE, key=job.key)
+    if not job.store.held_messages.count_by_subject_type():
+        job.store.held_messages.release_all()
+
+
+@routes.page(callbacks.ShowHeldMessages)
+def show_held_messages(context: Context) -> Screen:
+    """Give the backup's date and offer to send or discard the held messages, if undecided."""
+    repository, types = context.store.held_messages, context.app.features.record_types
+    restored_at = repository.find_pending_restore_time()
+    if restored_at is None:
+        return screen(Text("restored-decided"), buttons=[menu_button()])
+    heading = Text.of("restored", copied=repository.get_backup_time())
+    counts: Counter[str | None] = Counter()
+    for name, count in repository.count_by_subject_type().items():
+        counts[name if name in types else None] += count
+    if not counts:
+        return screen(heading, Text("restored-nothing"), buttons=[menu_button()])
+    lines = tuple(
+        Text.of(
+            "restored-line",
+            subject=types[name].label if name else Text("restored-other"),
+            messages=count,
+        )
+        for name, count in counts.most_common()
+    )
+    summary = Text.of("restored-pending", messages=counts.total(), lines=lines)
+    timestamp = int(restored_at.timestamp())
+    send = Button(Text("restored-send"), callbacks.SendHeldMessages(timestamp))
+    discard = Button(Text("restored-drop"), callbacks.DiscardHeldMessages(timestamp))
+    buttons = [send, discard.as_destructive(), menu_button()]
+    return screen(heading, summary, Text("restored-choice"), buttons=buttons)
+
+
+@routes.button(callbacks.SendHeldMessages, refresh=show_held_messages)
+def send_held_messages(request: Request, restore_timestamp: int) -> Screen:
+    """Release all messages held since the restore, and journal it; refuse if decided."""
+    _check_decision_pending(request, restore_timestamp)
+    count = request.store.held_messages.release_all()
+    request.audit("restored messages sent", messages=count)
+    return screen(Text.of("restored-sent", messages=count), buttons=[menu_button()])
+
+
+@routes.button(callbacks.DiscardHeldMessages, refresh=show_held_messages)
+def discard_held_messages(request: Request, restore_timestamp: int) -> Screen:
+    """Cancel all messages held since the restore, and journal it; refuse if decided."""
+    _check_decision_pending(request, restore_timestamp)
+    count = request.store.held_messages.discard_all(request.now)
+    request.audit("restored messages dropped", messages=count)
+    return screen(Text.of("restored-dropped", messages=count), buttons=[menu_button()])
+
+
+def _check_decision_pending(request: Request, restore_timestamp: int) -> None:
+    """Refuse if someone has already decided or another backup was restored since."""
+    restored_at = request.store.held_messages.find_pending_restore_time()
+    if restored_at is None or int(restored_at.timestamp()) != restore_timestamp:
+        raise Refusal("restored-decided")
+
+
+def list_restore_tasks(request: Request) -> list[Task]:
+    """Return an organiser's task of deciding on messages held after a restore, if any."""
+    may_decide = request.has_permission(Permission.MANAGE)
+    if not (may_decide and request.store.held_messages.find_pending_restore_time()):
+        return []
+    button = Button(Text("task-restored-open"), callbacks.ShowHeldMessages())
+    return [Task(None, Text("task-restored"), button)]
+
+
+FEATURE = routes.feature(hooks=Feature(tasks=(list_restore_tasks,)))

@@ -1,0 +1,81 @@
+"""Screens of the menu, help and language choice."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.features.home import callbacks
+from bot.framework.feature import MenuEntry
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.views import delete_draft_button, resume_draft_button
+from bot.framework.i18n import Language
+from bot.framework.request import Request
+from bot.framework.screen import (
+    Button,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
+
+
+def menu_buttons(entries: Sequence[MenuEntry]) -> list[Button]:
+    first, *others = [_entry_button(entry) for entry in entries if not entry.is_setting]
+    return [first.as_primary(), *others]
+
+
+def _entry_button(entry: MenuEntry) -> Button:
+    button = Button(Text(entry.label), entry.callback)
+    return button.as_fallback() if entry.is_pinned else button
+
+
+def settings_screen(entries: Sequence[MenuEntry]) -> Screen:
+    settings = [entry for entry in entries if entry.is_setting]
+    return screen(
+        Heading(Text("menu-preferences")),
+        Table(settings, lambda entry: Row(Text(entry.label), link=entry.callback)),
+        buttons=[menu_button()],
+        source=callbacks.ShowSettingsMenu(),
+    )
+
+
+def with_unfinished_form(request: Request, base: Screen, draft: Draft | None) -> Screen:
+    """Add a line that names the unfinished form, if any, and buttons to resume or delete it."""
+    if draft is None:
+        return base
+    line = Text.of("menu-unfinished", form=request.app.forms[draft.form].form.title)
+    return base.append(line).append_buttons(
+        resume_draft_button(draft).as_option(), delete_draft_button(draft).as_destructive()
+    )
+
+
+def help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
+    """Return the help text with a description of each of the given commands."""
+    return screen(
+        Heading(Text("help-title")),
+        Text("help"),
+        Table(
+            commands,
+            lambda name: Row(Text.of("help-line", command=name, does=Text(f"command-{name}"))),
+        ),
+        buttons=[write_button, menu_button()],
+        source=callbacks.ShowHelp(),
+    )
+
+
+def languages_screen() -> Screen:
+    buttons = [
+        Button(Text(f"language-{language}"), callbacks.SwitchLanguage(language)).as_option()
+        for language in Language
+    ]
+    return screen(
+        Heading(Text("start-choose")),
+        buttons=[*buttons, menu_button()],
+        source=callbacks.ShowLanguages(),
+    )
+
+
+def menu_button() -> Button:
+    return Button(Text("menu-button"), callbacks.ShowMenu()).as_back()

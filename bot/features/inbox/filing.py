@@ -1,0 +1,121 @@
+"""Files an item as its sender's answer to a request, through `RecordType.filing`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from datetime import datetime
+from typing import Any, NamedTuple
+
+from bot.features.inbox.choices import FilingChoice
+from bot.features.inbox.models import InboxItem
+from bot.framework.records import access, editing, responses
+from bot.framework.records.declaration import type_of
+from bot.framework.records.filing import Filing, Reply
+from bot.framework.records.models import Record, Subject
+from bot.framework.request import Context, Request
+
+
+def _filing_of(context: Context, record: Record) -> Filing[Any]:
+    filing = type_of(context, record).filing
+    if filing is None:
+        raise TypeError(f"Nothing can be filed in {Subject.of(record).type}")
+    return filing
+
+
+def _read_answer(context: Context, record: Record, organisation_id: int) -> dict[str, Any]:
+    """Return an organisation's present answer to a request, in types that JSON keeps."""
+    chosen = sorted(_filing_of(context, record).list_chosen(context, record, organisation_id))
+    for each in responses.list_for(context, record):
+        if each.organisation_id == organisation_id and each.answered_at:
+            at, by = each.answered_at.isoformat(), each.answered_by
+            return {"chosen": chosen, "at": at, "by": by, "is_entered": each.is_entered}
+    return {"chosen": chosen}
+
+
+class _Undo(NamedTuple):
+    """What a filing did. The request and the copy are `Subject`s, which JSON turns into lists."""
+
+    asked: Sequence[Any]
+    organisation_id: int
+    copy: Sequence[Any] | None
+    """The comment or report that was made of the item."""
+    before: dict[str, Any]
+    after: dict[str, Any]
+
+
+def file(request: Request, item: InboxItem, choice: FilingChoice) -> InboxItem:
+    """File an item, in place of its earlier answer to the same request, and return it unsaved.
+
+    Raises:
+        Refusal: If the request does not take this answer.
+    """
+    filing, organisation_id = (
+        _filing_of(request, choice.record),
+        choice.organisation.organisation_id,
+    )
+    asked = Subject.of(filing.find_request(request, choice.record) or choice.record)
+    item = _take_back_where(request, item, lambda undo: Subject(*undo.asked) == asked)
+    record = access.load(request, Subject.of(choice.record))  # taking back may have changed it
+    before = _read_answer(request, access.load(request, asked), organisation_id)
+    reply = Reply(item.html, tuple(item.files.split()), item.written_at)
+    copy = filing.file(request, record, choice.organisation, reply, choice.option)
+    after = _read_answer(request, access.load(request, asked), organisation_id)
+    undo = _Undo(asked, organisation_id, copy, before, after)
+    return replace(item, filings=json.dumps(json.loads(item.filings) | {choice.key: undo}))
+
+
+def take_back(request: Request, item: InboxItem) -> InboxItem:
+    """Undo all of an item's filings, and return the item unsaved."""
+    return _take_back_where(request, item, lambda _undo: True)
+
+
+def delete_copies(request: Request, item: InboxItem) -> None:
+    """Undo the filings that made a comment or report of an item's words and files."""
+    _take_back_where(request, item, lambda undo: undo.copy is not None)
+
+
+def _take_back_where(
+    request: Request, item: InboxItem, is_meant: Callable[[_Undo], bool]
+) -> InboxItem:
+    remaining = {}
+    for key, fields in json.loads(item.filings).items():
+        if is_meant(undo := _Undo(*fields)):
+            _undo(request, undo)
+        else:
+            remaining[key] = undo
+    return replace(item, filings=json.dumps(remaining))
+
+
+def _undo(request: Request, undo: _Undo) -> None:
+    """Delete a filing's copy and restore the earlier answer, unless it is too late for that."""
+    record = _find(request, Subject(*undo.asked))
+    is_restorable = (
+        record is not None
+        and _filing_of(request, record).options(request, record)
+        and undo.before != undo.after == _read_answer(request, record, undo.organisation_id)
+    )
+    if undo.copy and (copied := _find(request, Subject(*undo.copy))):
+        editing.delete_record(request, copied)
+    if record and is_restorable and (undo.before.get("at") or not undo.copy):
+        _restore(request, record, undo.organisation_id, undo.before)
+
+
+def _find(context: Context, subject: Subject) -> Record | None:
+    return type_of(context, subject).load(context, subject.id)
+
+
+def _restore(
+    request: Request, record: Record, organisation_id: int, answer: dict[str, Any]
+) -> None:
+    responses.undo_entry(request, record, organisation_id, is_awaited="at" not in answer)
+    if "at" in answer:
+        at, subject = datetime.fromisoformat(answer["at"]), Subject.of(record)
+        request.store.responses.mark_answered(
+            subject, organisation_id, answer["by"], at, is_entered=answer["is_entered"]
+        )
+    restore = _filing_of(request, record).restore
+    for response in responses.list_for(request, record):
+        if restore and response.organisation_id == organisation_id:
+            restore(request, record, response, answer["chosen"])

@@ -1,0 +1,35 @@
+"""The forms for writing to the organisers and for their answer."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.inbox.models import MAX_TEXT_CHARS
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, Question
+from bot.lib.parsing.rich_text import RichText
+
+TEXT, FILES = "inbox_text", "inbox_files"
+ANSWER_TEXT, ANSWER_FILES = "inbox_answer_text", "inbox_answer_files"
+
+
+def _text(key: str) -> Question:
+    question = questions.formatted_text(key, limit=MAX_TEXT_CHARS)
+    return replace(question, max_page_chars=MAX_TEXT_CHARS)
+
+
+ITEM_FORM = Form(
+    "inbox_item",
+    (replace(_text(TEXT), optional=True), questions.files(FILES)),
+    is_sent_at_once=True,
+)
+"""People take a written message for sent. What follows within two minutes joins it."""
+ANSWER_FORM = Form("inbox_answer", (_text(ANSWER_TEXT), questions.files(ANSWER_FILES)))
+
+
+def message(answers: Answers) -> RichText:
+    return RichText(answers.get(TEXT, ""), answers.get(FILES, ""))
+
+
+def answer(answers: Answers) -> RichText:
+    return RichText(answers[ANSWER_TEXT], answers[ANSWER_FILES])

@@ -1,0 +1,230 @@
+"""The routes of the inbox and its two record types."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import cache, partial
+
+from bot.features.home.views import menu_button
+from bot.features.inbox import callbacks, filing, forms, services, views
+from bot.features.inbox.callbacks import Topic
+from bot.features.inbox.choices import list_choices
+from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
+from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
+from bot.features.inbox.services import inbox
+from bot.framework.feature import Feature, Task
+from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.permissions import Permission
+from bot.framework.policies import authorise_callback
+from bot.framework.records import access
+from bot.framework.records.cards import card
+from bot.framework.records.declaration import RecordType
+from bot.framework.records.models import Action, Audience, Subject
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+
+_ANYBODY = Permission.USE_OWN_DATA
+
+ITEM = RecordType(
+    model=InboxItem,
+    load=lambda context, item_id: inbox(context).find(item_id),
+    policy=ITEM_POLICY,
+    edit_permission=Permission.MANAGE,
+    title=views.title,
+    show=callbacks.ShowInboxItem,
+    show_list=callbacks.ShowInbox(),
+    form=forms.ITEM_FORM,
+    to_answers=lambda item: {forms.TEXT: item.html, forms.FILES: item.files},
+    save=lambda request, item, answers: services.save_edit(request, item, forms.message(answers)),
+    delete=services.delete,
+    files=lambda item: item.files.split(),
+)
+
+ANSWER = RecordType(
+    model=InboxAnswer,
+    load=lambda context, answer_id: inbox(context).find_answer(answer_id),
+    policy=ANSWER_POLICY,
+    edit_permission=Permission.MANAGE,
+    title=views.title,
+    show=callbacks.ShowInboxAnswer,
+    show_list=callbacks.ShowInbox(),
+    show_parent=lambda answer: callbacks.ShowInboxItem(answer.item_id),
+    form=forms.ANSWER_FORM,
+    to_answers=lambda answer: {forms.ANSWER_TEXT: answer.html, forms.ANSWER_FILES: answer.files},
+    save=lambda request, old, answers: services.save_answer(request, old, forms.answer(answers)),
+    delete=lambda request, answer: inbox(request).delete_answer(answer.id),
+    audience=lambda _context, answer: Audience(person_ids=[answer.recipient_id]),
+    notice=services.answer_notice,
+    chooses_own_time=True,  # an answer ignores quiet hours
+    files=lambda answer: answer.files.split(),
+)
+
+routes = Routes(Permission.MANAGE)
+routes.job(services.NOTIFY_JOB)(services.notify_staff)
+
+
+# For staff
+
+
+@routes.page(callbacks.ShowInbox, path="/inbox", menu=("menu-inbox", 5))
+def show_inbox(request: Request) -> Screen:
+    """List the open items, oldest first, and then the closed ones, newest first."""
+    items, find_link = inbox(request).list_sent(), cache(partial(views.find_subject_link, request))
+
+    def to_row(item: InboxItem) -> Row:
+        return views.list_row(request, item, find_link(item.subject))
+
+    open_count = sum(item.state is ItemState.OPEN for item in items)
+    return screen(
+        Heading(Text("menu-inbox")),
+        Text.of("inbox-open-count", count=open_count),
+        Table(items, to_row),
+        buttons=[menu_button()],
+        source=callbacks.ShowInbox(),
+    )
+
+
+@routes.page(callbacks.ShowInboxItem, path="/inbox/{}")
+def show_item(request: Request, inbox_item: InboxItem) -> Screen:
+    item, link = inbox_item, views.find_subject_link(request, inbox_item.subject)
+    choices = list_choices(request, item)
+    filed = tuple(views.describe_choice(request, c) for c in choices if c.key in item.filed_keys)
+    filed_as = Text.of("lines", lines=filed) if filed else None
+    filing_part = views.filing_part(request, item, choices)
+    shown = card(
+        request,
+        item,
+        *views.item_blocks(request, item, views.formatted(item.html)),
+        Facts({"inbox-state": views.status(item), "inbox-filed-as": filed_as}),
+        views.answer_table(inbox(request).list_answers(item.id)),
+        *filing_part.blocks,
+        heading=views.item_heading(item),
+        buttons=[Button(link.title, link.show) if link else None],
+    )
+    return shown.prepend_buttons(*filing_part.buttons, *views.action_buttons(item))
+
+
+def _show_changed(request: Request, item: InboxItem) -> Screen:
+    return replace(show_item(request, ITEM.get(request, item.id)), edit_in_place=True)
+
+
+@routes.button(callbacks.SetItemClosed, refresh=show_item)
+def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
+    """The sender is not told. Reopening takes an item's filings back."""
+    if enabled:
+        services.set_state(request, inbox_item, ItemState.CLOSED)
+    else:
+        services.set_state(request, filing.take_back(request, inbox_item), ItemState.OPEN)
+    return _show_changed(request, inbox_item)
+
+
+@routes.button(callbacks.FileItem, refresh=show_item)
+def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceKey) -> Screen:
+    offered = {each.key: each for each in list_choices(request, inbox_item)}
+    if choice not in inbox_item.filed_keys:
+        if choice not in offered:
+            raise Refusal("inbox-cannot-file")
+        filed = filing.file(request, inbox_item, offered[choice])
+        services.set_state(request, filed, ItemState.CLOSED)
+    return _show_changed(request, inbox_item)
+
+
+@routes.form(callbacks.AnswerItem, forms.ANSWER_FORM, refresh=show_item)
+def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> Screen:
+    return services.answer(request, inbox_item, forms.answer(answers))
+
+
+def list_tasks(request: Request) -> list[Task]:
+    count = inbox(request).count_open() if request.actor.is_organiser else 0
+    button = Button(Text("menu-inbox"), callbacks.ShowInbox())
+    return [Task(None, Text.of("inbox-task", count=count), button)] if count else []
+
+
+# For senders
+
+
+@routes.page(
+    callbacks.ShowInboxAnswer, permission=_ANYBODY, path="/answers/{}", allows_email_link=True
+)
+def show_answer(request: Request, inbox_answer: InboxAnswer) -> Screen:
+    item = ITEM.get(request, inbox_answer.item_id)
+    names = Facts({"inbox-to": views.sender(item), "inbox-answered-by": inbox_answer.author_name})
+    shown = card(
+        request,
+        inbox_answer,
+        views.formatted(inbox_answer.html),
+        Facts({"inbox-written-at": inbox_answer.sent_at}),
+        names if request.actor.is_organiser else None,
+        heading=Text.of("inbox-answer-heading", count=item.message_count),
+    )
+    if request.actor.is_organiser:
+        return shown
+    return replace(shown, buttons=(views.write_button(), menu_button()))
+
+
+def _find_topic(request: Request, topic: Topic, topic_number: int) -> Subject | None:
+    """Raise Refusal unless the user may see the record that they are writing about."""
+    if topic is Topic.GENERAL:
+        return None
+    subject = Subject(topic.name.lower(), topic_number)
+    if subject.type in request.app.features.record_types:
+        access.check_may_read(request, subject)
+    elif link := views.find_subject_link(request, subject):
+        authorise_callback(request, link.show)
+    return subject
+
+
+def open_writing(request: Request, topic: Topic, topic_number: int) -> Answers:
+    _find_topic(request, topic, topic_number)
+    return {HIDDEN_KEY: forms.FILES} if services.is_stranger(request) else {}
+
+
+def show_topic(request: Request, topic: Topic, topic_number: int) -> Screen:
+    """Return the card of what the user would write about, or else their home screen."""
+    link = views.find_subject_link(request, _find_topic(request, topic, topic_number))
+    if link is None:
+        return request.app.show_home(request, None)
+    return request.app.routes[type(link.show)].read_only_handler(request, link.show)
+
+
+@routes.form(
+    callbacks.WriteToOrganisers,
+    forms.ITEM_FORM,
+    permission=_ANYBODY,
+    refresh=show_topic,
+    initial=open_writing,
+)
+def submit_message(request: Request, topic: Topic, topic_number: int, answers: Answers) -> Screen:
+    subject = _find_topic(request, topic, topic_number)
+    item = services.send_form(request, subject, forms.message(answers))
+    if request.actor.is_organiser:
+        request.store.changes.add(Subject.of(item), Action.CREATED, request.actor.id, request.now)
+        return show_item(request, item)
+    return show_offer(request, item)
+
+
+def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
+    """Ask whether to send a held item, or say that it has been sent."""
+    if inbox_item.state is ItemState.HELD:
+        return services.with_offer(request, screen(), inbox_item)
+    return views.receipt(request, inbox_item).append_buttons(menu_button())
+
+
+@routes.button(callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer)
+def send_held(request: Request, inbox_item: InboxItem) -> Screen:
+    if inbox_item.state is ItemState.HELD:
+        return services.send_held(request, inbox_item).append_buttons(menu_button())
+    return show_offer(request, inbox_item)
+
+
+routes.menu_entry(
+    callbacks.WriteToOrganisers(),
+    "inbox-write",
+    80,
+    permission=_ANYBODY,
+    is_hidden=lambda request: request.actor.is_organiser,
+)
+
+FEATURE = routes.feature(ITEM, ANSWER, hooks=Feature(tasks=(list_tasks,)))

@@ -1,0 +1,222 @@
+"""The account page, adding an email address by its code, and the chat's link to the website."""
+
+from __future__ import annotations
+
+from bot.features.home.views import menu_button
+from bot.features.people import activity, callbacks
+from bot.features.people.accounts import codes, rules, services, start, views
+from bot.features.people.accounts.forms import OWN_EMAIL_FORM, OWN_NAME_FORM
+from bot.features.people.models import Act
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature, FreeMessage, Task, merge_features
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.i18n import refusal_text
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
+from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.parsing.phone_and_email import parse_email
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.refusal import Refusal
+
+EMAIL_START_CODE = "email"
+"""The /start code of the link that leads straight to the question about the email address."""
+
+routes = Routes(Permission.USE_OWN_DATA)
+
+
+@routes.page(callbacks.ShowAccount, path="/account", setting=("menu-account", 89))
+def show_account(request: Request) -> Screen:
+    app, store, person_id = request.app, request.store, request.actor.id
+    return views.account_screen(
+        store.people.get(person_id).name,
+        store.people.list_identities(person_id),
+        channels=app.channels,
+        removable=_list_removable(request),
+        has_sessions=store.sessions.is_signed_in(person_id, request.now),
+        bot_url=app.start_link(EMAIL_START_CODE) if app.identity.link else "",
+    )
+
+
+@routes.form(callbacks.EditOwnName, OWN_NAME_FORM, refresh=show_account)
+def save_own_name(request: Request, answers: Answers) -> Screen:
+    request.store.people.rename(request.actor.id, answers["text"])
+    request.audit("own name changed", person=request.actor.ref)
+    for listing in request.store.listings.list_for_person(request.actor.id):
+        activity.record(request, Act.PERSON_RENAMED, listing=listing)
+    return show_account(request).prepend(Text("account-name-saved"))
+
+
+def list_name_task(request: Request) -> list[Task]:
+    """Ask for a name once others can see the person: signing in by email gives none."""
+    if request.actor.name or not request.has_permission(Permission.READ):
+        return []
+    button = Button(Text("account-give-name"), callbacks.EditOwnName())
+    return [Task(None, Text("task-own-name"), button)]
+
+
+def _require_email(request: Request) -> Answers:
+    if EMAIL not in request.app.channels:
+        raise Refusal("account-no-email")
+    return {}
+
+
+@routes.form(callbacks.AddEmail, OWN_EMAIL_FORM, refresh=show_account, initial=_require_email)
+def submit_email(request: Request, answers: Answers) -> Screen:
+    _require_email(request)
+    return _send_code(request, answers["text"].lower())
+
+
+def _send_code(request: Request, email: str) -> Screen:
+    own_email = services.list_addresses(request, request.actor.id).get(EMAIL)
+    if own_email and own_email.value == email:
+        home = request.app.show_home(request, None)
+        return home.prepend(Text.of("account-email-already", email=Linkified(email)))
+    is_within_limits = services.send_code(request, email)
+    question = show_code_question(request)
+    return question if is_within_limits else question.prepend(Text("code-only-if-known"))
+
+
+def open_email_question(request: Request, code: str) -> Screen | None:
+    """Follow the link in the welcome email."""
+    if code != EMAIL_START_CODE:
+        return None
+    has_email = EMAIL in services.list_addresses(request, request.actor.id)
+    if has_email and request.has_permission(Permission.READ):
+        return request.app.show_home(request, None)
+    return open_form_with_defaults(request, OWN_EMAIL_FORM, 0)
+
+
+@routes.page(callbacks.EnterCode, path="/account/code")
+def show_code_question(request: Request) -> Screen:
+    pending = request.store.accounts.list_codes(services.requester_of(request), request.now)
+    if not pending:
+        return screen(
+            Heading(Text("code-title")),
+            Text("code-none"),
+            buttons=[views.new_code_button().as_primary(), menu_button()],
+            source=callbacks.EnterCode(),
+        )
+    return views.code_screen(pending[-1].email, is_on_web=bool(request.sender.session))
+
+
+def take_code(request: Request, message: FreeMessage) -> Screen | None:
+    """Check a message that holds a code, before a form or the inbox could store it."""
+    text = strip_html(message.content.html)
+    is_address = "@" in text and not rules.is_bare_code(text)
+    if is_address or not rules.find_code(text):
+        return None
+    if request.store.accounts.list_codes(services.requester_of(request), request.now):
+        return _enter_code(request, text)
+    return None
+
+
+def explain_stray_code(request: Request, message: FreeMessage) -> Screen | None:
+    """Keep out of the inbox a code that has expired or was asked for somewhere else."""
+    text = strip_html(message.content.html)
+    if EMAIL not in request.app.channels or not rules.is_bare_code(text):
+        return None
+    return Screen((Text("code-not-asked-here"),), (views.new_code_button(),), is_refusal=True)
+
+
+def take_other_text(
+    request: Request, _callback: callbacks.EnterCode, message: FreeMessage
+) -> Screen | None:
+    """Take a corrected address, or a number that is not a valid code, at the code question."""
+    text = strip_html(message.content.html)
+    if "@" in text:
+        return _send_code(request, parse_email(text).lower())
+    is_number = any(map(str.isdecimal, text)) and len(text.split()) <= rules.CODE_DIGITS
+    return _enter_code(request, text) if is_number or message.is_from_field else None
+
+
+def _enter_code(request: Request, text: str) -> Screen:
+    email = codes.redeem_code(request, services.requester_of(request), text)
+    if isinstance(email, Refusal):
+        can_retry = request.store.accounts.list_codes(services.requester_of(request), request.now)
+        buttons = () if can_retry else (views.new_code_button(),)
+        return Screen((refusal_text(email),), buttons, is_refusal=True)
+    joined = services.add_proven_email(request, email)
+    key = "account-email-added" if joined.has_permission(Permission.READ) else "account-not-listed"
+    home = joined.app.show_home(joined, None)
+    return home.prepend(Text.of(key, email=Linkified(email)))
+
+
+def _list_removable(request: Request) -> list[str]:
+    """Return the channels of the addresses without which the user can still sign in."""
+    channels = services.list_addresses(request, request.actor.id).keys()
+    usable = channels & set(request.app.channels)
+    return [channel for channel in channels if usable - {channel}]
+
+
+def _confirm_removal(request: Request, channel: callbacks.Channel) -> Confirmation:
+    if channel not in _list_removable(request):
+        raise Refusal("account-last-address")
+    address = views.address_text(services.list_addresses(request, request.actor.id)[channel])
+    question = Heading(Text.of("account-remove-sure", address=address))
+    return Confirmation([question, Text("account-remove-effect")], Text("account-remove-yes"))
+
+
+@routes.button(callbacks.RemoveAddress, refresh=show_account, confirm=_confirm_removal)
+def remove_address(request: Request, channel: callbacks.Channel) -> Screen:
+    """Remove an address. A browser that does so stays signed in, under the other one."""
+    addresses = services.list_addresses(request, request.actor.id)
+    removed, [remaining] = addresses.pop(channel), addresses.values()
+    if removed == request.actor.address:
+        session_end = request.now + rules.SESSION_TTL
+        request.store.sessions.attach(request.sender.session, remaining, session_end)
+    services.remove_address(request, request.store.people.get(request.actor.id), channel)
+    if removed == request.actor.address and not request.sender.session:
+        return views.address_removed_notice(removed)
+    receipt = Text.of("account-removed", address=views.address_text(removed))
+    return show_account(request).prepend(receipt)
+
+
+@routes.button(callbacks.SignOutEverywhere, refresh=show_account)
+def sign_out_everywhere(request: Request) -> Screen:
+    request.store.sessions.end_all(request.actor.id)
+    return show_account(request).prepend(Text("account-signed-out"))
+
+
+def _can_open_website(request: Request) -> bool:
+    is_in_chat = request.actor.address.channel == TELEGRAM and not request.sender.session
+    return is_in_chat and bool(request.app.public_url)
+
+
+@routes.button(callbacks.OpenWebsite, refresh=show_account)
+def open_website(request: Request) -> Screen:
+    """Give a sign-in link. A browser gets none, or a stolen session could renew itself for ever."""
+    if not _can_open_website(request):
+        raise Refusal("button-expired")
+    return views.website_link_screen(services.create_website_link(request))
+
+
+def _may_be_listed(request: Request) -> bool:
+    if request.has_permission(Permission.READ) or EMAIL not in request.app.channels:
+        return False
+    return EMAIL not in services.list_addresses(request, request.actor.id)
+
+
+routes.menu_entry(
+    callbacks.AddEmail(),
+    "menu-on-the-list",
+    -1,
+    is_hidden=lambda request: not _may_be_listed(request),
+)
+routes.menu_entry(
+    callbacks.OpenWebsite(),
+    "menu-website",
+    88,
+    is_hidden=lambda request: not _can_open_website(request),
+    is_pinned=True,
+)
+_HOOKS = Feature(
+    tasks=(list_name_task,),
+    deep_links=(open_email_question,),
+    confidential_message_handlers=(take_code,),
+    text_handlers={callbacks.EnterCode: take_other_text},
+    message_handlers=(explain_stray_code,),
+)
+FEATURE = merge_features([start.FEATURE, routes.feature(hooks=_HOOKS)])

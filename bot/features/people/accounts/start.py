@@ -1,0 +1,120 @@
+"""/start: the greeting, consent, and then the code of the link that the person came by."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from bot.features.home.cluster_settings import receive_first_organiser
+from bot.features.people import callbacks
+from bot.features.people.accounts import rules, services, views
+from bot.features.people.listings.services import call_listing_hooks
+from bot.features.people.staff import links
+from bot.framework.i18n import Language, refusal_text
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Screen, Text
+from bot.lib.address import EMAIL
+from bot.lib.refusal import Refusal
+
+_START_CODE = re.compile(f"[A-Za-z0-9_-]{{0,{callbacks.MAX_CODE_CHARS}}}")
+"""What Telegram allows in a link, as far as it fits a consent button."""
+_MALFORMED_CODE = "-"
+
+routes = Routes(Permission.PUBLIC)
+
+
+def show_start(request: Request, payload: str = "") -> Screen:
+    """Show the consent request or the menu, without using the /start code."""
+    return show_consent(request, request.language, _start_code(payload))
+
+
+@routes.command("start", refresh=show_start)
+def handle_start(request: Request, payload: str) -> Screen:
+    """Ask a newcomer for consent; take anybody else where their link leads."""
+    if request.actor.person_id is None:
+        return show_start(request, payload)
+    return _follow_start_code(request, _start_code(payload))
+
+
+def _start_code(payload: str) -> str:
+    return payload if _START_CODE.fullmatch(payload) else _MALFORMED_CODE
+
+
+@routes.page(callbacks.ShowConsent)
+def show_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    if not _may_sign_in(request, code):
+        return views.not_open_screen()
+    return views.consent_screen(request.app, language, code)
+
+
+def answer_before_consent(request: Request) -> Screen:
+    """Answer a message from somebody who has not signed in."""
+    if _may_sign_in(request, ""):
+        return views.consent_required_screen(request.app)
+    return views.not_open_screen()
+
+
+def _may_sign_in(request: Request, code: str) -> bool:
+    if request.app.cluster.get().is_open or links.is_valid(request, code):
+        return True
+    person = request.store.people.find_by_address(request.actor.address)
+    return person is not None and person.id in request.store.organisers.list_ids()
+
+
+@routes.button(callbacks.DeclineConsent, refresh=show_consent)
+def decline_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    return views.consent_declined_screen(language, code)
+
+
+@routes.button(callbacks.GiveConsent, refresh=show_consent)
+def give_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
+    """Sign the user in for the first time, as the listed owner of their address if there is one."""
+    if request.actor.person_id is not None:
+        return request.app.show_home(request, None)
+    app, store, address = request.app, request.store, request.actor.address
+    if not _may_sign_in(request, code):
+        return views.not_open_screen()
+    if address.channel == EMAIL and not request.sender.session:  # only a code proves a mailbox
+        raise Refusal("button-expired")
+    services.check_not_shared(request, address)
+    person = store.people.find_by_address(address) or store.people.add(
+        ref=app.new_ref(), name=request.sender.name or None, language=language, now=request.now
+    )
+    if person.name is None and request.sender.name:  # named in ORGANISERS by account alone
+        store.people.rename(person.id, request.sender.name)
+    store.people.set_language(person.id, language)
+    store.accounts.verify_address(person.id, address, request.now)
+    text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
+    consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
+    store.people.record_consent(person.id, consent)
+    call_listing_hooks(request)
+    store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
+    return _follow_start_code(services.as_current_actor(request), code)
+
+
+def _follow_start_code(request: Request, code: str) -> Screen:
+    """Show where a link leads, or else the menu. A refused link does not undo the consent."""
+    target, problem = None, Text("start-code-refused")
+    try:
+        with request.savepoint():
+            results = (handle(request, code) for handle in request.app.features.deep_links)
+            target = next(filter(None, results), None) if code else None
+    except Refusal as refusal:
+        problem = refusal_text(refusal)
+    if not request.app.cluster.get().is_open:
+        request = services.as_current_actor(request)
+        if request.actor.is_organiser:
+            target = receive_first_organiser(request) or target
+    if target is None:
+        home = request.app.show_home(request, None)
+        target = home.prepend(problem) if code else home
+    return replace(target, language=request.language)
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,187 @@
+"""The consent request, the account page, and the messages about codes, addresses and sessions."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from bot.features.home.views import menu_button
+from bot.features.people import callbacks
+from bot.features.people.accounts import rules
+from bot.features.people.accounts.rules import Identity
+from bot.framework.app_context import AppContext
+from bot.framework.i18n import Language
+from bot.framework.screen import (
+    Button,
+    Facts,
+    Heading,
+    Linkified,
+    Screen,
+    Text,
+    TextInput,
+    Value,
+    screen,
+)
+from bot.lib.address import EMAIL, TELEGRAM, Address
+
+
+def consent_screen(app: AppContext, language: Language, code: str) -> Screen:
+    """Greet a newcomer and ask for consent. The buttons carry the /start `code`."""
+    agree = Button(Text("consent-agree"), callbacks.GiveConsent(language, code))
+    decline = Button(Text("consent-refuse"), callbacks.DeclineConsent(language, code))
+    other_languages = (
+        Button(Text(f"language-{option}"), callbacks.ShowConsent(option, code))
+        for option in Language
+        if option is not language
+    )
+    blocks = (
+        Heading(app.cluster_name),
+        Text("start-greeting"),
+        Text("consent-summary"),
+        Text.of("consent-whole", text=consent_text(app)),
+    )
+    return Screen(blocks, (agree.as_primary(), decline, *other_languages), language=language)
+
+
+def consent_text(app: AppContext) -> Text:
+    """Return the full text, whose hash is stored with each consent."""
+    return Text.of(
+        "consent-text",
+        operator=app.operator_name or Text("consent-operator-unnamed"),
+        address=app.operator_address or Text("consent-address-unnamed"),
+        cluster=app.cluster_name,
+        version=rules.CONSENT_VERSION,
+        remains=Text("data-what-remains"),
+    )
+
+
+def consent_required_screen(app: AppContext) -> Screen:
+    """Answer a message sent before consent, and give the operator's address.
+
+    Consent is not requested again: only the earlier request's buttons hold the /start code.
+    """
+    operator = {"operator": app.operator_name, "address": app.operator_address}
+    return screen(
+        Text("start-before-writing"),
+        Text("start-consent-above"),
+        Text("start-write-to-operator", operator) if all(operator.values()) else None,
+    )
+
+
+def not_open_screen() -> Screen:
+    return screen(Text("start-not-open"))
+
+
+def consent_declined_screen(language: Language, code: str) -> Screen:
+    again = Button(Text("consent-read-again"), callbacks.ShowConsent(language, code))
+    return Screen((Text("consent-refused"),), (again,), language=language)
+
+
+def account_screen(
+    name: str | None,
+    identities: Sequence[Identity],
+    *,
+    channels: Collection[str],
+    removable: Collection[str],
+    has_sessions: bool,
+    bot_url: str,
+) -> Screen:
+    """Show a person's name and addresses. `channels` are those configured in the cluster."""
+    values = {each.channel: _identity_value(each) for each in identities}
+    email_label = Text("account-change-email" if EMAIL in values else "account-add-email")
+    removals = [
+        Button(Text(f"account-remove-{each}"), callbacks.RemoveAddress(each)).as_destructive()
+        for each in removable
+    ]
+    can_add_telegram = bot_url and TELEGRAM not in values and EMAIL in channels
+    sign_out = Button(Text("account-sign-out"), callbacks.SignOutEverywhere())
+    return screen(
+        Heading(Text("menu-account")),
+        Facts(
+            {
+                "account-name": name,
+                "account-email": values.get(EMAIL),
+                "account-telegram": values.get(TELEGRAM),
+            }
+        ),
+        Text("account-telegram-first") if len(values) > 1 else None,
+        Text("account-my-data"),
+        buttons=[
+            Button(Text("account-edit-name"), callbacks.EditOwnName()),
+            Button(email_label, callbacks.AddEmail()) if EMAIL in channels else None,
+            Button(Text("account-add-telegram"), url=bot_url) if can_add_telegram else None,
+            sign_out if has_sessions else None,
+            *removals,
+            Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive(),
+            menu_button(),
+        ],
+        source=callbacks.ShowAccount(),
+    )
+
+
+def _identity_value(identity: Identity) -> Value:
+    address = Linkified(identity.address)
+    value = Text.of("account-telegram-id", id=address) if identity.channel == TELEGRAM else address
+    return Text.of("account-unreachable", address=value) if identity.unreachable_since else value
+
+
+def address_text(address: Address, name: str = "") -> Text:
+    """Name an address. A Telegram name comes with the id, because anyone can copy a name."""
+    if address.channel == TELEGRAM:
+        key = "address-telegram-named" if name else "address-telegram"
+        return Text.of(key, id=address.value, name=name)
+    return Text.of("as-is", text=Linkified(address.value))
+
+
+def code_screen(email: str, *, is_on_web: bool) -> Screen:
+    """Ask for the code that was sent to `email`."""
+    submit = Button(Text("code-confirm"), callbacks.EnterCode()).as_primary()
+    return screen(
+        Heading(Text("code-title")),
+        Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES),
+        buttons=[submit if is_on_web else None, new_code_button(), menu_button()],
+        source=callbacks.EnterCode(),
+        text_input=TextInput(callbacks.EnterCode(), Text("code-field")),
+    )
+
+
+def new_code_button() -> Button:
+    return Button(Text("code-ask-again"), callbacks.AddEmail())
+
+
+def code_email(cluster_name: str, code: str, purpose: Text) -> Screen:
+    """Give a code. The heading is long enough to be the whole subject, which others may see."""
+    return screen(
+        Heading(Text.of("code-email-subject", cluster=cluster_name)),
+        Text.of("code-email-code", code=code),
+        purpose,
+        Text.of("code-email-warning", minutes=rules.CODE_MINUTES),
+    )
+
+
+def website_link_screen(url: str) -> Screen:
+    return screen(
+        Text.of("website-link", minutes=rules.WEBSITE_LINK_MINUTES),
+        buttons=[Button(Text("website-link-open"), url=url).as_primary(), menu_button()],
+    )
+
+
+def new_session_notice(address: Address) -> Screen:
+    return _notice(
+        Text("notice-new-session"),
+        Text.of("notice-new-session-body", address=address_text(address)),
+    )
+
+
+def address_added_notice(email: Address, requester: Text) -> Screen:
+    body = Text.of("notice-address-added-body", email=address_text(email), requester=requester)
+    return _notice(Text("notice-address-added"), body)
+
+
+def address_removed_notice(address: Address) -> Screen:
+    body = Text.of("notice-address-removed-body", address=address_text(address))
+    return screen(Heading(Text("notice-address-removed")), body)
+
+
+def _notice(title: Text, body: Text) -> Screen:
+    account = Button(Text("menu-account"), callbacks.ShowAccount())
+    return screen(Heading(title), body, buttons=[account])

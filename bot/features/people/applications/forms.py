@@ -1,0 +1,217 @@
+"""The application form and the forms of a decision.
+
+No question reads the database, so the form cannot reveal which organisations are known.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.features.inbox.forms import ANSWER_FORM
+from bot.features.people.applications.models import ORGANISATION_KEY
+from bot.features.people.models import ListingDetails, OrganisationDetails
+from bot.features.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR, is_entrepreneur_inn
+from bot.framework.forms import questions
+from bot.framework.forms.engine import (
+    Answers,
+    Form,
+    ParseContext,
+    Question,
+    Suggestions,
+    Widget,
+)
+from bot.framework.phones import phone_text
+from bot.framework.screen import Text
+from bot.lib.parsing import requisites
+from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
+from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
+from bot.lib.parsing.phone_and_email import parse_phone
+from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
+from bot.lib.parsing.text import (
+    line_parser,
+    name_parser,
+    normalise_text,
+    reason_parser,
+    reject_gibberish,
+)
+from bot.lib.refusal import Refusal
+
+ORGANISATION = ORGANISATION_KEY
+FULL_NAME = "applicant_full_name"
+INN = "applicant_inn"
+OGRN = "applicant_ogrn"
+KPP = "applicant_kpp"
+ADDRESS = "applicant_address"
+ROLE = "applicant_role"
+SPECIALISATION = "applicant_specialisation"
+NAME = "applicant_name"
+POSITION = "applicant_position"
+PHONE = "applicant_phone"
+PARTICIPANT = "applicant_participant"
+
+IS_RUSSIAN = "is_russian"
+"""An entry of the draft, not a question: an INN is required, and a telephone needs no "+"."""
+_HEAD = "head"
+"""An entry of the draft: the name and position of the head that the pasted details name."""
+
+_MAX_NAME_CHARS = 100
+_MAX_SPECIALISATION_CHARS = 200
+_MAX_MESSAGE_CHARS = 1000
+_MORE_THAN_A_NAME = re.compile(r"\n|\d{9}|\d{6},")
+_ONE_NUMBER = re.compile(r"(?:ИНН|INN)?\W*((?:\w[ -]?){1,15})\W*", re.IGNORECASE)
+
+_Updates = Mapping[str, str | None]
+
+_parse_person = reject_gibberish(name_parser(_MAX_NAME_CHARS))
+_parse_short_name = reject_gibberish(name_parser(requisites.MAX_SHORT_NAME_CHARS))
+_parse_full_name = reject_gibberish(name_parser(requisites.MAX_FULL_NAME_CHARS))
+
+
+def _is_number(text: str) -> bool:
+    """Return whether a text is one number, perhaps mistyped with letters that look like digits."""
+    match = _ONE_NUMBER.fullmatch(text)
+    return match is not None and sum(map(str.isdigit, match[1])) > sum(map(str.isalpha, match[1]))
+
+
+def _read_organisation(text: str, context: ParseContext) -> _Updates:
+    """Take a name, an INN or whole company details."""
+    if _is_number(text):
+        return {INN: parse_inn(text)}
+    if _MORE_THAN_A_NAME.search(text.strip()):
+        return _read_details(text, context)
+    return {ORGANISATION: _parse_short_name(abbreviate_legal_form(normalise_text(text)))}
+
+
+def _read_inn(text: str, context: ParseContext) -> _Updates:
+    return _read_details(text, context) if _has_details(text) else {INN: parse_inn(text)}
+
+
+def _has_details(text: str) -> bool:
+    """Return whether a text has an INN and is more than that number."""
+    return not _is_number(text) and bool(requisites.extract_requisites(text).inns)
+
+
+def _read_details(text: str, context: ParseContext) -> _Updates:
+    """Fill what the text gives. Details with another INN replace all the earlier ones."""
+    found = requisites.extract_requisites(text)
+    if not (found.inns or found.full_name):
+        raise Refusal("application-not-read")
+    short_name, head = found.short_name, found.person
+    values = {
+        ORGANISATION: short_name,
+        FULL_NAME: "" if found.full_name == expand_legal_form(short_name) else found.full_name,
+        ADDRESS: found.address,
+        _HEAD: ", ".join(filter(None, (head.name, head.position))),
+    }
+    if len(found.inns) <= 1:  # otherwise it is unclear whose numbers they are
+        values |= {INN: "".join(found.inns), OGRN: found.ogrn, KPP: found.kpp}
+    earlier_inn = context.answers.get(INN)
+    is_another = bool(earlier_inn and values.get(INN) and values[INN] != earlier_inn)
+    updates: dict[str, str | None] = {
+        key: value or (None if key in {ORGANISATION, INN} else "")
+        for key, value in values.items()
+        if value or is_another
+    }
+    if found.phone and not context.answers.get(PHONE):
+        updates[PHONE] = found.phone
+    return updates
+
+
+def _parse_ogrn(text: str, context: ParseContext) -> str:
+    number = parse_ogrn(text)
+    check_ogrn_matches_inn(number, context.answers.get(INN, ""))
+    return number
+
+
+def _read_name_and_position(text: str, _context: ParseContext) -> _Updates:
+    person = split_name_and_position(text)
+    position = {POSITION: _parse_person(person.position)} if person.position else {}
+    return {NAME: _parse_person(person.name), **position}
+
+
+def _suggest_head(answers: Answers) -> Suggestions:
+    head = answers.get(_HEAD)
+    if not head or answers.get(NAME):
+        return Suggestions()
+    return Suggestions(((Text("application-me"), head),), Text.of("application-head", head=head))
+
+
+def _parse_phone(text: str, context: ParseContext) -> str:
+    return parse_phone(text, region="RU" if context.answers.get(IS_RUSSIAN) else None)
+
+
+def _pasted(question: Question) -> Question:
+    """Show a question only if pasted details have answered it."""
+    return replace(question, when=lambda answers: bool(answers.get(question.key)))
+
+
+APPLICATION_FORM = Form(
+    "application",
+    (
+        replace(
+            questions.text_question(ORGANISATION, _parse_short_name, Widget.TEXTAREA),
+            parse_many=_read_organisation,
+            prompt_key=lambda answers: "applicant_short_name" if INN in answers else ORGANISATION,
+        ),
+        _pasted(questions.optional_text(FULL_NAME, _parse_full_name)),
+        replace(
+            questions.text_question(INN, parse_inn),
+            parse_many=_read_inn,
+            when=lambda answers: bool(answers.get(IS_RUSSIAN) or answers.get(INN)),
+        ),
+        _pasted(Question(OGRN, _parse_ogrn, optional=True, default="")),
+        _pasted(questions.optional_text(KPP, parse_kpp)),
+        questions.optional_text(ADDRESS, line_parser(requisites.MAX_ADDRESS_CHARS)),
+        replace(
+            questions.choice_question(ROLE, CLUSTER_ROLES),
+            label_prefix="cluster-role",
+            display=lambda role: Text(f"cluster-role-{role}"),
+        ),
+        questions.optional_text(SPECIALISATION, line_parser(_MAX_SPECIALISATION_CHARS)),
+        replace(
+            questions.text_question(NAME, _parse_person),
+            parse_many=_read_name_and_position,
+            suggest=_suggest_head,
+        ),
+        questions.optional_text(POSITION, name_parser(MAX_POSITION_CHARS)),
+        Question(
+            PHONE,
+            _parse_phone,
+            widget=Widget.PHONE,
+            display=phone_text,
+        ),
+    ),
+)
+
+PARTICIPANT_FORM = Form(
+    "application_participant", (questions.pick_organisation(PARTICIPANT),), is_irreversible=True
+)
+REFUSAL_FORM = questions.single_question_form(
+    "application_refusal", reason_parser(_MAX_MESSAGE_CHARS), is_irreversible=True
+)
+MESSAGE_FORM = replace(ANSWER_FORM, name="application_message")
+
+
+def to_organisation(answers: Answers) -> OrganisationDetails:
+    full_name = answers.get(FULL_NAME) or expand_legal_form(answers[ORGANISATION])
+    is_entrepreneur = is_entrepreneur_inn(answers.get(INN))
+    return OrganisationDetails(
+        short_name=answers[ORGANISATION],
+        full_name=full_name,
+        inn=answers.get(INN) or None,
+        ogrn=answers.get(OGRN) or None,
+        kpp=answers.get(KPP) or None,
+        legal_form=ENTREPRENEUR if is_entrepreneur else detect_legal_form(full_name) or None,
+        cluster_role=answers[ROLE],
+        specialisation=answers.get(SPECIALISATION) or None,
+        address=answers.get(ADDRESS) or None,
+    )
+
+
+def to_listing(answers: Answers) -> ListingDetails:
+    """There is no email: an address joins a person only by the emailed code."""
+    return ListingDetails(
+        name=answers[NAME], position=answers.get(POSITION) or None, phone=answers[PHONE]
+    )

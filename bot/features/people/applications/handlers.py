@@ -1,0 +1,275 @@
+"""The routes of applications: one form for the applicant, and the decisions of staff."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.home.views import menu_button
+from bot.features.inbox import forms as inbox_forms
+from bot.features.inbox.services import write_first
+from bot.features.people import callbacks
+from bot.features.people.applications import forms, services, views
+from bot.features.people.applications.models import Application, ApplicationStatus
+from bot.features.people.applications.policies import POLICY
+from bot.features.people.callbacks import Admission
+from bot.features.people.models import OrganisationStatus
+from bot.features.people.organisations.services import add_organisation
+from bot.framework.feature import Feature, FreeMessage, Task
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.questions import YES, list_participants
+from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
+from bot.framework.i18n import refusal_text
+from bot.framework.permissions import Permission, Role
+from bot.framework.records.models import Subject
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Row, Screen, ShortTime, Table, Text, screen
+from bot.lib.address import EMAIL
+from bot.lib.parsing.requisites import extract_requisites
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.MANAGE)
+
+
+@routes.page(
+    callbacks.ShowApplications,
+    permission=Permission.USE_OWN_DATA,
+    path="/applications",
+    command="applications",
+)
+def show_applications(request: Request) -> Screen:
+    if not request.actor.is_organiser:
+        own = services.repository(request).find_latest(request.actor.id)
+        return show_application(request, own) if own else request.app.show_home(request, None)
+
+    def to_row(application: Application) -> Row:
+        details = [ShortTime(application.sent_at, request.now)]
+        link = callbacks.ShowApplication(application.id)
+        return Row(application.organisation_name, details, link=link)
+
+    pending = services.repository(request).list_pending()
+    return screen(
+        Heading(Text("menu-applications")),
+        Table(pending, to_row) if pending else Text("applications-none"),
+        buttons=[menu_button()],
+        source=callbacks.ShowApplications(),
+    )
+
+
+@routes.page(callbacks.ShowApplication, permission=Permission.USE_OWN_DATA, path="/applications/{}")
+def show_application(request: Request, application: Application) -> Screen:
+    if request.actor.is_organiser:
+        return services.staff_card(request, application).append_buttons(menu_button())
+    is_latest = application == services.repository(request).find_latest(request.actor.id)
+    buttons = views.applicant_buttons(application, is_latest=is_latest)
+    return services.card(application).append_buttons(*buttons)
+
+
+def load_earlier_answers(request: Request) -> Answers:
+    """Start from the user's pending, refused or withdrawn application, if there is one."""
+    latest = services.repository(request).find_latest(request.actor.id)
+    answers = dict(latest.answers) if latest and latest.can_be_resent else {}
+    if request.store.cluster_settings.get().requires_identifiers:
+        answers[forms.IS_RUSSIAN] = YES
+    return answers
+
+
+@routes.form(
+    callbacks.StartApplication,
+    forms.APPLICATION_FORM,
+    permission=Permission.USE_OWN_DATA,
+    refresh=show_applications,
+    initial=load_earlier_answers,
+)
+def submit_application(request: Request, answers: Answers) -> Screen:
+    application = services.send(request, {key: text for key, text in answers.items() if text})
+    identities = request.store.people.list_identities(request.actor.id)
+    can_add_email = EMAIL in request.app.channels and all(
+        identity.channel != EMAIL for identity in identities
+    )
+    receipt = screen(
+        Text.of("application-sent", title=views.title(application)),
+        Text("application-add-email-why") if can_add_email else None,
+        buttons=[
+            Button(Text("application-add-email"), callbacks.AddEmail()) if can_add_email else None,
+            Button(Text("application-open"), callbacks.ShowApplication(application.id)),
+            menu_button(),
+        ],
+    )
+    return replace(receipt, permanent=True)
+
+
+def start_from_message(request: Request, message: FreeMessage) -> Screen | None:
+    """Open the form when a newcomer sends an INN or company details unasked."""
+    if message.content.file:
+        return None
+    text = strip_html(message.content.html)
+    if not _may_apply(request) or not extract_requisites(text).inns:
+        return None
+    opened = open_form_with_defaults(request, forms.APPLICATION_FORM)
+    draft = find_open_draft(request)
+    if draft is None or draft.form != forms.APPLICATION_FORM.name:  # asks about an earlier draft
+        return opened
+    return handle_answer(request, replace(draft, step=forms.ORGANISATION), text)
+
+
+@routes.button(
+    callbacks.WithdrawApplication, permission=Permission.USE_OWN_DATA, refresh=show_application
+)
+def withdraw(request: Request, application: Application) -> Screen:
+    if application.person_id != request.actor.id:
+        raise Refusal("button-expired")
+    services.check_pending(application)
+    withdrawn = services.close(request, application, ApplicationStatus.WITHDRAWN)
+    return show_application(request, withdrawn)
+
+
+@routes.page(callbacks.ShowWaysToAccept)
+def show_ways_to_accept(request: Request, application: Application) -> Screen:
+    if not application.is_pending:
+        return show_application(request, application)
+    review = services.load_review(request, application)
+    return views.ways_to_accept(review, has_participants=bool(list_participants(request)))
+
+
+@routes.button(callbacks.AcceptApplication, refresh=show_application)
+def accept(
+    request: Request, application: Application, version: int, match_id: int, admission: Admission
+) -> Screen:
+    """Do what the button said, unless the application or its match has changed since."""
+    services.check_pending(application, version)
+    review = services.load_review(request, application)
+    match, is_new = review.match, admission is not Admission.EXISTING
+    if match_id != (match.id if match else 0) or (is_new and review.has_same_number):
+        raise Refusal("application-match-changed")
+    if is_new:
+        votes = admission is Admission.NEW_VOTER
+        status = OrganisationStatus.VOTES if votes else OrganisationStatus.OBSERVES
+        details = forms.to_organisation(application.answers)
+        organisation_id = add_organisation(request, details, status)
+    elif match:
+        services.complete(request, match, application)
+        organisation_id = match.id
+    else:
+        raise Refusal("button-expired")
+    accepted = services.admit(request, application, organisation_id)
+    return replace(show_application(request, accepted), edit_in_place=True)
+
+
+def check_version(_request: Request, application: Application, version: int) -> Answers:
+    services.check_pending(application, version)
+    return {}
+
+
+def _show_if_outdated(request: Request, application: Application, version: int) -> Screen | None:
+    """Show the present card in place of a decision. A Refusal would keep the useless draft."""
+    try:
+        services.check_pending(application, version)
+    except Refusal as refusal:
+        return show_application(request, application).prepend(refusal_text(refusal))
+    return None
+
+
+def describe_listing(request: Request, application: Application, answers: Answers) -> Text:
+    organisation = request.store.organisations.get(int(answers[forms.PARTICIPANT]))
+    name = application.answers.get(forms.NAME)
+    return Text.of("application-list-sure", name=name, organisation=organisation.name)
+
+
+@routes.form(
+    callbacks.AcceptForParticipant,
+    forms.PARTICIPANT_FORM,
+    refresh=show_application,
+    initial=check_version,
+    preview=describe_listing,
+)
+def accept_for_participant(
+    request: Request, application: Application, version: int, answers: Answers
+) -> Screen:
+    """The participant's details stay as they are: the application may describe a branch."""
+    if outdated := _show_if_outdated(request, application, version):
+        return outdated
+    accepted = services.admit(request, application, int(answers[forms.PARTICIPANT]))
+    return show_application(request, accepted)
+
+
+def describe_refusal(_request: Request, application: Application, answers: Answers) -> Text:
+    title = views.title(application)
+    return Text.of("application-refuse-sure", title=title, reason=answers["text"])
+
+
+@routes.form(
+    callbacks.RefuseApplication,
+    forms.REFUSAL_FORM,
+    refresh=show_application,
+    initial=check_version,
+    preview=describe_refusal,
+)
+def refuse(request: Request, application: Application, version: int, answers: Answers) -> Screen:
+    if outdated := _show_if_outdated(request, application, version):
+        return outdated
+    notice = views.refusal_notice(application, answers["text"])
+    services.tell_applicant(request, application, notice)
+    refused = services.close(
+        request, application, ApplicationStatus.REFUSED, reason=answers["text"]
+    )
+    return show_application(request, refused)
+
+
+@routes.form(callbacks.WriteToApplicant, forms.MESSAGE_FORM, refresh=show_application)
+def write_to_applicant(request: Request, application: Application, answers: Answers) -> Screen:
+    services.check_pending(application)
+    content = inbox_forms.answer(answers)
+    return write_first(request, application.person_id, Subject.of(application), content)
+
+
+def list_tasks(request: Request) -> list[Task]:
+    pending = services.repository(request).list_pending() if request.actor.is_organiser else []
+    return [
+        Task(
+            None,
+            Text.of("task-application", name=each.organisation_name),
+            Button(Text("application-open"), callbacks.ShowApplication(each.id)),
+        )
+        for each in pending
+    ]
+
+
+def _has_pending(request: Request) -> bool:
+    return Role.APPLICANT in request.actor.roles
+
+
+def _may_apply(request: Request) -> bool:
+    """Members and staff add another organisation in other ways."""
+    return not (request.has_permission(Permission.READ) or _has_pending(request))
+
+
+routes.menu_entry(
+    callbacks.StartApplication(),
+    "menu-apply",
+    10,
+    permission=Permission.USE_OWN_DATA,
+    is_hidden=lambda request: not _may_apply(request),
+)
+routes.menu_entry(
+    callbacks.ShowApplications(),
+    "menu-own-application",
+    10,
+    permission=Permission.USE_OWN_DATA,
+    is_hidden=lambda request: request.actor.is_organiser or not _has_pending(request),
+)
+routes.menu_entry(
+    callbacks.ShowApplications(),
+    "menu-applications",
+    10,
+    is_hidden=lambda request: not services.repository(request).list_pending(),
+)
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        policies={"application": POLICY},
+        tasks=(list_tasks,),
+        message_handlers=(start_from_message,),
+    )
+)

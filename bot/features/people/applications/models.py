@@ -1,0 +1,68 @@
+"""An application: somebody's request to admit their organisation to the cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from enum import StrEnum
+
+from bot.features.people.models import Listing, Organisation
+
+ORGANISATION_KEY = "applicant_organisation"
+"""The answer that holds the organisation's short name."""
+
+MAX_APPLICATIONS_PER_DAY = 3
+"""From one address. Corrections of a pending application do not count: nobody is notified."""
+
+ANSWERS_TTL = timedelta(days=30)
+"""How long the answers and the reason for a refusal are kept after the decision."""
+
+
+class ApplicationStatus(StrEnum):
+    PENDING = "pending"
+    ACCEPTED = "accepted"
+    REFUSED = "refused"
+    WITHDRAWN = "withdrawn"
+
+
+@dataclass(frozen=True)
+class Application:
+    id: int
+    person_id: int
+    answers: Mapping[str, str]
+    """The answers to the form, by question key; empty once erased."""
+    version: int
+    """Increases with every correction. A decision names the version that it is about."""
+    status: ApplicationStatus
+    sent_at: datetime
+    reason: str | None
+    """Why it was refused."""
+    organisation_id: int | None
+    """The organisation for which the applicant was listed on acceptance."""
+
+    @property
+    def organisation_name(self) -> str:
+        """Empty once the answers are erased."""
+        return self.answers.get(ORGANISATION_KEY, "")
+
+    @property
+    def is_pending(self) -> bool:
+        return self.status is ApplicationStatus.PENDING
+
+    @property
+    def can_be_resent(self) -> bool:
+        return self.status is not ApplicationStatus.ACCEPTED and bool(self.answers)
+
+
+@dataclass(frozen=True)
+class Review:
+    """A pending application with what only staff may know about it."""
+
+    application: Application
+    match: Organisation | None
+    """The present or former participant that is the same organisation."""
+    listings: Sequence[Listing]
+    """Those of `match`."""
+    has_same_number: bool
+    """Whether `match` has the same INN or OGRN, so that it cannot be a mere namesake."""

@@ -1,0 +1,183 @@
+"""Sending, withdrawing and deciding applications."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.people import callbacks
+from bot.features.people.applications import forms, views
+from bot.features.people.applications.models import (
+    MAX_APPLICATIONS_PER_DAY,
+    Application,
+    ApplicationStatus,
+    Review,
+)
+from bot.features.people.listings.services import add_listing
+from bot.features.people.models import Organisation, OrganisationStatus
+from bot.features.people.organisations.rules import fill_missing, find_same
+from bot.features.people.organisations.services import set_status, update_details
+from bot.framework.forms.engine import Answers
+from bot.framework.forms.views import answer_facts
+from bot.framework.messages import MessageKind
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Facts, Screen
+from bot.lib.refusal import Refusal
+from storage.people.applications import ApplicationRepository
+
+
+def repository(context: Context) -> ApplicationRepository:
+    return context.store.use(ApplicationRepository)
+
+
+def _current_card(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
+    application = repository(context).get(subject.id)
+    return application.is_pending and _staff_notice(context, application)
+
+
+SENT = MessageKind("application sent", before_send=_current_card)
+DECIDED = MessageKind("application decided")
+COLLEAGUE_LISTED = MessageKind("applicant listed")
+
+
+def load_review(context: Context, application: Application) -> Review:
+    details = forms.to_organisation(application.answers)
+    match = find_same(details, context.store.organisations.list_all())
+    if match is None:
+        return Review(application, None, (), has_same_number=False)
+    same_numbers = {details.inn, details.ogrn} & {match.details.inn, match.details.ogrn}
+    listings = context.store.listings.list_for(match.id)
+    return Review(application, match, listings, has_same_number=any(same_numbers))
+
+
+def card(application: Application) -> Screen:
+    given = [q for q in forms.APPLICATION_FORM.questions if application.answers.get(q.key)]
+    return views.card(application, answer_facts(given, application.answers))
+
+
+def staff_card(context: Context, application: Application) -> Screen:
+    shown = card(application)
+    if application.organisation_id:
+        return shown.append_buttons(views.organisation_button(application.organisation_id))
+    if not application.is_pending:
+        return shown
+    name = context.store.people.get(application.person_id).name
+    if name and name != application.answers[forms.NAME]:
+        shown = shown.append(Facts({"application-known-as": name}))
+    review = load_review(context, application)
+    if review.match:
+        shown = shown.append(views.describe_match(review, review.match))
+    return shown.append_buttons(*views.decision_buttons(review))
+
+
+def _staff_notice(context: Context, application: Application) -> Screen:
+    live = callbacks.ShowApplication(application.id)
+    return replace(staff_card(context, application), source=None, live=live)
+
+
+def send(request: Request, answers: Answers) -> Application:
+    """Correct the user's pending application, or else save a new one and tell staff.
+
+    Raises:
+        Refusal: If it has just been accepted, or the user's address is at the daily limit.
+    """
+    applications, actor = repository(request), request.actor
+    latest = applications.find_latest(actor.id)
+    if latest and latest.is_pending:
+        if answers != latest.answers:
+            applications.correct(latest.id, answers)
+            request.audit("application corrected", application=latest.id)
+            request.refresh_live_cards(callbacks.ShowApplication(latest.id))
+        return applications.get(latest.id)
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    if latest and latest.organisation_id in own_ids and _repeats(latest, answers):
+        raise Refusal("application-is-accepted")
+    # By address, so that erasing oneself does not reset the limit.
+    sender_hash = request.app.hash_address(actor.address.value)
+    request.use_daily_quota("application", sender_hash, MAX_APPLICATIONS_PER_DAY)
+    application = applications.get(applications.add(actor.id, answers, request.now))
+    request.audit("application sent", application=application.id)
+    request.notify_all(
+        request.store.organisers.list_all(),
+        _staff_notice(request, application),
+        kind=SENT,
+        about=application,
+        mentions_id=actor.id,
+        exclude_id=actor.id,
+    )
+    return application
+
+
+def _repeats(accepted: Application, answers: Answers) -> bool:
+    """Return whether the answers are a correction that was overtaken by the acceptance."""
+    return any(
+        key in answers and answers[key] == accepted.answers.get(key)
+        for key in (forms.ORGANISATION, forms.INN)
+    )
+
+
+def check_pending(application: Application, version: int | None = None) -> None:
+    """Raise Refusal if it is closed, or if the applicant has corrected it since `version`."""
+    if not application.is_pending:
+        raise Refusal(f"application-is-{application.status}")
+    if version not in {None, application.version}:
+        raise Refusal("application-changed")
+
+
+def close(
+    request: Request,
+    application: Application,
+    status: ApplicationStatus,
+    *,
+    reason: str | None = None,
+    organisation_id: int | None = None,
+) -> Application:
+    """Give a pending application its final status, and return it as stored."""
+    applications = repository(request)
+    applications.close(
+        application.id, status, request.now, reason=reason, organisation_id=organisation_id
+    )
+    request.audit(f"application {status}", application=application.id)
+    request.refresh_live_cards(callbacks.ShowApplication(application.id))
+    return applications.get(application.id)
+
+
+def complete(request: Request, organisation: Organisation, application: Application) -> None:
+    """Fill in what an existing organisation's card lacks, and give a former one its vote back."""
+    details = fill_missing(organisation.details, forms.to_organisation(application.answers))
+    update_details(request, organisation, details)
+    if not organisation.is_participant:
+        set_status(request, organisation, OrganisationStatus.VOTES)
+
+
+def admit(request: Request, application: Application, organisation_id: int) -> Application:
+    """List the applicant for an organisation, tell them and its people, and close the application.
+
+    They become its main representative only if it has none.
+    """
+    store, person_id = request.store, application.person_id
+    organisation = store.organisations.get(organisation_id)
+    colleagues = store.listings.list_for(organisation_id)
+    if all(listing.person_id != person_id for listing in colleagues):
+        details = forms.to_listing(application.answers)
+        if not store.listings.has_been_listed(person_id):
+            store.people.rename(person_id, details.name)
+        add_listing(request, organisation_id, person_id, None, details)
+        request.notify_all(
+            colleagues,
+            views.colleague_notice(organisation, store.people.get(person_id).name),
+            kind=COLLEAGUE_LISTED,
+            about=application,
+            mentions_id=person_id,
+            exclude_id=request.actor.id,
+            not_before=request.app.calendar.next_sending_time(request.now),
+        )
+    tell_applicant(request, application, views.acceptance_notice(organisation))
+    return close(request, application, ApplicationStatus.ACCEPTED, organisation_id=organisation_id)
+
+
+def tell_applicant(request: Request, application: Application, notice: Screen) -> None:
+    applicant = request.store.people.get(application.person_id)
+    request.notify_all(
+        [applicant], notice, kind=DECIDED, about=application, exclude_id=request.actor.id
+    )

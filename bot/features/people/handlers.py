@@ -1,0 +1,36 @@
+"""Everything that the people domain registers."""
+
+from __future__ import annotations
+
+from bot.features.people import activity
+from bot.features.people.accounts import handlers as accounts
+from bot.features.people.applications import handlers as applications
+from bot.features.people.listings import closed_addresses, invitations, welcome
+from bot.features.people.listings import handlers as listings
+from bot.features.people.organisations import directory
+from bot.features.people.organisations import handlers as organisations
+from bot.features.people.policies import POLICIES
+from bot.features.people.privacy import handlers as privacy
+from bot.features.people.spreadsheets import exports
+from bot.features.people.spreadsheets import handlers as imports
+from bot.features.people.staff import handlers as staff
+from bot.framework.feature import Feature, merge_features
+
+FEATURE = merge_features(
+    (
+        Feature(policies=POLICIES),
+        accounts.FEATURE,
+        directory.FEATURE,
+        organisations.FEATURE,
+        listings.FEATURE,
+        invitations.FEATURE,
+        welcome.FEATURE,
+        applications.FEATURE,
+        closed_addresses.FEATURE,
+        imports.FEATURE,
+        exports.FEATURE,
+        activity.FEATURE,
+        staff.FEATURE,
+        privacy.FEATURE,
+    )
+)

@@ -1,0 +1,129 @@
+"""The one form that lists a person and edits the listing."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import date
+
+from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.framework.forms.questions import NO, YES
+from bot.framework.phones import phone_text
+from bot.lib.parsing.document_dates import parse_document_date
+from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
+from bot.lib.parsing.phone_and_email import parse_email, parse_phone
+from bot.lib.parsing.text import line_parser, name_parser
+from bot.lib.refusal import Refusal
+
+NAME, EMAIL, ROLE = "listing_name", "listing_email", "listing_role"
+POSITION, PHONE = "listing_position", "listing_phone"
+HAS_POWER, POWER_NUMBER, POWER_SCAN = "listing_power", "listing_power_number", "listing_power_scan"
+POWER_DATE, POWER_UNTIL = "listing_power_date", "listing_power_until"
+HOLDER = "listing_holder"
+SAME_PERSON, SHARED_MAILBOX = "same_person", "shared_mailbox"
+KNOWN_EMAIL = "known_email"
+"""Not a question: the address for which HOLDER is asked."""
+
+_EMAIL = re.compile(r"(?<![^\s,;<(])[^\s,;<>()@]+@[^\s,;<>()]+")
+_PHONE = re.compile(r"\+?[0-9][0-9 ()-]{8,20}[0-9]")
+_parse_name = name_parser(150)
+_parse_position = line_parser(MAX_POSITION_CHARS)
+
+
+def _parse_address(text: str) -> str:
+    return parse_email(text).lower()
+
+
+def parse_person(text: str, _context: ParseContext) -> dict[str, str]:
+    """Take a name, and any position, address and telephone written beside it."""
+    answers = {}
+    for key, pattern, parse in ((EMAIL, _EMAIL, _parse_address), (PHONE, _PHONE, parse_phone)):
+        if match := pattern.search(text):
+            answers[key] = parse(match[0])
+            text = text.replace(match[0], ",")
+    person = split_name_and_position(re.sub(r"[\s,;<(]*,[\s,;>)]*", ", ", text))
+    if person.position:
+        answers[POSITION] = _parse_position(person.position)
+    if person.name or not answers:
+        answers[NAME] = _parse_name(person.name)
+    return answers
+
+
+def _has_power(answers: Answers) -> bool:
+    return answers.get(HAS_POWER) == YES
+
+
+def _power_date(key: str) -> Question:
+    def parse(text: str, context: ParseContext) -> str:
+        day = parse_document_date(text, context.today).isoformat()
+        if key == POWER_UNTIL and day < context.answers.get(POWER_DATE, ""):
+            raise Refusal("listing-power-ends-early")
+        return day
+
+    return Question(
+        key,
+        parse,
+        widget=Widget.DATE,
+        when=_has_power,
+        optional=key == POWER_UNTIL,  # one without a date of issue is void (Civil Code, art. 186)
+        display=date.fromisoformat,
+    )
+
+
+LISTING_FORM = Form(
+    "listing",
+    (
+        replace(questions.text_question(NAME, _parse_name, optional=True), parse_many=parse_person),
+        questions.text_question(EMAIL, _parse_address, Widget.EMAIL, optional=True),
+        questions.choice_question(
+            HOLDER,
+            (SAME_PERSON, SHARED_MAILBOX),
+            when=lambda answers: answers.get(KNOWN_EMAIL) == answers.get(EMAIL, ""),
+        ),
+        questions.choice_question(ROLE, tuple(ListingRole), default=ListingRole.REPRESENTATIVE),
+        questions.optional_text(POSITION, _parse_position),
+        replace(questions.optional_text(PHONE, parse_phone, Widget.PHONE), display=phone_text),
+        questions.switch(HAS_POWER, default=False),
+        questions.text_question(POWER_NUMBER, line_parser(50), when=_has_power, optional=True),
+        _power_date(POWER_DATE),
+        _power_date(POWER_UNTIL),
+        questions.file_question(POWER_SCAN, when=_has_power),
+    ),
+)
+REPLACEMENT_FORM = replace(LISTING_FORM, name="replacement")
+
+
+def to_answers(listing: Listing) -> Answers:
+    power = listing.power or PowerOfAttorney()
+    values = {
+        NAME: listing.name,
+        EMAIL: listing.email,
+        HOLDER: None,
+        ROLE: listing.role,
+        POSITION: listing.position,
+        PHONE: listing.phone,
+        HAS_POWER: YES if listing.power else NO,
+        POWER_NUMBER: power.number,
+        POWER_DATE: power.issued,
+        POWER_UNTIL: power.valid_until,
+        POWER_SCAN: power.scan,
+    }
+    return {key: str(value or "") for key, value in values.items()}
+
+
+def from_answers(answers: Answers) -> ListingDetails:
+    values = {key: value for key, value in answers.items() if value}
+    issued, valid_until = (
+        date.fromisoformat(values[key]) if key in values else None
+        for key in (POWER_DATE, POWER_UNTIL)
+    )
+    power = PowerOfAttorney(values.get(POWER_NUMBER), issued, valid_until, values.get(POWER_SCAN))
+    return ListingDetails(
+        name=values.get(NAME),
+        email=values.get(EMAIL),
+        position=values.get(POSITION),
+        phone=values.get(PHONE),
+        power=power if _has_power(answers) else None,
+    )

@@ -1,0 +1,318 @@
+"""A listed person's card: listing, editing, replacing, removing and merging people."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from difflib import SequenceMatcher
+
+from bot.features.people import callbacks
+from bot.features.people.callbacks import Place
+from bot.features.people.listings import forms, rules, services, views
+from bot.features.people.models import Listing, ListingDetails, ListingRole, Organisation, Person
+from bot.features.people.organisations.directory import show_directory
+from bot.features.people.organisations.handlers import show_by_id, show_organisation
+from bot.features.people.policies import LISTING_POLICY, may_manage_people
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.messages import MessageKind
+from bot.framework.permissions import Permission
+from bot.framework.records.cards import card
+from bot.framework.records.declaration import RecordType
+from bot.framework.request import JobContext, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.lib.address import EMAIL, email_address
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text_folding import contains_words, fold_case
+from bot.lib.refusal import Refusal
+from storage.people.listings import InvitationRepository
+
+POWER_WARNING = MessageKind("power of attorney ends")
+
+
+def _list_editable(request: Request, listing: Listing) -> Collection[str]:
+    """One's own address changes only by the emailed code, and one's role only by who manages it."""
+    keys = set(forms.to_answers(listing))
+    if listing.person_id == request.actor.id:
+        keys -= {forms.EMAIL}
+    if not may_manage_people(request, request.actor.id, listing.organisation_id):
+        keys -= {forms.ROLE}
+    return keys
+
+
+def _read_answers(request: Request, answers: Answers, old: Listing | None = None) -> ListingDetails:
+    """A member must give a name, or the card would show that of whoever has the address."""
+    details = forms.from_answers(answers)
+    stays_nameless = old and not old.name and old.email == details.email
+    if not (details.name or request.actor.is_organiser or stays_nameless):
+        raise QuestionNeededError(Refusal("listing-name-required"), {forms.NAME: None})
+    if not (details.name or details.email):
+        raise QuestionNeededError(Refusal("listing-needs-name"), {forms.NAME: None})
+    if details.email == request.app.sender_email and details.email:
+        raise QuestionNeededError(Refusal("listing-address-is-bots"), {forms.EMAIL: None})
+    return details
+
+
+def _is_shared_mailbox(request: Request, details: ListingDetails, answers: Answers) -> bool:
+    """Ask staff if the address is known under another name. A member is never asked."""
+    holder = services.find_other_holder(request, details.name, details.email)
+    if holder is None or not request.actor.is_organiser:
+        return False
+    if not answers.get(forms.HOLDER):
+        reason = Refusal("listing-address-known", email=details.email, name=holder.name)
+        raise QuestionNeededError(reason, {forms.KNOWN_EMAIL: details.email, forms.HOLDER: None})
+    return answers[forms.HOLDER] == forms.SHARED_MAILBOX
+
+
+def _replace(request: Request, listing: Listing, answers: Answers) -> int:
+    details = _read_answers(request, answers)
+    if details.email and details.email == listing.email:  # an office address stays with the office
+        raise QuestionNeededError(Refusal("listing-same-address"), {forms.EMAIL: None})
+    return services.replace_person(
+        request,
+        listing,
+        ListingRole(answers[forms.ROLE]),
+        details,
+        is_shared_mailbox=_is_shared_mailbox(request, details, answers),
+    )
+
+
+def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
+    """Another address makes it another listing, unless that is a shared mailbox."""
+    details = _read_answers(request, answers, listing)
+    if details.email != listing.email:
+        holder = details.email and request.store.people.find_by_address(
+            email_address(details.email)
+        )
+        is_known_mailbox = request.actor.is_organiser and holder and holder.is_shared_mailbox
+        if listing.has_signed_in and (
+            is_known_mailbox or _is_shared_mailbox(request, details, answers)
+        ):
+            reason = Refusal("listing-keeps-own-address", email=details.email)
+            raise QuestionNeededError(
+                reason, {forms.EMAIL: listing.email or "", forms.HOLDER: None}
+            )
+        return _replace(request, listing, answers)
+    if details.name != listing.name:
+        services.rename(request, listing, details.name)
+    services.save_details(request, listing.id, details)
+    saved = request.store.listings.get(listing.id)
+    services.change_role(request, saved, ListingRole(answers[forms.ROLE]))
+    return None
+
+
+LISTING = RecordType(
+    model=Listing,
+    load=lambda context, listing_id: context.store.listings.find(listing_id),
+    policy=LISTING_POLICY,
+    edit_permission=Permission.REPRESENT,
+    title=views.title,
+    show=callbacks.ShowListing,
+    show_list=callbacks.ShowDirectory(),
+    show_parent=lambda listing: callbacks.ShowOrganisation(listing.organisation_id),
+    form=forms.LISTING_FORM,
+    to_answers=forms.to_answers,
+    editable=_list_editable,
+    save=_save,
+    delete=services.end_listing,
+    files=lambda listing: listing.scans,
+)
+
+routes = Routes(Permission.MANAGE_PEOPLE)
+
+
+@routes.page(callbacks.ShowListing, permission=Permission.READ, path="/people/{}")
+def show_listing(request: Request, listing: Listing) -> Screen:
+    is_staff, is_own = request.actor.is_organiser, listing.person_id == request.actor.id
+    organisation = request.store.organisations.get(listing.organisation_id)
+    invitation = request.store.use(InvitationRepository).find_taken(listing.id)
+    taken = (
+        Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
+        if invitation
+        else None
+    )
+    make_main = Button(Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD))
+    invite = Button(Text("invitation-button"), callbacks.Invite(listing.id))
+    replace = Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id))
+    manager_buttons = [
+        replace if is_staff or not is_own else None,  # nobody would be left to invite a successor
+        make_main if listing.name and not listing.is_main else None,
+        None if is_own else invite,
+    ]
+    staff_buttons = [
+        Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id)),
+        Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id)).as_destructive(),
+    ]
+    welcome = Button(Text("form-send-welcome"), callbacks.Welcome(listing.id)).as_primary()
+    can_be_welcomed = EMAIL in request.app.channels and listing.channel == EMAIL
+    needs_welcome = can_be_welcomed and organisation.is_participant and not listing.has_signed_in
+    is_manager = may_manage_people(request, request.actor.id, organisation.id)
+    return card(
+        request,
+        listing,
+        views.card_facts(listing, organisation.name, request.today, is_staff=is_staff),
+        Text.of("listing-address-of", name=request.store.people.get(listing.person_id).name)
+        if is_staff and services.has_typed_name(request, listing)
+        else None,
+        taken,
+        buttons=[
+            welcome if is_staff and needs_welcome else None,
+            *(manager_buttons if is_manager else []),
+            Button(Text("listing-own-addresses"), callbacks.ShowAccount()) if is_own else None,
+            *(staff_buttons if is_staff and not is_own else []),
+        ],
+    )
+
+
+def propose_role(request: Request, organisation: Organisation) -> Answers:
+    return {forms.ROLE: rules.default_role(request.store.listings.list_for(organisation.id))}
+
+
+@routes.form(
+    callbacks.NewListing, forms.LISTING_FORM, refresh=show_organisation, initial=propose_role
+)
+def submit_listing(request: Request, organisation: Organisation, answers: Answers) -> Screen:
+    details = _read_answers(request, answers)
+    listing_id = services.list_person(
+        request,
+        organisation.id,
+        ListingRole(answers[forms.ROLE]),
+        details,
+        is_shared_mailbox=_is_shared_mailbox(request, details, answers),
+    )
+    return _show_listed(request, listing_id)
+
+
+def keep_role(_request: Request, listing: Listing) -> Answers:
+    return {forms.ROLE: listing.role}
+
+
+@routes.form(
+    callbacks.ReplaceListing, forms.REPLACEMENT_FORM, refresh=show_listing, initial=keep_role
+)
+def submit_replacement(request: Request, listing: Listing, answers: Answers) -> Screen:
+    return _show_listed(request, _replace(request, listing, answers))
+
+
+def _show_listed(request: Request, listing_id: int) -> Screen:
+    """Show the new card, unless the user has just handed over their own place."""
+    listing = request.store.listings.get(listing_id)
+    done = Text.of("listing-added", name=views.title(listing), has_email=str(bool(listing.email)))
+    own_ids = [organisation.id for organisation in request.list_own_organisations()]
+    if request.actor.is_organiser or listing.organisation_id in own_ids:
+        return show_listing(request, listing).prepend(done)
+    return screen(done)
+
+
+def show_place(request: Request, listing: Listing, place: Place) -> Screen:
+    if place is Place.TABLE:
+        return show_directory(request)
+    return show_by_id(request, listing.organisation_id)
+
+
+@routes.button(callbacks.MakeMain, refresh=show_place)
+def make_main(request: Request, listing: Listing, place: Place) -> Screen:
+    services.change_role(request, listing, ListingRole.MAIN)
+    done = Text.of("listing-is-main", name=views.title(listing))
+    return show_place(request, listing, place).prepend(done)
+
+
+@routes.page(callbacks.ChooseSamePerson, permission=Permission.MANAGE, path="/people/{}/merge")
+def choose_same_person(request: Request, listing: Listing) -> Screen:
+    return _people_screen(request, listing, "")
+
+
+def filter_people(
+    request: Request, callback: callbacks.ChooseSamePerson, message: FreeMessage
+) -> Screen:
+    listing = LISTING.get(request, callback.listing_id)
+    return _people_screen(request, listing, strip_html(message.content.html))
+
+
+def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
+    """List the other named people once each, the most similar name first."""
+    names = {each.id: each.name for each in request.store.organisations.list_all()}
+    everybody = request.store.listings.list_by_organisation().values()
+    others = {each.person_id: each for listings in everybody for each in listings if each.name}
+    others.pop(duplicate.person_id, None)
+    matches = [each for each in others.values() if contains_words(each.name or "", words)]
+    source = callbacks.ChooseSamePerson(duplicate.id)
+
+    def likeness(other: Listing) -> float:
+        pair = fold_case(other.name or ""), fold_case(duplicate.name or "")
+        return SequenceMatcher(None, *pair).ratio()
+
+    def to_row(other: Listing) -> Row:
+        where = Text.of("merge-person", name=names[other.organisation_id], email=other.email)
+        link = callbacks.MergePeople(duplicate.id, other.person_id)
+        return Row(other.name, [where, views.describe_state(other)], link)
+
+    return screen(
+        Heading(Text.of("merge-title", name=views.title(duplicate))),
+        Text("merge-which-person"),
+        None if matches else Text("pick-no-match"),
+        Table(sorted(matches or others.values(), key=likeness, reverse=True), to_row),
+        buttons=[Button(Text("form-back"), callbacks.ShowListing(duplicate.id)).as_back()],
+        source=None if words and matches else source,
+        text_input=TextInput(source),
+    )
+
+
+def warn_of_merge(request: Request, listing: Listing, person: Person) -> Confirmation:
+    store = request.store
+    remaining = store.listings.list_for_person(person.id)
+    if person.id == listing.person_id or not remaining:
+        raise Refusal("button-expired")
+    if services.has_typed_name(request, listing):
+        raise Refusal("merge-is-other-person", name=store.people.get(listing.person_id).name)
+    moved = store.organisations.list_for_person(listing.person_id)
+    body = Text.of(
+        "merge-people-body",
+        duplicate=Text.of("merge-person", name=listing.name, email=listing.email),
+        survivor=Text.of("merge-person", name=person.name, email=remaining[0].email),
+        organisations=", ".join(organisation.name for organisation in moved),
+    )
+    return Confirmation([Heading(Text("merge-sure")), body], Text("merge-yes"))
+
+
+@routes.button(
+    callbacks.MergePeople, permission=Permission.MANAGE, refresh=show_listing, confirm=warn_of_merge
+)
+def merge_people(request: Request, listing: Listing, person: Person) -> Screen:
+    moved = request.store.listings.list_for_person(listing.person_id)
+    services.move_listings_and_tasks(request, listing.person_id, person.id)
+    for each in moved:
+        services.tell_of_end(request, each, successor=person.name)
+    return show_by_id(request, listing.organisation_id).prepend(Text("merge-done"))
+
+
+@routes.job(services.POWER_WARNING_JOB)
+def warn_of_power(job: JobContext) -> None:
+    """Tell the holder and the main representative, once, that a power of attorney ends soon."""
+    listing = job.store.listings.find(int(job.key))
+    last_day = listing.power.valid_until if listing and listing.power else None
+    if not (
+        listing and last_day and job.today <= last_day <= job.today + services.POWER_WARNING_PERIOD
+    ):
+        return
+    organisation = job.store.organisations.get(listing.organisation_id)
+    colleagues = job.store.listings.list_for(organisation.id) if organisation.is_participant else []
+    notice = screen(
+        Heading(Text.of("power-ends", name=views.title(listing), day=last_day)),
+        Text.of("power-ends-body", organisation=organisation.name),
+        buttons=[Button(Text("record-open"), callbacks.ShowListing(listing.id))],
+    )
+    job.notify_all(
+        [each for each in colleagues if each.is_main or each.id == listing.id],
+        notice,
+        kind=POWER_WARNING,
+        key=last_day.isoformat(),
+        about=listing,
+        not_before=job.app.calendar.next_sending_time(job.now),
+    )
+
+
+FEATURE = routes.feature(
+    LISTING, hooks=Feature(text_handlers={callbacks.ChooseSamePerson: filter_people})
+)

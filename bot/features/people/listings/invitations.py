@@ -1,0 +1,135 @@
+"""Invitations: single-use links that staff pass on, each of which moves one listing."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.features.home.views import menu_button
+from bot.features.people import activity, callbacks
+from bot.features.people.accounts.rules import generate_link_code, hash_text
+from bot.features.people.listings import services, views
+from bot.features.people.listings.handlers import show_listing
+from bot.features.people.models import Act, Invitation, Listing
+from bot.features.people.policies import may_manage_people
+from bot.framework.feature import Feature
+from bot.framework.i18n import refusal_text
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
+from bot.lib.address import EMAIL
+from bot.lib.refusal import Refusal
+from storage.people.listings import InvitationRepository
+
+LIFETIME = timedelta(days=30)
+
+routes = Routes(Permission.MANAGE_PEOPLE)
+
+
+def make_invitations(request: Request, listings: Sequence[Listing]) -> list[Text]:
+    """Make an invitation for each listing, and return the texts to pass on, in the same order."""
+    app, codes = request.app, {listing.id: generate_link_code() for listing in listings}
+    hashes = {listing_id: hash_text(code) for listing_id, code in codes.items()}
+    request.store.use(InvitationRepository).add_all(
+        hashes, request.actor.id, request.now + LIFETIME
+    )
+    request.audit("invitations made", count=len(codes))
+    organisations = request.store.organisations.get_many(each.organisation_id for each in listings)
+
+    def word(listing: Listing) -> Text:
+        code = codes[listing.id]
+        links = [app.start_link(code), *([app.web_start_link(code)] if has_site else [])]
+        return Text.of(
+            "invitation-text",
+            name=views.title(listing),
+            organisation=organisations[listing.organisation_id].name,
+            cluster=app.cluster_name,
+            links=Linkified("\n".join(dict.fromkeys(links))),
+            day=request.today + LIFETIME,
+        )
+
+    has_site = bool(app.public_url) and EMAIL in app.channels
+    return [word(listing) for listing in listings]
+
+
+@routes.button(callbacks.Invite, refresh=show_listing)
+def invite(request: Request, listing: Listing) -> Screen:
+    """The text has no buttons, so that it can be forwarded as it is."""
+    [text] = make_invitations(request, [listing])
+    return replace(screen(Heading(Text("invitation-title")), text), permanent=True)
+
+
+def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
+    """Return an invitation that the user can take, with its listing, or raise Refusal."""
+    store = request.store
+    invitation = store.use(InvitationRepository).find(hash_text(code))
+    listing = store.listings.find(invitation.listing_id) if invitation else None
+    if listing and listing.person_id == request.actor.id:
+        raise Refusal("invitation-is-yours")
+    is_open = invitation and not invitation.taken_at and request.now < invitation.expires_at
+    if not (invitation and listing and is_open):
+        raise Refusal("invitation-is-over")
+    if not may_manage_people(request, invitation.made_by, listing.organisation_id):
+        raise Refusal("invitation-is-over")
+    return invitation, listing
+
+
+def open_invitation(request: Request, code: str) -> Screen | None:
+    """Ask before taking it: whoever passes a link on often tries it first."""
+    if request.store.use(InvitationRepository).find(hash_text(code)) is None:
+        return None
+    try:
+        return show_invitation(request, code)
+    except Refusal as refusal:
+        return request.app.show_home(request, None).prepend(refusal_text(refusal))
+
+
+def show_invitation(request: Request, code: callbacks.Code) -> Screen:
+    _invitation, listing = _load(request, code)
+    organisation = request.store.organisations.get(listing.organisation_id)
+    take = Button(Text("invitation-take"), callbacks.TakeInvitation(code))
+    return screen(
+        Heading(Text("invitation-title")),
+        Text.of(
+            "invitation-question",
+            name=views.title(listing),
+            organisation=organisation.name,
+            role=Text(f"listing-role-{listing.role}"),
+        ),
+        buttons=[take.as_primary(), menu_button()],
+    )
+
+
+@routes.button(
+    callbacks.TakeInvitation, permission=Permission.USE_OWN_DATA, refresh=show_invitation
+)
+def take_invitation(request: Request, code: callbacks.Code) -> Screen:
+    """Move the listing to the user. The addresses of both people stay where they are."""
+    store, taker_id = request.store, request.actor.id
+    invitation, listing = _load(request, code)
+    if listing.name and not (request.actor.name and store.listings.has_been_listed(taker_id)):
+        store.people.rename(taker_id, listing.name)  # all they had was an account's display name
+    listing_id = services.move_listing(request, listing, listing.organisation_id, taker_id)
+    store.listings.set_listed_by(listing_id, invitation.made_by)
+    services.tell_of_end(request, listing, successor=store.people.get(taker_id).name)
+    account = request.sender.name or request.actor.name or request.actor.address.value
+    store.use(InvitationRepository).mark_taken(invitation.id, listing_id, account, request.now)
+    taken = store.listings.get(listing_id)
+    activity.record(request, Act.INVITATION_TAKEN, listing=taken)
+    needs_email = taken.email is None and EMAIL in request.app.channels
+    organisation = store.organisations.get(listing.organisation_id)
+    return screen(
+        Text.of("invitation-taken", organisation=organisation.name),
+        Text("invitation-add-email") if needs_email else None,
+        buttons=[
+            Button(Text("listing-add-email"), callbacks.AddEmail()).as_primary()
+            if needs_email
+            else None,
+            menu_button(),
+        ],
+    )
+
+
+FEATURE = routes.feature(hooks=Feature(deep_links=(open_invitation,)))

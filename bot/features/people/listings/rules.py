@@ -1,0 +1,39 @@
+"""Roles of listed people, and whether two names can be one person's."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import asdict
+
+from bot.features.people.models import Listing, ListingDetails, ListingRole
+from bot.lib.parsing.text_folding import fold_words
+
+_RANKS = {ListingRole.MAIN: 0, ListingRole.REPRESENTATIVE: 1, ListingRole.CONTACT: 2}
+
+
+def find_listing(listings: Sequence[Listing], person_id: int) -> Listing | None:
+    return next((each for each in listings if each.person_id == person_id), None)
+
+
+def find_main(listings: Sequence[Listing]) -> Listing | None:
+    return next((each for each in listings if each.is_main), None)
+
+
+def default_role(colleagues: Sequence[Listing]) -> ListingRole:
+    return ListingRole.REPRESENTATIVE if find_main(colleagues) else ListingRole.MAIN
+
+
+def higher_role(one: ListingRole, other: ListingRole) -> ListingRole:
+    return min(one, other, key=_RANKS.__getitem__)
+
+
+def is_same_name(one: str, other: str) -> bool:
+    """Return whether the names have the same words, in any case and order."""
+    return sorted(fold_words(one)) == sorted(fold_words(other))
+
+
+def fill_missing(old: ListingDetails, new: ListingDetails) -> ListingDetails:
+    """Return `old` with its empty fields taken from `new`."""
+    return ListingDetails(
+        **{field: getattr(old, field) or getattr(new, field) for field in asdict(old)}
+    )

@@ -1,0 +1,335 @@
+"""Listing people for organisations. Nothing here changes the address of an existing person.
+
+The one exception is a shared mailbox, which was never that person's own.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime, time, timedelta
+
+from bot.features.people import activity, callbacks
+from bot.features.people.listings import rules
+from bot.features.people.models import Act, Listing, ListingDetails, ListingRole, Person
+from bot.framework.messages import MessageKind
+from bot.framework.records.models import Action, Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.lib.address import EMAIL, email_address
+from bot.lib.refusal import Refusal
+
+POWER_WARNING_JOB = "warn of power of attorney"
+POWER_WARNING_PERIOD = timedelta(days=14)
+
+ORGANISATION_CHANGED = MessageKind("organisation changed")
+LISTING_ENDED = MessageKind("listing ended")
+
+
+def find_other_holder(context: Context, name: str | None, email: str | None) -> Person | None:
+    """Return whoever has this address under another name. Only staff may be told."""
+    holder = _find_holder(context, name, email)
+    is_other = holder and holder.name and name and not rules.is_same_name(holder.name, name)
+    return holder if is_other else None
+
+
+def _find_holder(context: Context, name: str | None, email: str | None) -> Person | None:
+    """Somebody who was entered under another name, and removed without signing in, is nobody."""
+    store = context.store
+    holder = store.people.find_by_address(email_address(email)) if email else None
+    if holder is None or holder.has_signed_in or store.listings.count_places(holder.id):
+        return holder
+    return holder if name and rules.is_same_name(holder.name or "", name) else None
+
+
+def find_or_add_person(context: Context, name: str | None, email: str | None) -> Person:
+    """Return the holder of the address, whose name stays as it is, or else a new person."""
+    return _find_holder(context, name, email) or _add_person(context, name, email)
+
+
+def _add_person(
+    context: Context, name: str | None, email: str | None, *, is_shared_mailbox: bool = False
+) -> Person:
+    people = context.store.people
+    person = people.add(
+        ref=context.app.new_ref(),
+        name=name,
+        language=context.app.default_language,
+        now=context.now,
+        is_shared_mailbox=is_shared_mailbox,
+    )
+    if email:
+        people.add_address(person.id, email_address(email))
+    return person
+
+
+def list_person(
+    request: Request,
+    organisation_id: int,
+    role: ListingRole | None,
+    details: ListingDetails,
+    *,
+    is_shared_mailbox: bool = False,
+) -> int:
+    """List the holder of an address, or a new person, and return the listing's id.
+
+    A member is shown the name that they typed, whoever holds the address.
+
+    Args:
+        role: None for the main representative if there is none, and else a representative.
+        is_shared_mailbox: Staff's answer for an address that `find_other_holder` knows.
+
+    Raises:
+        Refusal: If an organiser's address is said to be shared.
+    """
+    store, holder = request.store, _find_holder(request, details.name, details.email)
+    is_staff, is_named = request.actor.is_organiser, bool(details.name)
+    if holder and is_staff and is_named and (is_shared_mailbox or holder.is_shared_mailbox):
+        mailbox = holder if holder.is_shared_mailbox else _share_mailbox(request, holder, details)
+        add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
+        holder, details = None, replace(details, email=None)
+    elif holder and is_staff and is_named and holder.name is None:
+        store.people.rename(holder.id, details.name)
+    person = holder or _add_person(request, details.name, details.email)
+    shown_name = details.name if holder and not is_staff else None
+    return add_listing(request, organisation_id, person.id, role, details, shown_name=shown_name)
+
+
+def _share_mailbox(request: Request, holder: Person, details: ListingDetails) -> Person:
+    """Give the address to a nameless contact of the holder's organisations, and return it."""
+    store = request.store
+    if holder.id in store.organisers.list_ids():
+        raise Refusal("listing-mailbox-of-organiser", name=holder.name)
+    mailbox = _add_person(request, None, details.email, is_shared_mailbox=True)
+    for listing in store.listings.list_for_person(holder.id):
+        organisation_id = listing.organisation_id
+        add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
+    if holder.has_signed_in:
+        notice = screen(Text.of("listing-mailbox-notice", email=details.email, name=holder.name))
+        request.notify_all([holder, mailbox], notice, kind=LISTING_ENDED, about=mailbox)
+    return mailbox
+
+
+def add_listing(
+    context: Context,
+    organisation_id: int,
+    person_id: int,
+    role: ListingRole | None,
+    details: ListingDetails,
+    *,
+    shown_name: str | None = None,
+) -> int:
+    """List a known person and return the listing's id. It sends nothing.
+
+    A new main representative makes the present one an ordinary representative. Somebody who is
+    already listed there keeps their listing, with the higher role and any missing details.
+    `details.name` and `details.email` are not used.
+    """
+    repository = context.store.listings
+    colleagues = repository.list_for(organisation_id)
+    role = role or rules.default_role(colleagues)
+    if existing := rules.find_listing(colleagues, person_id):
+        save_details(context, existing.id, rules.fill_missing(existing.details, details))
+        set_role(context, existing, rules.higher_role(existing.role, role))
+        return existing.id
+    if role is ListingRole.MAIN and (main := rules.find_main(colleagues)):
+        set_role(context, main, ListingRole.REPRESENTATIVE)
+    listing_id = repository.add(
+        organisation_id,
+        person_id,
+        role,
+        replace(details, name=shown_name),
+        listed_by=context.actor_id or None,
+        now=context.now,
+    )
+    if context.actor_id:
+        subject = Subject("listing", listing_id)
+        context.store.changes.add(subject, Action.CREATED, context.actor_id, context.now)
+    _keep_power(context, listing_id, details)
+    activity.record(context, Act.PERSON_LISTED, listing=repository.get(listing_id), value=role)
+    call_listing_hooks(context)
+    return listing_id
+
+
+def call_listing_hooks(context: Context) -> None:
+    for hook in context.app.features.on_listed:
+        hook(context)
+
+
+def save_details(context: Context, listing_id: int, details: ListingDetails) -> None:
+    """Overwrite the position, the telephone and the power of attorney."""
+    context.store.listings.update_details(listing_id, details)
+    _keep_power(context, listing_id, details)
+
+
+def _keep_power(context: Context, listing_id: int, details: ListingDetails) -> None:
+    """Keep the scan, and arrange the warning that the power of attorney ends."""
+    power = details.power
+    if power and power.scan:
+        context.store.files.mark_shared(power.scan)
+    if power and power.valid_until and not power.is_expired(context.today):
+        due_at = max(_warning_time(context, power.valid_until), context.now)
+        context.store.jobs.schedule(POWER_WARNING_JOB, str(listing_id), due_at)
+
+
+def _warning_time(context: Context, last_day: date) -> datetime:
+    return datetime.combine(last_day - POWER_WARNING_PERIOD, time(10), context.app.zone)
+
+
+def has_typed_name(context: Context, listing: Listing) -> bool:
+    """Return whether it shows a name that a member typed for somebody else's address.
+
+    Staff who act on such a card mean the person whom it names, so the real one must be left alone.
+    """
+    own_name = context.store.people.get(listing.person_id).name
+    return not rules.is_same_name(listing.name or "", own_name or "")
+
+
+def rename(request: Request, listing: Listing, name: str | None) -> None:
+    """Correct a name. A member changes only what their own card shows of somebody known."""
+    store = request.store
+    is_only_here = not listing.has_signed_in and store.listings.count_places(listing.person_id) == 1
+    is_own = listing.person_id == request.actor.id
+    may_rename = request.actor.is_organiser or is_only_here
+    if is_own or (may_rename and not has_typed_name(request, listing)):
+        if store.people.get(listing.person_id).is_shared_mailbox and name:
+            raise Refusal("listing-mailbox-has-no-name")
+        store.people.rename(listing.person_id, name)
+        store.listings.set_name(listing.id, None)
+    else:
+        store.listings.set_name(listing.id, name)
+    activity.record(request, Act.PERSON_RENAMED, listing=listing)
+
+
+def set_role(context: Context, listing: Listing, role: ListingRole) -> None:
+    """Change a role. A new main representative makes the present one an ordinary one."""
+    if role is listing.role:
+        return
+    colleagues = context.store.listings.list_for(listing.organisation_id)
+    if role is ListingRole.MAIN and (main := rules.find_main(colleagues)):
+        set_role(context, main, ListingRole.REPRESENTATIVE)
+    context.store.listings.set_role(listing.id, role)
+    if listing.is_contact:  # who gave the vote, and when, decides whether it is the organisation's
+        context.store.listings.renew(listing.id, context.actor_id or None, context.now)
+    activity.record(context, Act.ROLE_CHANGED, listing=listing, value=role)
+    call_listing_hooks(context)
+
+
+def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
+    """As `set_role`, and tell the organisation."""
+    if role is listing.role:
+        return
+    set_role(request, listing, role)
+    text = Text.of(
+        "listing-role-notice",
+        organisation=request.store.organisations.get(listing.organisation_id).name,
+        name=listing.name or listing.email,
+        role=str(role),
+    )
+    tell_organisation(request, listing.organisation_id, screen(text), mentions_id=listing.person_id)
+
+
+def end_listing(context: Context, listing: Listing) -> None:
+    """End a listing, and tell its holder if they have ever signed in."""
+    _end(context, listing)
+    tell_of_end(context, listing)
+
+
+def tell_of_end(context: Context, listing: Listing, *, successor: str | None = None) -> None:
+    """`successor` names the record that the listing has moved to, which may be the same human."""
+    if not listing.has_signed_in or listing.person_id == context.actor_id:
+        return
+    store, person = context.store, context.store.people.get(listing.person_id)
+    may_add_email = listing.email is None and EMAIL in context.app.channels
+    notice = screen(
+        Heading(
+            Text.of("listing-ended", name=store.organisations.get(listing.organisation_id).name)
+        ),
+        Text.of("listing-ended-by", name=store.people.get(context.actor_id).name)
+        if context.actor_id
+        else None,
+        Text.of("listing-ended-moved", name=successor) if successor and listing.email else None,
+        Text("listing-ended-add-email") if may_add_email else None,
+        buttons=[
+            Button(Text("listing-add-email"), callbacks.AddEmail()) if may_add_email else None
+        ],
+    )
+    send_at = context.app.calendar.next_sending_time(context.now)
+    key = str(listing.id)
+    context.notify(person, notice, kind=LISTING_ENDED, key=key, about=person, not_before=send_at)
+
+
+def _end(context: Context, listing: Listing) -> None:
+    context.store.listings.end(listing.id, context.now)
+    activity.record(context, Act.LISTING_ENDED, listing=listing)
+
+
+def replace_person(
+    request: Request,
+    listing: Listing,
+    role: ListingRole,
+    details: ListingDetails,
+    *,
+    is_shared_mailbox: bool = False,
+) -> int:
+    """End a listing and open one for another address or person; return the new one's id.
+
+    If that only mends the address of somebody who never signed in, their tasks follow.
+    """
+    end_listing(request, listing)
+    listing_id = list_person(
+        request, listing.organisation_id, role, details, is_shared_mailbox=is_shared_mailbox
+    )
+    request.store.files.delete_unused(listing.scans)
+    repository = request.store.listings
+    is_same_name = rules.is_same_name(listing.name or "", details.name or "")
+    is_mended = is_same_name and not (listing.has_signed_in or has_typed_name(request, listing))
+    if (
+        is_mended
+        and request.actor.is_organiser
+        and not repository.list_for_person(listing.person_id)
+    ):
+        repository.move_tasks(listing.person_id, repository.get(listing_id).person_id, request.now)
+    return listing_id
+
+
+def move_listing(context: Context, listing: Listing, organisation_id: int, person_id: int) -> int:
+    """End a listing without a message, and open the same one for another organisation or person."""
+    _end(context, listing)
+    keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
+    return add_listing(
+        context,
+        organisation_id,
+        person_id,
+        listing.role,
+        listing.details,
+        shown_name=listing.name if keeps_name else None,
+    )
+
+
+def move_listings_and_tasks(context: Context, source_id: int, target_id: int) -> None:
+    """Move all that a person is listed for or has to do. Addresses and staff rights stay."""
+    for listing in context.store.listings.list_for_person(source_id):
+        move_listing(context, listing, listing.organisation_id, target_id)
+    context.store.listings.move_tasks(source_id, target_id, context.now)
+
+
+def tell_organisation(
+    context: Context, organisation_id: int, notice: Screen, *, mentions_id: int | None = None
+) -> None:
+    """Tell its people of a change. Those who have had no message yet wait for their welcome."""
+    store = context.store
+    contacted_ids = store.listings.list_contacted_ids([organisation_id])
+    context.notify_all(
+        [
+            each
+            for each in store.listings.list_for(organisation_id)
+            if each.person_id in contacted_ids
+        ],
+        notice,
+        kind=ORGANISATION_CHANGED,
+        key=context.app.new_ref(),
+        about=Subject("organisation", organisation_id),
+        mentions_id=mentions_id,
+        exclude_id=context.actor_id,
+        not_before=context.app.calendar.next_sending_time(context.now),
+    )

@@ -1,0 +1,118 @@
+"""The one form that adds and edits an organisation, and the form of its status."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import asdict, replace
+
+from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
+from bot.features.people.organisations import rules
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.framework.screen import Text
+from bot.lib.parsing.requisites import extract_requisites
+from bot.lib.parsing.tax_numbers import parse_inn, parse_kpp, parse_ogrn
+from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, reason_parser
+from bot.lib.refusal import Refusal
+
+PREFIX = "organisation_"
+"""A question's key is this and the name of its field in `OrganisationDetails`."""
+PROFILE_FIELDS = (
+    "specialisation",
+    "offers",
+    "needs",
+    "partner_contact",
+    "cluster_share",
+    "address",
+)
+"""What an organisation's own representatives may edit."""
+STATUS, REASON = "organisation_status", "organisation_reason"
+
+_parse_short_name = name_parser(100)
+
+
+def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
+    """Take a name, or fill what is still empty from pasted company details."""
+    found = extract_requisites(text)
+    name = found.short_name or found.full_name
+    if not (name and (found.inns or found.ogrn)):
+        return {f"{PREFIX}short_name": _parse_short_name(text)}
+    pasted = {
+        field: getattr(found, field)
+        for field in ("full_name", "ogrn", "kpp", "legal_form", "address")
+    }
+    pasted["inn"] = found.inns[0] if len(found.inns) == 1 else ""
+    answers = {PREFIX + field: value for field, value in pasted.items() if value}
+    missing = {key: value for key, value in answers.items() if not context.answers.get(key)}
+    return missing | {f"{PREFIX}short_name": _parse_short_name(name)}
+
+
+def _parse_percent(text: str) -> str:
+    match = re.fullmatch(r"(100|[0-9]{1,2})\s*%?", text.strip())
+    if not match:
+        raise Refusal("organisation-percent-shape")
+    return str(int(match[1]))
+
+
+def _choice(field: str, choices: tuple[str, ...]) -> Question:
+    label_prefix = field.replace("_", "-")
+    return replace(
+        questions.choice_question(PREFIX + field, choices, default=""),
+        optional=True,
+        label_prefix=label_prefix,
+        display=lambda value: Text(f"{label_prefix}-{value}"),
+    )
+
+
+ORGANISATION_FORM = Form(
+    "organisation",
+    (
+        replace(
+            questions.text_question(f"{PREFIX}short_name", _parse_short_name),
+            parse_many=_parse_name_or_details,
+        ),
+        questions.optional_text(f"{PREFIX}full_name", name_parser(300)),
+        questions.optional_text(f"{PREFIX}inn", parse_inn),
+        _choice("cluster_role", rules.CLUSTER_ROLES),
+        questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
+        questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
+        questions.optional_text(
+            f"{PREFIX}needs", paragraph_parser(rules.MAX_NEEDS_CHARS), Widget.TEXTAREA
+        ),
+        questions.optional_text(f"{PREFIX}partner_contact", line_parser(150)),
+        questions.optional_text(f"{PREFIX}cluster_share", _parse_percent),
+        questions.optional_text(f"{PREFIX}address", line_parser(300)),
+        questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
+        questions.optional_text(f"{PREFIX}kpp", parse_kpp),
+        _choice("legal_form", rules.LEGAL_FORMS),
+    ),
+)
+
+STATUS_FORM = Form(
+    "status",
+    (
+        questions.choice_question(STATUS, tuple(OrganisationStatus)),
+        questions.optional_text(REASON, reason_parser(500), Widget.TEXTAREA),
+    ),
+)
+
+
+def to_answers(organisation: Organisation) -> Answers:
+    """A full name that only repeats the short one is shown as empty."""
+    values = asdict(organisation.details)
+    if values["full_name"] == organisation.name:
+        values["full_name"] = None
+    return {PREFIX + field: value or "" for field, value in values.items()}
+
+
+def from_answers(answers: Answers) -> OrganisationDetails:
+    values = {key.removeprefix(PREFIX): value for key, value in answers.items() if value}
+    return OrganisationDetails(**{"full_name": values["short_name"], **values})
+
+
+def apply_answers(old: Organisation, answers: Answers) -> OrganisationDetails:
+    """Return the edited details. Correcting only the short name corrects the full one too."""
+    details = from_answers(answers)
+    if details.short_name != old.name and details.full_name == old.details.full_name:
+        return replace(details, full_name=rules.correct_full_name(old.details, details.short_name))
+    return details

@@ -1,0 +1,132 @@
+"""Adding, changing, deleting and merging organisations. Every change takes effect at once."""
+
+from __future__ import annotations
+
+from dataclasses import asdict, replace
+
+from bot.features.people import activity, callbacks
+from bot.features.people.listings import services as listings
+from bot.features.people.models import (
+    Act,
+    ListingRole,
+    Organisation,
+    OrganisationDetails,
+    OrganisationStatus,
+)
+from bot.features.people.organisations import rules
+from bot.framework.records.models import Action, Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Heading, Text, screen
+from bot.lib.refusal import Refusal
+
+
+def find(context: Context, organisation_id: int) -> Organisation | None:
+    """Return None for a deleted organisation; raise a Refusal that says where a merged one is."""
+    organisations = context.store.organisations
+    organisation = organisations.find(organisation_id)
+    if organisation and organisation.merged_into_id:
+        survivor = organisations.get(organisation.merged_into_id)
+        raise Refusal("organisation-is-merged", name=organisation.name, survivor=survivor.name)
+    return None if organisation is None or organisation.deleted_at else organisation
+
+
+def add_organisation(
+    context: Context, details: OrganisationDetails, status: OrganisationStatus
+) -> int:
+    """Return the new id. The caller must have looked for it with `rules.find_same`."""
+    organisation_id = context.store.organisations.add(details, status)
+    if context.actor_id:
+        subject = Subject("organisation", organisation_id)
+        context.store.changes.add(subject, Action.CREATED, context.actor_id, context.now)
+    activity.record(context, Act.ORGANISATION_ADDED, organisation_id=organisation_id, value=status)
+    return organisation_id
+
+
+def save_details(request: Request, old: Organisation, details: OrganisationDetails) -> None:
+    """Store the details without a history; raise Refusal if another organisation has the INN."""
+    if details.inn and details.inn != old.details.inn:
+        for other in request.store.organisations.list_all():
+            if other.details.inn == details.inn:
+                raise Refusal("organisation-inn-taken", name=other.name)
+    request.store.organisations.update_details(old.id, details)
+    if details.short_name != old.name:
+        activity.record(request, Act.ORGANISATION_RENAMED, organisation_id=old.id, value=old.name)
+
+
+def update_details(request: Request, old: Organisation, details: OrganisationDetails) -> None:
+    """As `save_details`, with the history, for changes that do not come from the edit form."""
+    old_values = asdict(old.details)
+    changed = {key: value for key, value in asdict(details).items() if value != old_values[key]}
+    if not changed:
+        return
+    save_details(request, old, details)
+    for key, value in changed.items():
+        request.store.changes.add(
+            Subject.of(old),
+            Action.EDITED,
+            request.actor.id,
+            request.now,
+            field=f"organisation_{key}",
+            old_value=old_values[key],
+            new_value=value,
+        )
+    request.audit("organisation edited", organisation=old.id, fields=" ".join(changed))
+
+
+def set_status(
+    context: Context, organisation: Organisation, status: OrganisationStatus, reason: str = ""
+) -> None:
+    """Change the status and tell the organisation. The rolls of open ballots stay as they are."""
+    context.store.organisations.update_status(organisation.id, status, reason or None)
+    if status is organisation.status:
+        return
+    activity.record(context, Act.STATUS_CHANGED, organisation_id=organisation.id, value=status)
+    notice = screen(
+        Heading(Text.of("status-notice", name=organisation.name, status=str(status))),
+        Text.of("status-notice-body", status=str(status)),
+        Text.of("record-reason", reason=reason) if reason else None,
+    )
+    listings.tell_organisation(context, organisation.id, notice)
+
+
+def delete(request: Request, organisation: Organisation) -> None:
+    for listing in request.store.listings.list_for(organisation.id):
+        listings.end_listing(request, listing)
+        request.store.files.delete_unused(listing.scans)
+    request.store.organisations.delete(organisation.id, request.now)
+    activity.record(request, Act.ORGANISATION_DELETED, organisation_id=organisation.id)
+
+
+def check_can_merge(context: Context, duplicate: Organisation, survivor: Organisation) -> None:
+    """Raise Refusal while either is on the roll of an open ballot or a running meeting."""
+    if duplicate.id == survivor.id or not survivor.is_participant:
+        raise Refusal("button-expired")
+    for each in (duplicate, survivor):
+        if title := context.store.organisations.find_running_title(each.id, context.now):
+            raise Refusal("merge-not-now", title=title)
+
+
+def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> None:
+    """Move the duplicate's people, links, projects and open tasks, and fill in missing details.
+
+    The survivor keeps its status and its main representative.
+    """
+    store = request.store
+    check_can_merge(request, duplicate, survivor)
+    has_main = any(each.is_main for each in store.listings.list_for(survivor.id))
+    for listing in store.listings.list_for(duplicate.id):
+        role = ListingRole.REPRESENTATIVE if listing.is_main and has_main else listing.role
+        listings.move_listing(request, replace(listing, role=role), survivor.id, listing.person_id)
+    store.organisations.merge(duplicate.id, survivor.id, request.now)
+    for hook in request.app.features.on_merged:
+        hook(request, survivor.id)
+    update_details(request, survivor, rules.fill_missing(survivor.details, duplicate.details))
+    activity.record(
+        request, Act.ORGANISATIONS_MERGED, organisation_id=duplicate.id, other_id=survivor.id
+    )
+    notice = screen(
+        Heading(Text.of("merge-notice", name=duplicate.name, survivor=survivor.name)),
+        Text("merge-notice-body"),
+        buttons=[Button(Text("record-open"), callbacks.ShowOrganisation(survivor.id))],
+    )
+    listings.tell_organisation(request, survivor.id, notice)

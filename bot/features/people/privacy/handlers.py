@@ -1,0 +1,121 @@
+"""/mydata, /forget, and erasure by staff."""
+
+from __future__ import annotations
+
+from bot.features.home.views import menu_button
+from bot.features.people import callbacks
+from bot.features.people.models import KnownPerson, Person
+from bot.features.people.privacy.export import build_export
+from bot.features.people.privacy.services import erase_person
+from bot.framework.confirmation import Confirmation
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+from storage.people.privacy import PrivacyRepository
+
+routes = Routes(Permission.USE_OWN_DATA)
+
+
+def _is_last_organiser(request: Request) -> bool:
+    return request.store.organisers.list_ids() == [request.actor.id]
+
+
+@routes.command("mydata")
+def export_my_data(request: Request) -> Screen:
+    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive()
+    return screen(
+        Heading(Text("mydata")),
+        build_export(request),
+        buttons=[None if _is_last_organiser(request) else erase, menu_button()],
+    )
+
+
+@routes.page(callbacks.AskToEraseMyData, command="forget")
+def ask_to_erase_my_data(request: Request) -> Screen:
+    if _is_last_organiser(request):
+        return screen(Text("erase-last-organiser"), buttons=[menu_button()])
+    return screen(
+        Heading(Text("erase-sure")),
+        Text("erase-what-goes"),
+        Text("data-what-remains"),
+        buttons=[
+            Button(Text("erase-yes"), callbacks.EraseMyData()).as_destructive(),
+            menu_button(),
+        ],
+    )
+
+
+@routes.button(callbacks.EraseMyData, refresh=ask_to_erase_my_data)
+def erase_my_data(request: Request) -> Screen:
+    if _is_last_organiser(request):
+        raise Refusal("erase-last-organiser")
+    store, actor = request.store, request.actor
+    erase_person(request, store.people.get(actor.id))
+    return screen(Heading(Text("erase-done")), Text("erase-done-note"))
+
+
+def _list_others(request: Request) -> list[KnownPerson]:
+    """Staff erase themselves with /forget, so an organiser always remains."""
+    known = request.store.use(PrivacyRepository).list_known()
+    return [person for person in known if person.id != request.actor.id]
+
+
+def _title(person: KnownPerson) -> str | Text:
+    return person.name or person.email or Text("person-nameless")
+
+
+def _describe(person: KnownPerson) -> Text:
+    if person.organisation is None:
+        return Text.of("erase-person-unlisted", at=person.created_at, email=person.email)
+    key = "erase-person-listed" if person.is_listed else "erase-person-former"
+    return Text.of(key, organisation=person.organisation, email=person.email)
+
+
+@routes.page(
+    callbacks.ShowEverybody,
+    permission=Permission.MANAGE,
+    path="/personal-data",
+    setting=("erase-everybody", 95),
+)
+def show_everybody(request: Request) -> Screen:
+    """List all whose data is stored, also those who have no card, such as applicants."""
+
+    def to_row(person: KnownPerson) -> Row:
+        erase = Button(Text("erase-button"), callbacks.ErasePerson(person.id)).as_destructive()
+        return Row(_title(person), [_describe(person)], buttons=[erase])
+
+    people = _list_others(request)
+    return screen(
+        Heading(Text("erase-everybody")),
+        Text("erase-everybody-note" if people else "erase-everybody-none"),
+        Table(people, to_row) if people else None,
+        buttons=[menu_button()],
+        source=callbacks.ShowEverybody(),
+    )
+
+
+def warn_of_erasure(request: Request, person: Person) -> Confirmation:
+    known = next((each for each in _list_others(request) if each.id == person.id), None)
+    if known is None:
+        raise Refusal("erase-nothing-left")
+    question = Heading(Text.of("erase-person-sure", name=_title(known)))
+    return Confirmation(
+        [question, _describe(known), Text("erase-what-goes"), Text("data-what-remains")],
+        Text("erase-yes"),
+    )
+
+
+@routes.button(
+    callbacks.ErasePerson,
+    permission=Permission.MANAGE,
+    refresh=show_everybody,
+    confirm=warn_of_erasure,
+)
+def erase_other_person(request: Request, person: Person) -> Screen:
+    erase_person(request, person)
+    return show_everybody(request).prepend(Text("erase-person-done"))
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,129 @@
+"""Spreadsheets to download. The table of participants is also the template of an import."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from functools import partial
+
+from bot.features.home.views import menu_button
+from bot.features.people import callbacks
+from bot.features.people.models import Listing, Organisation
+from bot.features.people.spreadsheets import views
+from bot.features.people.spreadsheets.cells import CHOICES
+from bot.features.people.spreadsheets.models import COLUMNS
+from bot.framework.feature import Feature
+from bot.framework.i18n import Language
+from bot.framework.permissions import Permission
+from bot.framework.records.responses import list_organisation_tasks
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, LazyFile, Row, Screen, Table, Text, screen
+from bot.lib.refusal import Refusal
+from bot.lib.reports.spreadsheet_writer import Table as Sheet
+from bot.lib.reports.spreadsheet_writer import render_xlsx
+
+routes = Routes(Permission.MANAGE)
+
+Translate = Callable[[Text], str]
+_CONTACT_COLUMNS = ("name", "position", "phone", "email")
+
+
+@routes.page(callbacks.ExportParticipants, path="/spreadsheets", menu=("menu-tables", 11))
+def show_exports(request: Request) -> Screen:
+    names = sorted(request.app.features.exports, key=lambda name: name != "participants")
+    directory = Button(Text("menu-participants"), callbacks.ShowDirectory())
+    return screen(
+        Heading(Text("tables")),
+        Text("tables-details"),
+        Table(names, lambda name: Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name))),
+        buttons=[views.import_button(), directory.as_back()],
+        source=callbacks.ExportParticipants(),
+    )
+
+
+@routes.page(callbacks.DownloadExport)
+def download_export(request: Request, name: callbacks.ExportName) -> Screen:
+    build_table = request.app.features.exports.get(name)
+    if build_table is None:
+        raise Refusal("table-missing")
+    return export_file_screen(build_table(request, request.language))
+
+
+def export_file_screen(table: Sheet) -> Screen:
+    """Return a screen with the table attached as `<title> <DD.MM.YYYY>.xlsx`."""
+    file = LazyFile(f"{table.title} {table.created_at:%d.%m.%Y}.xlsx", partial(render_xlsx, table))
+    text = Text.of("table-ready", title=table.title, rows=len(table.rows))
+    return Screen((text, file), (menu_button(),))
+
+
+def participants_table(context: Context, language: Language) -> Sheet:
+    """Return a row per participant with its first person. Importing it again changes nothing.
+
+    Each further person has a row that repeats what identifies the organisation.
+    """
+    translate, rows = _translator(context, language), []
+    for organisation, people in _list_participants(context):
+        first = {**vars(organisation.details), "status": organisation.status}
+        first |= vars(people[0]) if people else {}
+        rows.append(_to_cells(COLUMNS, first, translate))
+        identity = {key: first[key] for key in ("short_name", "inn", "ogrn")}
+        rows += [_to_cells(COLUMNS, identity | vars(each), translate) for each in people[1:]]
+    choices = {
+        COLUMNS.index(column): tuple(translate(Text(label)) for label in labels.values())
+        for column, labels in CHOICES.items()
+    }
+    title, choices_title = translate(Text("table-participants")), translate(Text("sheet-values"))
+    header = _to_headings(COLUMNS, translate)
+    return Sheet(title, header, tuple(rows), context.local_now, choices, choices_title)
+
+
+def organisation_tasks_table(context: Context, language: Language) -> Sheet:
+    """Return a row per open task, with its deadline and the organisation's first person."""
+    translate, participants = _translator(context, language), _list_participants(context)
+    header = _to_headings(["short_name"], translate)
+    header += (translate(Text("table-task")), translate(Text("table-until")))
+    header += _to_headings(_CONTACT_COLUMNS, translate)
+    tasks = list_organisation_tasks(context, [organisation.id for organisation, _ in participants])
+    rows = []
+    for organisation, people in participants:
+        contact = _to_cells(_CONTACT_COLUMNS, vars(people[0]) if people else {}, translate)
+        for task in tasks[organisation.id]:
+            text = translate(task.text)
+            deadline = task.deadline and task.deadline.astimezone(context.app.zone)
+            rows.append((organisation.name, text[:1].upper() + text[1:], deadline, *contact))
+    return Sheet(translate(Text("table-tasks")), header, tuple(rows), context.local_now)
+
+
+def _translator(context: Context, language: Language) -> Translate:
+    return partial(context.app.renderer.translator.to_plain_text, language=language)
+
+
+def _list_participants(context: Context) -> list[tuple[Organisation, list[Listing]]]:
+    people = context.store.listings.list_by_organisation()
+    organisations = context.store.organisations.list_all()
+    return [(each, people.get(each.id, [])) for each in organisations if each.is_participant]
+
+
+def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...]:
+    return tuple(translate(views.heading(column)) for column in columns)
+
+
+def _to_cells(
+    columns: Sequence[str], values: dict[str, str | None], translate: Translate
+) -> tuple[str | None, ...]:
+    def to_cell(column: str) -> str | None:
+        value = values.get(column)
+        is_worded = column in CHOICES or column == "phone"
+        return translate(views.cell_text(column, value)) if value and is_worded else value
+
+    return tuple(map(to_cell, columns))
+
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        exports={
+            "participants": participants_table,
+            "tasks": organisation_tasks_table,
+        }
+    )
+)

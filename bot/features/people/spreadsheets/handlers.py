@@ -1,0 +1,133 @@
+"""Importing participants from a file or a pasted text, after a preview."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+from bot.features.people import callbacks
+from bot.features.people.listings.welcome import list_unwelcomed_ids
+from bot.features.people.spreadsheets import forms, services, views
+from bot.features.people.spreadsheets.models import Import, ParsedList
+from bot.framework.feature import Feature, FreeMessage
+from bot.framework.forms.engine import Answers
+from bot.framework.permissions import Permission
+from bot.framework.policies import Condition, Policy
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Screen, Text
+from bot.lib.parsing.rich_text import RichText, strip_html
+from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.MANAGE)
+
+
+def _load(request: Request, import_id: int) -> Import:
+    return request.store.imports.get(import_id)
+
+
+def _is_sender(request: Request, pending: Import) -> bool:
+    return pending.sent_by == request.actor.id
+
+
+def _show_home(request: Request) -> Screen:
+    return request.app.show_home(request, None)
+
+
+@routes.form(callbacks.ImportList, forms.IMPORT_FORM, refresh=_show_home)
+def receive_list(request: Request, answers: Answers) -> Screen:
+    return _start(request, RichText.from_json(answers[forms.SOURCE]))
+
+
+def _start(request: Request, message: RichText) -> Screen:
+    """Take a file or else the text, in place of any list that the user has left undecided."""
+    messages = [] if message.file else [strip_html(message.html)]
+    pending = request.store.imports.add(request.actor.id, request.now, message.file, messages)
+    return services.read_again(request, pending)
+
+
+def _receive_unasked_file(request: Request, message: FreeMessage) -> Screen | None:
+    is_list = message.file_name.lower().endswith(forms.EXTENSIONS)
+    return _start(request, message.content) if is_list and request.actor.is_organiser else None
+
+
+def _receive_more_lines(
+    request: Request, callback: callbacks.ShowImport, message: FreeMessage
+) -> Screen | None:
+    """Add the next part of a pasted list. A short remark or question is left to others."""
+    pending, text = _load(request, callback.import_id), strip_html(message.content.html)
+    if pending.file:
+        return None
+    follows_long_part = len(pending.messages[-1]) > MAX_MESSAGE_UTF16_UNITS // 2
+    if not (follows_long_part or re.search("[\n\t@]", text) or looks_like_organisation(text)):
+        return None
+    messages = [*pending.messages, text]
+    if sum(map(len, messages)) > forms.MAX_PASTED_CHARS:
+        raise Refusal("import-paste-too-long")
+    return services.read_again(request, replace(pending, messages=messages))
+
+
+@routes.page(callbacks.ShowImport, path="/imports/{}")
+def show_import(request: Request, import_id: int) -> Screen:
+    return services.show(request, _load(request, import_id))
+
+
+def _get_parsed(pending: Import) -> ParsedList:
+    if pending.parsed is None or not pending.parsed.sheet:
+        raise Refusal("button-expired")
+    return pending.parsed
+
+
+def _current_layout(request: Request, import_id: int) -> Answers:
+    pending = _load(request, import_id)
+    return forms.layout_answers(pending, _get_parsed(pending))
+
+
+@routes.form(
+    callbacks.ChangeImportLayout, forms.LAYOUT_FORM, refresh=show_import, initial=_current_layout
+)
+def change_layout(request: Request, import_id: int, answers: Answers) -> Screen:
+    pending = _load(request, import_id)
+    layout = forms.apply_layout_answers(pending, _get_parsed(pending), answers)
+    return services.read_again(request, replace(pending, layout=layout))
+
+
+@routes.button(callbacks.AnswerAboutAddress, refresh=show_import)
+def answer_about_address(request: Request, import_id: int, digest: int, enabled: int) -> Screen:
+    pending = _load(request, import_id)
+    questions = services.make_plan(request, pending).questions
+    answers = {each.address: bool(enabled) for each in questions if each.digest == digest}
+    pending = replace(pending, shared_mailboxes={**pending.shared_mailboxes, **answers})
+    request.store.imports.save(pending)
+    return replace(services.show(request, pending), edit_in_place=True)
+
+
+@routes.button(callbacks.ConfirmImport, refresh=show_import)
+def confirm_import(request: Request, import_id: int, fingerprint: int) -> Screen:
+    """Import what the preview showed; if that is no longer what would happen, show it again."""
+    plan = services.make_plan(request, _load(request, import_id))
+    if plan.fingerprint != fingerprint:
+        raise Refusal("import-changed")
+    services.apply_plan(request, plan)
+    request.store.imports.delete_of_person(request.actor.id)
+    result = views.result_screen(plan, len(list_unwelcomed_ids(request)))
+    return replace(result, edit_in_place=True, permanent=True)
+
+
+@routes.button(callbacks.DiscardImport, refresh=show_import)
+def discard_import(request: Request) -> Screen:
+    request.store.imports.delete_of_person(request.actor.id)
+    return replace(_show_home(request).prepend(Text("import-discarded")), edit_in_place=True)
+
+
+_POLICY = Policy(only_if={Permission.MANAGE: Condition(_is_sender, "import-gone")}, load=_load)
+
+FEATURE = routes.feature(
+    hooks=Feature(
+        policies={"import": _POLICY},
+        message_handlers=(_receive_unasked_file,),
+        text_handlers={callbacks.ShowImport: _receive_more_lines},
+    )
+)

@@ -1,0 +1,125 @@
+"""Reading, previewing and applying a list of participants."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.features.people.listings import services as listings
+from bot.features.people.listings.rules import is_same_name
+from bot.features.people.organisations import services as organisations
+from bot.features.people.spreadsheets import rules, views
+from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
+from bot.features.people.spreadsheets.models import Entry, Import, ParsedList
+from bot.features.people.spreadsheets.parser import parse_pasted
+from bot.features.people.spreadsheets.rules import Holder, PersonPlan, Plan
+from bot.framework.messages import MessageKind
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Screen
+from bot.lib.address import email_address
+
+
+def _current_preview(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
+    pending = context.store.imports.get(subject.id)
+    return pending.parsed is not None and show(context, pending)
+
+
+LIST_READ = MessageKind("list read", before_send=_current_preview)
+
+
+def read_again(request: Request, pending: Import) -> Screen:
+    """Save a changed import and show it. A text is parsed now, a file by the upload worker."""
+    parsed = None
+    if not pending.file:
+        region = request.store.cluster_settings.get().phone_region
+        parser = RowParser(list_choice_spellings(request.app.renderer.translator), region)
+        parsed = parse_pasted(pending.messages, pending.layout, parser)
+    pending = replace(pending, parsed=parsed, revision=pending.revision + 1)
+    request.store.imports.save(pending)
+    return show(request, pending)
+
+
+def save_parse_result(context: Context, queued: Import, parsed: ParsedList) -> None:
+    """Save what was read from a file and send the preview, unless the import has changed since.
+
+    The queued message holds no rows: the preview is made when it is sent. Of a file that did not
+    arrive, the download worker has told the sender.
+    """
+    if context.store.imports.save_parsed(queued, parsed) and parsed.fault != "lost":
+        sender, notice = context.store.people.get(queued.sent_by), views.reading_screen(queued)
+        context.notify(sender, notice, kind=LIST_READ, key=str(queued.revision), about=queued)
+
+
+def show(context: Context, pending: Import) -> Screen:
+    """Return the preview, or why there is none."""
+    if pending.parsed is None:
+        return views.reading_screen(pending)
+    if pending.parsed.fault:
+        return views.unreadable_screen(pending, pending.parsed)
+    return views.preview_screen(pending, pending.parsed, make_plan(context, pending))
+
+
+def make_plan(context: Context, pending: Import) -> Plan:
+    """Compare the list with the participants as they are now, without changing anything."""
+    store, entries = context.store, pending.parsed.entries if pending.parsed else ()
+    register = rules.Register(
+        [*store.organisations.list_all(), *store.imports.list_merged_organisations()],
+        store.listings.list_by_organisation(),
+        store.imports.list_ended_listings(),
+        _find_holders(context, entries),
+    )
+    return rules.plan_import(entries, register, pending.shared_mailboxes)
+
+
+def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holder]:
+    store, holders = context.store, {}
+    organiser_ids = store.organisers.list_ids()
+    for entry in entries:
+        name, email = entry.values.get("name"), entry.values.get("email")
+        person = store.people.find_by_address(email_address(email)) if email else None
+        if email is None or person is None:
+            continue
+        is_same = not (name and person.name) or is_same_name(name or "", person.name or "")
+        if is_same or listings.find_other_holder(context, name, email):
+            holders[email.lower()] = Holder(
+                person.name,
+                person.is_shared_mailbox,
+                person.has_signed_in,
+                is_organiser=person.id in organiser_ids,
+            )
+    return holders
+
+
+def apply_plan(request: Request, plan: Plan) -> None:
+    """Add and complete organisations and people. Only somebody who loses an address is told."""
+    people: list[tuple[int, PersonPlan]] = []
+    for each in plan.organisations:
+        details, status = each.organisation.details, each.organisation.status
+        if each.stored:
+            organisation_id = each.stored.id
+            organisations.update_details(request, each.stored, details)
+        else:
+            organisation_id = organisations.add_organisation(request, details, status)
+        people += [(organisation_id, person) for person in each.people]
+    # An address becomes a shared mailbox with its second name, so the nameless rows wait for that.
+    people.sort(key=lambda pair: pair[1].is_shared_mailbox and not pair[1].details.name)
+    for organisation_id, person in people:
+        _save_person(request, organisation_id, person)
+    request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))
+
+
+def _save_person(request: Request, organisation_id: int, person: PersonPlan) -> None:
+    listing, details, is_shared = person.listing, person.details, person.is_shared_mailbox
+    if listing is None:
+        listings.list_person(
+            request, organisation_id, person.role, details, is_shared_mailbox=is_shared
+        )
+    elif "email" in person.filled:
+        listings.replace_person(
+            request, listing, listing.role, details, is_shared_mailbox=is_shared
+        )
+    elif person.filled:
+        listings.save_details(request, listing.id, details)
+        if "name" in person.filled:
+            listings.rename(request, listing, details.name)

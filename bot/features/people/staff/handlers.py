@@ -1,0 +1,263 @@
+"""The list of organisers: adding one, removing one, and stepping down."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.features.home.views import menu_button
+from bot.features.people import callbacks
+from bot.features.people.listings import forms as listing_forms
+from bot.features.people.listings.services import find_or_add_person, find_other_holder
+from bot.features.people.models import Organiser, Person
+from bot.features.people.staff import links, services
+from bot.framework.confirmation import Confirmation
+from bot.framework.feature import Feature
+from bot.framework.forms import questions
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, QuestionNeededError
+from bot.framework.permissions import Permission, Role
+from bot.framework.problems import Problem
+from bot.framework.request import Context, Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Button, Heading, Linkified, Row, Screen, Table, Text, screen
+from bot.lib.address import EMAIL, email_address
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.MANAGE)
+
+
+def _list_candidates(context: Context) -> dict[int, str]:
+    """Return {person id: label} of the listed people and former organisers who can sign in."""
+    has_email = EMAIL in context.app.channels
+    return {
+        each.person_id: ", ".join(filter(None, [each.name, each.organisation or each.email]))
+        for each in context.store.organisers.list_candidates()
+        if (each.name or each.email) and (each.has_signed_in or (has_email and each.email))
+    }
+
+
+def _parse_name_and_email(text: str, context: ParseContext) -> str:
+    """Return "<name>, <email>"."""
+    found = listing_forms.parse_person(text, context)
+    if not (found.get(listing_forms.NAME) and found.get(listing_forms.EMAIL)):
+        raise Refusal("staff-needs-name-and-email")
+    return f"{found[listing_forms.NAME]}, {found[listing_forms.EMAIL]}"
+
+
+NEWCOMER, KNOWN = "staff_newcomer", "staff_known"
+NEWCOMER_FORM = Form("new_organiser", (Question(NEWCOMER, _parse_name_and_email),))
+KNOWN_FORM = Form(
+    "known_organiser", (questions.pick(KNOWN, options=_list_candidates),), is_irreversible=True
+)
+
+
+def _title(organiser: Organiser) -> str | Text:
+    return organiser.name or organiser.email or Text("person-nameless")
+
+
+def _describe(organiser: Organiser) -> Text:
+    key = "staff-person" if organiser.has_signed_in else "staff-person-not-signed-in"
+    email = organiser.email if organiser.name else None
+    return Text.of(key, name=_title(organiser), email=email or "none")
+
+
+@routes.page(
+    callbacks.ShowOrganisers,
+    permission=Permission.READ,
+    path="/organisers",
+    command="organisers",
+    setting=("menu-organisers", 20),
+)
+def show_organisers(request: Request) -> Screen:
+    """Members see only the names. Staff also see former organisers who have no other card."""
+    organisers = request.store.organisers.list_all()
+    names = Table(organisers, lambda each: Row(each.name or Text("person-nameless")))
+    page = screen(
+        Heading(Text("menu-organisers")), buttons=[menu_button()], source=callbacks.ShowOrganisers()
+    )
+    if not request.actor.is_organiser:
+        return page.append(names)
+
+    def to_row(organiser: Organiser) -> Row:
+        is_own = organiser.person_id == request.actor.id
+        label = (
+            Text("staff-step-down") if is_own else Text.of("staff-remove", name=_title(organiser))
+        )
+        remove = Button(label, callbacks.RemoveOrganiser(organiser.person_id)).as_destructive()
+        return Row(_describe(organiser), buttons=[remove] if len(organisers) > 1 else [])
+
+    def to_former_row(former: Organiser) -> Row:
+        label = Text.of("staff-erase", name=_title(former))
+        erase = Button(label, callbacks.ErasePerson(former.person_id)).as_destructive()
+        return Row(_describe(former), buttons=[erase])
+
+    own_first = sorted(organisers, key=lambda each: each.person_id != request.actor.id)
+    former = request.store.organisers.list_former()
+    by_email = Button(Text("staff-add-by-email"), callbacks.AddOrganiser())
+    known = Button(Text("staff-add-known"), callbacks.ChooseOrganiser())
+    return page.append(
+        Table(own_first, to_row), Table(former, to_former_row, caption=Text("staff-former"))
+    ).prepend_buttons(
+        *([by_email] if EMAIL in request.app.channels else []),
+        *([known] if _list_candidates(request) else []),
+        Button(Text("staff-add-by-link"), callbacks.InviteOrganiser()),
+    )
+
+
+def _require_email(request: Request) -> Answers:
+    if EMAIL not in request.app.channels:
+        raise Refusal("button-expired")
+    return {}
+
+
+@routes.form(callbacks.AddOrganiser, NEWCOMER_FORM, refresh=show_organisers, initial=_require_email)
+def add_by_email(request: Request, answers: Answers) -> Screen:
+    name, _, email = answers[NEWCOMER].rpartition(", ")
+    if reason := _find_address_refusal(request, name, email):
+        raise QuestionNeededError(reason, {NEWCOMER: None})
+    person = find_or_add_person(request, name, email)
+    if person.name is None:
+        request.store.people.rename(person.id, name)
+    return _add(request, request.store.people.get(person.id))
+
+
+def _find_address_refusal(request: Request, name: str, email: str) -> Refusal | None:
+    """Return why an address cannot be this person's way to sign in, if it cannot."""
+    if email == request.app.sender_email:
+        return Refusal("listing-address-is-bots")
+    holder = request.store.people.find_by_address(email_address(email))
+    if holder and holder.is_shared_mailbox:
+        return Refusal("staff-shared-mailbox", email=email)
+    if other := find_other_holder(request, name, email):
+        return Refusal("staff-address-known", email=email, name=other.name)
+    return None
+
+
+def describe_rights(_request: Request) -> Text:
+    return Text("staff-rights")
+
+
+@routes.form(
+    callbacks.ChooseOrganiser, KNOWN_FORM, refresh=show_organisers, preview=describe_rights
+)
+def add_known(request: Request, answers: Answers) -> Screen:
+    [person_id] = questions.picked_ids(answers[KNOWN])
+    return _add(request, request.store.people.get(person_id))
+
+
+def _add(request: Request, person: Person) -> Screen:
+    services.appoint(request, person)
+    done = Text.of("staff-added", name=person.name or Text("person-nameless"))
+    return show_organisers(request).prepend(done)
+
+
+@routes.button(callbacks.InviteOrganiser, refresh=show_organisers)
+def make_link(request: Request) -> Screen:
+    """The text has no buttons, so that it can be forwarded as it is."""
+    organisers = request.store.organisers.list_all()
+    own = next(each for each in organisers if each.person_id == request.actor.id)
+    code = links.make_code(request, links.maker_of(own))
+    request.audit("organiser link made")
+    text = Text.of(
+        "staff-link-text",
+        cluster=request.app.cluster_name,
+        links=Linkified("\n".join(links.list_urls(request.app, code))),
+        until=request.now + links.LIFETIME,
+    )
+    return replace(screen(Heading(Text("staff-link-title")), text), permanent=True)
+
+
+def take_link(request: Request, code: str) -> Screen | None:
+    """An organiser does not use a link up: whoever passes one on often tries it first."""
+    if not links.is_valid(request, code):
+        return None
+    if request.actor.is_organiser:
+        return show_organisers(request).prepend(Text("staff-link-not-needed"))
+    return _appoint_user(request, code)
+
+
+def _appoint_user(request: Request, code: str | None) -> Screen:
+    """Appoint the user, tell the other organisers, and show the user's new menu."""
+    person = request.store.people.get(request.actor.id)
+    name = person.name or request.actor.address.value
+    request.notify_all(
+        request.store.organisers.list_all(),
+        screen(
+            Heading(Text.of("staff-added", name=name)),
+            buttons=[Button(Text("menu-organisers"), callbacks.ShowOrganisers())],
+        ),
+        kind=services.APPOINTED,
+        key=request.app.new_ref(),
+        about=person,
+        mentions_id=person.id,
+    )
+    services.appoint(request, person, code=code)
+    actor = replace(request.actor, roles=request.actor.roles | {Role.ORGANISER})
+    return request.app.show_home(replace(request, actor=actor), None).prepend(Text("staff-you-are"))
+
+
+def warn_of_removal(request: Request, person: Person) -> Confirmation:
+    """Raise Refusal for the last organiser."""
+    organisers = request.store.organisers.list_all()
+    leaving = next((each for each in organisers if each.person_id == person.id), None)
+    others = tuple(_describe(each) for each in organisers if each is not leaving)
+    if leaving is None:
+        raise Refusal("staff-removed-before")
+    if not others:
+        raise Refusal("staff-last")
+    if person.id != request.actor.id:
+        question = Text.of("staff-remove-sure", name=_title(leaving))
+        return Confirmation([Heading(question)], Text("staff-remove-yes"))
+    remaining = Text.of("staff-remaining", names=Text.of("lines", lines=others))
+    return Confirmation(
+        [Heading(Text("staff-step-down-sure")), remaining], Text("staff-step-down-yes")
+    )
+
+
+@routes.button(callbacks.RemoveOrganiser, refresh=show_organisers, confirm=warn_of_removal)
+def remove_organiser(request: Request, person: Person) -> Screen:
+    services.dismiss(request, person)
+    if person.id != request.actor.id:
+        done = Text.of("staff-removed", name=person.name or Text("person-nameless"))
+        return show_organisers(request).prepend(done)
+    may_return = request.store.organisers.may_return(person.id)
+    return screen(
+        Text("staff-you-are-not"),
+        Text("staff-may-return") if may_return else None,
+        buttons=[
+            Button(Text("staff-return"), callbacks.ReturnAsOrganiser()) if may_return else None,
+            menu_button(),
+        ],
+    )
+
+
+def _cannot_return(request: Request) -> bool:
+    return request.actor.is_organiser or not request.store.organisers.may_return(request.actor.id)
+
+
+def show_menu(request: Request) -> Screen:
+    return request.app.show_home(request, None)
+
+
+@routes.button(callbacks.ReturnAsOrganiser, permission=Permission.USE_OWN_DATA, refresh=show_menu)
+def return_as_organiser(request: Request) -> Screen:
+    """Undo stepping down until a successor signs in, so that a typo cannot lock the cluster."""
+    if _cannot_return(request):
+        raise Refusal("staff-cannot-return")
+    return _appoint_user(request, None)
+
+
+def find_missing_organiser(context: Context) -> list[Problem]:
+    if any(each.has_signed_in for each in context.store.organisers.list_all()):
+        return []
+    return [Problem(Text.of("problem-no-organiser", link=context.app.entry_url or "none"))]
+
+
+routes.menu_entry(
+    callbacks.ReturnAsOrganiser(),
+    "staff-return",
+    9,
+    permission=Permission.USE_OWN_DATA,
+    is_hidden=_cannot_return,
+)
+
+FEATURE = routes.feature(hooks=Feature(deep_links=(take_link,), problems=(find_missing_organiser,)))

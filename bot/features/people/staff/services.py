@@ -1,0 +1,81 @@
+"""Appointing and removing organisers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from bot.features.home.views import menu_button
+from bot.features.people import activity
+from bot.features.people.models import Act, Person
+from bot.framework.messages import MessageKind
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Button, Heading, Text, screen
+from bot.lib.address import Address
+
+
+def _is_organiser(context: Context, _recipient_id: int, person: Subject) -> bool:
+    return person.id in context.store.organisers.list_ids()
+
+
+APPOINTED = MessageKind("organiser added", before_send=_is_organiser)
+REMOVED = MessageKind("organiser removed")
+
+
+def appoint(context: Context, person: Person, *, code: str | None = None) -> None:
+    """Make a person an organiser, unless they are one, and tell them if somebody else did it.
+
+    Args:
+        code: That of the link which they took. It cannot be used again.
+    """
+    if not context.store.organisers.add(person.id, context.now, code=code):
+        return
+    activity.record(context, Act.ORGANISER_ADDED, person_id=person.id)
+    if isinstance(context, Request) and person.id != context.actor_id:
+        app = context.app
+        sign_in = Button(Text("welcome-on-website"), url=f"{app.public_url}/login").as_primary()
+        notice = screen(
+            Heading(Text.of("staff-you-are-in", cluster=app.cluster_name)),
+            Text.of("staff-appointed-by", name=context.actor.name or Text("person-nameless")),
+            buttons=[sign_in if app.public_url and not person.has_signed_in else menu_button()],
+        )
+        context.notify(person, notice, kind=APPOINTED, key=context.app.new_ref(), about=person)
+
+
+def dismiss(context: Context, person: Person) -> None:
+    """End a person's term, and tell them if somebody else did it and they have ever signed in."""
+    if not context.store.organisers.remove(person.id, context.now):
+        return
+    activity.record(context, Act.ORGANISER_REMOVED, person_id=person.id)
+    if isinstance(context, Request) and person.id != context.actor_id and person.has_signed_in:
+        notice = screen(
+            Heading(Text("staff-you-are-not")),
+            Text.of("staff-removed-by", name=context.actor.name or Text("person-nameless")),
+        )
+        context.notify(person, notice, kind=REMOVED, key=context.app.new_ref(), about=person)
+
+
+def apply_setting(context: Context, addresses: Sequence[Address]) -> None:
+    """Make the holders of these addresses the only organisers, until any organiser signs in.
+
+    So a restart corrects a mistyped ORGANISERS, but never brings back somebody who was removed.
+    """
+    store = context.store
+    if store.organisers.has_any_signed_in():
+        return
+    people = [_find_or_add_holder(context, address) for address in addresses]
+    for person_id in set(store.organisers.list_ids()) - {person.id for person in people}:
+        dismiss(context, store.people.get(person_id))
+    for person in people:
+        appoint(context, person)
+
+
+def _find_or_add_holder(context: Context, address: Address) -> Person:
+    people, app = context.store.people, context.app
+    if holder := people.find_by_address(address):
+        return holder
+    person = people.add(
+        ref=app.new_ref(), name=None, language=app.default_language, now=context.now
+    )
+    people.add_address(person.id, address)
+    return person

@@ -1,0 +1,73 @@
+"""The buttons of the road map, action items and reports."""
+
+from __future__ import annotations
+
+from enum import StrEnum
+from typing import Annotated
+
+from bot.framework.callbacks import Callback
+
+Day = Annotated[str, 12]
+"""A date in ISO format, as a browser sends it."""
+
+
+class Place(StrEnum):
+    """The screen that a button is on, and to which it returns."""
+
+    CARD = "c"
+    TABLE = "t"
+
+
+class ShowRoadmap(Callback, tag="road"):
+    pass
+
+
+class ShowProgress(Callback, tag="roadsum"):
+    pass
+
+
+class ApplyTemplate(Callback, tag="roadtpl"):
+    pass
+
+
+class NewRoadmapItem(Callback, tag="roadnew"):
+    pass
+
+
+class ShowActionItem(Callback, tag="act"):
+    action_item_id: int
+
+
+class ShowActionItems(Callback, tag="acts"):
+    """Those of an agenda item. The assembly handles it."""
+
+    agenda_item_id: int
+
+
+class SetDone(Callback, tag="actdone"):
+    """Close an item, or reopen one that is reported, done or cancelled."""
+
+    action_item_id: int
+    enabled: int
+    place: Place
+
+
+class SetOwner(Callback, tag="actwho"):
+    action_item_id: int
+    option: int
+    """The id of a participant, or 0 for the staff."""
+
+
+class SetDue(Callback, tag="actdue"):
+    action_item_id: int
+    day: Day
+    """A page fills it in; see `Choice.date_button`."""
+
+
+class NewReport(Callback, tag="repnew"):
+    action_item_id: int
+    acting_for: int
+
+
+class ShowReport(Callback, tag="rep"):
+    report_id: int

@@ -1,0 +1,61 @@
+"""Publishing, closing and reopening an action item, as staff, minutes and decisions do."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, datetime, time
+
+from bot.features.roadmap import news
+from bot.features.roadmap.models import ActionItem, State
+from bot.framework.records import responses
+from bot.framework.records.models import Subject
+from bot.framework.request import Context
+
+END_OF_DAY = time(23, 59)
+
+
+def deadline(context: Context, item: ActionItem) -> datetime:
+    return datetime.combine(item.due, END_OF_DAY, context.app.zone)
+
+
+def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionItem:
+    """Store an item, await the reports that it now needs, and have the change told."""
+    repository = context.store.action_items
+    author_id = None if item.decision_id else context.actor_id  # whoever signed it is told too
+    repository.update(replace(item, changed_by=author_id or None))
+    item = repository.get(item.id)
+    if item.is_open and not item.is_backdated:
+        responses.ask(context, item, news.list_owner_ids(context, item), deadline(context, item))
+    else:
+        responses.stop_asking(context, item)
+    if item.published_on:
+        news.schedule(context, item, is_new=is_new)
+    return repository.get(item.id)
+
+
+def publish(context: Context, meeting_id: int) -> None:
+    """Make a meeting's new action items visible, and ask for their reports."""
+    for item in context.store.action_items.list_for_meeting(meeting_id):
+        if not item.published_on:
+            save(context, replace(item, published_on=context.today), is_new=True)
+
+
+def close(
+    context: Context, item: ActionItem, decision_id: int | None = None, *, day: date | None = None
+) -> None:
+    """Mark an item as done on `day` or else today, unless it is done or cancelled already."""
+    if item.is_open:
+        day = day or context.today
+        save(context, replace(item, state=State.DONE, done_on=day, decision_id=decision_id))
+        context.audit("action_item done", action_item=item.id, decision=decision_id)
+
+
+def reopen(context: Context, item: ActionItem) -> None:
+    """Await the missing reports again or, if none is missing, all of them. Reports stay."""
+    if item.is_open and not item.is_reported:
+        return
+    context.store.changes.undo_cancellation(Subject.of(item))
+    item = save(context, replace(item, state=State.OPEN, done_on=None, decision_id=None))
+    if item.is_reported:
+        context.store.responses.clear(Subject.of(item), news.list_owner_ids(context, item))
+    context.audit("action_item reopened", action_item=item.id)

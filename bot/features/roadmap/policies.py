@@ -1,0 +1,63 @@
+"""Who may read and change action items and reports."""
+
+from __future__ import annotations
+
+from bot.features.roadmap.models import ActionItem, Report
+from bot.framework.permissions import Permission
+from bot.framework.policies import Condition, Policy
+from bot.framework.request import Request
+
+
+def _may_on_meeting(request: Request, permission: Permission, item: ActionItem) -> bool:
+    """Apply the assembly's policy to the agenda item under which it was given."""
+    policy = request.app.features.policies["agenda_item"]
+    return item.agenda_item_id is not None and policy.only_if[permission].holds(
+        request, policy.load(request, item.agenda_item_id)
+    )
+
+
+def _may_edit(request: Request, item: ActionItem) -> bool:
+    """Staff may, and the chair and the secretary of its meeting unless it is a milestone."""
+    return request.actor.is_organiser or (
+        not item.is_milestone and _may_on_meeting(request, Permission.RUN_MEETING, item)
+    )
+
+
+def _may_read(request: Request, item: ActionItem) -> bool:
+    if not item.published_on:
+        return _may_edit(request, item)
+    is_insider = request.has_permission(Permission.READ)
+    return is_insider or _may_on_meeting(request, Permission.SEE_MEETINGS, item)
+
+
+def may_read_report(request: Request, item: ActionItem, report: Report, own_ids: set[int]) -> bool:
+    """All members read the report on a milestone; any other is for its authors and the staff."""
+    is_public = item.is_milestone and not item.is_for_everybody
+    return request.actor.is_organiser or is_public or report.organisation_id in own_ids
+
+
+def _may_open_report(request: Request, report: Report) -> bool:
+    item = request.store.action_items.get(report.action_item_id)
+    return may_read_report(request, item, report, {o.id for o in request.list_own_organisations()})
+
+
+def _may_edit_report(request: Request, report: Report) -> bool:
+    return request.actor.is_organiser or request.may_act_for(report.organisation_id)
+
+
+ITEM_POLICY = Policy(
+    any_object={Permission.MANAGE},
+    only_if={
+        Permission.READ: Condition(_may_read),
+        Permission.SEE_MEETINGS: Condition(_may_read),
+        Permission.REPRESENT: Condition(_may_read),
+        Permission.RUN_MEETING: Condition(_may_edit),
+    },
+)
+REPORT_POLICY = Policy(
+    any_object={Permission.MANAGE},
+    only_if={
+        Permission.READ: Condition(_may_open_report),
+        Permission.REPRESENT: Condition(_may_edit_report),
+    },
+)

@@ -1,0 +1,197 @@
+"""Adding, changing and reporting on action items. Reminders are the platform's."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.features.roadmap import forms, lifecycle, news, rules
+from bot.features.roadmap.models import ActionItem, Report, Stage, State
+from bot.framework.acting import ActingFor
+from bot.framework.forms.engine import Answers
+from bot.framework.records import editing, responses
+from bot.framework.records.declaration import type_of
+from bot.framework.records.filing import Reply
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Screen, Text
+from bot.lib.refusal import Refusal
+
+
+def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
+    """Save a new item and return its card. Only its assignees will hear of it.
+
+    Args:
+        is_published: False for an item of a meeting whose minutes are still to be issued.
+    """
+    if is_published:
+        stage = item.stage(request.today)
+        item = replace(
+            item, published_on=request.today, notified_stage=stage, notified_due=item.due
+        )
+    item = lifecycle.save(
+        request, replace(item, id=request.store.action_items.add(item)), is_new=True
+    )
+    return editing.created(request, type_of(request, item), item.id)
+
+
+def apply_template(request: Request, answers: Answers) -> None:
+    """Add the template's milestones, all open and worded in the cluster's language."""
+    day, translate = (
+        date.fromisoformat(answers[forms.ASSEMBLY_DATE]),
+        request.app.in_default_language,
+    )
+    for entry in rules.TEMPLATE:
+        owner = answers.get(f"template_{entry.role}")
+        milestone = ActionItem(
+            text=translate(Text(f"template-{entry.code}")),
+            result=translate(Text(f"template-result-{entry.code}")),
+            due=rules.template_due_date(entry, day, request.app.calendar),
+            organisation_id=int(owner) if owner else None,
+            phase=entry.phase,
+            code=entry.code,
+        )
+        create(request, milestone)
+
+
+def redate_template(request: Request, items: Sequence[ActionItem], answers: Answers) -> None:
+    """Count the due dates of the template's milestones anew, as ordinary edits."""
+    day = date.fromisoformat(answers[forms.ASSEMBLY_DATE])
+    entries = {entry.code: entry for entry in rules.TEMPLATE}
+    for item in items:
+        due = rules.template_due_date(entries[str(item.code)], day, request.app.calendar)
+        editing.edit_record(request, item, {forms.DUE: due.isoformat()})
+        if not item.is_assignee_notified:  # nobody has heard of the old date
+            moved = request.store.action_items.get(item.id)
+            stage = moved.stage(request.today)
+            request.store.action_items.update(
+                replace(moved, notified_due=due, notified_stage=stage)
+            )
+
+
+def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
+    new = forms.from_answers(request, answers, old)
+    has_same_owner = (
+        new.organisation_id == old.organisation_id and new.is_for_everybody == old.is_for_everybody
+    )
+    if not has_same_owner or new.person_id != old.person_id:
+        news.tell_withdrawn(request, old, is_deleted=False)
+        new = replace(new, is_assignee_notified=False)
+    if new.is_open and not has_same_owner:
+        request.store.responses.delete_all(Subject.of(old))
+        new = replace(new, is_reported=False, has_owner_left_project=False)
+        if new.notified_stage is Stage.REPORTED:
+            new = replace(new, notified_stage=new.stage(request.today))
+    is_moved_to_past = new.due != old.due and new.stage(request.today) is Stage.OVERDUE
+    if is_moved_to_past and new.notified_stage in {Stage.PLANNED, Stage.SOON}:
+        new = replace(new, notified_stage=Stage.OVERDUE)  # a correction of the record is no news
+    lifecycle.save(request, new)
+
+
+def mark_done(request: Request, item: ActionItem) -> None:
+    """Close an item today, or on its date if staff gave that date for something in the past."""
+    changes = request.store.changes.list_for(Subject.of(item))
+    is_estimate = item.code not in {None, rules.ASSEMBLY_CODE} and not any(
+        change.field == forms.DUE for change in changes
+    )
+    lifecycle.close(request, item, day=item.due if item.is_backdated and not is_estimate else None)
+
+
+def is_relied_on(context: Context, item: ActionItem) -> bool:
+    """Return whether it is in the minutes, was completed by a decision or has a report."""
+    is_minuted = item.agenda_item_id and item.published_on
+    return bool(is_minuted or item.decision_id or context.store.action_items.list_reports(item.id))
+
+
+def delete(request: Request, item: ActionItem) -> None:
+    news.tell_withdrawn(request, item, is_deleted=True)
+    request.store.action_items.delete(item.id)
+
+
+def cancel(request: Request, item: ActionItem, _reason: str) -> None:
+    lifecycle.save(request, replace(item, state=State.CANCELLED, done_on=None))
+
+
+# Reports
+
+
+def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
+    """Return the organisations that may report now; refuse if it is done or cancelled."""
+    if not action_item.is_open:
+        raise Refusal(f"action-is-{action_item.state}")
+    return news.list_owner_ids(context, action_item)
+
+
+def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply) -> Report:
+    """Save a report and return it."""
+    report = Report(
+        action_item_id=item.id,
+        organisation_id=acting_for.organisation_id,
+        html=reply.html,
+        files=" ".join(reply.files),
+        is_entered=acting_for.is_entered,
+        at=reply.sent_at,
+    )
+    report = replace(report, id=request.store.action_items.add_report(report))
+    mark_reported(request, item, acting_for)
+    return report
+
+
+def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> None:
+    """Note that an organisation has done its part. The last closes an item, but no milestone."""
+    repository = request.store.action_items
+    responses.mark_answered(request, item, acting_for)
+    item = repository.get(item.id)
+    if item.is_reported:
+        item = replace(
+            item, notified_stage=Stage.REPORTED, notified_due=item.due, is_assignee_notified=True
+        )
+        repository.update(item)
+        if not item.is_milestone:
+            lifecycle.close(request, item)
+
+
+def list_filing_options(context: Context, item: ActionItem) -> dict[int, Text]:
+    return (
+        {1: Text("report-file-as")} if item.is_open and news.list_owner_ids(context, item) else {}
+    )
+
+
+def file_reply(
+    request: Request, item: ActionItem, acting_for: ActingFor, reply: Reply, _option: int
+) -> Subject:
+    """Store an item of the inbox as its sender's report."""
+    if acting_for.organisation_id not in list_reporting_ids(request, item):
+        raise Refusal("action-not-theirs")
+    for report in request.store.action_items.list_reports(item.id):
+        is_own = report.organisation_id == acting_for.organisation_id and not report.is_entered
+        if is_own and report.at > reply.sent_at:
+            raise Refusal("filing-answered-since")
+    report = add_report(request, item, acting_for, reply)
+    editing.created(request, type_of(request, report), report.id)
+    return Subject.of(report)
+
+
+def save_report(request: Request, report: Report, answers: Answers) -> None:
+    edited = replace(report, html=answers[forms.REPORT_TEXT], files=answers[forms.REPORT_FILES])
+    request.store.action_items.update_report(edited)
+
+
+def delete_report(request: Request, report: Report) -> None:
+    """Without its only report, the organisation is asked again, unless staff closed the item."""
+    repository, organisation_id = request.store.action_items, report.organisation_id
+    repository.delete_report(report.id)
+    item = repository.get(report.action_item_id)
+    if any(each.organisation_id == organisation_id for each in repository.list_reports(item.id)):
+        return
+    was_closed_by_reports = item.state is State.DONE and item.is_reported and not item.is_milestone
+    if item.is_open or (
+        was_closed_by_reports and organisation_id in news.list_owner_ids(request, item)
+    ):
+        responses.undo_entry(request, item, organisation_id)
+        request.store.responses.clear(Subject.of(item), [organisation_id])
+        item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
+        if item.notified_stage in {Stage.REPORTED, Stage.DONE}:
+            item = replace(item, notified_stage=item.stage(request.today))
+        lifecycle.save(request, item)

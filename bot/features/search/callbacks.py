@@ -1,0 +1,19 @@
+"""The buttons of search."""
+
+from __future__ import annotations
+
+from bot.framework.callbacks import Callback
+
+
+class ShowSearch(Callback, tag="search"):
+    """The website's page of results, for `Request.query`."""
+
+
+class ShowResults(Callback, tag="found"):
+    """The chat's results. The text is too long for a button, so it is read from the inbox."""
+
+    inbox_item_id: int
+    index: int
+    """Where the text starts in the item's HTML, which may hold several messages."""
+    count: int
+    """Its length there."""

@@ -1,0 +1,88 @@
+"""The screens that a typed text can open at once, and the words that name them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.meetings.services import list_upcoming
+from bot.features.assembly.policies import may_see
+from bot.features.cooperation import callbacks as cooperation
+from bot.features.home.callbacks import ShowMenu
+from bot.features.search import rules
+from bot.framework.callbacks import Callback
+from bot.framework.i18n import Language
+from bot.framework.permissions import Permission
+from bot.framework.request import Request
+from bot.framework.screen import Text
+from bot.lib.parsing.text_folding import fold_words
+
+_NEXT_MEETING, _AGENDA = "meeting-next", "label-meeting_agenda"
+_PAGES_OUTSIDE_MENU: dict[str, Callback] = {
+    _NEXT_MEETING: assembly.ShowNextMeeting(),
+    "minutes-all": assembly.ShowAllMinutes(),
+    "decisions": assembly.ShowDecisions(),
+    "polls": assembly.ShowPolls(),
+    "projects": cooperation.ShowProjects(),
+    "needs": cooperation.ShowNeeds(),
+    "connectedness-title": cooperation.ShowConnectedness(),
+    "menu-button": ShowMenu(),
+}
+
+
+@dataclass(frozen=True)
+class Section:
+    label: str
+    """In the user's language."""
+    callback: Callback
+    names: str
+    """Its label and its synonyms, in all languages."""
+    details: str = ""
+    """Other words that may be said of it."""
+
+
+def list_names(request: Request, key: str) -> str:
+    """Return a locale message and its synonyms, `search-words-<key>`, in all languages."""
+    translator = request.app.renderer.translator
+    keys = {key, translator.choose_key(f"search-words-{key}", key)}
+    return " ".join(translator.to_plain_text(Text(k), each) for k in keys for each in Language)
+
+
+def list_sections(request: Request) -> list[Section]:
+    """Return the user's menu entries and the lists that are a step further."""
+    routes = request.app.routes
+    translate = request.app.renderer.translator.for_language(request.language)
+    entries = (entry for entry in request.app.features.menu if entry.is_visible_to(request))
+    callbacks = _PAGES_OUTSIDE_MENU | {entry.label: entry.callback for entry in entries}
+    return [
+        Section(translate(key), callback, list_names(request, key))
+        for key, callback in callbacks.items()
+        if request.has_permission(routes[type(callback)].permission)
+    ]
+
+
+def _list_coming_meetings(request: Request) -> Iterator[Section]:
+    """Yield each meeting and its agenda, the nearest first."""
+    if not request.has_permission(Permission.SEE_MEETINGS):
+        return
+    names, agenda_names = list_names(request, _NEXT_MEETING), list_names(request, _AGENDA)
+    visible = (meeting for meeting in list_upcoming(request) if may_see(request, meeting))
+    for position, meeting in enumerate(visible):
+        card = assembly.ShowMeeting(meeting.id) if position else assembly.ShowNextMeeting()
+        yield Section("", card, names, meeting.title)
+        yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")
+
+
+def find_asked(request: Request, text: str, sections: list[Section]) -> Callback | None:
+    """Return the page whose label was typed, or else the first that covers all the keywords."""
+    candidates = [
+        *(section for section in sections if fold_words(section.label) == fold_words(text)),
+        *_list_coming_meetings(request),
+        *sections,
+    ]
+    for section in candidates:
+        is_page = request.app.routes[type(section.callback)].is_read_only
+        if is_page and rules.asks_for(text, section.names, section.details):
+            return section.callback
+    return None

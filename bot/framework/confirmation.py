@@ -1,0 +1,54 @@
+"""Asks "Are you sure?" for any button whose route has `confirm`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from typing import Annotated, Any
+from zlib import crc32
+
+from bot.framework.callbacks import Callback
+from bot.framework.feature import Route
+from bot.framework.request import Request
+from bot.framework.screen import Block, Button, Screen, Text, screen
+
+
+@dataclass(frozen=True)
+class Confirmation:
+    """What an action will do, for the user to agree to."""
+
+    blocks: Sequence[Block | None]
+    yes: Text
+    """The label of the button that agrees."""
+
+
+class Confirm(Callback, tag="yes"):
+    digest: int
+    """Of the confirmation that was shown."""
+    action: Annotated[str, 44]
+    """The encoded callback."""
+
+
+def run_if_agreed(
+    route: Route,
+    warn: Callable[[Request, Any], Confirmation | None],
+    request: Request,
+    callback: Callback,
+    agreed_digest: int | None = None,
+) -> Screen:
+    """Show `warn`'s confirmation; act instead if there is none, or the user has agreed to it."""
+    confirmation = warn(request, callback)
+    if confirmation is None:
+        return route.handler(request, callback)
+    question = screen(*confirmation.blocks)
+    renderer = request.app.renderer
+    digest = crc32(renderer.render(question, request.app.default_language).html.encode())
+    if digest == agreed_digest:
+        return route.handler(request, callback)
+    if agreed_digest is not None:
+        question = question.prepend(Text("confirm-changed"))
+    yes = Button(confirmation.yes, Confirm(digest, renderer.codec.encode(callback)))
+    question = question.append_buttons(yes.as_destructive())
+    if origin := route.read_only_handler(request, callback).source:
+        question = question.append_buttons(Button(Text("form-back"), origin).as_back())
+    return question

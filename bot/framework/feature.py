@@ -1,0 +1,356 @@
+"""What a feature registers with the application: routes, forms, menu entries and hooks."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, fields
+from datetime import datetime
+from itertools import chain
+from typing import TYPE_CHECKING, Any
+
+from bot.framework.callbacks import Callback
+from bot.framework.forms.engine import Answers, Draft, Form
+from bot.framework.i18n import Language
+from bot.framework.permissions import Permission, is_allowed
+from bot.framework.policies import ObjectIds, Policy
+from bot.framework.problems import Problem
+from bot.framework.records.models import Subject
+from bot.framework.request import Context, JobContext, Request
+from bot.framework.screen import Button, Screen, Text
+from bot.lib.parsing.rich_text import RichText
+
+if TYPE_CHECKING:
+    from bot.features.assembly.models import Ballot, Outcome
+    from bot.framework.acting import ActingFor
+    from bot.framework.records.declaration import RecordType
+    from bot.lib.reports.spreadsheet_writer import (
+        Table,  # bot.lib.reports is not imported at run time
+    )
+
+Handler = Callable[[Request, Any], Screen]
+"""Answers a `Command` or a `Callback`; raises Refusal to reject it."""
+JobHandler = Callable[[JobContext], None]
+SubmitHandler = Callable[[Request, Draft], Screen]
+SubjectHandler = Callable[[Request, int], Screen]
+"""Shows the object that a form is about, given its id, without changing anything."""
+AnswerCheck = Callable[[Request, Draft, str], Screen | None]
+"""Checks one answer; returns None to accept it, or the screen to show instead."""
+
+
+@dataclass(frozen=True)
+class Command:
+    """A chat command: "/start CODE" has the name "start" and the payload "CODE"."""
+
+    name: str
+    payload: str = ""
+
+
+@dataclass(frozen=True)
+class SourceEmail:
+    """The email in which a message came."""
+
+    message_id: str
+    subject: str
+    is_unverified: bool
+    """The sender may be forged."""
+    file_names: tuple[str, ...] = ()
+    """Those of the message's files, which are saved only once the inbox has taken it."""
+    rejected_names: tuple[str, ...] = ()
+    """The attachments that are too large, too many or disguised."""
+
+
+@dataclass(frozen=True)
+class Quote:
+    """The notice that a message replies to."""
+
+    text: str
+    subject: Subject | None
+    is_excerpt: bool = False
+    """Whether the sender chose the words, so that they are part of what is said."""
+
+
+@dataclass(frozen=True)
+class FreeMessage:
+    """A message from a user that is not an answer to an open form."""
+
+    content: RichText
+    file_name: str = ""
+    quote: Quote | None = None
+    """Set for a reply to a notice, and for every email."""
+    email: SourceEmail | None = None
+    forwarded_from: str | None = None
+    """The name of the original author."""
+    is_from_field: bool = False
+    """Whether the text was typed into the web field of a `TextInput`, so its purpose is certain."""
+
+
+MessageHandler = Callable[[Request, FreeMessage], Screen | None]
+TextHandler = Callable[[Request, Any, FreeMessage], Screen | None]
+"""Takes a text with the `TextInput.target` of the screen that it was typed on."""
+DeepLinkHandler = Callable[[Request, str], Screen | None]
+"""Handles the payload of a `?start=` link; returns None if it belongs to another feature."""
+
+
+@dataclass(frozen=True)
+class BallotSubject:
+    """A kind of object that ballots decide on. Its button is labelled `ballot-subject-<kind>`."""
+
+    show: Callable[[Request, Ballot], Screen]
+    """Shows voters the object, without changing anything."""
+    on_final: Callable[[Context, Ballot, Outcome], None]
+    """Called once, in the transaction that makes a result final."""
+    check_may_open: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
+    """Raises Refusal to stop a ballot from being prepared or opened."""
+    on_opened: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
+    """Called in the transaction that opens a ballot, which shows it to the voters."""
+    list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
+    """Returns what the organiser should know before publishing."""
+
+
+@dataclass(frozen=True)
+class Route:
+    """Binds a command or a button type to its handler and the required permission.
+
+    Only `bot.framework.routing.Routes` builds these.
+    """
+
+    trigger: str | type[Callback]
+    """A command name without the slash, or a callback class."""
+    handler: Handler
+    permission: Permission
+    refresh: Handler | None = None
+    """A read-only handler that shows the current state; required if `handler` changes data.
+
+    It answers a callback that was refused, came from an outdated screen or was delivered twice.
+    """
+    required_channel: str = ""
+    """Hide the route's buttons unless this channel is configured; "" always shows them."""
+    path: str = ""
+    """The address of the page, with "{}" for each field of the callback."""
+    authorise: Callable[[Request, Any], object] | None = None
+    """Raises Refusal unless the user may press it; for a button whose object's type varies."""
+    confirmed_handler: Callable[[Request, Any, int], Screen] | None = None
+    """Takes the digest of the confirmation that the user agreed to."""
+    list_acting: Callable[[Request, Any], list[ActingFor]] | None = None
+    """Returns the organisations for which the user may do this."""
+    functions: tuple[Callable[..., object], ...] = ()
+    """The declared functions, whose parameters are checked at start-up."""
+    opens_form: Form | None = None
+    allows_email_link: bool = False
+    """Whether an emailed link for the callback's subject may use it without a session.
+
+    Emails are forwarded, so it must show no contacts, and be harmless to repeat.
+    """
+
+    @property
+    def read_only_handler(self) -> Handler:
+        """The handler that is safe to repeat: `refresh` if set, otherwise `handler`."""
+        return self.refresh or self.handler
+
+    @property
+    def is_read_only(self) -> bool:
+        return self.refresh is None
+
+
+@dataclass(frozen=True)
+class FormRoute:
+    """Binds a form to its submit handler, checks and the required permission."""
+
+    form: Form
+    permission: Permission
+    submit: SubmitHandler
+    """Acts on the completed draft, which is deleted afterwards."""
+    refresh: SubjectHandler
+    """Shows the form's subject after a repeated submission or when the draft is discarded."""
+    checks: Mapping[str, AnswerCheck] = field(default_factory=dict)
+    """Checks that need the database, by question key.
+
+    Each runs when its question is answered and again on submission. If it returns a screen, that
+    screen is shown and the answer is not saved.
+    """
+    subject: Callable[[int], ObjectIds] = lambda _subject: {}
+    """Unpacks `Draft.subject` into ids, whose policies apply at every step."""
+    warning: Callable[[Request, Draft], Text] | None = None
+    """Returns the heading of the review screen: what submitting will do, and to whom."""
+    submit_label: Callable[[Request, Answers], Text] | None = None
+    """Returns the label of the review's button, where that depends on the answers."""
+    authorise: Callable[[Request, int], object] | None = None
+    """Given the subject, raises Refusal if the form no longer applies, as to a cancelled record."""
+    initial: Callable[[Request, int], Answers] | None = None
+    """Given the subject, returns the answers with which the form opens."""
+
+    @property
+    def needs_confirmation(self) -> bool:
+        """Whether a review precedes submission even on a page, which shows all answers."""
+        return self.form.is_irreversible or self.warning is not None
+
+
+@dataclass(frozen=True)
+class MenuEntry:
+    """A button of the main menu, shown to users who have its permission."""
+
+    label: str
+    """The locale key of the label."""
+    callback: Callback
+    permission: Permission
+    position: int
+    """Sort order; lower values come first."""
+    is_hidden: Callable[[Request], bool] = lambda _request: False
+    """Whether a user with the permission has no use for it, or reaches the screen another way."""
+
+    is_setting: bool = False
+    """Listed under "Settings" instead of in the menu itself."""
+    is_pinned: bool = False
+    """Shown last in the chat, and never moved under "More"."""
+
+    def is_visible_to(self, request: Request) -> bool:
+        return is_allowed(request.actor, self.permission) and not self.is_hidden(request)
+
+
+URGENT = 0
+"""The position of a section that the chat's menu shows too, and whose primary button is a task."""
+
+
+@dataclass(frozen=True)
+class DashboardSection:
+    """A summary on the start page, for users who have the permission of its route."""
+
+    label: str
+    """The locale key of the title."""
+    callback: Callback
+    """Its read-only handler may raise Refusal if there is nothing to show."""
+    position: int
+    """Sort order; "My tasks" is 10. See also URGENT."""
+
+
+PRIORITY_AT_RISK = 1
+"""A task about something that fails unless somebody acts."""
+PRIORITY_NORMAL = 2
+
+
+@dataclass(frozen=True)
+class Task:
+    """An item of a user's "My tasks" list, with the button that deals with it."""
+
+    deadline: datetime | None
+    text: Text
+    button: Button
+    secondary_button: Button | None = None
+    """Dismisses the task or offers an alternative action."""
+    priority: int = PRIORITY_NORMAL
+    """Lower values come first; tasks of equal priority are sorted by deadline."""
+
+    @property
+    def buttons(self) -> tuple[Button, ...]:
+        return (self.button, self.secondary_button) if self.secondary_button else (self.button,)
+
+
+TaskProvider = Callable[[Request], list[Task]]
+
+
+ProblemFinder = Callable[[Context], list[Problem]]
+"""Returns current problems for `check`, `/readyz` and the metrics. Must not write."""
+
+ExportBuilder = Callable[[Context, Language], "Table"]
+"""Builds a table for a spreadsheet export, with headings in the given language."""
+
+
+@dataclass(frozen=True)
+class Feature:
+    """The routes, forms and hooks that a feature registers with the application.
+
+    `Routes` fills in the fields up to `jobs`; the rest are hooks.
+    Every field is a tuple or a mapping, so `merge_features` can combine any number of features.
+    """
+
+    routes: tuple[Route, ...] = ()
+    """Commands and buttons, each with its handler and permission."""
+
+    forms: tuple[FormRoute, ...] = ()
+    """Forms, each with its submit handler and permission."""
+
+    policies: Mapping[str, Policy] = field(default_factory=dict)
+    """Who may see and change what, by object type."""
+
+    record_types: Mapping[str, RecordType[Any]] = field(default_factory=dict)
+    """The kinds of record that have the general Edit, Remove and History, by name."""
+
+    menu: tuple[MenuEntry, ...] = ()
+    """Entries of the main menu."""
+    dashboard: tuple[DashboardSection, ...] = ()
+    """Summaries on the start page."""
+
+    jobs: Mapping[str, JobHandler] = field(default_factory=dict)
+    """Handlers of scheduled jobs, by job kind. A handler must cope with being run late."""
+
+    tasks: tuple[TaskProvider, ...] = ()
+    """List the current user's open tasks, for "My tasks"."""
+
+    confidential_message_handlers: tuple[MessageHandler, ...] = ()
+    """Answer a message that must not be stored, before any form or other handler."""
+
+    text_handlers: Mapping[type[Callback], TextHandler] = field(default_factory=dict)
+    """Handle text typed on a screen, by its target. None leaves it to `message_handlers`."""
+
+    message_handlers: tuple[MessageHandler, ...] = ()
+    """Handle a message that answers no form. The first to answer wins; else the inbox has it."""
+
+    deep_links: tuple[DeepLinkHandler, ...] = ()
+    """Handle the payload of a `?start=` link. The first to return a screen wins."""
+
+    group_posts: Mapping[str, Callable[[Context, Any, int, str], Screen | None]] = field(
+        default_factory=dict
+    )
+    """By type of record: (context, record, chat's id, message kind) -> the post as it should be."""
+
+    on_listed: tuple[Callable[[Context], None], ...] = ()
+    """Called when somebody is listed, welcomed or first signs in, or their role changes."""
+
+    on_merged: tuple[Callable[[Context, int], None], ...] = ()
+    """Called with the id of the organisation into which another has just been merged."""
+
+    ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
+    """What ballots can decide in other domains, by `Ballot.subject_kind`."""
+
+    participant_card: tuple[SubjectHandler, ...] = ()
+    """Give blocks and buttons for another participant's public card, given its id."""
+
+    action_item_buttons: Mapping[str, Button] = field(default_factory=dict)
+    """Lead an action item's owner to where it is done, by `ActionItem.code`."""
+
+    exports: Mapping[str, ExportBuilder] = field(default_factory=dict)
+    """Spreadsheet exports, by name. The title of each is the locale message `table-<name>`."""
+
+    problems: tuple[ProblemFinder, ...] = ()
+    """Find what the operator should know of. Run after every change, so they must be quick."""
+
+    integrity_checks: tuple[ProblemFinder, ...] = ()
+    """Find damaged or altered records. Run by `check`, at the start and daily; may read it all."""
+
+
+def merge_features(features: Sequence[Feature]) -> Feature:
+    """Combine features into one, keeping the entries of each hook in the given order.
+
+    Raises:
+        ValueError: If a mapping key, route trigger or form name occurs twice.
+    """
+    hooks: dict[str, Any] = {}
+    for hook in fields(Feature):
+        values = [getattr(feature, hook.name) for feature in features]
+        if isinstance(hook.default, tuple):
+            hooks[hook.name] = tuple(chain.from_iterable(values))
+        else:
+            items = [item for mapping in values for item in mapping.items()]
+            _check_unique(hook.name, (key for key, _value in items))
+            hooks[hook.name] = dict(items)
+    merged = Feature(**hooks)
+    _check_unique("routes", (route.trigger for route in merged.routes))
+    _check_unique("forms", (route.form.name for route in merged.forms))
+    return merged
+
+
+def _check_unique(hook_name: str, keys: Iterable[object]) -> None:
+    duplicates = [key for key, count in Counter(keys).items() if count > 1]
+    if duplicates:
+        raise ValueError(f"Duplicate keys in Feature.{hook_name}: {duplicates}")

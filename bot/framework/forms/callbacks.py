@@ -1,0 +1,72 @@
+"""Callbacks of the buttons that all forms share."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from bot.framework.callbacks import Callback
+
+MAX_ANSWER_BYTES = 46
+
+
+class StepCallback(Callback):
+    """A button that becomes outdated once its draft changes."""
+
+    version: int
+    """The `Draft.version` that the button was shown for, which also identifies the draft."""
+
+
+class ChooseAnswer(StepCallback, tag="fa"):
+    value: Annotated[str, MAX_ANSWER_BYTES]
+    """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
+
+
+class PickOption(StepCallback, tag="fp"):
+    """Choose an option of a picker, untick it, or take a file out of a list."""
+
+    option: int
+    is_ticked: int
+
+
+class ShowOptions(StepCallback, tag="fq"):
+    page: int
+
+
+class StepBack(StepCallback, tag="fb"):
+    pass
+
+
+class SkipQuestion(StepCallback, tag="fs"):
+    """Skip an optional question or clear its answer."""
+
+
+class KeepAnswer(StepCallback, tag="fk"):
+    """Continue without changing the existing answer."""
+
+
+class LeaveForm(StepCallback, tag="fl"):
+    """Close the form without submitting it."""
+
+
+class EditAnswer(StepCallback, tag="fc"):
+    question_key: Annotated[str, 40]
+
+
+class SubmitForm(StepCallback, tag="fd"):
+    form_subject: int
+    form_name: Annotated[str, 28]
+
+
+class ResumeForm(Callback, tag="fr"):
+    """Works for as long as its draft exists."""
+
+    form_subject: int
+    form_name: Annotated[str, 28]
+
+
+class RestartForm(StepCallback, tag="fx"):
+    """Delete the draft and start the form again."""
+
+
+class DeleteDraft(StepCallback, tag="fz"):
+    pass

@@ -1,0 +1,420 @@
+"""Form and question definitions, and the pure functions that move a draft between steps."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
+from enum import StrEnum
+from typing import TYPE_CHECKING
+
+from bot.framework.screen import Text
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.lib.refusal import Refusal
+
+if TYPE_CHECKING:
+    from bot.framework.request import Context
+
+HIDDEN_KEY = "hidden"
+"""The entry of `Draft.answers` that lists, separated by spaces, questions that are not asked."""
+
+PRESET_KEY = "preset"
+"""The entry of `Draft.answers` that only code fills in, and that is submitted with the answers."""
+
+REVIEW_STEP = "review"
+"""The step after the last question, where the user checks the answers before submitting."""
+
+Answers = Mapping[str, str]
+"""Parsed answers by question key; "" means that the question was skipped."""
+
+
+class InputKind(StrEnum):
+    """The kind of message that answers a question."""
+
+    TEXT = "text"
+    FILE = "file"
+    FORMATTED = "formatted"
+    """Text that keeps its formatting; the answer is Telegram HTML."""
+    MESSAGE = "message"
+    """Formatted text, one file or both; the answer is `RichText` as JSON."""
+
+
+class Widget(StrEnum):
+    """The input of a question on a web page. Most values are HTML input types."""
+
+    LINE = "text"
+    TEXTAREA = "textarea"
+    EMAIL = "email"
+    PHONE = "tel"
+    URL = "url"
+    DATE = "date"
+    DATETIME = "datetime-local"
+    RADIO = "radio"
+    """Only the choices. Any other widget is offered beside the choices, as "Other"."""
+    CHECKBOXES = "checkboxes"
+    """Any number of a picker's options."""
+    SWITCH = "switch"
+    FILES = "files"
+    """Several files for an `InputKind.FILE` question, which otherwise takes one."""
+
+
+class Tell(StrEnum):
+    """When those who got a record hear that an answer was edited."""
+
+    ALWAYS = "always"
+    """For a date, a place or an owner."""
+    ON_REQUEST = "on_request"
+    NEVER = "never"
+    """For what concerns only the editor, such as who gets the record."""
+
+
+class QuestionNeededError(Exception):
+    """Raised by a submit handler that needs another answer. What it has done is rolled back.
+
+    Attributes:
+        reason: Shown above the question.
+        updates: Changes to the answers that leave the question unanswered; None clears one.
+    """
+
+    def __init__(self, reason: Refusal, updates: Mapping[str, str | None]) -> None:
+        super().__init__(reason.key)
+        self.reason, self.updates = reason, updates
+
+
+@dataclass(frozen=True)
+class ParseContext:
+    """What a parser may use besides the input: the answers so far and the cluster's local time."""
+
+    answers: Answers
+    now: datetime
+    is_whole_answer: bool = False
+    """The input is the edited content of a field, never a correction to the saved answer."""
+
+    @property
+    def today(self) -> date:
+        return self.now.date()
+
+
+@dataclass(frozen=True)
+class Suggestions:
+    """Answers derived from earlier ones and offered as buttons."""
+
+    answers: tuple[tuple[Text, str], ...] = ()
+    """(button label, text to submit) pairs."""
+    hint: Text | None = None
+    """An explanation shown under the question."""
+
+
+def always_ask(_answers: Answers) -> bool:
+    """Return True: the default `Question.when` condition."""
+    return True
+
+
+@dataclass(frozen=True)
+class Question:
+    """One question of a form."""
+
+    key: str
+    """The stored name of the answer; also selects `question-<key>` and `label-<key>` texts.
+
+    For the key "text", the prompt is `question-<form name>`. A web page prefers `field-<key>`
+    where the prompt suits only a chat.
+    """
+    parse: Callable[[str, ParseContext], str]
+    """Converts input to the stored value or raises Refusal. A stored value must parse to itself."""
+    choices: tuple[str, ...] = ()
+    """Values offered as buttons."""
+    offers: Callable[[str, Answers], bool] = lambda _choice, _answers: True
+    """Whether a chat shows a choice, given the earlier answers. A page shows all choices."""
+    label_prefix: str = ""
+    """The label of a choice is the locale message `<label_prefix>-<choice>`."""
+    when: Callable[[Answers], bool] = always_ask
+    """Whether the question applies, given the answers so far."""
+    display: Callable[[str], object] = lambda value: value
+    """Converts the stored value to a `Text` variable for showing to the user."""
+    optional: bool = False
+    input_kind: InputKind = InputKind.TEXT
+    widget: Widget = Widget.LINE
+    file_extensions: tuple[str, ...] = ()
+    """The accepted file name extensions, with the dot."""
+    max_page_chars: int = MAX_MESSAGE_UTF16_UNITS
+    """The longest text that a page accepts; by default, as much as fits in a chat message."""
+    parse_many: Callable[[str, ParseContext], Mapping[str, str | None]] | None = None
+    """Replaces `parse` for new input that may answer several questions at once.
+
+    Returns values by question key; None clears an answer, so that it is asked again.
+    """
+    suggest: Callable[[Answers], Suggestions] = lambda _answers: Suggestions()
+    notes: Callable[[Answers], Sequence[Text]] = lambda _answers: ()
+    """Paragraphs shown with an existing answer, at its question and in the review."""
+    correction_hint: Text | None = None
+    """Follows the notes in a chat: how to correct the answer by typing."""
+    prompt_key: Callable[[Answers], str] | None = None
+    """Chooses the `question-<name>` prompt from earlier answers; by default the name is `key`."""
+    default: str | None = None
+    """The answer with which the form opens. The question then appears only in the review."""
+    options: Callable[[Context], Mapping[int, str]] | None = None
+    """Returns {id: label} of a picker's options. Its answer is ids separated by spaces."""
+    subject_options: Callable[[Context, int], Mapping[int, str]] | None = None
+    """Replaces `options` where they depend on the form's subject, which it gets."""
+    labels: Callable[[Context], Mapping[int, str]] | None = None
+    """The same with those that are no longer offered, which a record may still have."""
+    tell: Tell = Tell.ON_REQUEST
+
+    def applies(self, answers: Answers) -> bool:
+        return self.when(answers) and self.key not in answers.get(HIDDEN_KEY, "").split()
+
+    @property
+    def is_picker(self) -> bool:
+        return bool(self.options or self.subject_options)
+
+    @property
+    def is_review_only(self) -> bool:
+        return self.default is not None
+
+    @property
+    def is_file_list(self) -> bool:
+        """Whether it was built by `questions.files`."""
+        return self.input_kind is InputKind.FILE and self.default is not None
+
+    @property
+    def accepts_files(self) -> bool:
+        return self.input_kind in {InputKind.FILE, InputKind.MESSAGE}
+
+
+@dataclass(frozen=True)
+class Form:
+    """A sequence of questions, asked one at a time in a chat and all at once on the web."""
+
+    name: str
+    """Stored in drafts and buttons, and part of locale keys such as `form-name-<name>`."""
+    questions: tuple[Question, ...]
+    is_irreversible: bool = False
+    """Submitting cannot be undone or affects somebody at once, so a review is always shown."""
+    is_sent_at_once: bool = False
+    """A chat submits it with the last answer, although it has several questions."""
+    is_edit: bool = False
+    """It edits a record, so only the answers that were changed are checked."""
+    custom_title: Text | None = None
+    submit_label: Text | None = None
+    """Replaces the message `form-send-<name>`."""
+
+    @property
+    def title(self) -> Text:
+        return self.custom_title or Text(f"form-name-{self.name}")
+
+    @property
+    def has_defaults(self) -> bool:
+        return self.is_edit or any(question.default is not None for question in self.questions)
+
+    @property
+    def needs_changes(self) -> bool:
+        """Whether submitting the answers with which it opened would do nothing."""
+        return self.is_edit or not self.has_defaults
+
+    @property
+    def has_single_question(self) -> bool:
+        return len(self.questions) == 1
+
+    @property
+    def has_single_step(self) -> bool:
+        return self.has_single_question and not self.is_edit
+
+    @property
+    def needs_review(self) -> bool:
+        """Whether a review screen precedes submission; otherwise the last answer submits."""
+        return self.is_irreversible or not (self.has_single_step or self.is_sent_at_once)
+
+
+@dataclass(frozen=True)
+class Draft:
+    """The state of a form that a user is filling in. The fields match table columns."""
+
+    form: str
+    """The name of the form."""
+    subject: int = 0
+    """The id of the object that the form is about, such as a meeting; 0 if there is none."""
+    step: str = ""
+    """The key of the current question, or REVIEW_STEP."""
+    answers: Mapping[str, str] = field(default_factory=dict)
+    """Parsed answers by question key; "" for a skipped question."""
+    version: int = 0
+    """Increases with every change. Buttons carry it, so outdated ones can be recognised."""
+    initial_answers: Mapping[str, str] = field(default_factory=dict)
+    """The initial answers, prefilled from existing data."""
+    changed_at: datetime | None = field(default=None, compare=False)
+
+    @property
+    def has_changes(self) -> bool:
+        """Whether the answers differ from the initial ones, so that deleting would lose input."""
+        return self.answers != self.initial_answers
+
+
+def new_draft(
+    form: Form,
+    *,
+    subject_id: int = 0,
+    answers: Mapping[str, str] | None = None,
+    initial: Mapping[str, str] | None = None,
+) -> Draft:
+    """Return an unsaved draft at its first unanswered question, or at the review if complete.
+
+    `answers` count as the user's input. `initial` values come from existing data and do not count
+    as changes; they prefill the draft if there are no `answers`.
+    """
+    prefilled, first_key = dict(answers or initial or {}), form.questions[0].key
+    draft = Draft(form.name, subject_id, first_key, prefilled, initial_answers=dict(initial or {}))
+    return advance(form, draft) if prefilled else draft
+
+
+def applicable_questions(form: Form, answers: Mapping[str, str]) -> tuple[Question, ...]:
+    """Return the questions whose `when` condition holds for these answers, in order."""
+    return tuple(q for q in form.questions if q.applies(answers))
+
+
+def current_question(form: Form, draft: Draft) -> Question | None:
+    """Return the question of the draft's step, or None at the review."""
+    return next((q for q in form.questions if q.key == draft.step), None)
+
+
+def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft:
+    """Parse an answer and return the draft advanced to its first unanswered question.
+
+    Other answers that the new one makes invalid are dropped. At the review, the text goes to the
+    form's only question.
+
+    Raises:
+        Refusal: If the text is invalid or no question accepts it.
+    """
+    question = form.questions[0] if form.has_single_question else current_question(form, draft)
+    if question is None:
+        raise Refusal("form-review-takes-buttons")
+    parsed = parse_answers(question, text, ParseContext(draft.answers, now))
+    merged = merge(draft.answers, parsed)
+    return advance(form, replace(draft, answers=_drop_invalid_answers(form, draft, merged, now)))
+
+
+def merge(answers: Answers, updates: Mapping[str, str | None]) -> dict[str, str]:
+    """Return the updated answers, without those whose update is None."""
+    return {key: value for key, value in {**answers, **updates}.items() if value is not None}
+
+
+def parse_answers(question: Question, text: str, context: ParseContext) -> Mapping[str, str | None]:
+    """Return the answers that new input sets, or clears with None; raise Refusal if invalid."""
+    if question.parse_many is not None:
+        return question.parse_many(text, context)
+    return {question.key: question.parse(text, context)}
+
+
+def skip_question(form: Form, draft: Draft) -> Draft:
+    """Set the current answer to "" and advance; raise Refusal unless the question is optional."""
+    question = current_question(form, draft)
+    if question is None or not question.optional:
+        raise Refusal("form-not-optional")
+    return advance(form, replace(draft, answers={**draft.answers, question.key: ""}))
+
+
+def keep_answer(form: Form, draft: Draft) -> Draft:
+    """Advance without changing the current answer; raise Refusal if there is none."""
+    question = current_question(form, draft)
+    if question is None or question.key not in draft.answers:
+        raise Refusal("form-not-answered")
+    return advance(form, draft)
+
+
+def step_back(form: Form, draft: Draft) -> Draft:
+    """Return the draft at the previous question; raise Refusal at the first.
+
+    From a question that was reopened in a complete form, go back to the review instead.
+    """
+    if draft.step != REVIEW_STEP and is_complete(form, draft):
+        return advance(form, draft)
+    questions = applicable_questions(form, draft.answers)
+    keys = [q.key for q in questions]
+    earlier = questions[: keys.index(draft.step)] if draft.step in keys else questions
+    is_follow_up = any(_depends_on(form, draft, q) for q in earlier[-1:])
+    earlier_steps = (
+        [earlier[-1].key] if is_follow_up else [q.key for q in earlier if not q.is_review_only]
+    )
+    if not earlier_steps:
+        raise Refusal("form-first-question")
+    return replace(draft, step=earlier_steps[-1], version=draft.version + 1)
+
+
+def _depends_on(form: Form, draft: Draft, earlier: Question) -> bool:
+    """Return whether the current question is asked only because a default was changed."""
+    question = current_question(form, draft)
+    if question is None or earlier.default is None:
+        return False
+    return not question.when({**draft.answers, earlier.key: earlier.default})
+
+
+def jump_to_question(form: Form, draft: Draft, key: str) -> Draft:
+    """Return the draft at the given question; raise Refusal if that question does not apply."""
+    if key not in {q.key for q in applicable_questions(form, draft.answers)}:
+        raise Refusal("form-no-such-question")
+    return replace(draft, step=key, version=draft.version + 1)
+
+
+def revalidate(form: Form, draft: Draft, *, now: datetime) -> Draft:
+    """Drop answers that are no longer valid, such as a past date, and move to the first gap.
+
+    Returns the same draft if all answers are still valid.
+    """
+    answers = _drop_invalid_answers(form, draft, dict(draft.answers), now)
+    return draft if answers == draft.answers else advance(form, replace(draft, answers=answers))
+
+
+def find_validation_error(form: Form, draft: Draft, *, now: datetime) -> Refusal | None:
+    """Return the refusal for the first answer that is no longer valid, or None if all are."""
+    context = ParseContext(draft.answers, now)
+    answered = ((q, draft.answers.get(q.key)) for q in applicable_questions(form, draft.answers))
+    refusals = (
+        _validation_error(question, value, context)
+        for question, value in answered
+        if value and needs_check(form, draft, question.key, value)
+    )
+    return next((refusal for refusal in refusals if refusal), None)
+
+
+def answers_to_submit(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
+    """Return the answers without those to inapplicable questions."""
+    keys = [*(question.key for question in applicable_questions(form, answers)), PRESET_KEY]
+    return {key: answers[key] for key in keys if key in answers}
+
+
+def is_complete(form: Form, draft: Draft) -> bool:
+    """Return whether every applicable question is answered or skipped."""
+    return advance(form, draft).step == REVIEW_STEP
+
+
+def advance(form: Form, draft: Draft) -> Draft:
+    """Return the next version of the draft, at its first unanswered question or the review."""
+    required = (q.key for q in applicable_questions(form, draft.answers))
+    missing = (key for key in required if key not in draft.answers)
+    return replace(draft, step=next(missing, REVIEW_STEP), version=draft.version + 1)
+
+
+def needs_check(form: Form, draft: Draft, key: str, value: str) -> bool:
+    """Return False for what an edited record already has, such as a date that has passed."""
+    return not form.is_edit or value != draft.initial_answers.get(key)
+
+
+def _drop_invalid_answers(
+    form: Form, draft: Draft, answers: dict[str, str], now: datetime
+) -> dict[str, str]:
+    valid = dict(answers)
+    for question in applicable_questions(form, answers):
+        value = valid.get(question.key)
+        is_checked = value and needs_check(form, draft, question.key, value)
+        if value and is_checked and _validation_error(question, value, ParseContext(valid, now)):
+            del valid[question.key]
+    return valid
+
+
+def _validation_error(question: Question, value: str, context: ParseContext) -> Refusal | None:
+    try:
+        question.parse(value, context)
+    except Refusal as refusal:
+        return refusal
+    return None

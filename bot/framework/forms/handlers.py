@@ -1,0 +1,171 @@
+"""Handlers of the buttons that all forms share."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.framework.confirmation import Confirmation
+from bot.framework.forms import callbacks, engine, pickers, services
+from bot.framework.forms.engine import Draft, Question, Widget
+from bot.framework.forms.questions import NO, YES
+from bot.framework.permissions import Permission
+from bot.framework.policies import authorise_form
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+from bot.framework.screen import Screen, Text
+from bot.lib.refusal import Refusal
+
+routes = Routes(Permission.USE_OWN_DATA)
+"""Open to any registered user: each handler authorises the form itself."""
+
+
+def _get_draft(request: Request, callback: callbacks.StepCallback) -> Draft:
+    """Return the draft that a button belongs to, open or not; raise Refusal if it has changed."""
+    draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
+    if draft is None:
+        raise Refusal("form-out-of-date")
+    authorise_form(request, draft.form, draft.subject)
+    return draft
+
+
+@routes.button(callbacks.ChooseAnswer, refresh=services.show_open_form)
+def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
+    """Answer the current question with the choice or suggestion on the pressed button."""
+    draft = _get_draft(request, callback)
+    question = engine.current_question(request.app.forms[draft.form].form, draft)
+    if question is None or question.accepts_files:
+        raise Refusal("form-out-of-date")
+    suggested = question.suggest(draft.answers).answers
+    by_id = {f"#{index}": answer for index, (_, answer) in enumerate(suggested)}
+    return services.handle_answer(request, draft, by_id.get(callback.value, callback.value))
+
+
+def _get_picker(request: Request, callback: callbacks.StepCallback) -> tuple[Draft, Question]:
+    draft = _get_draft(request, callback)
+    question = engine.current_question(request.app.forms[draft.form].form, draft)
+    if question is None or not (question.is_picker or question.is_file_list):
+        raise Refusal("form-out-of-date")
+    return draft, question
+
+
+@routes.button(callbacks.PickOption, refresh=services.show_open_form)
+def pick_option(request: Request, callback: callbacks.PickOption) -> Screen:
+    draft, question = _get_picker(request, callback)
+    if question.is_file_list:
+        draft = pickers.without_file(request, question, draft, callback.option)
+        return services.save_and_show_step(request, draft)
+    options = pickers.list_options(request, question, draft.subject)
+    if callback.is_ticked and callback.option not in options:
+        raise Refusal("pick-gone")
+    return services.pick_options(
+        request, draft, question, [callback.option], is_ticked=bool(callback.is_ticked)
+    )
+
+
+@routes.button(callbacks.ShowOptions, refresh=services.show_open_form)
+def show_options(request: Request, callback: callbacks.ShowOptions) -> Screen:
+    draft, _ = _get_picker(request, callback)
+    return services.show_step(request, draft, page=callback.page)
+
+
+@routes.button(callbacks.StepBack, refresh=services.show_open_form)
+def step_back(request: Request, callback: callbacks.StepBack) -> Screen:
+    """Go back to the form's previous question, or to the review if the form is complete."""
+    return services.apply_transition(request, _get_draft(request, callback), engine.step_back)
+
+
+@routes.button(callbacks.SkipQuestion, refresh=services.show_open_form)
+def skip_question(request: Request, callback: callbacks.SkipQuestion) -> Screen:
+    return services.apply_transition(request, _get_draft(request, callback), engine.skip_question)
+
+
+@routes.button(callbacks.KeepAnswer, refresh=services.show_open_form)
+def keep_answer(request: Request, callback: callbacks.KeepAnswer) -> Screen:
+    """Continue the form without changing the current question's answer."""
+    return services.apply_transition(request, _get_draft(request, callback), engine.keep_answer)
+
+
+@routes.button(callbacks.LeaveForm, refresh=services.show_open_form)
+def leave_form(request: Request, callback: callbacks.LeaveForm) -> Screen:
+    """Close the form without submitting it; a multi-question draft with changes is saved."""
+    return services.leave_draft(request, _get_draft(request, callback))
+
+
+@routes.button(callbacks.EditAnswer, refresh=services.show_open_form)
+def edit_answer(request: Request, callback: callbacks.EditAnswer) -> Screen:
+    """Reopen the selected question, so that the user can answer it again; flip a switch."""
+    draft = _get_draft(request, callback)
+    form = request.app.forms[draft.form].form
+    draft = engine.jump_to_question(form, draft, callback.question_key)
+    question = engine.current_question(form, draft)
+    if question and question.widget is Widget.SWITCH:
+        flipped = NO if draft.answers.get(question.key) == YES else YES
+        draft = replace(draft, answers={**draft.answers, question.key: flipped})
+        draft = engine.advance(form, draft)
+    return services.continue_form(request, draft)
+
+
+def show_draft_or_subject(request: Request, callback: callbacks.SubmitForm) -> Screen:
+    """Answer an outdated submit button: show the draft if it still exists, else its subject."""
+    route = authorise_form(request, callback.form_name, callback.form_subject)
+    draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.form_subject)
+    return (
+        services.show_step(request, draft)
+        if draft
+        else route.refresh(request, callback.form_subject)
+    )
+
+
+@routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject)
+def submit_form(request: Request, callback: callbacks.SubmitForm) -> Screen:
+    """Submit a form from its review screen.
+
+    If an answer is no longer valid, such as a time that has passed, ask for it again instead.
+    """
+    draft = _get_draft(request, callback)
+    route = request.app.forms[draft.form]
+    revalidated = engine.revalidate(route.form, draft, now=request.local_now)
+    if revalidated.step != engine.REVIEW_STEP:
+        refusal = engine.find_validation_error(route.form, draft, now=request.local_now)
+        return services.save_and_show_step(request, revalidated, refusal=refusal)
+    return services.submit_draft(request, route, revalidated)
+
+
+@routes.button(callbacks.ResumeForm, refresh=services.show_open_form)
+def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
+    draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.form_subject)
+    if draft is None:
+        raise Refusal("form-out-of-date")
+    authorise_form(request, draft.form, draft.subject)
+    return services.save_and_show_step(request, draft)
+
+
+def show_draft(request: Request, callback: callbacks.StepCallback) -> Screen:
+    return services.show_step(request, _get_draft(request, callback))
+
+
+def _confirm_restart(_request: Request) -> Confirmation:
+    return Confirmation([Text("form-start-over-sure")], Text("form-yes-start-over"))
+
+
+@routes.button(callbacks.RestartForm, refresh=show_draft, confirm=_confirm_restart)
+def restart_form(request: Request, callback: callbacks.RestartForm) -> Screen:
+    """Delete the draft and open the same form with only its initial answers."""
+    draft = _get_draft(request, callback)
+    request.store.drafts.delete(request.actor.id, draft)
+    form = request.app.forms[draft.form].form
+    return services.open_form_with_defaults(request, form, draft.subject)
+
+
+def _confirm_deletion(request: Request, callback: callbacks.DeleteDraft) -> Confirmation:
+    title = request.app.forms[_get_draft(request, callback).form].form.title
+    return Confirmation([Text.of("form-delete-sure", form=title)], Text("form-yes-delete"))
+
+
+@routes.button(callbacks.DeleteDraft, refresh=show_draft, confirm=_confirm_deletion)
+def delete_draft(request: Request, callback: callbacks.DeleteDraft) -> Screen:
+    request.store.drafts.delete(request.actor.id, _get_draft(request, callback))
+    return request.app.show_home(request, None).prepend(Text("form-deleted"))
+
+
+FEATURE = routes.feature()

@@ -1,0 +1,304 @@
+"""Builders of common form questions: text, choice, picker, switch, date and files."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import UTC, date, datetime
+from functools import partial
+from typing import TYPE_CHECKING
+from zoneinfo import ZoneInfo
+
+from bot.framework.forms.engine import (
+    Form,
+    InputKind,
+    ParseContext,
+    Question,
+    Tell,
+    Widget,
+    always_ask,
+)
+from bot.framework.screen import Markup, Text, date_with_weekday
+from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.lib.parsing.rich_text import html_text_length, sanitise_html
+from bot.lib.refusal import Refusal
+
+if TYPE_CHECKING:
+    from bot.framework.request import Context
+
+YES, NO = "yes", "no"
+"""The answers of a switch."""
+
+NOW = "now"
+"""The answer of `now_or_later` that is not a time."""
+
+MAX_FILES = 10
+"""As many as fit in one Telegram album."""
+
+Condition = Callable[[Mapping[str, str]], bool]
+
+FILE_REFERENCE = re.compile(r"(?:document|photo|voice|audio|video|video_note):[A-Za-z0-9_-]{1,250}")
+"""Matches the reference to an uploaded file."""
+
+ORIGINAL_TEXT_KEY = "original"
+"""The entry of `Draft.answers` that keeps a pasted text as it was sent. It is not submitted."""
+
+SCAN_EXTENSIONS = (".pdf", ".jpg", ".jpeg", ".png")
+
+
+def left_out_text(lines: Sequence[str]) -> list[Text]:
+    """Return a paragraph that quotes the unused lines of a pasted text; [] if there are none."""
+    quoted = tuple(Text.of("as-is", text=line) for line in lines)
+    return [Text.of("form-left-out", lines=quoted)] if lines else []
+
+
+def text_question(
+    key: str,
+    parse: Callable[[str], str],
+    widget: Widget = Widget.LINE,
+    *,
+    when: Condition = always_ask,
+    optional: bool = False,
+) -> Question:
+    """Build a free-text question whose parser does not need the other answers."""
+    return Question(
+        key,
+        lambda text, _context: parse(text),
+        widget=widget,
+        when=when,
+        optional=optional,
+    )
+
+
+def optional_text(key: str, parse: Callable[[str], str], widget: Widget = Widget.LINE) -> Question:
+    """Build a free-text question that starts empty, and so appears only in the review."""
+    return replace(text_question(key, parse, widget, optional=True), default="")
+
+
+def single_question_form(
+    name: str,
+    parse: Callable[[str], str],
+    widget: Widget = Widget.TEXTAREA,
+    *,
+    is_irreversible: bool = False,
+) -> Form:
+    """Build a form with one free-text question, whose answer has the key "text"."""
+    return Form(name, (text_question("text", parse, widget),), is_irreversible=is_irreversible)
+
+
+def choice_question(
+    key: str,
+    choices: tuple[str, ...],
+    *,
+    when: Condition = always_ask,
+    default: str | None = None,
+    tell: Tell = Tell.ON_REQUEST,
+) -> Question:
+    """Build a question answered with one of several buttons.
+
+    The choice "ooo" of the key "legal_form" is labelled by the locale message `legal-form-ooo`.
+    """
+    label_prefix = key.replace("_", "-")
+
+    def parse(chosen: str, _context: ParseContext) -> str:
+        if chosen not in choices:
+            raise Refusal("form-choose-button")
+        return chosen
+
+    return Question(
+        key,
+        parse,
+        choices=choices,
+        widget=Widget.RADIO,
+        label_prefix=label_prefix,
+        when=when,
+        display=lambda value: Text(f"{label_prefix}-{value}"),
+        default=default,
+        tell=tell,
+    )
+
+
+def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
+    """Build a checkbox, whose answer is YES or NO. In a chat one press in the review flips it."""
+    return replace(
+        choice_question(key, (YES, NO), default=YES if default else NO, tell=tell),
+        widget=Widget.SWITCH,
+        label_prefix="switch",
+        display=lambda value: Text(f"switch-{value}"),
+    )
+
+
+def pick(
+    key: str,
+    *,
+    options: Callable[[Context], Mapping[int, str]] | None = None,
+    subject_options: Callable[[Context, int], Mapping[int, str]] | None = None,
+    labels: Callable[[Context], Mapping[int, str]] | None = None,
+    many: bool = False,
+    optional: bool = False,
+    when: Condition = always_ask,
+    tell: Tell = Tell.ON_REQUEST,
+) -> Question:
+    """Build a question whose options come from the database; read its answer with `picked_ids`.
+
+    Typing filters the options, and the answer is checked again at submission. The only option of
+    a required picker is taken unasked. An optional one appears only in the review, and not at all
+    if it has no options.
+
+    Args:
+        options: Returns {id: label}, in the order to show.
+        subject_options: Replaces `options`, and also gets the form's subject.
+        labels: The same with former options too, if a record can outlast one.
+    """
+
+    def parse(text: str, _context: ParseContext) -> str:
+        if not re.fullmatch(r"[0-9]{1,18}( [0-9]{1,18})*" if many else r"[0-9]{1,18}", text):
+            raise Refusal("form-choose-button")
+        return to_picked(picked_ids(text))
+
+    return Question(
+        key,
+        parse,
+        widget=Widget.CHECKBOXES if many else Widget.RADIO,
+        when=when,
+        optional=optional,
+        default="" if optional else None,
+        options=options,
+        subject_options=subject_options,
+        labels=labels,
+        tell=tell,
+    )
+
+
+def in_user_language(context: Context, text: Text) -> str:
+    """Translate the label of a picker's option; in a job, to the cluster's language."""
+    language = getattr(context, "language", context.app.default_language)
+    return context.app.renderer.translator.to_plain_text(text, language)
+
+
+def list_participants(context: Context) -> dict[int, str]:
+    """Return {id: name} of the organisations that take part, by name."""
+    organisations = context.store.organisations.list_all()
+    return {each.id: each.name for each in organisations if each.is_participant}
+
+
+def list_organisation_names(context: Context) -> dict[int, str]:
+    return {each.id: each.name for each in context.store.organisations.list_all()}
+
+
+pick_organisation = partial(pick, options=list_participants, labels=list_organisation_names)
+"""`pick` among the participants."""
+
+
+def picked_ids(answer: str) -> list[int]:
+    return [int(part) for part in answer.split()]
+
+
+def to_picked(ids: Iterable[int]) -> str:
+    """Return the answer of a picker in which these ids are chosen."""
+    return " ".join(map(str, sorted(set(ids))))
+
+
+def formatted_text(key: str, *, limit: int) -> Question:
+    """Build a question that keeps bold, links and the like. Its answer is safe Telegram HTML.
+
+    `limit` counts UTF-16 units without the tags, as Telegram does.
+    """
+
+    def parse(markup: str, _context: ParseContext) -> str:
+        length = html_text_length(markup)
+        if length == 0:
+            raise Refusal("answers-empty")
+        if length > limit:
+            raise Refusal("form-text-too-long", limit=limit, excess=length - limit)
+        return sanitise_html(markup)
+
+    return Question(
+        key, parse, input_kind=InputKind.FORMATTED, widget=Widget.TEXTAREA, display=Markup
+    )
+
+
+def files(key: str) -> Question:
+    """Build an optional list of files, whose answer is their references separated by spaces.
+
+    In a chat they can be sent with a text answer or at the review.
+    """
+
+    def add(references: str, context: ParseContext) -> str:
+        added = [_parse_file_reference(reference, context) for reference in references.split()]
+        unique = dict.fromkeys([*context.answers.get(key, "").split(), *added])
+        if len(unique) > MAX_FILES:
+            raise Refusal("form-too-many-files", limit=MAX_FILES)
+        return " ".join(unique)
+
+    return Question(
+        key, add, optional=True, input_kind=InputKind.FILE, widget=Widget.FILES, default=""
+    )
+
+
+def future_date_question(key: str) -> Question:
+    """Build a question that accepts today or a later date and stores it in ISO format."""
+    return Question(
+        key,
+        parse_future_date_answer,
+        widget=Widget.DATE,
+        display=lambda value: date_with_weekday(date.fromisoformat(value)),
+    )
+
+
+def parse_future_date_answer(text: str, context: ParseContext) -> str:
+    """Parse text such as "tomorrow" to an ISO date; raise Refusal unless it is today or later."""
+    return parse_future_date(text, context.now, _zone(context)).isoformat()
+
+
+def _zone(context: ParseContext) -> ZoneInfo:
+    zone = context.now.tzinfo
+    if not isinstance(zone, ZoneInfo):
+        raise TypeError(zone)
+    return zone
+
+
+def now_or_later(key: str) -> Question:
+    """Build a question whose answer is NOW, the default, or a future time in UTC in ISO format."""
+
+    def parse(text: str, context: ParseContext) -> str:
+        if text == NOW:
+            return text
+        return parse_future_datetime(text, context.now, _zone(context)).astimezone(UTC).isoformat()
+
+    return Question(
+        key,
+        parse,
+        choices=(NOW,),
+        label_prefix="send-time",
+        widget=Widget.DATETIME,
+        display=lambda value: (
+            Text("send-time-now") if value == NOW else datetime.fromisoformat(value)
+        ),
+        default=NOW,
+    )
+
+
+def file_question(
+    key: str,
+    *,
+    extensions: tuple[str, ...] = SCAN_EXTENSIONS,
+    when: Condition = always_ask,
+    optional: bool = True,
+) -> Question:
+    """Build a question that asks for a file and stores "document:<id>" or "photo:<id>"."""
+    return Question(
+        key,
+        _parse_file_reference,
+        when=when,
+        optional=optional,
+        input_kind=InputKind.FILE,
+        file_extensions=extensions,
+    )
+
+
+def _parse_file_reference(reference: str, _context: ParseContext) -> str:
+    if not FILE_REFERENCE.fullmatch(reference):
+        raise Refusal("form-expects-file")
+    return reference

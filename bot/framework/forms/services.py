@@ -1,0 +1,379 @@
+"""Form operations for features and the router: open, answer, submit, leave and resume."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import replace
+
+from bot.framework.feature import FormRoute
+from bot.framework.forms import engine, pickers, views
+from bot.framework.forms.callbacks import ResumeForm
+from bot.framework.forms.engine import Draft, Form, Question, Widget
+from bot.framework.i18n import match_label, refusal_text
+from bot.framework.policies import authorise_form
+from bot.framework.request import Request
+from bot.framework.screen import Screen, Text
+from bot.lib.refusal import Refusal
+
+_TRANSITIONS = {
+    "form-back": engine.step_back,
+    "form-keep": engine.keep_answer,
+    "form-remove": engine.skip_question,
+    "form-skip": engine.skip_question,
+}
+"""By the locale key of the button, whose label can also be typed."""
+
+
+def open_form_with_defaults(
+    request: Request,
+    form: Form,
+    subject: int = 0,
+    answers: Mapping[str, str] | None = None,
+    *,
+    step: str = "",
+) -> Screen:
+    """Start a form that was declared with `Routes.form`, or offer the user's draft of it.
+
+    `answers` are those that the user has already given; they replace any such draft.
+    `step` is the key of the question to start at, even if it has an answer.
+
+    Raises:
+        Refusal: If the user may not fill in the form, or a required picker has no options.
+    """
+    route = authorise_form(request, form.name, subject)
+    initial = {q.key: q.default for q in form.questions if q.default is not None}
+    initial |= route.initial(request, subject) if route.initial else {}
+    for question in form.questions:
+        if question.is_picker and not initial.get(question.key):
+            initial |= _preset_picker(request, form, question, initial, subject)
+        elif question.is_picker and question.default == initial[question.key]:
+            initial |= _hide_if_no_other_option(request, question, initial, subject)
+    given = dict(answers or {})
+    if engine.HIDDEN_KEY in given:
+        given[engine.HIDDEN_KEY] += f" {initial.get(engine.HIDDEN_KEY, '')}"
+    draft = engine.new_draft(form, subject_id=subject, answers=initial | given, initial=initial)
+    saved = request.store.drafts.find(request.actor.id, form.name, subject)
+    if saved and saved.has_changes and not answers:
+        return views.saved_draft_screen(form, saved)
+    first = form.questions[0]
+    may_be_preset = first.is_picker and not first.optional
+    if form.has_single_question and not (may_be_preset or answers):  # its review has no way to it
+        draft = replace(draft, step=first.key)
+    if step:
+        draft = engine.jump_to_question(form, draft, step)
+    draft = replace(draft, version=_initial_version(request))
+    return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
+
+
+def _preset_picker(
+    request: Request, form: Form, question: Question, initial: engine.Answers, subject: int
+) -> dict[str, str]:
+    """Hide an optional picker that has no options, and take the only option of a required one.
+
+    An edit asks even then: it saves only what differs from the initial answers.
+    """
+    options = pickers.list_options(request, question, subject)
+    if question.optional:
+        hidden = f"{initial.get(engine.HIDDEN_KEY, '')} {question.key}"
+        return {} if options else {engine.HIDDEN_KEY: hidden}
+    if not options and question.applies(initial):
+        raise Refusal("pick-no-options", label=Text(f"label-{question.key}"))
+    return {question.key: str(*options)} if len(options) == 1 and not form.is_edit else {}
+
+
+def _hide_if_no_other_option(
+    request: Request, question: Question, initial: engine.Answers, subject: int
+) -> dict[str, str]:
+    """Hide a picker that offers nothing but its default. Its answer is then not submitted."""
+    ids = {str(id_) for id_ in pickers.list_options(request, question, subject)}
+    hidden = f"{initial.get(engine.HIDDEN_KEY, '')} {question.key}"
+    return {engine.HIDDEN_KEY: hidden} if ids == {question.default} else {}
+
+
+def save_draft(request: Request, draft: Draft) -> bool:
+    """Save a draft; in a chat, make it the open one. Return whether that closed another.
+
+    A page names its own draft, and leaves the chat's question waiting.
+    """
+    drafts, is_in_chat = request.store.drafts, not request.sender.session
+    closed_another = is_in_chat and drafts.close_open(request.actor.id, unless=draft)
+    drafts.save(request.actor.id, draft, request.now, is_open=is_in_chat)
+    return closed_another
+
+
+def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | None = None) -> Screen:
+    """Save the draft and show its step, with `refusal` above it.
+
+    If this interrupts another form, the step is sent as a new message, because people answer the
+    latest question in the chat.
+    """
+    interrupted_another = save_draft(request, draft)
+    response = show_step(request, draft, refusal=refusal)
+    return replace(response, send_as_new=True) if interrupted_another else response
+
+
+def show_step(
+    request: Request,
+    draft: Draft,
+    *,
+    refusal: Refusal | None = None,
+    page: int = 0,
+    only_ids: Sequence[int] = (),
+) -> Screen:
+    """Return the screen of the draft's current question or review, without saving anything.
+
+    `page` and `only_ids` select the options of a picker; see `pickers.picker_screen`.
+    """
+    route = request.app.forms[draft.form]
+    question = engine.current_question(route.form, draft)
+    if question is None:
+        step = views.review_screen(route.form, draft, show_confirmation(request, draft))
+    elif question.is_picker:
+        step = pickers.picker_screen(request, draft, question, page=page, only_ids=only_ids)
+    elif question.is_file_list:
+        step = pickers.file_list_screen(request, draft, question)
+    else:
+        step = views.question_screen(route.form, draft, question, refusal=refusal)
+        step = step.append(*_attached_files(request, route.form, draft, question))
+    step = step.prepend(*views.step_position(route.form, draft))
+    step = replace(step, source=ResumeForm(draft.subject, draft.form))
+    return replace(step.prepend(refusal_text(refusal)), is_refusal=True) if refusal else step
+
+
+def show_confirmation(request: Request, draft: Draft) -> Screen:
+    """Return the answers of a complete draft in words, with the button that submits them."""
+    route = request.app.forms[draft.form]
+    warning = route.warning(request, draft) if route.warning else None
+    in_words = pickers.answers_in_words(request, route.form, draft.answers, draft.subject)
+    form = route.form
+    if route.submit_label:
+        form = replace(form, submit_label=route.submit_label(request, draft.answers))
+    return views.confirmation_screen(form, draft, in_words, warning)
+
+
+def _attached_files(request: Request, form: Form, draft: Draft, question: Question) -> list[Text]:
+    """Name the files that have come ahead of the text which is being asked for."""
+    return [
+        views.answer_line(each, pickers.in_words(request, each, draft.answers[each.key]))
+        for each in form.questions
+        if each.is_file_list and draft.answers.get(each.key) and question.key not in draft.answers
+    ]
+
+
+def _initial_version(request: Request) -> int:
+    """Return a version above those of all earlier drafts, whose buttons may still be in the chat.
+
+    It starts as a timestamp in microseconds and grows by one per change, so it never reaches the
+    versions of a later draft.
+    """
+    versions = [draft.version for draft in request.store.drafts.list_for_person(request.actor.id)]
+    return max([int(request.now.timestamp() * 1_000_000), *(version + 1 for version in versions)])
+
+
+def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
+    """Validate and save an answer, then show the next step or submit a form that has no review.
+
+    An invalid answer repeats the question with the reason.
+    """
+    route = request.app.forms[draft.form]
+    question = engine.current_question(route.form, draft)
+    if question and question.is_picker:
+        return _pick_by_name(request, draft, question, text)
+    try:
+        answer = resolve_answer(request, question, draft, text) if question else text
+        updated = engine.apply_answer(route.form, draft, answer, now=request.local_now)
+    except Refusal as refusal:
+        return show_step(request, draft, refusal=refusal)
+    # One text may answer several questions.
+    changed = {key for key, value in updated.answers.items() if value != draft.answers.get(key)}
+    return _run_checks(request, updated, changed | {draft.step}) or continue_form(request, updated)
+
+
+def _pick_by_name(request: Request, draft: Draft, question: Question, text: str) -> Screen:
+    try:
+        named_ids, fitting_ids = pickers.match_typed(request, question, draft, text)
+    except Refusal as refusal:
+        return show_step(request, draft, refusal=refusal)
+    if not fitting_ids:
+        return pick_options(request, draft, question, named_ids, is_ticked=True)
+    if named_ids:
+        draft = pickers.with_ticks(question, draft, named_ids, is_ticked=True)
+        save_draft(request, draft)
+    return show_step(request, draft, only_ids=fitting_ids)
+
+
+def pick_options(
+    request: Request, draft: Draft, question: Question, ids: Sequence[int], *, is_ticked: bool
+) -> Screen:
+    """Answer a picker of one option and go on, or change the ticks of a picker of several."""
+    if not ids:
+        return show_step(request, draft)
+    if question.widget is not Widget.CHECKBOXES:
+        draft = replace(draft, answers={**draft.answers, question.key: str(ids[0])})
+        draft = engine.advance(request.app.forms[draft.form].form, draft)
+        return _run_checks(request, draft, [question.key]) or continue_form(request, draft)
+    draft = pickers.with_ticks(question, draft, ids, is_ticked=is_ticked)
+    save_draft(request, draft)
+    return show_step(request, draft, page=pickers.find_page(request, question, draft, ids[-1]))
+
+
+def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen | None:
+    """Check the answers with these keys; return the screen of the first check that fails."""
+    for key, check in request.app.forms[draft.form].checks.items():
+        if key in keys and (response := check(request, draft, draft.answers.get(key, ""))):
+            return response
+    return None
+
+
+def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen | None:
+    """Act on a typed button label such as "Back", "Skip" or "Cancel"; None for any other text."""
+    form = request.app.forms[draft.form].form
+    keys = (*_TRANSITIONS, "form-cancel")
+    translate = request.app.renderer.translator.for_language(request.language)
+    key = match_label(text, {key: translate(key) for key in keys})
+    if key is None:
+        return None
+    if key not in _TRANSITIONS or (key in {"form-back", "form-keep"} and form.has_single_question):
+        return leave_draft(request, draft)
+    return apply_transition(request, draft, _TRANSITIONS[key])
+
+
+def resolve_answer(request: Request, question: Question, draft: Draft, text: str) -> str:
+    """Return the value of the choice or suggestion with this label, else the text itself."""
+    labels = {choice: Text(f"{question.label_prefix}-{choice}") for choice in question.choices}
+    labels |= {answer: label for label, answer in question.suggest(draft.answers).answers}
+    translate = request.app.renderer.translator.to_plain_text
+    translated = {value: translate(label, request.language) for value, label in labels.items()}
+    return match_label(text, translated) or text
+
+
+def apply_transition(
+    request: Request, draft: Draft, transition: Callable[[Form, Draft], Draft]
+) -> Screen:
+    """Apply an engine function such as `step_back` to the draft, then `continue_form`."""
+    form = request.app.forms[draft.form].form
+    return continue_form(request, transition(form, draft))
+
+
+def continue_form(request: Request, draft: Draft) -> Screen:
+    """Save the draft and show its step, or submit it if it is complete and needs no review."""
+    route = request.app.forms[draft.form]
+    if draft.step == engine.REVIEW_STEP and not route.form.needs_review:
+        return _submit_without_review(request, route, draft)
+    return save_and_show_step(request, draft)
+
+
+def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
+    """Run the form's submit handler, delete the draft and return the handler's screen.
+
+    Nothing is submitted if a check returns a screen, which is shown instead.
+    """
+    if stale := pickers.find_stale_answer(request, route.form, draft):
+        question, remaining = stale
+        draft = replace(
+            draft, answers=engine.merge(draft.answers, {question.key: remaining or None})
+        )
+        draft = engine.jump_to_question(route.form, draft, question.key)
+        return save_and_show_step(request, draft, refusal=Refusal("pick-gone"))
+    answers = engine.answers_to_submit(route.form, draft.answers)
+    submission = replace(draft, answers=answers)
+    checked = draft if route.form.is_edit else submission
+    if check_screen := _run_checks(request, checked, route.checks):
+        return check_screen
+    try:
+        with request.store.savepoint():
+            result = route.submit(request, submission)
+    except engine.QuestionNeededError as needed:
+        draft = replace(draft, answers=engine.merge(draft.answers, needed.updates))
+        return save_and_show_step(request, engine.advance(route.form, draft), refusal=needed.reason)
+    request.store.drafts.delete(request.actor.id, draft)
+    return result
+
+
+def _submit_without_review(request: Request, route: FormRoute, draft: Draft) -> Screen:
+    """Submit; on a refusal, roll back and show the reason. A one-step draft is then deleted."""
+    try:
+        with request.savepoint():
+            return submit_draft(request, route, draft)
+    except Refusal as refusal:
+        if not route.form.has_single_step:
+            return save_and_show_step(request, draft, refusal=refusal)
+        return _discard_with_reason(request, draft, refusal)
+
+
+def _discard_with_reason(request: Request, draft: Draft, refusal: Refusal) -> Screen:
+    """Delete a draft that cannot be submitted, and show the reason above the form's subject."""
+    request.store.drafts.delete(request.actor.id, draft)
+    response = _show_subject(request, draft)
+    return replace(response.prepend(refusal_text(refusal)), is_refusal=True)
+
+
+def _show_subject(request: Request, draft: Draft) -> Screen:
+    """Show what a form was about, or the home screen if that has been deleted."""
+    try:
+        return request.app.forms[draft.form].refresh(request, draft.subject)
+    except Refusal:
+        return request.app.show_home(request, None)
+
+
+def get_resumable_draft(request: Request, form_name: str, subject_id: int) -> Draft:
+    """Return the user's draft; raise Refusal if there is none or it may not be submitted."""
+    authorise_form(request, form_name, subject_id)
+    draft = request.store.drafts.find(request.actor.id, form_name, subject_id)
+    if draft is None:
+        raise Refusal("form-answered-elsewhere")
+    return draft
+
+
+def list_resumable_drafts(request: Request) -> list[Draft]:
+    """Return the user's drafts that may still be submitted: the open one, then latest first."""
+    drafts = request.store.drafts.list_for_person(request.actor.id)
+    return [draft for draft in drafts if _is_authorised(request, draft)]
+
+
+def find_open_draft(request: Request) -> Draft | None:
+    """Return the draft that the user is filling in; None if none, or if no longer permitted."""
+    if request.actor.person_id is None:
+        return None
+    draft = request.store.drafts.find_open(request.actor.id)
+    return draft if draft and _is_authorised(request, draft) else None
+
+
+def _is_authorised(request: Request, draft: Draft) -> bool:
+    try:
+        authorise_form(request, draft.form, draft.subject)
+    except Refusal:
+        return False
+    return True
+
+
+def find_unfinished_draft(request: Request) -> Draft | None:
+    """Return the open or else latest resumable draft in which the user entered something."""
+    return next((draft for draft in list_resumable_drafts(request) if draft.has_changes), None)
+
+
+def show_open_form(request: Request) -> Screen:
+    """Show the open form's current step, or the home screen. Answers outdated form buttons."""
+    draft = find_open_draft(request)
+    if draft is None:
+        return request.app.show_home(request, None)
+    return show_step(request, draft)
+
+
+def leave_draft(request: Request, draft: Draft) -> Screen:
+    """Close a form without submitting it.
+
+    A single-question draft is deleted and its subject is shown. For other forms the home screen is
+    shown, and the draft is saved for later if it has changes.
+    """
+    route = request.app.forms[draft.form]
+    if route.form.has_single_question or (route.form.has_defaults and not draft.has_changes):
+        request.store.drafts.delete(request.actor.id, draft)
+        return _show_subject(request, draft)
+    if draft.has_changes:
+        request.store.drafts.leave(request.actor.id, draft)
+        status = Text("form-saved")
+    else:
+        request.store.drafts.delete(request.actor.id, draft)
+        status = Text("form-left-empty")
+    return request.app.show_home(request, None).prepend(status)

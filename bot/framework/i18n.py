@@ -1,0 +1,275 @@
+"""Translation of Fluent messages, date formatting, and escaping of user input in messages."""
+
+from __future__ import annotations
+
+import html
+import re
+from collections.abc import Callable, Mapping
+from datetime import date, datetime
+from enum import StrEnum
+from functools import cache
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+from babel.dates import format_date
+from fluent.runtime import FluentBundle, FluentResource
+
+from bot.framework.screen import (
+    Choice,
+    Deadline,
+    Linkified,
+    Markup,
+    Progress,
+    ShortDate,
+    ShortTime,
+    Status,
+    Text,
+    Value,
+)
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.refusal import Refusal
+
+_MAX_INLINE_VALUE_CHARS = 1000
+"""Longer values are substituted after formatting: Fluent rejects those over 2500 characters."""
+
+_WORD_JOINER = "\u2060"
+_AUTOLINK_POSITION = re.compile(
+    r"(?<=[@#$])(?=\w)"
+    r"|(?<=(?<![\w<])/)(?=[\w/])"
+    r"|(?<=\.)(?=[^\W\d_]{2}|\d+\.\d+\.\d)",
+)
+"""Where an invisible word joiner stops Telegram from linking a mention, command or URL."""
+
+_EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+"""Email addresses get no word joiners, so that they can be copied."""
+
+_TAGS = re.compile(r"</?[a-z][^<>]*>")
+_SENTENCE_END_MARK = "\ue001"
+_REDUNDANT_FULL_STOP = re.compile(rf"{_SENTENCE_END_MARK}+((?:</[a-z]+>)*)\.")
+"""A full stop after a value that already ends in punctuation, such as «2027 г.»."""
+
+_PLACEHOLDER_MARK = "\ue000"
+_PLACEHOLDER = re.compile(rf"{_PLACEHOLDER_MARK}(\w+){_PLACEHOLDER_MARK}")
+_PLACEHOLDER_AFTER_COMMA = re.compile(f", {_PLACEHOLDER.pattern}")
+
+
+class Language(StrEnum):
+    """The interface languages."""
+
+    RU = "ru"
+    EN = "en"
+
+
+class MissingTextError(KeyError):
+    """A locale key is not defined, or a variable of its message was not supplied."""
+
+
+class Translator:
+    """Formats `Text` objects in any supported language, with times in the cluster's zone."""
+
+    def __init__(
+        self, zone: ZoneInfo | Callable[[], ZoneInfo], locales_dir: Path | None = None
+    ) -> None:
+        """`zone` may be a function that returns the present one."""
+        self._get_zone = zone if callable(zone) else lambda: zone
+        self._bundles = {
+            language: _load_bundle(locales_dir or _default_locales_dir(), language)
+            for language in Language
+        }
+
+    @property
+    def _zone(self) -> ZoneInfo:
+        return self._get_zone()
+
+    def to_html(self, text: Value, language: Language) -> str:
+        """Translate a text into Telegram HTML, escaping user input.
+
+        Raises:
+            MissingTextError: If the key or one of its variables is missing.
+        """
+        formatted = str(self._format_value(text, language))
+        if _SENTENCE_END_MARK not in formatted:
+            return formatted
+        return _REDUNDANT_FULL_STOP.sub(r"\1", formatted).replace(_SENTENCE_END_MARK, "")
+
+    def to_plain_text(self, text: Text, language: Language) -> str:
+        """Translate a text without any markup, for buttons, alerts and files."""
+        return html_to_plain_text(self.to_html(text, language))
+
+    def choose_key(self, preferred: str, fallback: str) -> str:
+        """Return `preferred` if there is such a message; all languages have the same keys."""
+        return preferred if self._bundles[Language.RU].has_message(preferred) else fallback
+
+    def for_language(self, language: Language) -> Callable[..., str]:
+        """Return a function `(key, **variables) -> plain text` for web pages and reports."""
+
+        def translate(key: str, **values: object) -> str:
+            return self.to_plain_text(Text.of(key, **values), language)
+
+        return translate
+
+    def _format(self, text: Text, language: Language) -> str:
+        values, long_values = {}, {}
+        for name, raw in text.values.items():
+            value = None if raw is None else _mark_sentence_end(self._format_value(raw, language))
+            if isinstance(value, str) and len(value) > _MAX_INLINE_VALUE_CHARS:
+                long_values[name] = value
+            values[name] = _placeholder(name) if value is None or name in long_values else value
+        formatted = _format_message(self._bundles[language], text.key, values)
+        if _PLACEHOLDER_MARK not in formatted:
+            return formatted
+        for name, value in long_values.items():
+            formatted = formatted.replace(_placeholder(name), value)
+        return _PLACEHOLDER.sub(
+            lambda match: self._format(Text.of("missing-value", variable=match[1]), language),
+            _PLACEHOLDER_AFTER_COMMA.sub("", formatted),
+        )
+
+    def _format_value(self, value: object, language: Language) -> object:  # noqa: C901, PLR0911, PLR0912 - one case per type
+        match value:
+            case Text():
+                return self._format(value, language)
+            case str():
+                is_email = "@" in value and _EMAIL.fullmatch(value)
+                return html.escape(value, quote=False) if is_email else escape_user_text(value)
+            case int():
+                return value
+            case Markup():
+                return value.html
+            case Linkified():
+                return html.escape(value.text, quote=False)
+            case Status() | Progress():
+                return self._format_value(value.text, language)
+            case Choice():
+                return "" if value.text is None else self._format_value(value.text, language)
+            case ShortDate():
+                return escape_user_text(format_date(value.day, value.pattern, language))
+            case ShortTime():
+                return self._format(self._short_time_text(value, language), language)
+            case Deadline(time):
+                instant = time.at if isinstance(time, ShortTime) else time
+                text = self._format_value(time, language)
+                return f'<tg-time unix="{int(instant.timestamp())}">{text}</tg-time>'
+            case tuple():
+                return "\n".join(self._format(line, language) for line in value)
+            case datetime():
+                return self.format_datetime(value, language)
+            case date():
+                return format_long_date(value, language)
+        return self._format_value(str(value), language)
+
+    def _short_time_text(self, time: ShortTime, language: Language) -> Text:
+        local, today = time.at.astimezone(self._zone), time.now.astimezone(self._zone).date()
+        day = format_date(local, "d MMMM" if local.year == today.year else "d MMMM y", language)
+        days_ahead = (local.date() - today).days
+        return Text.of("short-time", days_ahead=days_ahead, day=day, time=f"{local:%H:%M}")
+
+    def format_datetime(self, instant: datetime, language: Language) -> str:
+        """Return «5 июля 2016 г., вторник, 10:00 (НСК)» or "Tuesday 5 July 2016, 10:00 (UTC+6)"."""
+        local = instant.astimezone(self._zone)
+        weekday = format_date(local, "EEEE", locale=language)
+        day = format_long_date(local.date(), language)
+        day = f"{day}, {weekday}" if language is Language.RU else f"{weekday} {day}"
+        return f"{day}, {local:%H:%M} ({self._zone_label(local, language)})"
+
+    def format_time_range(
+        self, starts_at: datetime, ends_at: datetime | None, language: Language
+    ) -> str:
+        """Return «10:00–12:30 (НСК)», or only the start unless the end is later on the same day."""
+        start = starts_at.astimezone(self._zone)
+        end = ends_at.astimezone(self._zone) if ends_at else start
+        suffix = f"–{end:%H:%M}" if start < end and start.date() == end.date() else ""
+        return f"{start:%H:%M}{suffix} ({self._zone_label(start, language)})"
+
+    def _zone_label(self, local: datetime, language: Language) -> str:
+        key = f"zone-{self._zone.key.lower().replace('/', '-')}"
+        is_translated = self._bundles[language].has_message(key)
+        name = self._format(Text(key), language) if is_translated else f"{local:%Z}"
+        return name if name.isalpha() else format_utc_offset(local)
+
+
+def format_utc_offset(local: datetime) -> str:
+    """Return "UTC+7" or "UTC+5:30"."""
+    offset = f"{local:%z}"
+    return f"UTC{int(offset[:3]):+}:{offset[3:5]}".removesuffix(":00")
+
+
+def escape_user_text(text: str) -> str:
+    """Return HTML in which links, mentions and commands are disabled."""
+    return html.escape(_AUTOLINK_POSITION.sub(_WORD_JOINER, text), quote=False)
+
+
+def html_to_plain_text(markup: str) -> str:
+    return html.unescape(_TAGS.sub("", restore_links(markup)))
+
+
+def restore_links(text: str) -> str:
+    """Remove the invisible characters that stop Telegram from linking URLs in user input."""
+    return text.replace(_WORD_JOINER, "")
+
+
+def _mark_sentence_end(value: object) -> object:
+    """Mark a value that ends in punctuation, so that a full stop after it can be dropped."""
+    ends_sentence = isinstance(value, str) and value.endswith((".", "!", "?", "…"))
+    return f"{value}{_SENTENCE_END_MARK}" if ends_sentence else value
+
+
+def _placeholder(name: str) -> str:
+    """Return a placeholder that users cannot type: `normalise_text` drops private characters."""
+    return f"{_PLACEHOLDER_MARK}{name}{_PLACEHOLDER_MARK}"
+
+
+def refusal_text(refusal: Refusal) -> Text:
+    """Return the message that explains a refusal to the user."""
+    return Text(refusal.key, refusal.details)
+
+
+def format_long_date(day: date, language: Language) -> str:
+    """Return «5 июля 2016 г.» or "5 July 2016"."""
+    pattern = "d MMMM y 'г'." if language is Language.RU else "d MMMM y"
+    return format_date(day, pattern, locale=language)
+
+
+def _default_locales_dir() -> Path:
+    packaged = Path(__file__).parent.parent / "_locales"
+    return packaged if packaged.is_dir() else Path(__file__).parents[2] / "locales"
+
+
+def _format_message(bundle: FluentBundle, key: str, values: dict[str, object]) -> str:
+    pattern = bundle.get_message(key).value if bundle.has_message(key) else None
+    if pattern is None:
+        raise MissingTextError(key)
+    formatted, errors = bundle.format_pattern(pattern, values)
+    if errors:
+        raise MissingTextError(key, *errors)
+    return str(formatted)
+
+
+@cache  # the clusters of a process share the messages
+def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
+    bundle = FluentBundle([language], use_isolating=False)
+    for path in sorted((locales_dir / language).rglob("*.ftl")):
+        bundle.add_resource(FluentResource(path.read_text(encoding="utf-8")))
+    return bundle
+
+
+def language_from_code(language_code: str | None, default: Language) -> Language:
+    """Return the language for a code such as "ru-RU"; `default` if missing or unsupported."""
+    code = (language_code or "")[:2].lower()
+    return Language(code) if code in Language.__members__.values() else default
+
+
+def match_label(text: str, labels: Mapping[str, str]) -> str | None:
+    """Return the key in `labels` ({id: label}) whose label or id equals the text, or None.
+
+    Case, extra whitespace and the difference between е and ё are ignored.
+    """
+    normalised = _normalise_label(text)
+    for key, label in labels.items():
+        if normalised in {_normalise_label(label), _normalise_label(key)}:
+            return key
+    return None
+
+
+def _normalise_label(text: str) -> str:
+    return " ".join(fold_case(text).split())

@@ -1,0 +1,42 @@
+"""The kinds of message that are queued in the outbox."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, ClassVar
+
+from bot.framework.records.models import Subject
+from bot.framework.screen import Screen
+
+if TYPE_CHECKING:
+    from bot.framework.request import Context
+
+
+@dataclass(frozen=True)
+class MessageKind:
+    """A kind of queued message. Declare it as a constant; nothing else registers it."""
+
+    DECLARED: ClassVar[dict[str, MessageKind]] = {}
+
+    name: str
+    """Stored in the outbox."""
+    before_send: Callable[[Context, int, Subject], bool | Screen] | None = None
+    """(context, recipient's id, subject) -> whether to send, or a screen to send instead.
+
+    It runs when a message is taken from the outbox, perhaps hours after it was queued, and must
+    not write. A Refusal drops the message too. Messages of such a kind must be about a record.
+    """
+    is_bulk: bool = False
+    """Whether such messages let all others go first."""
+    keeps_old_values: bool = False
+    """Whether it may quote what was edited since, and so is recalled when old values are erased."""
+
+    def __post_init__(self) -> None:
+        if self.DECLARED.setdefault(self.name, self) is not self:
+            raise ValueError(f"The message kind {self.name!r} is declared twice")
+
+
+RECEIPT = MessageKind("receipt")
+"""The copy of a vote's receipt that is sent if the direct reply does not arrive."""
+ERROR_NOTICE = MessageKind("error notice")

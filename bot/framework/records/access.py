@@ -1,0 +1,79 @@
+"""Applies a record type's policy to the buttons that all types share."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from bot.framework.permissions import Permission
+from bot.framework.policies import authorise
+from bot.framework.records.declaration import type_of
+from bot.framework.records.models import Action, Record, Subject
+from bot.framework.request import Context, Request
+from bot.framework.screen import Screen
+from bot.lib.refusal import Refusal
+
+
+def load(context: Context, subject: Subject) -> Any:  # noqa: ANN401 - any declared type
+    """Return a record without authorising; raise Refusal if it is gone."""
+    return type_of(context, subject).get(context, subject.id)
+
+
+def check_may_read(request: Request, subject: Subject) -> None:
+    card = type_of(request, subject).show(subject.id)
+    authorise(request, request.app.routes[type(card)].permission, {subject.type: subject.id})
+
+
+def check_may_edit(request: Request, subject: Subject) -> None:
+    authorise(request, type_of(request, subject).edit_permission, {subject.type: subject.id})
+
+
+def check_may_remove(request: Request, subject: Subject) -> None:
+    record_type = type_of(request, subject)
+    permission = record_type.remove_permission or record_type.edit_permission
+    authorise(request, permission, {subject.type: subject.id})
+
+
+def may_edit(request: Request, record: Record) -> bool:
+    try:
+        check_may_edit(request, Subject.of(record))
+    except Refusal:
+        return False
+    return True
+
+
+def may_see_history(request: Request, record: Record) -> bool:
+    """History is for staff, and for the author while they may read the record."""
+    try:
+        check_may_see_history(request, Subject.of(record))
+    except Refusal:
+        return False
+    return True
+
+
+def check_may_see_history(request: Request, subject: Subject) -> None:
+    record_type, changes = type_of(request, subject), request.store.changes
+    creation = changes.find(subject, Action.CREATED)
+    if not (request.actor.is_organiser or (creation and creation.author_id == request.actor.id)):
+        raise Refusal("button-expired")
+    if not changes.find(subject, Action.DELETED):
+        check_may_read(request, subject)
+    elif not request.has_permission(record_type.edit_permission):
+        raise Refusal("button-expired")
+
+
+def check_may_follow_up(request: Request, subject: Subject) -> None:
+    """The call list has telephone numbers, so it is for staff."""
+    authorise(request, Permission.MANAGE, {})
+    check_may_read(request, subject)
+
+
+def is_cancelled(context: Context, record: Record) -> bool:
+    return context.store.changes.find(Subject.of(record), Action.CANCELLED) is not None
+
+
+def show_card(request: Request, record: Record) -> Screen:
+    """Return the card of a record or `Subject`; raise Refusal unless the user may read it."""
+    subject = Subject.of(record)
+    check_may_read(request, subject)
+    callback = type_of(request, subject).show(subject.id)
+    return request.app.routes[type(callback)].handler(request, callback)

@@ -1,0 +1,74 @@
+"""The routes and jobs that all record types share."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TypeVar
+
+from bot.framework.feature import Feature
+from bot.framework.permissions import Permission
+from bot.framework.records import access, callbacks, copies, editing, files, history, responses
+from bot.framework.records.models import Subject
+from bot.framework.request import Request
+from bot.framework.routing import Routes
+
+T = TypeVar("T")
+
+routes = Routes(Permission.USE_OWN_DATA)
+"""Open to any registered user: each route's `authorise` applies the policy of the record's type."""
+
+_AnyCallback = callbacks.RecordCallback | callbacks.GetStoredFile | callbacks.GetGeneratedFile
+
+
+def _on_subject(function: Callable[[Request, Subject], T]) -> Callable[..., T]:
+    def call(request: Request, callback: _AnyCallback) -> T:
+        return function(request, callback.subject)
+
+    return call
+
+
+def _check_may_erase(request: Request, subject: Subject) -> None:
+    access.check_may_see_history(request, subject)
+    access.check_may_edit(request, subject)
+
+
+_show_card = _on_subject(access.show_card)
+_may_read = _on_subject(access.check_may_read)
+_may_follow_up = _on_subject(access.check_may_follow_up)
+
+routes.button(
+    callbacks.EditRecord, refresh=_show_card, authorise=_on_subject(access.check_may_edit)
+)(editing.start_editing)
+routes.button(
+    callbacks.RemoveRecord,
+    refresh=_show_card,
+    confirm=editing.warn_of_deletion,
+    authorise=_on_subject(access.check_may_remove),
+)(editing.remove)
+routes.page(callbacks.ShowHistory, authorise=_on_subject(access.check_may_see_history))(
+    history.show_history
+)
+routes.button(
+    callbacks.EraseOldValues,
+    refresh=history.show_history,
+    confirm=history.warn_of_erasure,
+    authorise=_on_subject(_check_may_erase),
+)(history.erase_old_values)
+routes.page(callbacks.ShowCallList, authorise=_may_follow_up)(responses.show_call_list)
+routes.page(callbacks.CopyAsText, permission=Permission.MANAGE, authorise=_may_read)(
+    responses.show_as_text
+)
+routes.button(callbacks.RemindByHand, refresh=responses.show_call_list, authorise=_may_follow_up)(
+    responses.remind_by_hand
+)
+routes.button(
+    callbacks.GetStoredFile, refresh=_show_card, authorise=_may_read, allows_email_link=True
+)(files.send_stored_file)
+routes.page(callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=True)(
+    files.show_generated_file
+)
+routes.job(copies.UPDATE_COPIES_JOB)(copies.update_outdated_copies)
+routes.job(editing.TELL_CHANGES_JOB)(editing.tell_changes)
+routes.job(responses.REMIND_JOB)(responses.remind)
+
+FEATURE = routes.feature(hooks=Feature(tasks=(responses.list_tasks,)))

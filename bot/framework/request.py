@@ -1,0 +1,314 @@
+"""The context passed to handlers and jobs: time, store, current user, journal, notifications."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import date, datetime, timedelta
+from typing import TYPE_CHECKING, Protocol
+
+from bot.framework.callbacks import Callback, mark_permanent
+from bot.framework.i18n import Language
+from bot.framework.messages import RECEIPT, MessageKind
+from bot.framework.permissions import Actor, Permission, is_allowed
+from bot.framework.records.models import Record, Subject
+from bot.framework.rendered import RenderedScreen
+from bot.framework.rendering import FIRST_PAGE, Viewport
+from bot.framework.screen import Screen
+from bot.lib.address import Address
+from bot.lib.refusal import Refusal
+
+if TYPE_CHECKING:
+    from bot.features.people.models import Organisation
+    from bot.framework.app_context import AppContext  # avoids an import cycle
+    from storage.outbox import NewMessage
+    from storage.store import Store
+
+
+RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
+SYSTEM_ACTOR_REF = "system"
+"""The actor recorded in the journal for actions that no person performed."""
+
+
+class Recipient(Protocol):
+    """Any record that identifies a person to notify."""
+
+    @property
+    def person_id(self) -> int:
+        """The id in the `people` table."""
+
+    @property
+    def language(self) -> str:
+        """The person's interface language, "ru" or "en"."""
+
+
+@dataclass(frozen=True)
+class Notification:
+    """A message for one person. For the fields, see `Context.notify`."""
+
+    recipient: Recipient
+    screen: Screen
+    kind: MessageKind
+    key: str
+    mentions_id: int | None = None
+    not_before: datetime | None = None
+    expires_at: datetime | None = None
+    about: Record | None = None
+    replaces_message_id: int | None = None
+    """The chat message to edit instead of sending a new one."""
+    is_deletion: bool = False
+    """Delete that message, and edit it only if Telegram forbids that."""
+
+    def to_message(self, body: str) -> NewMessage:
+        """Raise TypeError if its kind is checked before sending, but it is about nothing."""
+        kind, subject = self.kind, Subject.of(self.about) if self.about else None
+        if kind.before_send and subject is None:
+            raise TypeError(f"A message of the kind {kind.name!r} needs `about`")
+        return {
+            "person_id": self.recipient.person_id,
+            "kind": kind.name,
+            "key": f"{subject.key}:{self.key}" if subject else self.key,
+            "body": body,
+            "not_before": self.not_before,
+            "expires_at": self.expires_at,
+            "mentions_id": self.mentions_id,
+            "subject_type": subject.type if subject else None,
+            "subject_id": subject.id if subject else None,
+            "replaces_message_id": self.replaces_message_id,
+            "is_deletion": self.is_deletion,
+            "is_bulk": kind.is_bulk,
+        }
+
+
+@dataclass(frozen=True)
+class Sender:
+    """The account that a request came from, as its channel reports it. Grants no permissions."""
+
+    address: Address
+    name: str
+    """Empty if the channel reports none, as after signing in by email."""
+    language_code: str = ""
+    session: str = ""
+    """The name of the browser session that the request came through; "" if there is none."""
+    link_subject: Subject | None = field(default=None, kw_only=True)
+    """Set if the request comes from an emailed link that was signed for this subject."""
+
+
+@dataclass(frozen=True)
+class Context:
+    """One database transaction, with helpers to write the journal and queue messages."""
+
+    now: datetime
+    """The time, read once right after the transaction began."""
+    store: Store
+    app: AppContext
+
+    @property
+    def actor_ref(self) -> str:
+        """The reference under which the journal records the actor."""
+        return SYSTEM_ACTOR_REF
+
+    @property
+    def actor_id(self) -> int:
+        """The id of the acting person; 0 in a background job."""
+        return 0
+
+    def audit(self, action: str, **details: str | int | None) -> str:
+        """Append an action by the current actor to the journal and return the entry's hash."""
+        return self.store.journal.append(
+            action, actor_ref=self.actor_ref, details=details, now=self.now
+        )
+
+    @property
+    def today(self) -> date:
+        """The current date in the cluster's time zone."""
+        return self.local_now.date()
+
+    @property
+    def local_now(self) -> datetime:
+        """The current time in the cluster's time zone."""
+        return self.now.astimezone(self.app.zone)
+
+    def refresh_live_cards(self, callback: Callback) -> None:
+        """Schedule an update of the notifications that were sent with `Screen.live == callback`."""
+        self.store.live_cards.mark_stale(
+            mark_permanent(self.app.renderer.codec.encode(callback)), self.now
+        )
+
+    def notify(
+        self,
+        recipient: Recipient,
+        screen: Screen,
+        *,
+        kind: MessageKind,
+        key: str = "",
+        about: Record | None = None,
+        mentions_id: int | None = None,
+        not_before: datetime | None = None,
+        expires_at: datetime | None = None,
+    ) -> None:
+        """Queue a message in the recipient's language; it is sent after the transaction commits.
+
+        A person gets at most one message per (`kind`, `about`, `key`); repeats are ignored. Do not
+        call this in a loop over the cluster: use `notify_all` or `notify_each`.
+
+        Args:
+            recipient: Who receives the message.
+            screen: The content, rendered now.
+            kind: Decides its priority, and how it is checked before sending.
+            key: Tells apart messages of one kind about one record.
+            about: The record. Recall, replies and the call list find the message by it.
+            mentions_id: The person whom the message names or quotes. Erasing them cancels and
+                erases all of it.
+            not_before: The earliest time to send; None means at once.
+            expires_at: The message is dropped if it is still queued at this time.
+        """
+        notification = Notification(
+            recipient, screen, kind, key, mentions_id, not_before, expires_at, about
+        )
+        self.notify_each([notification])
+
+    def notify_each(self, notifications: Iterable[Notification]) -> None:
+        """Queue messages in order with one statement, rendering a screen once per language."""
+        bodies: dict[tuple[int, str], str] = {}
+        messages = []
+        for each in list(notifications):  # the list keeps the screens, and so their ids, alive
+            language = Language(each.recipient.language)
+            key = (id(each.screen), language)
+            if key not in bodies:
+                bodies[key] = self.app.renderer.render(each.screen, language).to_json()
+            messages.append(each.to_message(bodies[key]))
+        self.store.outbox.enqueue_all(messages, self.now)
+
+    def notify_all(  # noqa: PLR0913 - as `notify`
+        self,
+        recipients: Iterable[Recipient],
+        screen: Screen,
+        *,
+        kind: MessageKind,
+        key: str = "",
+        about: Record | None = None,
+        mentions_id: int | None = None,
+        exclude_id: int = 0,
+        not_before: datetime | None = None,
+        expires_at: datetime | None = None,
+    ) -> None:
+        """Queue a message for each recipient except the person `exclude_id`, usually the actor."""
+        self.notify_each(
+            Notification(recipient, screen, kind, key, mentions_id, not_before, expires_at, about)
+            for recipient in recipients
+            if recipient.person_id != exclude_id
+        )
+
+    def notify_organisers(self, screen: Screen, *, kind: MessageKind, key: str) -> None:
+        """Queue a message for every organiser; see `notify`."""
+        self.notify_all(self.store.organisers.list_all(), screen, kind=kind, key=key)
+
+
+@dataclass(frozen=True)
+class JobContext(Context):
+    """The context of a scheduled job."""
+
+    key: str
+    """What the job is about, as given when it was scheduled."""
+    due_at: datetime
+    """When the job should have run; it may be long before `now`."""
+
+
+@dataclass(frozen=True)
+class Request(Context):
+    """The context of one user action: a command, a button press or a message."""
+
+    actor: Actor
+    language: Language
+    sender: Sender
+    last_action_at: datetime | None = None
+    """When the user last pressed a button or sent a command; None if unknown to this process."""
+    query: str = ""
+    """What was typed into the website's search box."""
+    receipt_ids: list[int] = field(default_factory=list)
+    """Outbox ids of the receipts queued by `queue_receipt` during this request."""
+
+    @property
+    def actor_ref(self) -> str:
+        return self.actor.ref
+
+    @property
+    def actor_id(self) -> int:
+        return self.actor.id
+
+    @contextmanager
+    def savepoint(self) -> Iterator[None]:
+        """Roll back the block's changes if it raises.
+
+        Also clears `receipt_ids`: the outbox rows of queued receipts may have been rolled
+        back, so they must not be cancelled after the reply.
+        """
+        try:
+            with self.store.savepoint():
+                yield
+        except Exception:
+            self.receipt_ids.clear()
+            raise
+
+    def has_permission(self, permission: Permission) -> bool:
+        return is_allowed(self.actor, permission)
+
+    def list_own_organisations(self) -> list[Organisation]:
+        """Return the participants for which the user is listed, even if only as a contact."""
+        organisations = self.store.organisations.list_for_person(self.actor.id)
+        return [organisation for organisation in organisations if organisation.is_participant]
+
+    def list_acting_ids(self) -> list[int]:
+        """Return the ids of the participants for which the user may act."""
+        return self.store.organisations.list_acting_ids(self.actor.id)
+
+    def may_act_for(self, organisation_id: int | None) -> bool:
+        return organisation_id in self.list_acting_ids()
+
+    def use_daily_quota(self, kind: str, key: str, limit: int) -> None:
+        """Count an action that sends messages to others; refuse it beyond `limit` in 24 hours.
+
+        `key` says what is counted together, such as "<sender's organisation>:<recipient's>".
+        Organisers have no limit.
+        """
+        if self.actor.is_organiser:
+            return
+        if self.store.rate_limits.count(kind, key, self.now) >= limit:
+            raise Refusal("daily-quota", limit=limit)
+        self.store.rate_limits.add(kind, key, self.now + timedelta(days=1))
+
+    def render(
+        self, screen: Screen, language: Language, viewport: Viewport = FIRST_PAGE
+    ) -> RenderedScreen:
+        """Render a screen, without the buttons for channels that are not configured."""
+
+        def is_available(callback: Callback) -> bool:
+            channel = self.app.routes[type(callback)].required_channel
+            return not channel or channel in self.app.channels
+
+        return self.app.renderer.render(screen, language, viewport, is_available)
+
+    def queue_receipt(self, screen: Screen, *, key: str, is_chat_only: bool = False) -> Screen:
+        """Queue a fallback copy of a receipt for the user, and return the screen unchanged.
+
+        The outbox sends the copy after RECEIPT_FALLBACK_DELAY unless the direct reply was
+        delivered. Only one copy is queued per user and `key`. With `is_chat_only` the copy is
+        never emailed.
+        """
+        if self.actor.link_subject is not None:  # the page is the receipt
+            return screen
+        rendered = self.render(screen, self.language)
+        delivery_id = self.store.outbox.enqueue(
+            self.actor.id,
+            kind=RECEIPT.name,
+            key=key,
+            body=rendered.to_json(),
+            now=self.now,
+            not_before=self.now + RECEIPT_FALLBACK_DELAY,
+            is_chat_only=is_chat_only,
+        )
+        if delivery_id is not None:
+            self.receipt_ids.append(delivery_id)
+        return screen

@@ -1,0 +1,410 @@
+"""Declares routes on their handlers, and gives each handler the arguments that it names.
+
+After `request`, a handler's parameters are filled by name:
+
+* `announcement`, for a callback field `announcement_id`: the record, loaded and authorised;
+* the name of any other callback field: its value;
+* `acting_for`: an `ActingFor`, if the route has `acting`;
+* `answers`: those of the submitted form;
+* `callback`: the callback itself, for a handler that serves several types.
+
+The same goes for the functions that a declaration names, such as `refresh` and `confirm`. mypy
+cannot connect a function with its callback, so `check_parameters` does that at start-up.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from functools import cache, partial, wraps
+from inspect import signature
+from typing import Any, TypeVar, get_type_hints
+
+from bot.framework import acting as acting_module
+from bot.framework.acting import Acting, ActingFor, PickOrganisation
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirmation, run_if_agreed
+from bot.framework.feature import (
+    AnswerCheck,
+    DashboardSection,
+    Feature,
+    FormRoute,
+    JobHandler,
+    MenuEntry,
+    Route,
+    merge_features,
+)
+from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.services import open_form_with_defaults
+from bot.framework.forms.subjects import pack_callback, unpack_callback
+from bot.framework.permissions import Permission
+from bot.framework.policies import keep_id, object_ids
+from bot.framework.records import access, editing
+from bot.framework.records.declaration import RecordType
+from bot.framework.records.models import Subject
+from bot.framework.request import Request
+from bot.framework.screen import Screen, Text
+from bot.lib.refusal import Refusal
+
+H = TypeVar("H", bound=Callable[..., Screen])
+T = TypeVar("T")
+
+
+class Routes:
+    """Collects the routes and jobs of a feature. `permission` is the default of its routes."""
+
+    def __init__(self, permission: Permission) -> None:
+        self._permission = permission
+        self._parts: list[Feature] = []
+
+    def page(  # noqa: PLR0913 - named options
+        self,
+        callback_type: type[Callback],
+        *,
+        permission: Permission | None = None,
+        path: str = "",
+        command: str = "",
+        menu: tuple[str, int] | None = None,
+        setting: tuple[str, int] | None = None,
+        dashboard: tuple[str, int] | None = None,
+        required_channel: str = "",
+        allows_email_link: bool = False,
+        authorise: Callable[..., object] | None = None,
+    ) -> Callable[[H], H]:
+        """Declare a handler that only shows something. On the web it is a link.
+
+        Args:
+            path: Its address on the web, with "{}" for each field of the callback.
+            command: A chat command that shows it too.
+            menu: The locale key and the position of an entry in the main menu.
+            setting: The same for an entry under "Settings".
+            dashboard: The same for a section of the start page; see `DashboardSection`.
+            required_channel: Its buttons are hidden unless this channel is configured.
+            allows_email_link: See `Route.allows_email_link`.
+            authorise: See `Route.authorise`.
+
+        A page with a command, an entry or a section has a callback without fields.
+        """
+        permission = permission or self._permission
+        if menu:
+            self.menu_entry(callback_type(), *menu, permission=permission)
+        if setting:
+            self.menu_entry(callback_type(), *setting, permission=permission, is_setting=True)
+        if dashboard:
+            section = DashboardSection(dashboard[0], callback_type(), dashboard[1])
+            self._parts.append(Feature(dashboard=(section,)))
+
+        def register(handler: H) -> H:
+            if command:
+                self.command(command, permission=permission)(handler)
+            route = Route(
+                callback_type,
+                _bind(handler),
+                permission,
+                required_channel=required_channel,
+                path=path,
+                functions=(handler,),
+                allows_email_link=allows_email_link,
+                authorise=authorise and _bind(authorise),
+            )
+            self._parts.append(Feature(routes=(route,)))
+            return handler
+
+        return register
+
+    def command(
+        self,
+        name: str,
+        *,
+        permission: Permission | None = None,
+        refresh: Callable[..., Screen] | None = None,
+    ) -> Callable[[H], H]:
+        """Declare the handler of a chat command. It may take `payload`, the text after the name.
+
+        Args:
+            name: Without the slash.
+            refresh: As for a button; required if the handler changes something.
+        """
+
+        def register(handler: H) -> H:
+            route = Route(
+                name, _bind(handler), permission or self._permission, refresh and _bind(refresh)
+            )
+            self._parts.append(Feature(routes=(route,)))
+            return handler
+
+        return register
+
+    def menu_entry(
+        self,
+        callback: Callback,
+        label: str,
+        position: int,
+        *,
+        permission: Permission | None = None,
+        is_hidden: Callable[[Request], bool] = lambda _request: False,
+        is_setting: bool = False,
+        is_pinned: bool = False,
+    ) -> None:
+        """Declare an entry that `page` cannot; for the arguments, see `MenuEntry`."""
+        permission = permission or self._permission
+        entry = MenuEntry(label, callback, permission, position, is_hidden, is_setting, is_pinned)
+        self._parts.append(Feature(menu=(entry,)))
+
+    def button(
+        self,
+        callback_type: type[Callback],
+        *,
+        refresh: Callable[..., Screen],
+        permission: Permission | None = None,
+        confirm: Callable[..., Confirmation | None] | None = None,
+        acting: Acting | None = None,
+        allows_email_link: bool = False,
+        authorise: Callable[..., object] | None = None,
+    ) -> Callable[[H], H]:
+        """Declare a handler that changes something.
+
+        Args:
+            refresh: Shows the current state, for a press that is refused or repeated.
+            confirm: Returns what the user must agree to first, or None to act at once.
+            acting: Set if the action is done for an organisation.
+            allows_email_link: See `Route.allows_email_link`.
+            authorise: See `Route.authorise`.
+        """
+
+        def register(handler: H) -> H:
+            route = Route(
+                callback_type,
+                _bind(handler),
+                permission or self._permission,
+                refresh=_bind(refresh),
+                functions=(handler, refresh, *filter(None, [confirm])),
+                allows_email_link=allows_email_link,
+                authorise=authorise and _bind(authorise),
+            )
+            if confirm:
+                run = wraps(handler)(partial(run_if_agreed, route, _bind(confirm)))
+                route = replace(route, handler=run, confirmed_handler=run)
+            self._parts.append(Feature(routes=(_ask_for_whom(route, acting),)))
+            return handler
+
+        return register
+
+    def form(  # noqa: PLR0913 - named options
+        self,
+        callback_type: type[Callback] | None,
+        form: Form,
+        *,
+        refresh: Callable[..., Screen],
+        permission: Permission | None = None,
+        command: str = "",
+        initial: Callable[..., Answers] | None = None,
+        preview: Callable[..., Text] | None = None,
+        submit_label: Callable[[Request, Answers], Text] | None = None,
+        checks: Mapping[str, AnswerCheck] | None = None,
+        acting: Acting | None = None,
+    ) -> Callable[[H], H]:
+        """Declare the handler of a submitted form, and the button that opens the form.
+
+        The button is the form's subject: it is authorised again at every step.
+
+        Args:
+            callback_type: None for a form that only other handlers open, with prefilled answers.
+            refresh: Shows where the form was opened from.
+            command: A chat command that opens the form too, if the callback has no fields.
+            initial: Returns defaults that depend on the moment or the subject. It may raise
+                Refusal to keep the form from being opened.
+            preview: Returns what submitting will do. With it, a page has a review too.
+            submit_label: See `FormRoute.submit_label`.
+            checks: See `FormRoute.checks`.
+        """
+        permission = permission or self._permission
+        unpack = partial(unpack_callback, callback_type or Callback)
+
+        def open_form(request: Request, callback: Callback) -> Screen:
+            return open_form_with_defaults(request, form, pack_callback(callback))
+
+        def on_subject(function: Callable[..., T]) -> Callable[[Request, int], T]:
+            return lambda request, subject: _call(function, request, unpack(subject))
+
+        def register(handler: H) -> H:
+            if callback_type:
+                opener = Route(
+                    callback_type,
+                    wraps(handler)(open_form),
+                    permission,
+                    refresh=_bind(refresh),
+                    opens_form=form,
+                    functions=tuple(filter(None, [handler, refresh, initial, preview])),
+                )
+                self._parts.append(Feature(routes=(_ask_for_whom(opener, acting),)))
+            if command:
+                declare_command = self.command(command, permission=permission, refresh=refresh)
+                declare_command(lambda request: open_form_with_defaults(request, form))
+            form_route = FormRoute(
+                form,
+                permission,
+                lambda request, draft: _call(
+                    handler, request, unpack(draft.subject), draft.answers
+                ),
+                on_subject(refresh),
+                checks=checks or {},
+                subject=lambda subject: object_ids(unpack(subject)),
+                authorise=on_subject(_check_acting) if acting else None,
+                initial=on_subject(initial) if initial else None,
+                submit_label=submit_label,
+                warning=preview
+                and (lambda r, draft: _call(preview, r, unpack(draft.subject), draft.answers)),
+            )
+            self._parts.append(Feature(forms=(form_route,)))
+            return handler
+
+        return register
+
+    def job(self, kind: str) -> Callable[[JobHandler], JobHandler]:
+        """Declare the handler of a kind of scheduled job."""
+
+        def register(handler: JobHandler) -> JobHandler:
+            self._parts.append(Feature(jobs={kind: handler}))
+            return handler
+
+        return register
+
+    def feature(self, *record_types: RecordType[Any], hooks: Feature | None = None) -> Feature:
+        """Return everything declared so far, with these record types and any other hooks."""
+        return merge_features([*self._parts, *map(_declare, record_types), hooks or Feature()])
+
+
+def _declare(record_type: RecordType[Any]) -> Feature:
+    """Return the policy of a record type, and the forms that edit and cancel its records."""
+    name, questions = record_type.name, record_type.form.questions
+    form_route = partial(
+        FormRoute,
+        permission=record_type.edit_permission,
+        refresh=lambda request, record_id: access.show_card(request, Subject(name, record_id)),
+        subject=lambda record_id: {name: record_id},
+        authorise=partial(editing.get_uncancelled, record_type),
+    )
+    edit = form_route(
+        editing.edit_form(record_type),
+        submit=partial(editing.save_edit, record_type),
+        initial=partial(editing.initial_answers, record_type),
+        checks={q.key: partial(editing.ask_again, record_type, q.key) for q in questions},
+    )
+    cancel = form_route(
+        editing.cancel_form(record_type),
+        submit=partial(editing.submit_cancellation, record_type),
+        warning=partial(editing.describe_cancellation, record_type),
+    )
+    if not record_type.policy.covers(record_type.edit_permission):
+        raise ValueError(f"The policy of {name!r} lacks its `edit_permission`")
+    return Feature(
+        record_types={name: record_type},
+        policies={name: replace(record_type.policy, load=record_type.get)},
+        forms=(edit, cancel) if record_type.cancel else (edit,),
+    )
+
+
+def _bind(function: Callable[..., T]) -> Callable[[Request, Callback], T]:
+    @wraps(function)
+    def bound(request: Request, callback: Callback) -> T:
+        return _call(function, request, callback)
+
+    return bound
+
+
+@cache
+def _parameter_names(function: Callable[..., object]) -> Sequence[str]:
+    return list(signature(function).parameters)[1:]
+
+
+def _call(
+    function: Callable[..., T], request: Request, callback: Callback, answers: Answers | None = None
+) -> T:
+    values = {**vars(callback), "callback": callback, "answers": answers}
+
+    def argument(name: str) -> object:
+        if name == acting_module.FIELD:
+            if (acting_for := _resolve_acting(request, callback)) is None:
+                raise Refusal("button-expired")
+            return acting_for
+        if name in values:
+            return values[name]
+        return request.app.features.policies[name].load(request, values[f"{name}_id"])
+
+    return function(request, *map(argument, _parameter_names(function)))
+
+
+def _check_acting(_request: Request, acting_for: ActingFor) -> ActingFor:
+    """Filling in the parameter raises Refusal if the user may not act for the organisation."""
+    return acting_for
+
+
+def _resolve_acting(request: Request, callback: Callback) -> ActingFor | None:
+    list_acting = request.app.routes[type(callback)].list_acting
+    candidates = list_acting(request, callback) if list_acting else []
+    return acting_module.resolve(candidates, getattr(callback, acting_module.FIELD))
+
+
+def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
+    """Return a route that first fills in the callback's organisation, asking if it must."""
+    if acting is None:
+        return route
+
+    def list_acting(request: Request, callback: Callback) -> list[ActingFor]:
+        concerned_ids = _call(acting.among, request, callback) if acting.among else None
+        return acting_module.list_candidates(request, acting, concerned_ids)
+
+    @wraps(route.handler)
+    def handle(request: Request, callback: Callback) -> Screen:
+        acting_for = _resolve_acting(request, callback)
+        if acting_for is None:
+            action = request.app.renderer.codec.encode(callback)
+            return acting_module.show_picker(request, PickOrganisation(action))
+        resolved = replace(callback, **{acting_module.FIELD: acting_for.organisation_id})
+        return route.handler(request, resolved)
+
+    functions = (*route.functions, *filter(None, [acting.among]))
+    return replace(route, handler=handle, list_acting=list_acting, functions=functions)
+
+
+def check_parameters(features: Feature) -> None:
+    """Raise TypeError if a declared function has a parameter that its route cannot fill."""
+    for route in features.routes:
+        if isinstance(route.trigger, str):
+            continue
+        available = _available_types(features, route, route.trigger)
+        for function in route.functions:
+            hints = get_type_hints(function, include_extras=True)
+            for name in _parameter_names(function):
+                where = f"{function.__module__}.{function.__name__}"
+                if name == "callback" and issubclass(route.trigger, hints[name]):
+                    continue
+                if name not in available:
+                    raise TypeError(
+                        f"{where} wants `{name}`, but {route.trigger.__name__} "
+                        f"gives only {sorted(available)}"
+                    )
+                if hints.get(name, available[name]) != available[name]:
+                    raise TypeError(f"`{name}` of {where} must be annotated as {available[name]}")
+
+
+def _available_types(
+    features: Feature, route: Route, callback_type: type[Callback]
+) -> dict[str, object]:
+    available: dict[str, object] = dict(callback_type.FIELD_TYPES)
+    for name, policy in features.policies.items():
+        if f"{name}_id" in available and policy.load is not keep_id:
+            record_type = features.record_types.get(name)
+            available[name] = (
+                record_type.model if record_type else get_type_hints(policy.load).get("return")
+            )
+    if bool(route.list_acting) != (acting_module.FIELD in available):
+        raise TypeError(
+            f"{callback_type.__name__} needs both `acting` and the field {acting_module.FIELD}"
+        )
+    if route.list_acting:
+        available[acting_module.FIELD] = ActingFor
+    if route.opens_form:
+        available["answers"] = Answers
+    return available

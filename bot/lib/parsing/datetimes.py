@@ -1,0 +1,546 @@
+"""Parses dates and times in everyday Russian and English, such as "tomorrow 10am".
+
+Ambiguous input is refused with the likelier reading as a suggestion, never guessed.
+"""
+
+from __future__ import annotations
+
+from calendar import monthrange
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
+from zoneinfo import ZoneInfo
+
+from bot.lib.parsing.date_words import (
+    DAY_OFFSETS,
+    DURATION_UNITS,
+    MONTHS,
+    NUMBER_WORDS,
+    PARTS_OF_DAY,
+    WEEK_QUALIFIERS,
+    WEEKDAYS,
+    ZONES,
+    tokenise,
+)
+from bot.lib.parsing.text import parse_line
+from bot.lib.refusal import Refusal
+
+_MAX_INPUT_CHARS = 100
+_SUGGESTED_HOURS = (10, 14, 18, 22)
+_TWO_DIGIT_MAX_YEARS_AHEAD = 30
+_MIN_YEAR = 1900
+_MAX_YEARS_AHEAD = 10
+_MAX_AHEAD_WITHOUT_YEAR = timedelta(days=183)
+_ONE_DAY = timedelta(days=1)
+_ONE_WEEK = timedelta(days=7)
+
+_NOON_HOUR = 12
+_MIDNIGHT_HOUR = 24
+_LAST_AMBIGUOUS_HOUR = 7  # «в 3» or «в 7» may mean p.m.; «в 8» is taken as a.m.
+
+
+@dataclass(frozen=True)
+class TimeOfDay:
+    """A parsed time of day, which is only the likelier reading if `ambiguity_key` is set."""
+
+    at: time
+    ambiguity_key: str = ""
+    """The locale key of the refusal that asks to clarify the time; "" if it is unambiguous."""
+
+    @property
+    def is_midnight(self) -> bool:
+        """Whether the user probably meant the end of the day, that is 00:00 of the next one."""
+        return self.ambiguity_key == "date-midnight"
+
+
+@dataclass(frozen=True)
+class DatePhrase:
+    """A tokenised phrase with everything needed to interpret it."""
+
+    tokens: Mapping[str, str]
+    local_now: datetime
+    zone: ZoneInfo
+    time_of_day: TimeOfDay | None = None
+    date_only: bool = False
+    """Whether a date without a time is expected."""
+    is_period: bool = False
+    """Whether the start of an event is expected, which may be past and may come with its end."""
+
+    @property
+    def today(self) -> date:
+        return self.local_now.date()
+
+
+def parse_future_datetime(
+    text: str, now: datetime, zone: ZoneInfo, *, is_start: bool = False
+) -> datetime:
+    """Parse «5 июля 14:00» or "tomorrow 10am" to an aware datetime in `zone`, after `now`.
+
+    A time alone means today; a weekday or a date without a year means the nearest one ahead. `now`
+    must be aware. A range such as «с 11 до 12» gives its beginning if `is_start`, and is
+    ambiguous otherwise.
+
+    Raises:
+        Refusal: If the text is unrecognised, ambiguous, in the past or has no time. Any suggestion
+            is valid input, such as "05.07.2016 14:00".
+    """
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    tokens = tokenise(cleaned)
+    phrase = DatePhrase(tokens, now.astimezone(zone), zone, parse_time_of_day(tokens))
+    if parse_duration(tokens)[0] == "minute":
+        return _resolve_minutes_from_now(phrase, cleaned=cleaned)
+    day, at = _resolve_day_and_time(phrase, cleaned=cleaned)
+    if "end" in tokens and not is_start:
+        raise refusal_with_suggestion("date-range", format_suggestion(phrase, day))
+    return _require_future(phrase, day, resolve_datetime(phrase, day, at))
+
+
+def parse_period(text: str, now: datetime, zone: ZoneInfo) -> tuple[datetime, datetime | None]:
+    """Parse «17 марта с 10:00 до 16:00» to (start, end) in `zone`; the end is None if not given.
+
+    The start may be in the past: a date without a year is the nearest one in either direction.
+
+    Raises:
+        Refusal: As `parse_future_datetime` does, and if the end is not later on the same day.
+    """
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    tokens = tokenise(cleaned)
+    phrase = DatePhrase(
+        tokens, now.astimezone(zone), zone, parse_time_of_day(tokens), is_period=True
+    )
+    if parse_duration(tokens)[0] == "minute":
+        return _resolve_minutes_from_now(phrase, cleaned=cleaned), None
+    day, at = _resolve_day_and_time(phrase, cleaned=cleaned)
+    end = _parse_end_time(tokens, at)
+    return resolve_datetime(phrase, day, at), resolve_datetime(phrase, day, end) if end else None
+
+
+def _resolve_day_and_time(phrase: DatePhrase, *, cleaned: str) -> tuple[date, time]:
+    day = resolve_date(phrase) or _today_if_time_only(phrase)
+    if day is None:
+        raise Refusal("date-shape", typed=cleaned)
+    if phrase.time_of_day is None:
+        raise _missing_time_refusal(phrase, day)
+    if phrase.time_of_day.ambiguity_key:
+        raise _ambiguous_time_refusal(phrase, day, phrase.time_of_day)
+    return day, phrase.time_of_day.at
+
+
+def _parse_end_time(tokens: Mapping[str, str], start: time) -> time | None:
+    """«С 10 до 4» ends at 16:00."""
+    if "end" not in tokens:
+        return None
+    hour = _to_24_hour(int(tokens["end"]), tokens.get("end_part", ""))
+    if 0 < hour < min(start.hour, _LAST_AMBIGUOUS_HOUR + 1) and "end_part" not in tokens:
+        hour += _NOON_HOUR
+    try:
+        end = time(hour, int(tokens.get("end_minute", "0")))
+    except ValueError:
+        raise Refusal("date-clock", time=tokens["time"]) from None
+    if end <= start:
+        raise Refusal("date-end-early")
+    return end
+
+
+def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
+    """Parse «5 июля» or "in two weeks" to a date that is today or later in `zone`.
+
+    Raises:
+        Refusal: If the text is unrecognised, ambiguous, in the past or includes a time. Any
+            suggestion is valid input, such as "05.07.2016".
+    """
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    tokens = tokenise(cleaned)
+    phrase = DatePhrase(tokens, now.astimezone(zone), zone, date_only=True)
+    day = None if parse_duration(tokens)[0] == "minute" else resolve_date(phrase)
+    if day is None:
+        raise Refusal("date-day-shape", typed=cleaned)
+    if {"time", "part", "zone"} & tokens.keys():
+        raise refusal_with_suggestion(
+            "date-time-unneeded", format_suggestion(phrase, day), date=day
+        )
+    if day < phrase.today:
+        raise refusal_with_suggestion(
+            "date-day-passed", format_suggestion(phrase, next_occurrence(phrase, day)), date=day
+        )
+    return day
+
+
+def _today_if_time_only(phrase: DatePhrase) -> date | None:
+    return phrase.today if "time" in phrase.tokens and "week" not in phrase.tokens else None
+
+
+def _resolve_minutes_from_now(phrase: DatePhrase, *, cleaned: str) -> datetime:
+    if phrase.tokens.keys() & {"time", "part", "weekday", "week", "zone"}:
+        raise Refusal("date-shape", typed=cleaned)
+    when = phrase.local_now.astimezone(UTC) + timedelta(minutes=parse_duration(phrase.tokens)[1])
+    local = when.replace(second=0, microsecond=0).astimezone(phrase.zone)
+    return _require_future(phrase, local.date(), local)
+
+
+def _missing_time_refusal(phrase: DatePhrase, day: date) -> Refusal:
+    """Ask for the time, suggesting the first typical hour that fits and is still ahead."""
+    allowed = hours_in_part_of_day(phrase.tokens.get("part", "")) or range(24)
+    candidates = (
+        replace(phrase, time_of_day=TimeOfDay(time(hour)))
+        for hour in _SUGGESTED_HOURS
+        if hour in allowed
+    )
+    suggestions = (format_suggestion(candidate, day) for candidate in candidates)
+    return refusal_with_suggestion(
+        "date-time-missing", next(filter(None, suggestions), None), date=day
+    )
+
+
+def _ambiguous_time_refusal(phrase: DatePhrase, day: date, time_of_day: TimeOfDay) -> Refusal:
+    hour, suggestion = time_of_day.at.hour % 12, format_suggestion(phrase, day)
+    if suggestion and phrase.is_period and (end := _parse_end_time(phrase.tokens, time_of_day.at)):
+        suggestion += f"-{end:%H:%M}"
+    return refusal_with_suggestion(
+        time_of_day.ambiguity_key,
+        suggestion,
+        typed=phrase.tokens["time"],
+        early=f"{hour:02}:00",
+        late=f"{hour + 12}:00",
+    )
+
+
+def _require_future(phrase: DatePhrase, day: date, when: datetime) -> datetime:
+    """Refuse a past datetime. Compares in UTC, since those of one zone compare by wall time."""
+    if when.astimezone(UTC) > phrase.local_now.astimezone(UTC):
+        return when
+    raise refusal_with_suggestion(
+        "date-passed", format_suggestion(phrase, next_occurrence(phrase, day)), at=when
+    )
+
+
+def expand_year(year: str, *, today: date) -> int:
+    """Convert a year to an int; two digits mean the latest such year at most 30 years ahead."""
+    if len(year) > 2:  # noqa: PLR2004 - more than two digits is a full year
+        return int(year)
+    latest = today.year + _TWO_DIGIT_MAX_YEARS_AHEAD
+    return latest - (latest - int(year)) % 100
+
+
+def build_date(year: int, month: int, day: int) -> date:
+    """Return the date; raise Refusal with an explanation if the month or day does not exist."""
+    if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
+        raise Refusal("answers-date-month", month=month)
+    days = monthrange(year, month)[1]
+    if not 1 <= day <= days:
+        raise Refusal("answers-date-day", day=day, days=days, month=month, year=str(year))
+    return date(year, month, day)
+
+
+def resolve_date(phrase: DatePhrase) -> date | None:
+    """Return the date that the phrase refers to, possibly a past one; None if it names no date.
+
+    Raises:
+        Refusal: If the date is impossible, ambiguous, too far ahead or contradicts the weekday.
+    """
+    tokens = phrase.tokens
+    if "date" not in tokens:
+        return _resolve_weekday(phrase) if "weekday" in tokens else None
+    if "week" in tokens and "weekday" not in tokens:
+        return None
+    resolvers = {
+        "first": _resolve_slash_date,
+        "number": _resolve_day_of_month,
+        "unit": _resolve_duration,
+        "shift": _resolve_day_offset,
+    }
+    resolved = next((resolve(phrase) for key, resolve in resolvers.items() if key in tokens), None)
+    resolved = resolved or _resolve_day_and_month(phrase, int(tokens["day"]), _parse_month(tokens))
+    _check_weekday(phrase, resolved)
+    return resolved
+
+
+def _parse_month(tokens: Mapping[str, str]) -> int:
+    month = MONTHS[tokens["word"]] if "word" in tokens else int(tokens["month"])
+    if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
+        raise Refusal("date-month", month=month)
+    return month
+
+
+def _resolve_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
+    if "year" in phrase.tokens:
+        year = expand_year(phrase.tokens["year"], today=phrase.today)
+        return build_date(_validate_year(phrase, year), month, day)
+    resolved = _next_day_and_month(phrase, day, month)
+    if resolved - phrase.today > _MAX_AHEAD_WITHOUT_YEAR and phrase.is_period:
+        return build_date(resolved.year - 1, month, day)
+    if resolved - phrase.today > _MAX_AHEAD_WITHOUT_YEAR and (
+        phrase.date_only or phrase.time_of_day
+    ):
+        raise _too_far_refusal(phrase, resolved)
+    return resolved
+
+
+def _validate_year(phrase: DatePhrase, year: int) -> int:
+    if not _MIN_YEAR <= year <= phrase.today.year + _MAX_YEARS_AHEAD:
+        raise Refusal("date-year", year=str(year))
+    return year
+
+
+def _next_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
+    today = phrase.today
+    passed = (month, day) < (today.month, today.day)
+    return build_date(today.year + passed, month, day)
+
+
+def _too_far_refusal(phrase: DatePhrase, resolved: date) -> Refusal:
+    key = "date-far" if resolved.year == phrase.today.year else "date-date-passed"
+    return refusal_with_suggestion(key, format_suggestion(phrase, resolved), date=resolved)
+
+
+def _resolve_slash_date(phrase: DatePhrase) -> date:
+    """Accept 25/07, which has only one reading; refuse 05/07 as ambiguous."""
+    first, second = int(phrase.tokens["first"]), int(phrase.tokens["second"])
+    readings = {(d, m) for d, m in ((first, second), (second, first)) if 1 <= m <= 12}  # noqa: PLR2004
+    if len(readings) == 1:
+        return _resolve_day_and_month(phrase, *readings.pop())
+    if not readings:
+        raise Refusal("date-month", month=second)
+    raise _ambiguous_date_refusal(
+        phrase, *(_candidate_date(phrase, d, m) for d, m in ((first, second), (second, first)))
+    )
+
+
+def _candidate_date(phrase: DatePhrase, day: int, month: int) -> date:
+    if "year" not in phrase.tokens:
+        return _next_day_and_month(phrase, day, month)
+    return _resolve_day_and_month(phrase, day, month)
+
+
+def _ambiguous_date_refusal(phrase: DatePhrase, likely: date, other: date) -> Refusal:
+    raw = phrase.tokens["date"] if "date" in phrase.tokens else _weekday_as_typed(phrase.tokens)
+    return refusal_with_suggestion(
+        "date-two", format_suggestion(phrase, likely), typed=raw, date=likely, other=other
+    )
+
+
+def _resolve_day_of_month(phrase: DatePhrase) -> date:
+    number = int(phrase.tokens["number"])
+    return _months_after(phrase.today, int(number < phrase.today.day), day=number)
+
+
+def _months_after(today: date, months: int, *, day: int) -> date:
+    years, month = divmod(today.month - 1 + months, 12)
+    return build_date(today.year + years, month + 1, day)
+
+
+def _resolve_duration(phrase: DatePhrase) -> date:
+    tokens, today = phrase.tokens, phrase.today
+    if tokens["date"] == "через день":
+        raise _ambiguous_date_refusal(phrase, today + 2 * _ONE_DAY, today + _ONE_DAY)
+    unit, number = parse_duration(tokens)
+    if unit == "day":
+        resolved = today + number * _ONE_DAY
+    else:  # A shorter month ends the period on its last day: Civil Code, art. 192(3).
+        last_day = _months_after(today, number + 1, day=1) - _ONE_DAY
+        resolved = last_day.replace(day=min(today.day, last_day.day))
+    _validate_year(phrase, resolved.year)
+    return resolved
+
+
+def parse_duration(tokens: Mapping[str, str]) -> tuple[str, int]:
+    """Return (unit, amount) of a phrase like "in 2 weeks": ("day", 14).
+
+    The unit is "minute", "day" or "month". Returns ("", 0) if the phrase has no duration.
+    """
+    unit, size = DURATION_UNITS.get(tokens.get("unit", ""), ("", 0))
+    raw = tokens.get("count", "1")
+    return unit, size * (NUMBER_WORDS[raw] if raw in NUMBER_WORDS else int(raw))
+
+
+def _resolve_day_offset(phrase: DatePhrase) -> date:
+    return phrase.today + DAY_OFFSETS[phrase.tokens["shift"]] * _ONE_DAY
+
+
+def _resolve_weekday(phrase: DatePhrase) -> date:
+    days = _weekday_candidates(phrase)
+    if len(days) > 1:
+        raise _ambiguous_date_refusal(phrase, *days)
+    return days[0]
+
+
+def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
+    """Return the dates that "on Friday" or "next Friday" can mean, the likelier one first.
+
+    There are two for "next Friday" while this week's is still ahead, and for "Friday" typed on a
+    Friday without a time.
+    """
+    today, tokens = phrase.today, phrase.tokens
+    this_week = today + (WEEKDAYS[tokens["weekday"]] - today.weekday()) * _ONE_DAY
+    next_week = this_week + _ONE_WEEK
+    qualifier = WEEK_QUALIFIERS.get(tokens.get("qualifier", ""))
+    if "week" in tokens:
+        return (this_week,) if WEEK_QUALIFIERS[tokens["week"]] == "this" else (next_week,)
+    if qualifier == "this":
+        return (this_week,)
+    if qualifier == "next":
+        return (next_week, this_week) if this_week > today else (next_week,)
+    if this_week == today and phrase.time_of_day is None:
+        return (next_week, this_week)
+    return (this_week,) if this_week >= today else (next_week,)
+
+
+def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
+    """Raise Refusal if the phrase also names a weekday and the date does not fall on it."""
+    tokens = phrase.tokens
+    if "weekday" not in tokens:
+        return
+    fits = resolved.weekday() == WEEKDAYS[tokens["weekday"]]
+    if not fits or (
+        tokens.keys() & {"qualifier", "week"} and resolved not in _weekday_candidates(phrase)
+    ):
+        raw = _weekday_as_typed(tokens)
+        suggestion = format_suggestion(phrase, resolved)
+        raise refusal_with_suggestion(
+            "date-weekday", suggestion, typed=raw, date=resolved, weekday=resolved.isoweekday()
+        )
+
+
+def _weekday_as_typed(tokens: Mapping[str, str]) -> str:
+    return " ".join(tokens[key] for key in ("qualifier", "weekday", "week") if key in tokens)
+
+
+def next_occurrence(phrase: DatePhrase, past_date: date) -> date | None:
+    """Return a later date that the phrase could mean instead of a past one, or None."""
+    tokens = phrase.tokens
+    if "date" not in tokens and "weekday" in tokens:
+        return past_date + _ONE_WEEK
+    if past_date != phrase.today or "unit" in tokens or "year" in tokens or "first" in tokens:
+        return None
+    try:
+        if "number" in tokens:
+            return _months_after(past_date, 1, day=past_date.day)
+        return (
+            past_date.replace(year=past_date.year + 1) if "day" in tokens else past_date + _ONE_DAY
+        )
+    except (Refusal, ValueError):
+        return None
+
+
+def parse_time_of_day(tokens: Mapping[str, str]) -> TimeOfDay | None:
+    """Return the time in the tokens, or None if there is none; raise Refusal if impossible."""
+    if "time" not in tokens:
+        return None
+    if "noon" in tokens:
+        return TimeOfDay(time(_NOON_HOUR))
+    if "midnight" in tokens:
+        return TimeOfDay(time(), "date-midnight")
+    raw = tokens.get("bare", tokens.get("hour", ""))
+    hour = 1 if raw == "час" else int(raw)
+    return _build_time_of_day(tokens, hour=hour, minute=int(tokens.get("minute", "0")))
+
+
+def _build_time_of_day(tokens: Mapping[str, str], *, hour: int, minute: int) -> TimeOfDay:
+    if (hour, minute) == (_MIDNIGHT_HOUR, 0):
+        return TimeOfDay(time(), "date-midnight")
+    hour_24 = _to_24_hour(hour, tokens.get("part", ""))
+    if (hour_24, hour, minute) == (0, _NOON_HOUR, 0):
+        return TimeOfDay(time(), "date-midnight")
+    try:
+        return _flag_ambiguous_hour(tokens, time(hour_24, minute))
+    except ValueError:
+        raw = " ".join(filter(None, (tokens["time"], tokens.get("part"))))
+        raise Refusal("date-clock", time=raw) from None
+
+
+def _to_24_hour(hour: int, part: str) -> int:
+    """Return the hour (0 to 23) that fits the part of the day; -1 if none does."""
+    possible = {hour, (hour + _NOON_HOUR) % _MIDNIGHT_HOUR} if hour <= _NOON_HOUR else {hour}
+    allowed = hours_in_part_of_day(part)
+    return hour if allowed is None else next(iter(possible & allowed), -1)
+
+
+def hours_in_part_of_day(part: str) -> frozenset[int] | None:
+    """Return the hours (0 to 23) that a word such as «утра» or "pm" covers; None for ""."""
+    return PARTS_OF_DAY[part.replace(".", "")] if part else None
+
+
+def _flag_ambiguous_hour(tokens: Mapping[str, str], at: time) -> TimeOfDay:
+    """Flag a lone hour: in «5 июля 16» it may be a year, and «в 3» may be 15:00."""
+    raw = tokens.get("bare", tokens.get("hour", ""))
+    if "part" in tokens or "minute" in tokens:
+        return TimeOfDay(at)
+    is_ambiguous = 1 <= at.hour <= _LAST_AMBIGUOUS_HOUR and not raw.startswith("0")
+    likely = at.replace(hour=at.hour + _NOON_HOUR) if is_ambiguous else at
+    if "bare" in tokens and "shift" not in tokens:
+        return TimeOfDay(likely, "date-bare")
+    return TimeOfDay(likely, "date-hour" if is_ambiguous else "")
+
+
+def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
+    """Combine a date and a time into an aware datetime in `phrase.zone`.
+
+    The time is read in the zone that the user typed, if any.
+
+    Raises:
+        Refusal: If a clock change skips or repeats that time.
+    """
+    zone = _explicit_zone(phrase.tokens) or phrase.zone
+    first, second = (datetime.combine(day, at.replace(fold=fold), zone) for fold in (0, 1))
+    if first.utcoffset() == second.utcoffset():
+        return first.astimezone(phrase.zone)
+    details = {"date": day, "time": f"{at:%H:%M}"}
+    round_trip = first.astimezone(UTC).astimezone(zone)
+    if round_trip.replace(tzinfo=None) != first.replace(tzinfo=None):
+        raise refusal_with_suggestion(
+            "date-time-skipped", _format_future_datetime(phrase, round_trip), **details
+        )
+    raise refusal_with_suggestion(
+        "date-time-twice", _format_future_datetime(phrase, first), **details
+    )
+
+
+def _explicit_zone(tokens: Mapping[str, str]) -> tzinfo | None:
+    if "place" in tokens:
+        return ZoneInfo(ZONES[tokens["place"]])
+    return _parse_utc_offset(tokens.get("offset", "z")) if "zone" in tokens else None
+
+
+def _parse_utc_offset(raw: str) -> timezone:
+    digits = raw.strip("+-z").replace(":", "")
+    hours, minutes = (digits[:-2], digits[-2:]) if len(digits) > 2 else (digits, "0")  # noqa: PLR2004
+    offset = timedelta(hours=int(hours or "0"), minutes=int(minutes))
+    try:
+        return timezone(-offset if raw.startswith("-") else offset)
+    except ValueError:
+        raise Refusal("date-clock", time=f"UTC{raw}") from None
+
+
+def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:
+    """Format `day` with the phrase's time as a suggested answer: "05.07.2016 14:00".
+
+    A date-only phrase gives "05.07.2016". Returns None if the day or a required time is missing, or
+    the result is in the past.
+    """
+    if day is None or day < phrase.today:
+        return None
+    if phrase.date_only:
+        return f"{day:%d.%m.%Y}"
+    if phrase.time_of_day is None:
+        return None
+    try:
+        after_midnight = timedelta(days=phrase.time_of_day.is_midnight)
+        return _format_future_datetime(
+            phrase, resolve_datetime(phrase, day + after_midnight, phrase.time_of_day.at)
+        )
+    except Refusal:
+        return None
+
+
+def _format_future_datetime(phrase: DatePhrase, when: datetime) -> str | None:
+    """Format a datetime so that it parses back to itself; None if it is not in the future."""
+    local = when.astimezone(phrase.zone)
+    if local.astimezone(UTC) <= phrase.local_now.astimezone(UTC):
+        return None
+    is_repeated_hour = local.replace(fold=1).utcoffset() != local.replace(fold=0).utcoffset()
+    return f"{local:%d.%m.%Y %H:%M}" + (f" UTC{local:%z}" if is_repeated_hour else "")
+
+
+def refusal_with_suggestion(key: str, suggestion: str | None, **details: object) -> Refusal:
+    """Build a Refusal whose message gets the suggestion, or "none", as the variable `$offer`."""
+    return Refusal(key, suggestion=suggestion, offer=suggestion or "none", **details)

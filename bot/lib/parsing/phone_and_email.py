@@ -1,0 +1,166 @@
+"""Parses and formats phone numbers and email addresses."""
+
+from __future__ import annotations
+
+import re
+
+import phonenumbers
+from email_validator import EmailNotValidError, validate_email
+
+from bot.lib.parsing.tax_numbers import fix_lookalike_digits, to_ascii_digits
+from bot.lib.parsing.text import parse_line
+from bot.lib.refusal import Refusal
+
+_MAX_PHONE_CHARS = 60
+_MIN_PHONE_DIGITS = 7
+_PHONE_LABEL = re.compile(r"^(?:телефон|тел|моб|phone|tel)[.:\s]*", re.IGNORECASE)
+_PHONE_SEPARATOR = "[\\s().\\-\u2010-\u2015\u2212]"
+_PHONE = re.compile(rf"\+?{_PHONE_SEPARATOR}*[0-9](?:[0-9]|{_PHONE_SEPARATOR})*")
+_EXTENSION = re.compile(
+    r"(?<![\s,;(])[\s,;(]*(?:добавочный|доб|внутр|вн|extension|ext|x|#)"
+    r"[\s.:=]*(?P<digits>[0-9]{1,7})[).]*$",
+    re.IGNORECASE,
+)
+_PLUS_EIGHT = re.compile(r"\+8(?=[\s(-])")  # a typo for +7 or 8; +84 would be Vietnam
+_ONE_DIGIT_SHORT = re.compile(
+    rf"(?:[78]{_PHONE_SEPARATOR}|(?=89)8|\+7)(?:{_PHONE_SEPARATOR}*[0-9]){{9}}"
+)
+"""A Russian number with a digit missing, whose prefix 7 or 8 could be misread as part of it."""
+
+_MAX_EMAIL_CHARS = 254
+_ANGLE_BRACKETS = re.compile(r".*<([^<>]*)>[\s.,;]*")
+_EMAIL_LABEL = re.compile(r"^(?:mailto|e-?mail|почта)\s*:\s*", re.IGNORECASE)
+_AT_IN_WORDS = re.compile(r"[(\[](?:at|собака)[)\]]", re.IGNORECASE)
+_EMAIL_SEGMENT = re.compile("[^@.]+")
+_MIXED_SCRIPTS = re.compile("(?=.*[a-z])(?=.*[а-яё])", re.IGNORECASE)
+_CYRILLIC_AT_LATIN_DOMAIN = re.compile(r"[^@а-яё]*[а-яё][^@]*@(?!.*xn--)[^а-яё]*", re.IGNORECASE)
+"""Providers do not issue such addresses: the user forgot to switch the keyboard layout."""
+
+_CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХаеорсухіѕ", "ABEKMHOPCTYXaeopcyxis")
+
+
+def parse_phone(text: str, *, region: str | None = "RU") -> str:
+    """Parse a phone number to E.164, followed by ";ext=12" if it has an extension.
+
+    A number without "+" is read as dialled in `region`, and refused if that is None. Only the
+    length is validated, so numbers reserved for examples pass.
+
+    Raises:
+        Refusal: If the number is invalid. It suggests a correction for "+8" and look-alike letters.
+    """
+    cleaned = to_ascii_digits(parse_line(text, limit=_MAX_PHONE_CHARS))
+    value = _PHONE_LABEL.sub("", cleaned, count=1).rstrip(".,;")
+    extension = _EXTENSION.search(value)
+    number = value[: extension.start()] if extension else value
+    extension_suffix = f";ext={extension['digits']}" if extension else ""
+    if region == "RU" and _ONE_DIGIT_SHORT.fullmatch(number):
+        raise Refusal("answers-phone-digit-missing")
+    if not _PHONE.fullmatch(number) or _PLUS_EIGHT.match(number):
+        raise _malformed_phone_refusal(number, extension_suffix=extension_suffix, region=region)
+    return _to_e164(number, region=region) + extension_suffix
+
+
+def looks_like_phone(text: str) -> bool:
+    """Return whether the whole text has the shape of a phone number, valid or not."""
+    value = _EXTENSION.sub("", _PHONE_LABEL.sub("", text.strip(), count=1))
+    return bool(_PHONE.fullmatch(value)) and len(re.findall("[0-9]", value)) >= _MIN_PHONE_DIGITS
+
+
+def _malformed_phone_refusal(number: str, *, extension_suffix: str, region: str | None) -> Refusal:
+    if not re.search("[0-9]", number):
+        return Refusal("answers-number-absent", field="phone")
+    plus = "+" if number.startswith("+") else ""
+    digits = fix_lookalike_digits(_PLUS_EIGHT.sub("+7", number))
+    try:
+        shown = format_phone(_to_e164(plus + digits, region=region))
+    except Refusal as refusal:
+        has_invalid_chars = re.search(
+            "[^0-9]", re.sub(_PHONE_SEPARATOR, "", number.removeprefix("+"))
+        )
+        return Refusal("answers-phone-odd") if has_invalid_chars else refusal
+    suggestion = shown + extension_suffix
+    return Refusal("answers-number-fix", suggestion=suggestion, field="phone", number=shown)
+
+
+def _to_e164(number: str, *, region: str | None) -> str:
+    if region is None and not number.startswith("+"):
+        raise Refusal("answers-phone-no-country")
+    try:
+        parsed = phonenumbers.parse(number, region)
+    except phonenumbers.NumberParseException as error:
+        if error.error_type == error.INVALID_COUNTRY_CODE:
+            raise Refusal("answers-phone-country") from None
+        if error.error_type == error.TOO_LONG:
+            raise Refusal("answers-phone-long") from None
+        raise Refusal("answers-phone-short") from None
+    match phonenumbers.is_possible_number_with_reason(parsed):
+        case phonenumbers.ValidationResult.IS_POSSIBLE:
+            return phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164)
+        case phonenumbers.ValidationResult.IS_POSSIBLE_LOCAL_ONLY:
+            raise Refusal("answers-phone-no-code")
+        case phonenumbers.ValidationResult.TOO_SHORT:
+            raise Refusal("answers-phone-short")
+    raise Refusal("answers-phone-long")
+
+
+def format_phone(number: str) -> str:
+    """Use the international format, except for 8 800 numbers, which are free only in Russia."""
+    formatted = phonenumbers.format_number(
+        phonenumbers.parse(number), phonenumbers.PhoneNumberFormat.INTERNATIONAL
+    )
+    return re.sub(r"^\+7 (?=80[04] )", "8 ", formatted)
+
+
+def parse_email(text: str) -> str:
+    """Return a normalised email address with a lower-case domain; no DNS lookup is made.
+
+    Accepts Cyrillic addresses, "mailto:", "Name <address>" and trailing punctuation.
+
+    Raises:
+        Refusal: If the address is invalid. It suggests a correction for spaces, commas instead of
+            dots, and Cyrillic letters among Latin ones.
+    """
+    value = _extract_email(parse_line(text, limit=_MAX_EMAIL_CHARS))
+    address = _normalise_email(value)
+    if address is not None:
+        return address
+    suggestion = _normalise_email(_fix_email_typos(value))
+    if suggestion is not None:
+        raise Refusal("answers-email-fix", suggestion=suggestion, address=suggestion)
+    if "@" not in value:
+        raise Refusal("answers-email-at")
+    if _mixes_alphabets(value):
+        raise Refusal("answers-email-two-scripts", typed=value)
+    raise Refusal("answers-email-shape", typed=value)
+
+
+def _extract_email(value: str) -> str:
+    match = _ANGLE_BRACKETS.fullmatch(value)
+    inside = match[1] if match else value
+    return _EMAIL_LABEL.sub("", inside, count=1).strip(" .,;<>")
+
+
+def _normalise_email(value: str) -> str | None:
+    """Return None if the address is invalid or mixes alphabets, which is a typo or spoofing."""
+    if _mixes_alphabets(value) or "=?" in value:  # mail software would decode it: RFC 2047
+        return None
+    try:
+        return validate_email(value, check_deliverability=False).normalized
+    except EmailNotValidError:
+        return None
+
+
+def _mixes_alphabets(value: str) -> bool:
+    has_mixed_segment = any(map(_MIXED_SCRIPTS.match, _EMAIL_SEGMENT.findall(value)))
+    return has_mixed_segment or bool(_CYRILLIC_AT_LATIN_DOMAIN.fullmatch(value))
+
+
+def _fix_email_typos(value: str) -> str:
+    joined = re.sub(r"\.+", ".", _AT_IN_WORDS.sub("@", value).replace(",", ".").replace(" ", ""))
+    return _EMAIL_SEGMENT.sub(_latinise_if_mixed, joined)
+
+
+def _latinise_if_mixed(segment: re.Match[str]) -> str:
+    return (
+        segment[0].translate(_CYRILLIC_TO_LATIN) if _MIXED_SCRIPTS.match(segment[0]) else segment[0]
+    )

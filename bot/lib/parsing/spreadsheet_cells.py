@@ -1,0 +1,132 @@
+"""Repairs spreadsheet cells before parsing: lost zeros, rounded numbers, several values in one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Sequence
+
+from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
+from bot.lib.parsing.tax_numbers import INN_LENGTHS, has_inn_checksum
+from bot.lib.parsing.text import normalise_text
+from bot.lib.parsing.text_folding import fold_words
+from bot.lib.refusal import Refusal
+
+_SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
+_FORMULA_ERROR = re.compile(r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}")
+_VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
+_NUMBER_BOUNDARY = re.compile(r"(?<=\d) *[\r\n]+(?= *[\d+(])|(?<=\d-\d\d-\d\d) +(?=[\d+(])")
+_JOB_TITLE = re.compile(
+    r"\b(?i:(?:(?:ген|генеральн\w+|исполнительн\w+|главн\w+|\w+ческ(?:ий|ого)|финансов\w+"
+    r"|зам|заместитель|и\. ?(?-i:о)|врио)[. ]+){0,3}"
+    r"(?:(?:генди|ди|про)?ректора?|руководител[ья]|председател[ья]|президент|врач|инженер))\b"
+    r"(?: [а-яё]+\b)*"
+)
+_WHOLE_NAME = re.compile(r"\s*(?:[A-ZА-ЯЁ][\w.-]*+,?\s*){1,3}")
+CONTACT_PATTERNS = {
+    "phone": re.compile(r"(?<![\w@.+-])\+?\(?\d(?:[ ()-]{0,2}\d){9,11}(?![\w@])"),
+    "email": re.compile(r"[\w.+'-]{1,64}@[\w.-]{1,250}\w"),
+}
+"""Find a telephone number with its area code, or an address, among other text; by column key."""
+_INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
+
+_PLACEHOLDER = re.compile(
+    r"[-–—?]*|н/д|n/a|нет( данных| сведений| информации)?|не ?(указан|назначен|известн)[аоы]?"
+    r"|отсутствует|уточняется|вакансия|vacant|none|unknown|no data|not specified"
+    r"|контактное лицо|contact person"
+)
+_NAME_WORD = re.compile(r"[^\s.,]+")
+_NAME_PARTICLES = frozenset({"оглы", "кызы", "van", "von", "de", "der", "al"})
+_MAX_NAME_WORDS = 4
+_FOREIGN_LEGAL_FORM = re.compile(r"\b(?:Ltd|Inc|GmbH|Corp|PLC)\b", re.IGNORECASE)
+
+
+def is_placeholder(cell: str) -> bool:
+    """Return whether a cell is empty or stands for no value, as «—» and «нет данных» do."""
+    return _PLACEHOLDER.fullmatch(normalise_text(cell).casefold().removesuffix(".")) is not None
+
+
+def looks_like_organisation(text: str) -> bool:
+    """Return whether a text has a legal form at either end, or a name in guillemets."""
+    words = text.split()
+    if not words or "@" in text:
+        return False
+    has_suffix = is_abbreviation(words[-1].strip("().")) or _FOREIGN_LEGAL_FORM.search(words[-1])
+    return bool(has_suffix or "«" in text or detect_legal_form(text))
+
+
+def looks_like_person(text: str, *, min_words: int = 2) -> bool:
+    """Return whether a text is a few capitalised words or initials, and no organisation."""
+    words = [word for word in _NAME_WORD.findall(text) if word not in _NAME_PARTICLES]
+    are_names = all(word[0].isupper() and re.sub("['’-]", "", word).isalpha() for word in words)
+    has_length = min_words <= len(words) <= _MAX_NAME_WORDS
+    return are_names and has_length and not (looks_like_organisation(text) or has_job_title(text))
+
+
+def has_job_title(text: str) -> bool:
+    return _JOB_TITLE.search(text) is not None
+
+
+def normalise_heading(cell: str) -> str:
+    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий"."""
+    return " ".join(fold_words(normalise_text(cell)))
+
+
+def is_scientific_notation(cell: str) -> bool:
+    """Return whether Excel has turned a long number into "1,1655E+12", losing digits."""
+    return _SCIENTIFIC_NOTATION.fullmatch(normalise_text(cell)) is not None
+
+
+def is_formula_error(cell: str) -> bool:
+    """Return whether the cell shows a failed formula, such as «#Н/Д» or "#REF!"."""
+    return _FORMULA_ERROR.fullmatch(cell.strip()) is not None
+
+
+def restore_leading_zero(cell: str, lengths: Sequence[int]) -> str:
+    """Prepend the zero that Excel dropped if the number is one digit short of any of `lengths`.
+
+    A result with the length of an INN must pass its checksum. Other cells are returned unchanged.
+    """
+    number = "".join(cell.split())
+    if not number.isdecimal() or len(number) + 1 not in lengths:
+        return cell
+    restored = f"0{number}"
+    return restored if len(restored) not in INN_LENGTHS or has_inn_checksum(restored) else cell
+
+
+def split_inn_and_kpp(cell: str) -> tuple[str, str]:
+    """Split a cell such as "5499000018/549901001" into (INN, KPP); otherwise return (cell, "")."""
+    match = _INN_AND_KPP.fullmatch(cell)
+    return (match[1], match[2]) if match else (cell, "")
+
+
+def separate_phones(cell: str) -> str:
+    """Put a semicolon between adjacent numbers, or «4-45-67 4-45-68» would be read as one."""
+    return _NUMBER_BOUNDARY.sub(";", cell)
+
+
+def split_first_person(cell: str) -> tuple[str, str]:
+    """Return the first (name, job title or "") of a cell like «Директор Ким Олег, 2-11-00»."""
+    title = _JOB_TITLE.search(cell)
+    rest = re.sub(r"[^\S\n]+", " ", _JOB_TITLE.sub(";", cell)).strip(" \n,;:–—-")
+    parts = [rest] if _WHOLE_NAME.fullmatch(rest) else _VALUE_SEPARATOR.split(rest)
+    two_capitals = (part for part in parts if sum(map(str.isupper, part)) > 1)
+    name = next(two_capitals, parts[0]).strip(" (–—-")
+    if name and title and normalise_heading(cell[: title.start()]) in normalise_heading(name):
+        return name, title[0]
+    return name or cell, ""
+
+
+def parse_first_valid(cell: str, parse: Callable[[str], str]) -> str:
+    """Return the first value that `parse` accepts from a cell that may list several.
+
+    Raises:
+        Refusal: That of the first value, if none is valid.
+    """
+    refusals = []
+    parts = [part for part in _VALUE_SEPARATOR.split(cell) if part.strip()]
+    for part in parts or [cell]:
+        try:
+            return parse(part)
+        except Refusal as refusal:
+            refusals.append(refusal)
+    raise refusals[0]

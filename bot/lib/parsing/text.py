@@ -1,0 +1,160 @@
+"""Normalisation and validation of free text: lines, paragraphs, names and reasons."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections.abc import Callable, Iterable
+from functools import partial
+from itertools import groupby, islice
+
+from bot.lib.refusal import Refusal
+
+_MAX_COMBINING_MARKS = 3  # enough for real text; more would overlap the neighbouring lines
+_HIDDEN_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Co"})
+# Invisible characters outside the categories above: fillers, variation selectors,
+# the blank Braille pattern, tag characters and noncharacters.
+_INVISIBLE = re.compile(
+    "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2065\u2800\u3164\ufe00-\ufe0f\uffa0\ufdd0-\ufdef"
+    "\ufff0-\ufff8\ufffe\uffff\U0001fffe-\U0001ffff\U0002fffe-\U0002ffff\U000e0000-\U0010ffff]"
+)
+_SIMPLE_TEXT = re.compile("[\\s -~А-яЁё«»„“”’№–—…]*")
+"""The fast path: common characters, none of them invisible or combining."""
+
+_SKIN_TONES = re.compile("[\U0001f3fb-\U0001f3ff]")
+_REGIONAL_INDICATORS = re.compile("[\U0001f1e6-\U0001f1ff]")
+
+_MAX_QUOTED_CHARS = 30
+MAX_MESSAGE_UTF16_UNITS = 4096
+"""Telegram's limit. Its clients split a longer text into several messages."""
+
+_REPETITION = re.compile(r"(.{1,3})\1{2,}|(.)\2+|.")
+_KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
+_MIN_KEYBOARD_RUN_CHARS = 4
+
+_LIST_MARKER = re.compile(
+    r"^(?:[•·▪●*—]|[–-](?!\d+(?:$|(?:[.,]\d+)? ?%))|\d\d?(?:\)|\.(?=\D))|[a-zа-я]\)) ?"
+)
+"""A bullet or an item's number, but not a minus sign or the start of "1.5" or "12.03"."""
+
+
+def normalise_text(text: str) -> str:
+    """Return the text as one NFC-normalised line with single spaces; it may be empty.
+
+    Control, zero-width, private-use and other invisible characters are dropped, as are combining
+    marks beyond three on one character.
+    """
+    if _SIMPLE_TEXT.fullmatch(text):
+        return " ".join(text.split())
+    visible = "".join(_normalise_character(character) for character in text)
+    words = map(_limit_combining_marks, unicodedata.normalize("NFC", visible).split())
+    return " ".join(word for word in words if word)
+
+
+def _normalise_character(character: str) -> str:
+    if character.isspace():
+        return " "
+    hidden = unicodedata.category(character) in _HIDDEN_CATEGORIES or _INVISIBLE.match(character)
+    return "" if hidden else character
+
+
+def _limit_combining_marks(word: str) -> str:
+    """Drop combining marks at the start of a word and beyond the limit on one character."""
+    result = ""
+    for are_marks, run in groupby(word, key=_is_combining_mark):
+        allowed = _MAX_COMBINING_MARKS if result else 0
+        result += "".join(islice(run, allowed if are_marks else None))
+    return result
+
+
+def _is_combining_mark(character: str) -> bool:
+    return unicodedata.category(character).startswith("M")
+
+
+def visible_length(text: str) -> int:
+    """Count characters as people see them: accents and skin tones as none, a flag as one."""
+    if _SIMPLE_TEXT.fullmatch(text):
+        return len(text)
+    modifiers = sum(map(_is_combining_mark, text)) + len(_SKIN_TONES.findall(text))
+    return len(text) - modifiers - len(_REGIONAL_INDICATORS.findall(text)) // 2
+
+
+def parse_line(text: str, *, limit: int) -> str:
+    """Normalise text to one line; raise Refusal if it is empty or over `limit` characters."""
+    return _validate_length(normalise_text(text), limit=limit)
+
+
+def _validate_length(text: str, *, limit: int) -> str:
+    count = visible_length(text)
+    if not count:
+        raise Refusal("answers-empty")
+    excess = max(count - limit, utf16_length(text) - limit * 5 // 4 - 4)
+    if excess > 0:
+        raise Refusal("answers-too-long", limit=limit, excess=excess)
+    return text
+
+
+def utf16_length(text: str) -> int:
+    """Return the length as Telegram counts it, in UTF-16 units: an emoji is two."""
+    return len(text.encode("utf-16-le")) // 2
+
+
+def line_parser(limit: int) -> Callable[[str], str]:
+    """Return a parser of 1 to `limit` characters that turns line breaks into spaces."""
+    return partial(parse_line, limit=limit)
+
+
+def paragraph_parser(limit: int) -> Callable[[str], str]:
+    """Return a parser of 1 to `limit` characters that keeps line breaks but drops empty lines."""
+    return partial(_parse_paragraph, limit=limit)
+
+
+def _parse_paragraph(text: str, *, limit: int) -> str:
+    lines = map(normalise_text, text.splitlines())
+    return _validate_length("\n".join(line for line in lines if line), limit=limit)
+
+
+def strip_list_markers(lines: Iterable[str]) -> list[str]:
+    """Return the items of a pasted list without bullets, numbers and trailing separators."""
+    return [item for line in lines if (item := _LIST_MARKER.sub("", line).rstrip(" ,;"))]
+
+
+def reject_gibberish(parse: Callable[[str], str]) -> Callable[[str], str]:
+    """Wrap a parser so that it also refuses filler: «аааа», "qwerty", one letter or none."""
+
+    def validate(text: str) -> str:
+        value = parse(text)
+        letters = "".join(filter(str.isalpha, value.casefold()))
+        is_keyboard_run = len(letters) >= _MIN_KEYBOARD_RUN_CHARS and any(
+            letters in row for row in _KEYBOARD_ROWS
+        )
+        if not letters or is_keyboard_run or _REPETITION.fullmatch(letters):
+            raise Refusal("answers-nonsense", typed=value[:_MAX_QUOTED_CHARS])
+        return value
+
+    return validate
+
+
+def name_parser(limit: int) -> Callable[[str], str]:
+    """Return a parser of one line of up to `limit` characters that must contain a letter."""
+    return partial(_parse_name, limit=limit)
+
+
+def _parse_name(text: str, *, limit: int) -> str:
+    cleaned = parse_line(text, limit=limit)
+    if not any(map(str.isalpha, cleaned)):
+        raise Refusal("answers-name-letters")
+    return cleaned
+
+
+def reason_parser(limit: int) -> Callable[[str], str]:
+    """Return a parser of an explanation of up to `limit` characters that must contain words."""
+    parse = paragraph_parser(limit)
+
+    def validate(text: str) -> str:
+        value = parse(text)
+        if not any(map(str.isalpha, value)):
+            raise Refusal("answers-reason-words")
+        return value
+
+    return validate

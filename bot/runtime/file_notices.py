@@ -1,0 +1,83 @@
+"""Tells people of a file that could not be fetched from Telegram, or sent there."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from bot.framework.forms import engine
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.views import resume_draft_button
+from bot.framework.messages import MessageKind
+from bot.framework.request import Context, Recipient
+from bot.framework.screen import Text, screen
+from bot.lib.address import Address
+from storage.files import FileRecord
+
+NOT_RECEIVED = MessageKind("file not received")
+NOT_SENT = MessageKind("file not sent")
+
+
+def report_not_received(context: Context, file: FileRecord, message_key: str) -> None:
+    """Tell the sender why their file failed, and take it out of their unfinished forms.
+
+    `message_key` is a locale message that takes the file's `name`.
+    """
+    if file.sender_id is None:
+        return
+    resume = None
+    for draft in context.store.drafts.list_for_person(file.sender_id):
+        if changed := _without_file(context, draft, file.reference):
+            context.store.drafts.save(file.sender_id, changed, context.now, is_open=False)
+            resume = resume_draft_button(draft)
+    notice = screen(Text.of(message_key, name=file.name), buttons=[resume])
+    sender = context.store.people.get(file.sender_id)
+    context.notify(sender, notice, kind=NOT_RECEIVED, key=context.app.new_ref())
+
+
+def _without_file(context: Context, draft: Draft, reference: str) -> Draft | None:
+    """Return None if the draft does not have the file. A question for one file is asked again."""
+    if draft.form not in context.app.forms:
+        return None
+    form = context.app.forms[draft.form].form
+    for question in form.questions:
+        entries = draft.answers.get(question.key, "").split()
+        kept = [entry for entry in entries if entry != reference]
+        if kept == entries:
+            continue
+        if kept or question.is_file_list:
+            answers = {**draft.answers, question.key: " ".join(kept)}
+            return replace(draft, answers=answers, version=draft.version + 1)
+        answers = engine.merge(draft.answers, {question.key: None})
+        return engine.advance(form, replace(draft, answers=answers))
+    return None
+
+
+def report_reply_not_sent(context: Context, to: Address) -> None:
+    """Tell somebody that the file which they asked for will not come."""
+    if person := context.store.people.find_by_address(to):
+        notice = screen(Text("file-reply-not-sent"))
+        context.notify(person, notice, kind=NOT_SENT, key=context.app.new_ref())
+
+
+def report_not_sent(context: Context, to: Address | None, reference: str) -> None:
+    """Tell a recipient that a message lacks its file, and once a day those who can replace it.
+
+    Those are whoever sent the file and the organisers. `to` is None for a group, which is not told.
+    """
+    store = context.store
+    file = store.files.find(reference, channel="")
+    if file is None:  # it has been deleted, and the message is being recalled
+        return
+    responsible: dict[int, Recipient] = {
+        each.person_id: each for each in store.organisers.list_all()
+    }
+    if file.sender_id:
+        responsible[file.sender_id] = store.people.get(file.sender_id)
+    recipient = store.people.find_by_address(to) if to else None
+    if recipient:
+        responsible.pop(recipient.person_id, None)
+        notice = screen(Text.of("file-not-sent-to-you", name=file.name))
+        context.notify(recipient, notice, kind=NOT_SENT, key=context.app.new_ref())
+    notice = screen(Text.of("file-not-sent", name=file.name))
+    key = f"{file.id}:{context.now.date()}"
+    context.notify_all(responsible.values(), notice, kind=NOT_SENT, key=key)

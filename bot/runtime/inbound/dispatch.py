@@ -1,0 +1,372 @@
+"""Handles each incoming update in one transaction and turns errors into an apology."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import datetime
+from functools import partial
+from traceback import format_tb
+from typing import TypeVar
+
+import structlog
+
+from bot.features.groups import events as groups
+from bot.features.groups.models import GroupCommand, GroupEvent, GroupPress
+from bot.framework.app_context import AppContext
+from bot.framework.callbacks import is_marked_permanent
+from bot.framework.email_links import load_link_actor
+from bot.framework.feature import Command
+from bot.framework.forms.engine import Draft
+from bot.framework.i18n import Language, language_from_code
+from bot.framework.messages import ERROR_NOTICE
+from bot.framework.permissions import Actor, Permission, load_actor
+from bot.framework.records.copies import reopen_address
+from bot.framework.request import Context, Request, Sender
+from bot.framework.screen import Screen, Text, screen
+from bot.lib.address import EMAIL, Address, telegram_address
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+from bot.runtime.inbound.events import (
+    ButtonPress,
+    EmailReceived,
+    InboundEvent,
+    IncomingUpdate,
+    ReachabilityChange,
+    TextMessage,
+    UnsupportedMessage,
+    text_length,
+)
+from bot.runtime.inbound.free_messages import PasteTracker
+from bot.runtime.inbound.recent_dict import RecentDict
+from bot.runtime.inbound.reply import Reply, is_permanent_reply, track_live_cards, track_text_target
+from bot.runtime.inbound.router import MAX_ALERT_CHARS, Router
+from bot.runtime.inbound.throttling import DoubleTapGuard, Throttle, ThrottleDecision
+from bot.runtime.inbound.viewports import ViewportTracker
+from bot.runtime.metrics import UpdateMetrics
+from storage.database import Database, DatabaseUnavailableError, is_unavailable
+from storage.live_cards import LiveCard
+from storage.store import Store
+
+_TEXT_TOO_LONG = Screen(
+    (Text.of("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS),), send_as_new=True, is_refusal=True
+)
+T = TypeVar("T")
+
+log = structlog.get_logger(__name__)
+
+
+class Dispatcher:
+    """The entry point for all channels: identifies the user, throttles, routes, renders."""
+
+    def __init__(
+        self,
+        database: Database,
+        app_context: AppContext,
+        *,
+        now: Callable[[], datetime],
+        throttle: Throttle,
+        bot_id: int,
+        metrics: UpdateMetrics,
+    ) -> None:
+        """`now` is read once per transaction, after BEGIN. `bot_id` scopes the update ids."""
+        self._database = database
+        self._app = app_context
+        self._router = Router(app_context)
+        self._now = now
+        self._throttle = throttle
+        self._pastes = PasteTracker()
+        self._double_tap_guard = DoubleTapGuard()
+        self._viewports = ViewportTracker()
+        self._last_pressed_at: RecentDict[Address, datetime] = RecentDict()
+        self._bot_id = bot_id
+        self._metrics = metrics
+
+    async def handle(self, incoming: IncomingUpdate, *, track_reply: bool = False) -> Reply | None:
+        """Process an update, commit, and return the reply to send, or None for no reply.
+
+        A duplicate update only shows the current state. If a handler raises unexpectedly, its
+        changes are rolled back, organisers are notified, and the reply is an apology with an error
+        code. With `track_reply`, the transaction also records that the chat is owed a reply,
+        unless the outbox already has a copy of it.
+
+        Raises:
+            DatabaseUnavailableError: If the database is locked or cannot be written to.
+        """
+
+        async def commit(process: Callable[[Store], Reply | None]) -> Reply | None:
+            def unit(store: Store) -> Reply | None:
+                reply = process(store)
+                if track_reply and reply and not reply.receipt_ids:
+                    store.handled_updates.add_pending_reply(
+                        incoming.chat_id, incoming.update_id, reply.language
+                    )
+                return reply
+
+            reply = await self._database.transaction(unit)
+            self._metrics.committed.inc()
+            if reply and reply.has_secret:  # the WAL has the votes both before and after this one
+                await self._database.truncate_wal()
+            return reply
+
+        with self._metrics.duration.time():
+            try:
+                with self._metrics.errors.count_exceptions(Exception):
+                    return await commit(lambda store: self._process(store, incoming))
+            except DatabaseUnavailableError:
+                self._throttle.forgive(incoming.sender.address)
+                raise
+            except Exception as error:  # noqa: BLE001 - any bug must end in an apology
+                return await commit(partial(self._handle_error, incoming, error))
+
+    def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
+        if isinstance(incoming.event, GroupEvent):
+            return self._process_group(store, incoming, incoming.event)
+        now = self._now()
+        is_new = store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now)
+        request = self._build_request(store, incoming.sender, now)
+        if isinstance(incoming.event, EmailReceived):
+            return self._process_email(request, incoming, incoming.event) if is_new else None
+        if incoming.sender.link_subject is not None:
+            return self._process_link(request, incoming, is_new=is_new)
+        person_id = request.actor.person_id
+        if isinstance(incoming.event, ReachabilityChange):
+            if person_id is not None and incoming.event.is_reachable:
+                reopen_address(request, person_id, incoming.sender.address.channel)
+            elif person_id is not None:
+                store.people.mark_unreachable(person_id, now)
+            return None
+        if person_id is None:
+            return self._throttle_and_route(request, incoming, None, is_new=is_new)
+        if request.actor.was_unreachable:
+            reopen_address(request, person_id, incoming.sender.address.channel)
+        draft = None if incoming.is_from_web else store.drafts.find_open(person_id)
+        return self._throttle_and_route(request, incoming, draft, is_new=is_new)
+
+    def _process_group(
+        self, store: Store, incoming: IncomingUpdate, event: GroupEvent
+    ) -> Reply | None:
+        """Leave the person's reachability, form and screens in the private chat alone."""
+        now = self._now()
+        if isinstance(event, GroupCommand) and not groups.is_own(self._app, event):
+            return None
+        if not store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now):
+            return None
+        if isinstance(event, GroupCommand | GroupPress):
+            is_press = isinstance(event, GroupPress)
+            address = incoming.sender.address if is_press else telegram_address(incoming.chat_id)
+            decision = self._throttle.check_and_charge(address, costs_token=True)
+            if decision is not ThrottleDecision.ALLOW:
+                return None
+        request = self._build_request(store, incoming.sender, now)
+        response = groups.handle(request, incoming.chat_id, event)
+        if response is None:
+            return None
+        rendered = request.render(response, Language(response.language or request.language))
+        rendered = replace(rendered, alert=rendered.alert[:MAX_ALERT_CHARS])
+        return Reply(rendered, send_as_new=True, keeps_previous_buttons=True)
+
+    def _process_email(
+        self, request: Request, incoming: IncomingUpdate, email: EmailReceived
+    ) -> Reply | None:
+        """An unverified one may be forged: it leaves the person's reachability alone."""
+        if request.actor.was_unreachable and not email.source.is_unverified:
+            reopen_address(request, request.actor.id, EMAIL)
+        response = self._router.route(request, incoming, None, is_new=True)
+        return self._build_reply(request, response, email) if response else None
+
+    def _process_link(
+        self, request: Request, incoming: IncomingUpdate, *, is_new: bool
+    ) -> Reply | None:
+        """It may have been forwarded: leave the person's reachability, form and screens alone."""
+        decision = self._throttle.check_and_charge(incoming.sender.address, costs_token=True)
+        if decision in {ThrottleDecision.IGNORE, ThrottleDecision.WARN}:
+            return None
+        response = self._router.route(request, incoming, None, is_new=is_new)
+        return self._build_reply(request, response, None) if response else None
+
+    def _throttle_and_route(
+        self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
+    ) -> Reply | None:
+        address = incoming.sender.address
+        if is_new and not incoming.is_from_web:
+            incoming = self._pastes.follow(incoming, draft)
+        costs_token = self._costs_token(
+            incoming, draft, is_new=is_new, is_member=request.has_permission(Permission.READ)
+        )
+        match self._throttle.check_and_charge(address, costs_token=costs_token):
+            case ThrottleDecision.IGNORE:
+                return None
+            case ThrottleDecision.WARN:
+                warning = _alert_or_message(Text("flood-warning"), incoming.event)
+                return self._build_reply(request, warning, incoming.event)
+        if isinstance(incoming.event, ButtonPress | Command):
+            self._last_pressed_at[address] = request.now
+        if text_length(incoming.event) > MAX_MESSAGE_UTF16_UNITS:
+            response: Screen | None = _TEXT_TOO_LONG
+        else:
+            response = self._router.route(request, incoming, draft, is_new=is_new)
+        if response is None:
+            return None
+        if response.is_refusal:
+            self._throttle.charge(address)
+        unguarded_reply = self._build_reply(request, response, incoming.event)
+        reply = self._double_tap_guard.adjust_reply(incoming, unguarded_reply, request.now)
+        if not incoming.is_from_web:  # a page leaves the chat as it is
+            track_live_cards(request, incoming.event, reply)
+        track_text_target(request, incoming, response)
+        return reply
+
+    async def render_live_card(self, card: LiveCard) -> Reply | None:
+        """Render a live card's current state, or return None if its viewer lost access."""
+
+        def unit(request: Request) -> Reply | None:
+            response = self._router.refresh_screen(request, card.callback_data)
+            if response is None:
+                return None
+            response = replace(response, permanent=is_marked_permanent(card.callback_data))
+            return self._build_reply(request, response, None)
+
+        return await self.read_as(Sender(telegram_address(card.telegram_id), name=""), unit)
+
+    async def alert_organisers(self, text: Text, key: str) -> None:
+        """Queue a notice of a technical problem for every organiser, once per `key`."""
+
+        def unit(store: Store) -> None:
+            context = Context(self._now(), store, self._app)
+            context.notify_organisers(screen(text), kind=ERROR_NOTICE, key=key)
+
+        await self._database.transaction(unit)
+
+    async def read_as(self, sender: Sender, unit: Callable[[Request], T]) -> T:
+        """Call `unit` with a read-only request on behalf of `sender`; return its result."""
+        return await self._database.read(
+            lambda store: unit(self._build_request(store, sender, self._now()))
+        )
+
+    async def handle_read_only(
+        self, incoming: IncomingUpdate, preface: Text | None = None
+    ) -> Reply | None:
+        """Return the reply that shows the current state for an update, without acting on it.
+
+        The update is neither recorded nor throttled. None means that there is nothing to show.
+        `preface` is shown above the screen.
+
+        Raises:
+            ReadOnlyError: If the handler tries to write.
+        """
+
+        def unit(request: Request) -> Reply | None:
+            person_id = request.actor.person_id
+            draft = None if person_id is None else request.store.drafts.find_open(person_id)
+            response = self._router.route(request, incoming, draft, is_new=False)
+            if response and preface:
+                response = response.prepend(preface)
+            return self._build_reply(request, response, incoming.event) if response else None
+
+        return await self.read_as(incoming.sender, unit)
+
+    async def list_unanswered(self) -> list[IncomingUpdate]:
+        """Return an update without content for each Telegram chat that is owed a reply."""
+        owed = await self._database.read(lambda store: store.handled_updates.list_pending_replies())
+        return [
+            IncomingUpdate(
+                update_id, chat, Sender(telegram_address(chat), "", language), UnsupportedMessage()
+            )
+            for chat, update_id, language in owed
+        ]
+
+    def is_read_only_callback(self, data: str) -> bool:
+        """Return whether encoded callback data only shows a screen; False if it is unknown."""
+        callback = self._app.renderer.codec.find(data)
+        return callback is not None and self._app.routes[type(callback)].is_read_only
+
+    def is_confidential(self, event: InboundEvent) -> bool:
+        """Return whether the event is a press of a button that may hold a secret vote."""
+        callback = isinstance(event, ButtonPress) and self._app.renderer.codec.find(event.data)
+        return bool(callback and callback.IS_CONFIDENTIAL)
+
+    def _costs_token(
+        self, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool, is_member: bool
+    ) -> bool:
+        if not is_new:
+            return True
+        if isinstance(incoming.event, ButtonPress):
+            return not self._throttle.use_free_press(incoming.chat_id, incoming.event.message_id)
+        if isinstance(incoming.event, TextMessage) and incoming.event.paste and is_member:
+            return False
+        return draft is None or isinstance(incoming.event, Command)
+
+    def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
+        if (subject := sender.link_subject) is not None:
+            person = store.people.find_by_address(sender.address)
+            actor = load_link_actor(store, sender.address, person, subject)
+            language = Language(person.language) if person else self._app.default_language
+            return Request(now, store, self._app, actor, language, sender)
+        facts = store.people.find_role_facts(sender.address)
+        if facts is None:
+            language = language_from_code(sender.language_code, self._app.default_language)
+            return Request(now, store, self._app, Actor(sender.address), language, sender)
+        actor = load_actor(sender.address, facts)
+        pressed_at = self._last_pressed_at.get(sender.address)
+        language = Language(facts.person.language)
+        return Request(now, store, self._app, actor, language, sender, last_action_at=pressed_at)
+
+    def _build_reply(self, request: Request, response: Screen, event: InboundEvent | None) -> Reply:
+        language = Language(response.language) if response.language else request.language
+        viewport = self._viewports.follow(request, event, response)
+        rendered = request.render(response, language, viewport)
+        permanent = is_permanent_reply(request, response, rendered, event)
+        return Reply(
+            rendered=rendered.as_permanent() if permanent else rendered,
+            send_as_new=response.send_as_new or response.permanent,
+            file=response.file,
+            receipt_ids=tuple(request.receipt_ids),
+            roles=request.actor.roles,
+            language=language,
+            permanent=permanent,
+            has_secret=response.has_secret,
+            edit_in_place=response.edit_in_place,
+            refused=response.is_refusal,
+            field_errors=response.field_errors,
+            keeps_previous_buttons=response.send_as_new and (response.permanent or not permanent),
+            takes_text=response.text_input is not None,
+        )
+
+    def _handle_error(
+        self, incoming: IncomingUpdate, error: Exception, store: Store
+    ) -> Reply | None:
+        """Log an unexpected error and return an apology, or None if that fails too.
+
+        The update is recorded either way, or it would be redelivered for ever and block the others.
+        """
+        error_code = self._app.new_ref()[:6]
+        cause: dict[str, object] = {"exc_info": error}
+        if self.is_confidential(incoming.event):  # the error's message may quote the choice
+            cause = {
+                "reason": type(error).__name__,
+                "stack": "".join(format_tb(error.__traceback__)),
+            }
+        log.error("an update failed", update_id=incoming.update_id, code=error_code, **cause)
+        now = self._now()
+        store.handled_updates.mark_handled(
+            self._bot_id, incoming.update_id, now, error_code=error_code
+        )
+        try:
+            with store.savepoint():
+                request = self._build_request(store, incoming.sender, now)
+                notice = screen(Text.of("error-notice", code=error_code, kind=type(error).__name__))
+                daily_key = f"{type(error).__name__}:{request.today.isoformat()}"
+                request.notify_organisers(notice, kind=ERROR_NOTICE, key=daily_key)
+            with store.savepoint():  # the organisers are told even if the apology fails
+                apology = _alert_or_message(Text.of("error-reply", code=error_code), incoming.event)
+                return self._build_reply(request, apology, incoming.event)
+        except BaseException as reply_error:
+            if is_unavailable(reply_error):
+                raise
+            log.exception("error reply failed", update_id=incoming.update_id)
+            return None
+
+
+def _alert_or_message(text: Text, event: InboundEvent) -> Screen:
+    is_press = isinstance(event, ButtonPress | GroupPress)
+    return Screen((), alert=text) if is_press else screen(text)

@@ -1,0 +1,230 @@
+"""Turns incoming texts and files into answers to the user's open form."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.framework.forms import engine
+from bot.framework.forms.callbacks import ResumeForm, StepCallback
+from bot.framework.forms.engine import Draft, Form, InputKind, ParseContext, Question, Widget
+from bot.framework.forms.services import handle_answer, handle_typed_navigation, save_draft
+from bot.framework.permissions import is_outsider
+from bot.framework.request import Request
+from bot.framework.screen import Screen
+from bot.lib.parsing.rich_text import RichText, strip_html
+from bot.lib.refusal import Refusal
+from bot.runtime.file_quota import remaining_bytes
+from bot.runtime.file_store import MAX_FILE_BYTES
+from bot.runtime.inbound.events import (
+    FileMessage,
+    InboundEvent,
+    TextMessage,
+)
+from storage.files import NewFile
+
+FORGOTTEN_REVIEW_AGE = timedelta(days=1)
+
+
+def leave_forgotten_review(request: Request, draft: Draft | None, *, is_new: bool) -> Draft | None:
+    """Close a form that has long waited for its last button; return the draft if it stays open.
+
+    Otherwise it would add whatever the user writes, for weeks, to a text that nobody gets.
+    """
+    if draft is None or draft.step != engine.REVIEW_STEP or draft.changed_at is None:
+        return draft
+    if request.now - draft.changed_at < FORGOTTEN_REVIEW_AGE:
+        return draft
+    if is_new:
+        request.store.drafts.leave(request.actor.id, draft)
+    return None
+
+
+def leave_abandoned_prompt(
+    request: Request, draft: Draft | None, pressed: str, shown: Screen
+) -> None:
+    """Close a one-step text form if a button outside it has led to another screen.
+
+    Otherwise it would take, and often act on, a text that was meant for that screen.
+    """
+    if draft is None or draft.form not in request.app.forms:
+        return
+    form = request.app.forms[draft.form].form
+    if not form.has_single_step or form.questions[0].accepts_files:
+        return
+    callback = request.app.renderer.codec.find(pressed)
+    is_own_button = isinstance(callback, StepCallback) and callback.version == draft.version
+    is_in_view = not shown.blocks or shown.source == ResumeForm(draft.subject, draft.form)
+    if not (is_own_button or is_in_view):
+        request.store.drafts.leave(request.actor.id, draft)
+
+
+def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
+    """Use a message as an answer to the form and return the next screen.
+
+    A file sent during a text question goes to the form's attachment question, if it has one, and
+    its caption may answer that question; without one, an optional text is skipped. A caption that
+    comes later continues the form's formatted text; so does a message sent at the review of a new
+    record.
+
+    Raises:
+        Refusal: If the question does not accept this input.
+    """
+    if isinstance(event, FileMessage) and _is_answered_by_caption(form, draft, event.caption):
+        return _apply_file_and_caption(request, event, form, draft)
+    if isinstance(event, FileMessage) and _is_answered_by_file(form, draft):
+        draft = engine.skip_question(form, draft)
+    text_question = _find_text_to_continue(form, draft)
+    if text_question and isinstance(event, FileMessage) and event.caption:
+        return _apply_file_and_caption(request, event, form, draft, continued=text_question)
+    is_new_review = draft.step == engine.REVIEW_STEP and not form.is_edit
+    if text_question and is_new_review and isinstance(event, TextMessage):
+        return handle_typed_navigation(request, draft, event.text) or _continue_text(
+            request, form, draft, text_question, event.html
+        )
+    return _apply_answer(request, event, form, draft)
+
+
+def _is_answered_by_caption(form: Form, draft: Draft, caption: str) -> bool:
+    """A caption of one line describes its file; it is not a title, a date or a list."""
+    question = engine.current_question(form, draft)
+    if not (caption and question and _find_attachment_question(form, draft)):
+        return False
+    is_list = question.widget is Widget.TEXTAREA and "\n" in caption.strip()
+    return is_list or question.input_kind is InputKind.FORMATTED
+
+
+def _is_answered_by_file(form: Form, draft: Draft) -> bool:
+    """A message, such as a comment, may be a file without any words."""
+    question = engine.current_question(form, draft)
+    if question is None or question.key in draft.answers:
+        return False
+    is_message = question.optional and question.input_kind is InputKind.FORMATTED
+    return is_message and _find_attachment_question(form, draft) is not None
+
+
+def _find_text_to_continue(form: Form, draft: Draft) -> Question | None:
+    """Return the formatted text of a draft that is at its review or at its files."""
+    current = engine.current_question(form, draft)
+    if current and not current.is_file_list:
+        return None
+    questions = engine.applicable_questions(form, draft.answers)
+    return next((q for q in questions if q.input_kind is InputKind.FORMATTED), None)
+
+
+def _continue_text(
+    request: Request, form: Form, draft: Draft, question: Question, markup: str
+) -> Screen:
+    """Add a paragraph to a text; raise Refusal if that makes it too long."""
+    text = draft.answers.get(question.key, "")
+    if markup not in text:  # every file of an album may carry the same caption
+        text = question.parse(f"{text}\n\n{markup}".strip(), ParseContext({}, request.local_now))
+    draft = engine.jump_to_question(form, draft, question.key)
+    return handle_answer(request, draft, text)
+
+
+def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
+    if isinstance(event, FileMessage) and (file_question := _find_attachment_question(form, draft)):
+        draft = engine.jump_to_question(form, draft, file_question.key)
+        save_draft(request, draft)
+    question = engine.current_question(form, draft)
+    input_kind = question.input_kind if question else InputKind.TEXT
+    if isinstance(event, TextMessage) and (
+        next_screen := handle_typed_navigation(request, draft, event.text)
+    ):
+        return next_screen
+    if input_kind is InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
+        return _apply_message_answer(request, event, question, draft)
+    match event:
+        case TextMessage(text=text, html=markup) if input_kind is not InputKind.FILE:
+            is_formatted = input_kind is InputKind.FORMATTED
+            return handle_answer(request, draft, markup if is_formatted else text)
+        case FileMessage() as file if question is not None and input_kind is InputKind.FILE:
+            check_file(file, question.file_extensions)
+            queue_download(request, file, owner_id=request.actor.id)
+            return handle_answer(request, draft, file.reference)
+    raise Refusal(_wrong_input_key(question))
+
+
+def _apply_file_and_caption(
+    request: Request,
+    event: FileMessage,
+    form: Form,
+    draft: Draft,
+    continued: Question | None = None,
+) -> Screen:
+    file_screen = _apply_answer(request, replace(event, caption=""), form, draft)
+    updated_draft = request.store.drafts.find_open(request.actor.id)
+    if file_screen.is_refusal or updated_draft is None:
+        return file_screen
+    if continued:
+        return _continue_text(request, form, updated_draft, continued, event.caption)
+    updated_draft = engine.jump_to_question(form, updated_draft, draft.step)
+    question = engine.current_question(form, updated_draft)
+    is_formatted = question is not None and question.input_kind is InputKind.FORMATTED
+    return handle_answer(
+        request, updated_draft, event.caption if is_formatted else strip_html(event.caption)
+    )
+
+
+def _find_attachment_question(form: Form, draft: Draft) -> Question | None:
+    """Return the question that collects files sent during the review or a text question."""
+    current = engine.current_question(form, draft)
+    if current is None or current.input_kind in {InputKind.TEXT, InputKind.FORMATTED}:
+        for question in engine.applicable_questions(form, draft.answers):
+            if question.is_review_only and question.input_kind is InputKind.FILE:
+                return question
+    return None
+
+
+def _apply_message_answer(
+    request: Request, event: TextMessage | FileMessage, question: Question | None, draft: Draft
+) -> Screen:
+    """Use a formatted message as the answer."""
+    if isinstance(event, FileMessage):
+        if question and question.file_extensions:
+            check_file(event, question.file_extensions)
+        queue_download(request, event, owner_id=None)
+    return handle_answer(request, draft, _to_rich_text(event).to_json())
+
+
+def queue_download(request: Request, file: FileMessage, *, owner_id: int | None) -> None:
+    """Register a file; refuse a personal one over the quota. Web uploads are already counted."""
+    new_file = NewFile(file.reference, file.name, file.size, request.now, owner_id)
+    store, sender = request.store, request.actor.address
+    is_counted = owner_id is not None and store.files.find(file.reference, channel="") is None
+    if is_counted and file.size > remaining_bytes(store, sender, request.now):
+        raise Refusal("form-file-over-quota")
+    new_file = replace(new_file, is_from_outsider=is_outsider(store, sender))
+    store.files.queue_download(new_file, sender_id=request.actor.id)
+
+
+def _to_rich_text(event: TextMessage | FileMessage) -> RichText:
+    if isinstance(event, TextMessage):
+        return RichText(event.html)
+    return RichText(event.caption, event.reference)
+
+
+def _wrong_input_key(question: Question | None) -> str:
+    """Return the locale key of the message that explains what input this step needs."""
+    if question is None:
+        return "form-review-takes-buttons"
+    if question.input_kind is InputKind.FILE:
+        return "form-expects-file" if question.optional else "form-expects-this-file"
+    if question.input_kind is InputKind.MESSAGE:
+        return "form-expects-message"
+    return "form-choose-button" if question.choices else "form-expects-text"
+
+
+def check_file(file: FileMessage, extensions: tuple[str, ...]) -> None:
+    """Raise Refusal unless the file is usable. Without `extensions`, any kind is accepted."""
+    if file.rejection_key:
+        raise Refusal(file.rejection_key, name=file.name)
+    if file.size > MAX_FILE_BYTES:
+        raise Refusal("form-file-too-large")
+    if file.size == 0:
+        raise Refusal("form-file-empty")
+    if extensions and not file.name.lower().endswith(extensions):
+        raise Refusal(
+            "form-file-kind", kinds=", ".join(extension[1:].upper() for extension in extensions)
+        )

@@ -1,0 +1,203 @@
+"""Applies all fields of a web form at once, with the parsers and checks that a chat uses."""
+
+from __future__ import annotations
+
+import html
+from dataclasses import dataclass, field, replace
+
+from bot.framework.feature import FormRoute
+from bot.framework.forms import engine, fields, pickers, services
+from bot.framework.forms.engine import Draft, InputKind, ParseContext, Question
+from bot.framework.i18n import refusal_text
+from bot.framework.policies import authorise_form
+from bot.framework.request import Request
+from bot.framework.screen import Linkified, Screen, Text, screen
+from bot.lib.parsing.rich_text import RichText, keep_formatting
+from bot.lib.refusal import Refusal
+from bot.runtime.inbound.events import FormPost
+from bot.runtime.inbound.form_input import check_file
+
+
+def handle_form_post(request: Request, post: FormPost, *, is_new: bool) -> Screen:
+    """Save the valid answers, and submit the form unless something must be fixed or checked.
+
+    If the form can no longer be submitted, the reply quotes what was typed.
+    """
+    try:
+        route = authorise_form(request, post.form_name, post.subject)
+        if not is_new:
+            return route.refresh(request, post.subject)
+        draft = services.get_resumable_draft(request, post.form_name, post.subject)
+    except Refusal as refusal:
+        known = request.app.forms.get(post.form_name)
+        ticked = {q.key for q in known.form.questions if q.choices or q.is_picker} if known else ()
+        typed = "\n\n".join(text for key, text in post.texts.items() if text and key not in ticked)
+        quote = Text.of("form-your-text", text=Linkified(typed)) if typed else None
+        return replace(screen(refusal_text(refusal), quote), is_refusal=True)
+    return _Submission(request, route, post, original=draft, draft=draft).handle()
+
+
+@dataclass
+class _Submission:
+    request: Request
+    route: FormRoute
+    post: FormPost
+    original: Draft
+    draft: Draft
+    errors: dict[str, Refusal] = field(default_factory=dict)
+    filled_keys: set[str] = field(default_factory=set)
+    """Answers that were extracted from another field, which the user has not seen yet."""
+
+    def handle(self) -> Screen:
+        for question in self.route.form.questions:
+            try:
+                self._apply_field(question)
+            except Refusal as refusal:
+                # The next attempt adds to the saved files, or is an edit of the saved text.
+                keep = question.input_kind is InputKind.FILE or bool(question.correction_hint)
+                self._reject(question.key, refusal, keep=keep)
+        self.draft = engine.advance(self.route.form, self.draft)
+        if not self.post.saves_only:
+            missing = (q.key for q in self._questions() if q.key not in self.draft.answers)
+            self.errors = dict.fromkeys(missing, Refusal("form-field-required")) | self.errors
+        return replace(self._run_checks() or self._finish(), field_errors=self.errors)
+
+    def _questions(self) -> list[Question]:
+        answers = self.draft.answers
+        return [q for q in fields.page_questions(self.route.form, answers) if q.when(answers)]
+
+    def _apply_field(self, question: Question) -> None:
+        key, answers = question.key, self.draft.answers
+        saved_text = fields.field_text(question, self.original, self.request.app.zone)
+        text = self._posted_text(question, saved_text)
+        if not question.applies({**answers, key: text} if text else answers):
+            return
+        if len(text) > question.max_page_chars and not question.is_picker:
+            raise Refusal("text-too-long", limit=question.max_page_chars)
+        # A ticked choice overrides one that was inferred from an earlier field.
+        is_unchanged = text == saved_text.strip() and text not in question.choices
+        if question.input_kind is InputKind.FILE:
+            self._apply_files(question)
+        elif question.input_kind is InputKind.MESSAGE:
+            self._apply_message(question, None if is_unchanged else text)
+        elif not text and question.choices and self._reveals_questions(key):
+            self._set(key, None)  # inferred; its further fields were hidden, so ask for the choice
+            self.filled_keys.discard(key)
+        elif is_unchanged and answers.get(key):
+            self._check_saved(question, answers[key])
+        elif text:
+            self._apply_text(question, text)
+        else:
+            self._set(key, "" if question.optional else None)
+
+    def _posted_text(self, question: Question, saved_text: str) -> str:
+        text = self.post.texts.get(question.key, saved_text)
+        if self.post.version != self.original.version:
+            text = text or saved_text  # answered elsewhere after the page was opened
+        if question.is_picker and self.route.form.is_edit:
+            return pickers.with_unlisted(self.request, question, self.original, text)
+        return text
+
+    def _check_saved(self, question: Question, answer: str) -> None:
+        if engine.needs_check(self.route.form, self.draft, question.key, answer):
+            question.parse(answer, self._context())
+
+    def _reveals_questions(self, key: str) -> bool:
+        answers = self.draft.answers
+        without = engine.merge(answers, {key: None})
+        return any(q.when(answers) and not q.when(without) for q in self.route.form.questions)
+
+    def _apply_text(self, question: Question, text: str) -> None:
+        typed = fields.as_typed(question, text)
+        if question.input_kind is InputKind.FORMATTED:
+            typed = keep_formatting(self.original.answers.get(question.key, ""), text)
+        answer = services.resolve_answer(self.request, question, self.draft, typed)
+        parsed = engine.parse_answers(question, answer, self._context())
+        self._set(question.key, None)
+        for key, value in parsed.items():
+            if value and value != self.draft.answers.get(key) and key in self.post.texts:
+                self.filled_keys.add(key)
+            self._set(key, value)
+        self.filled_keys.discard(question.key)
+
+    def _apply_files(self, question: Question) -> None:
+        entries = self.draft.answers.get(question.key, "").split()
+        remaining = [each for each in entries if each not in self.post.removed]
+        self._set(question.key, " ".join(remaining) if remaining or question.optional else None)
+        for reference in self._accepted_uploads(question):
+            self._set(question.key, question.parse(reference, self._context()))
+
+    def _apply_message(self, question: Question, new_text: str | None) -> None:
+        """Save the text and the last file as one answer."""
+        saved = fields.saved_content(question, self.draft)
+        markup = saved.html if new_text is None else html.escape(new_text, quote=False)
+        files = [file for file in saved.files if file not in self.post.removed]
+        files += self._accepted_uploads(question)
+        whole = RichText(markup, "".join(files[-1:]))
+        self._set(question.key, question.parse(whole.to_json(), self._context()))
+
+    def _accepted_uploads(self, question: Question) -> list[str]:
+        references = []
+        for file in self.post.files.get(question.key, ()):
+            try:
+                check_file(file, question.file_extensions)
+                references.append(file.reference)
+            except Refusal as refusal:
+                self._reject(question.key, refusal, keep=True)
+        return references
+
+    def _run_checks(self) -> Screen | None:
+        """As in a chat, a check finds the saved draft waiting for the answer that it is given."""
+        for key, check in self.route.checks.items():
+            answers = dict(self.draft.answers)
+            if (answer := answers.pop(key, None)) is None:
+                continue
+            waiting = replace(self.draft, step=key, answers=answers)
+            services.save_draft(self.request, waiting)
+            try:
+                with self.request.savepoint():
+                    if response := check(self.request, self.draft, answer):
+                        return response
+            except Refusal as refusal:
+                self._reject(key, refusal)
+        return None
+
+    def _finish(self) -> Screen:
+        request, route = self.request, self.route
+        draft = engine.advance(route.form, self.draft)
+        notice = self._find_notice()
+        if notice or self.errors:
+            if draft.step == engine.REVIEW_STEP:
+                draft = replace(draft, step=self._questions()[0].key)
+            step = services.save_and_show_step(request, draft)
+            return step.prepend(notice) if notice else step
+        if draft.step != engine.REVIEW_STEP or route.needs_confirmation:
+            return services.save_and_show_step(request, draft)
+        try:
+            with request.savepoint():
+                return services.submit_draft(request, route, draft)
+        except Refusal as refusal:
+            draft = replace(draft, step=self._questions()[0].key)
+            return services.save_and_show_step(request, draft, refusal=refusal)
+
+    def _find_notice(self) -> Text | None:
+        """Return the reason to show the fields again even if all of them are valid."""
+        if self.post.version != self.original.version:
+            return Text("form-changed-elsewhere")
+        if self.filled_keys:
+            return Text("form-fields-filled")
+        is_unchanged = not (self.errors or self.draft.has_changes)
+        if self.route.needs_confirmation and is_unchanged and self.route.form.needs_changes:
+            return Text("form-unchanged")
+        return Text("form-saved") if self.post.saves_only else None
+
+    def _context(self) -> ParseContext:
+        return ParseContext(self.draft.answers, self.request.local_now, is_whole_answer=True)
+
+    def _set(self, key: str, value: str | None) -> None:
+        self.draft = replace(self.draft, answers=engine.merge(self.draft.answers, {key: value}))
+
+    def _reject(self, key: str, refusal: Refusal, *, keep: bool = False) -> None:
+        self.errors.setdefault(key, refusal.with_traceback(None))
+        if not (keep and self.draft.answers.get(key)):
+            self._set(key, None)

@@ -1,0 +1,121 @@
+"""Prepares messages for the features: what a reply is about, and pastes that came in parts."""
+
+from __future__ import annotations
+
+import html
+from collections.abc import Iterable
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.framework.callbacks import Callback
+from bot.framework.email_links import subject_of
+from bot.framework.feature import FreeMessage, Quote
+from bot.framework.forms.engine import Draft
+from bot.framework.policies import form_object_ids
+from bot.framework.records.models import Subject
+from bot.framework.request import Request
+from bot.lib.address import Address
+from bot.lib.parsing.rich_text import RichText
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
+from bot.lib.refusal import Refusal
+from bot.runtime.inbound.events import (
+    EmailReceived,
+    FileMessage,
+    InboundEvent,
+    IncomingUpdate,
+    Paste,
+    RepliedTo,
+    TextMessage,
+)
+from bot.runtime.inbound.recent_dict import RecentDict
+
+PASTE_WINDOW = timedelta(seconds=2)
+MIN_PART_UTF16_UNITS = MAX_MESSAGE_UTF16_UNITS // 2
+"""Telegram's clients cut a long text at a paragraph anywhere past this length."""
+
+
+def to_free_message(event: InboundEvent) -> FreeMessage | None:
+    """Convert a text, file or email for the features' hooks; None for other events."""
+    match event:
+        case EmailReceived():
+            content = RichText(html.escape(event.text, quote=False), event.files)
+            return FreeMessage(content, quote=event.quote, email=event.source)
+        case FileMessage():
+            content = RichText(event.caption, event.reference)
+            return FreeMessage(content, event.name)
+        case TextMessage():
+            return FreeMessage(
+                RichText(event.html),
+                forwarded_from=event.forwarded_from,
+                is_from_field=bool(event.target),
+            )
+    return None
+
+
+def find_quote(
+    request: Request, replied_to: RepliedTo, buttons: Iterable[Callback], draft: Draft | None
+) -> Quote | None:
+    """Return the notice or card that a chat message replies to; None if it is an ordinary message.
+
+    A card's subject is the one record that its `buttons` name. Staff reply only to those of the
+    inbox. A reply about the subject of the open form answers the form.
+    """
+    subject = request.store.copies.find_subject(request.actor.id, replied_to.message_id)
+    if subject is None:
+        types = {"inbox_item"} if request.actor.is_organiser else request.app.features.record_types
+        named = {each for each in map(subject_of, buttons) if each.type in types}
+        if len(named) != 1:
+            return None
+        [subject] = named
+    if draft and _is_about(request, draft, subject):
+        return None
+    return Quote(replied_to.text, subject if subject.type else None, replied_to.is_excerpt)
+
+
+def _is_about(request: Request, draft: Draft, subject: Subject) -> bool:
+    try:
+        ids = form_object_ids(request.app.forms[draft.form], draft.subject)
+    except (KeyError, Refusal):
+        return False
+    return ids.get(subject.type) == subject.id
+
+
+class PasteTracker:
+    """Recognises the later parts of a long text that a client has cut into several messages."""
+
+    def __init__(self) -> None:
+        self._last_parts: RecentDict[Address, tuple[TextMessage, Paste]] = RecentDict()
+
+    def follow(self, incoming: IncomingUpdate, draft: Draft | None) -> IncomingUpdate:
+        """Return the update; a later part gets the whole `paste` and replies to what the first did.
+
+        Call it once for each new update from a chat, with the form that is open before it.
+        """
+        address, event = incoming.sender.address, incoming.event
+        previous, paste = self._last_parts.pop(address, None) or (None, None)
+        if not isinstance(event, TextMessage):
+            return incoming
+        if previous and paste and event.sent_at - previous.sent_at <= PASTE_WINDOW:
+            gap = "" if utf16_length(previous.text) >= MAX_MESSAGE_UTF16_UNITS else "\n"
+            paste = Paste(paste.text + gap + event.text, paste.html + gap + event.html, paste.draft)
+            event = replace(event, paste=paste, replied_to=event.replied_to or previous.replied_to)
+        if utf16_length(event.text) >= MIN_PART_UTF16_UNITS:
+            self._last_parts[address] = event, event.paste or Paste(event.text, event.html, draft)
+        return replace(incoming, event=event)
+
+
+def rewind(
+    request: Request, event: TextMessage, draft: Draft | None
+) -> tuple[TextMessage, Draft | None]:
+    """Undo what the earlier parts of a paste did to a form, and return the whole text for it.
+
+    Nothing changes if they went to no form, or have already submitted it.
+    """
+    paste = event.paste
+    if not (paste and paste.draft and draft):
+        return event, draft
+    if (paste.draft.form, paste.draft.subject) != (draft.form, draft.subject):
+        return event, draft
+    draft = replace(paste.draft, version=draft.version + 1)
+    request.store.drafts.save(request.actor.id, draft, request.now, is_open=True)
+    return replace(event, text=paste.text, html=paste.html), draft

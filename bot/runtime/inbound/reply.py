@@ -1,0 +1,208 @@
+"""The reply sent after a commit: how it is shown, its files, its effect on live cards."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+from weakref import WeakValueDictionary
+
+from bot.framework.i18n import Language
+from bot.framework.permissions import Role
+from bot.framework.rendered import RenderedScreen
+from bot.framework.request import Request
+from bot.framework.screen import LazyFile, Screen, TextFile
+from bot.lib.address import Address
+from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
+from bot.lib.refusal import Refusal
+from bot.lib.threads import call_for_future
+from bot.runtime.inbound.events import (
+    ButtonPress,
+    InboundEvent,
+    IncomingUpdate,
+    MessageEdit,
+)
+
+_RENDER_POOL = ThreadPoolExecutor(4, "render")
+"""Small, because each rendering thread competes with request handling."""
+_RENDER_LOCKS: WeakValueDictionary[Address, asyncio.Lock] = WeakValueDictionary()
+
+
+@dataclass(frozen=True)
+class Reply:
+    """A rendered screen with instructions for the channel that shows it."""
+
+    rendered: RenderedScreen
+    send_as_new: bool = False
+    """Send a new message instead of editing the one whose button was pressed."""
+    file: TextFile | LazyFile | None = None
+    receipt_ids: tuple[int, ...] = ()
+    """Queued outbox messages to cancel once this reply has arrived."""
+    roles: frozenset[Role] = frozenset()
+    """With `language`, selects the command menu that the user should see."""
+    language: Language = Language.RU
+    permanent: bool = False
+    """Later screens must not overwrite this message."""
+    has_secret: bool = False
+    """See `Screen.has_secret`."""
+    edit_in_place: bool = False
+    """This is the pressed card in its current state, so it may replace a permanent message."""
+    field_errors: Mapping[str, Refusal] = field(default_factory=dict)
+    """Why fields of a posted form were rejected, by question key."""
+    refused: bool = False
+    """The input was rejected, and the reply starts with the reason."""
+    keeps_previous_buttons: bool = False
+    """Whether this is a side note that leaves the previous screen usable."""
+    takes_text: bool = False
+    """Whether the screen has a `TextInput`."""
+
+    @property
+    def live_callback(self) -> str:
+        """The encoded callback that renders this live card again; "" for other screens."""
+        return self.rendered.live
+
+    def can_replace_message(self, press: ButtonPress) -> bool:
+        """Return whether the reply can be shown by editing the message that was pressed.
+
+        Files, long texts and `send_as_new` need a new message. A permanent message
+        is replaced only with `edit_in_place`.
+        """
+        if press.is_on_permanent and not self.edit_in_place:
+            return False
+        rendered = self.rendered
+        has_file = rendered.document or self.file or press.is_on_file
+        return not (self.send_as_new or has_file or exceeds_message_limit(rendered))
+
+
+def is_permanent_reply(
+    request: Request, response: Screen, rendered: RenderedScreen, event: InboundEvent | None
+) -> bool:
+    """Return whether later screens must not overwrite the message showing `response`.
+
+    That holds for screens marked permanent and for receipts other than live cards. A permanent
+    message also stays so when it is refreshed or only its buttons change.
+    """
+    if response.permanent or (request.receipt_ids and not response.live):
+        return True
+    updates_same_message = response.edit_in_place or not rendered.html
+    return updates_same_message and isinstance(event, ButtonPress) and event.is_on_permanent
+
+
+def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> None:
+    """Record how a reply changes the live cards in an organiser's chat.
+
+    An edited message starts or stops being a live card, so that a refresh cannot overwrite another
+    screen, or the buttons behind "More". A reply to a message or command marks earlier cards as
+    having lost their buttons. Does nothing for other users.
+    """
+    if not (reply.rendered.html or reply.rendered.buttons):
+        return
+    is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
+    if is_side_note or not request.actor.is_organiser:
+        return
+    cards, person_id = request.store.live_cards, request.actor.id
+    if not isinstance(event, ButtonPress):
+        cards.mark_buttons_removed(person_id)
+    elif event.message_id is None or not reply.can_replace_message(event):
+        return
+    elif reply.live_callback:
+        digest = reply.rendered.content_hash()
+        cards.add(person_id, event.message_id, reply.live_callback, digest=digest, now=request.now)
+    else:
+        cards.delete_by_message(person_id, event.message_id)
+
+
+def track_text_target(request: Request, incoming: IncomingUpdate, response: Screen) -> None:
+    """Record where the user's next chat text goes, which depends on the last screen shown there.
+
+    A pop-up, a bare refusal and a remark on an edited message leave that screen in force.
+    """
+    is_in_chat = not incoming.is_from_web
+    is_remark = isinstance(incoming.event, MessageEdit) or (
+        response.is_refusal and not response.buttons
+    )
+    if is_in_chat and response.blocks and not is_remark and request.actor.person_id is not None:
+        text_input = response.text_input
+        target = request.app.renderer.codec.encode(text_input.target) if text_input else None
+        request.store.drafts.set_text_target(request.actor.id, target)
+
+
+def exceeds_message_limit(rendered: RenderedScreen) -> bool:
+    """Return whether the text, in UTF-16 units, is too long for one Telegram message."""
+    return utf16_length(strip_html(rendered.html)) > MAX_MESSAGE_UTF16_UNITS
+
+
+async def render_download(file: TextFile | LazyFile, requester: Address) -> bytes:
+    """Return the content of a generated file.
+
+    A person's files are rendered one at a time, so others never wait for more than one of them.
+
+    Raises:
+        RenderError: If a Word document cannot be rendered now.
+    """
+    if isinstance(file, TextFile):
+        return file.content.encode()
+    async with _RENDER_LOCKS.setdefault(requester, asyncio.Lock()):
+        return await render_file(file)
+
+
+async def render_file(file: LazyFile) -> bytes:
+    """Render a file in a dedicated thread pool, so reads of stored files need not wait."""
+    return await asyncio.get_running_loop().run_in_executor(
+        _RENDER_POOL, call_for_future, file.render
+    )
+
+
+@dataclass
+class PendingReply:
+    """A reply together with its update and the progress of sending it."""
+
+    incoming: IncomingUpdate
+    reply: Reply
+    waiting_since: float
+    """When the user began to wait, in seconds on the rate limiter's clock."""
+    has_started: bool = False
+    """Whether a call to send it has been made."""
+    may_have_arrived: bool = False
+    """Whether such a call ended with an unknown result."""
+    has_next: bool = False
+    """Whether another reply to the same user is waiting behind it."""
+
+    @property
+    def album(self) -> str:
+        """The album whose files share this reply; "" for the rejection of one, which must stay."""
+        return "" if self.reply.refused and self.reply.permanent else self.incoming.album
+
+    def try_replace_with(self, newer: PendingReply) -> bool:
+        """Take over a newer reply's content if nothing is lost; return whether it did.
+
+        This reply must be unsent and for the same chat. Either both answer files of one album, or
+        the newer screen would make this one obsolete at once. Otherwise `has_next` is set and the
+        caller must send both.
+        """
+        self.has_next = True
+        if self.has_started or self.incoming.chat_id != newer.incoming.chat_id:
+            return False
+        if not (
+            self._is_for_same_album(newer) or (self._is_transient() and newer._is_new_screen())
+        ):
+            return False
+        self.incoming, self.reply, self.has_next = newer.incoming, newer.reply, False
+        return True
+
+    def _is_new_screen(self) -> bool:
+        return bool(self.reply.rendered.buttons) and not isinstance(
+            self.incoming.event, ButtonPress
+        )
+
+    def _is_transient(self) -> bool:
+        """Return whether the next screen would merely remove this one's buttons."""
+        reply = self.reply
+        must_be_sent = reply.send_as_new or reply.file or reply.receipt_ids
+        return self._is_new_screen() and not (must_be_sent or reply.rendered.document)
+
+    def _is_for_same_album(self, newer: PendingReply) -> bool:
+        """Only the last reply to an album is needed, since it lists all the files."""
+        return bool(self.album) and self.album == newer.album

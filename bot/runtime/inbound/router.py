@@ -1,0 +1,302 @@
+"""Routes events to handlers, authorises them and turns refusals into screens."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from bot.features.inbox import services as inbox
+from bot.features.people.accounts.rules import extract_link_code
+from bot.features.people.accounts.start import answer_before_consent
+from bot.framework.app_context import AppContext
+from bot.framework.callbacks import Callback
+from bot.framework.feature import Command, FreeMessage, Handler, Route
+from bot.framework.forms.engine import Draft
+from bot.framework.forms.services import show_step
+from bot.framework.i18n import refusal_text
+from bot.framework.permissions import is_allowed
+from bot.framework.policies import authorise_form, decode_and_authorise
+from bot.framework.request import Request
+from bot.framework.screen import Screen, Text, screen
+from bot.lib.refusal import Refusal
+from bot.runtime.file_store import MAX_FILE_BYTES, is_program_name
+from bot.runtime.inbound import form_input, free_messages
+from bot.runtime.inbound.events import (
+    ButtonPress,
+    EmailReceived,
+    FileMessage,
+    FormPost,
+    InboundEvent,
+    IncomingUpdate,
+    MessageEdit,
+    TextMessage,
+)
+from bot.runtime.inbound.form_post import handle_form_post
+from bot.runtime.inbound.masking import CodeMask
+
+MAX_ALERT_CHARS = 200
+"""Telegram's limit for the pop-up that answers a button press."""
+
+
+class Router:
+    """Finds the handler for an event and calls it if the user has permission."""
+
+    def __init__(self, app_context: AppContext) -> None:
+        self._app = app_context
+
+    def route(
+        self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        """Run the handler for an update and return its screen, or None for no reply.
+
+        `draft` is the open form that a message may answer. If `is_new` is False, as for a duplicate
+        update, the action is not performed and only the current state is shown. A Refusal rolls
+        back the handler's changes and is returned as a screen.
+        """
+        if isinstance(incoming.event, EmailReceived):
+            return self._handle_email(request, incoming.event)
+        if request.actor.link_subject is not None:
+            return self._route_link(request, incoming.event, is_new=is_new)
+        return self._route_event(request, incoming, draft, is_new=is_new)
+
+    def _route_event(
+        self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        match incoming.event:
+            case ButtonPress(shown_at=shown_at) if (
+                shown_at and request.store.held_messages.is_in_lost_period(shown_at)
+            ):
+                home = self._app.show_home(request, None)
+                return self._with_refusal(request, home, Refusal("button-expired"))
+            case ButtonPress(data=data):
+                shown = self._handle_callback(request, data, is_new=is_new)
+                form_input.leave_abandoned_prompt(request, draft if is_new else None, data, shown)
+                return shown
+            case MessageEdit():
+                return Screen((Text("edit-ignored"),), send_as_new=True) if is_new else None
+        return self._route_input(request, incoming, draft, is_new=is_new)
+
+    def _route_input(
+        self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        event = CodeMask(request.store).event(incoming.event)  # only the lookup gets the original
+        draft = form_input.leave_forgotten_review(request, draft, is_new=is_new)
+        if isinstance(event, TextMessage):
+            event, draft = free_messages.rewind(request, event, draft)
+        if isinstance(event, Command):
+            response: Screen | None = self._handle_command(request, event, is_new=is_new)
+        elif isinstance(event, FormPost):
+            response = handle_form_post(request, event, is_new=is_new)
+        else:
+            response = (
+                _rejected_file_screen(event)
+                or self._handle_confidential_message(
+                    request, self._to_message(request, incoming.event, draft)
+                )
+                or self._handle_message(request, event, draft, is_new=is_new)
+            )
+        return response
+
+    def _route_link(self, request: Request, event: InboundEvent, *, is_new: bool) -> Screen:
+        """An emailed link can only press buttons, and is never shown the menu."""
+        try:
+            data = event.data if isinstance(event, ButtonPress) else ""
+            callback = decode_and_authorise(request, data)
+            route = self._app.routes[type(callback)]
+            with request.savepoint():
+                return (route.handler if is_new else route.read_only_handler)(request, callback)
+        except Refusal as refusal:
+            return self._with_refusal(request, None, refusal)
+
+    def _handle_callback(self, request: Request, data: str, *, is_new: bool) -> Screen:
+        try:
+            callback = decode_and_authorise(request, data)
+        except Refusal as refusal:
+            return self._with_refusal(request, self._app.show_home(request, None), refusal)
+        return self._run_route(request, self._app.routes[type(callback)], callback, is_new=is_new)
+
+    def _run_route(
+        self, request: Request, route: Route, callback: Callback, *, is_new: bool
+    ) -> Screen:
+        if not is_new:
+            return self._show_or_home(request, route.read_only_handler, callback)
+        try:
+            with request.savepoint():
+                return route.handler(request, callback)
+        except Refusal as refusal:
+            current = (
+                self._show_or_home(request, route.refresh, callback) if route.refresh else None
+            )
+            return self._with_refusal(request, current, refusal)
+
+    def refresh_screen(self, request: Request, data: str) -> Screen | None:
+        """Return the current screen for encoded callback data, without performing its action.
+
+        Returns None if the callback is unknown, not permitted for this user, or refused.
+        """
+        with suppress(Refusal):
+            callback = decode_and_authorise(request, data)
+            return self._app.routes[type(callback)].read_only_handler(request, callback)
+        return None
+
+    def _with_refusal(self, request: Request, current: Screen | None, refusal: Refusal) -> Screen:
+        message = refusal_text(refusal)
+        plain_text = self._app.renderer.translator.to_plain_text(message, request.language)
+        fits_alert = len(plain_text) <= MAX_ALERT_CHARS
+        current = replace(current or Screen((), send_as_new=not fits_alert), is_refusal=True)
+        return replace(current, alert=message) if fits_alert else current.prepend(message)
+
+    def _show_or_home(self, request: Request, handler: Handler, callback: Callback) -> Screen:
+        try:
+            return handler(request, callback)
+        except Refusal:
+            return self._app.show_home(request, None)
+
+    def _handle_command(self, request: Request, command: Command, *, is_new: bool) -> Screen:
+        if is_new and request.actor.person_id is not None and not request.sender.session:
+            request.store.drafts.close_open(request.actor.id)
+        route = self._app.routes.get(command.name)
+        if route is None or not is_allowed(request.actor, route.permission):
+            return self._home_with_message(request, Text("command-unknown"))
+        try:
+            with request.savepoint():
+                return (route.handler if is_new else route.read_only_handler)(request, command)
+        except Refusal as refusal:
+            return self._home_with_message(request, refusal_text(refusal))
+
+    def _home_with_message(self, request: Request, message: Text) -> Screen:
+        """Show a message above the menu. An unregistered user gets only the greeting."""
+        home = self._app.show_home(request, None)
+        return home if request.actor.person_id is None else home.prepend(message)
+
+    def _handle_confidential_message(
+        self, request: Request, message: FreeMessage | None
+    ) -> Screen | None:
+        if message is None:
+            return None
+        handlers = self._app.features.confidential_message_handlers
+        response = _first_response(request, (handle(request, message) for handle in handlers))
+        return response and replace(response, send_as_new=True)
+
+    def _handle_message(
+        self, request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
+    ) -> Screen | None:
+        """A reply to a notice goes to the inbox, and anything else first to the open form."""
+        message = self._to_message(request, event, draft)
+        if draft is None or (message and message.quote):
+            return self._handle_free_message(request, event, message, is_new=is_new)
+        try:
+            route = authorise_form(request, draft.form, draft.subject)
+        except Refusal as refusal:
+            if is_new:
+                request.store.drafts.delete(request.actor.id, draft)
+            return self._home_with_message(request, refusal_text(refusal))
+        if not is_new:
+            return show_step(request, draft)
+        try:
+            with request.savepoint():
+                return form_input.apply_form_input(request, event, route.form, draft)
+        except Refusal as refusal:
+            return show_step(request, draft, refusal=refusal)
+
+    def _handle_email(self, request: Request, email: EmailReceived) -> Screen | None:
+        """Return None if the email is in the inbox, whose receipt goes through the outbox."""
+        message = free_messages.to_free_message(email)
+        if (response := self._handle_confidential_message(request, message)) or message is None:
+            return response
+        return _first_response(request, (inbox.receive(request, each) for each in [message]))
+
+    def _to_message(
+        self, request: Request, event: InboundEvent, draft: Draft | None
+    ) -> FreeMessage | None:
+        """Return None for an event that is no text or file, and before the user has consented."""
+        message = free_messages.to_free_message(event)
+        if message is None or request.actor.person_id is None:
+            return None
+        if isinstance(event, TextMessage | FileMessage) and event.replied_to:
+            buttons = self._authorised_callbacks(request, event.replied_to.buttons)
+            quote = free_messages.find_quote(request, event.replied_to, buttons, draft)
+            return replace(message, quote=quote)
+        return message
+
+    def _handle_free_message(
+        self, request: Request, event: InboundEvent, message: FreeMessage | None, *, is_new: bool
+    ) -> Screen | None:
+        if isinstance(event, TextMessage) and event.target:
+            return self._handle_field(request, event, is_new=is_new)
+        if isinstance(event, TextMessage) and (code := extract_link_code(event.text)):
+            return self._handle_command(request, Command("start", code), is_new=is_new)
+        if not is_new:
+            return self._app.show_home(request, None)
+        if message is None:
+            is_known = request.actor.person_id is not None
+            reply = screen(Text("not-understood")) if is_known else answer_before_consent(request)
+            return replace(reply, send_as_new=True, is_refusal=True)
+        response = _first_response(request, self._try_handlers(request, event, message))
+        # The screen above keeps its buttons. The files of an album share one reply.
+        is_album = isinstance(event, FileMessage) and bool(event.album) and not message.quote
+        return response if is_album or response is None else replace(response, send_as_new=True)
+
+    def _try_handlers(
+        self, request: Request, event: InboundEvent, message: FreeMessage
+    ) -> Iterator[Screen | None]:
+        """Yield the response of each possible taker of a message; the last one takes any."""
+        if isinstance(event, FileMessage):
+            # One that is too large to download can still be passed on within Telegram.
+            form_input.queue_download(
+                request,
+                replace(event, size=min(event.size, MAX_FILE_BYTES)),
+                owner_id=request.actor.id,
+            )
+        elif not message.quote and (
+            target := request.store.drafts.find_text_target(request.actor.id)
+        ):
+            yield self._run_text_handler(request, target, message)
+        if message.quote or inbox.is_follow_up(request, message):
+            yield inbox.receive(request, message)
+        for handle in self._app.features.message_handlers:
+            yield handle(request, message)
+        yield inbox.offer(request, message)
+
+    def _handle_field(self, request: Request, event: TextMessage, *, is_new: bool) -> Screen:
+        """Pass the text of a screen's web field to that screen's handler, and to no other."""
+        message = free_messages.to_free_message(event)
+        if is_new and message:
+            response = self._run_text_handler(request, event.target, message)
+        else:
+            response = self.refresh_screen(request, event.target)
+        return response or Screen((Text("button-expired"),), is_refusal=True)
+
+    def _run_text_handler(
+        self, request: Request, target: str, message: FreeMessage
+    ) -> Screen | None:
+        handlers = self._app.features.text_handlers
+        responses = (
+            handlers[type(callback)](request, callback, message)
+            for callback in self._authorised_callbacks(request, [target])
+            if type(callback) in handlers
+        )
+        return _first_response(request, responses)
+
+    def _authorised_callbacks(self, request: Request, buttons: Iterable[str]) -> Iterable[Callback]:
+        for data in buttons:
+            with suppress(Refusal):
+                yield decode_and_authorise(request, data)
+
+
+def _rejected_file_screen(event: InboundEvent) -> Screen | None:
+    """Only the name can be checked now. The content is checked when it has been downloaded."""
+    if not isinstance(event, FileMessage) or not is_program_name(event.name):
+        return None
+    text = Text.of("file-wrong-content", name=event.name)
+    return Screen((text,), send_as_new=True, permanent=True, is_refusal=True)
+
+
+def _first_response(request: Request, responses: Iterator[Screen | None]) -> Screen | None:
+    """Run lazy handler calls until one gives a screen; a Refusal counts as a screen."""
+    try:
+        with request.savepoint():
+            return next(filter(None, responses), None)
+    except Refusal as refusal:
+        return Screen((refusal_text(refusal),), is_refusal=True)

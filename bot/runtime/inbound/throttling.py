@@ -1,0 +1,149 @@
+"""Protection against users who send too much, and against double taps on a button."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from datetime import datetime, timedelta
+from enum import Enum
+
+from bot.framework.rendered import RenderedScreen
+from bot.lib.address import Address
+from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
+from bot.runtime.inbound.recent_dict import RecentDict
+from bot.runtime.inbound.reply import Reply
+
+BUCKET_CAPACITY = 20.0
+TOKENS_PER_SECOND = BUCKET_CAPACITY / 60
+MIN_TOKENS = -BUCKET_CAPACITY
+FLOOD_REJECTIONS = 100
+_MAX_THROTTLE_ENTRIES = 10_000
+
+DOUBLE_TAP_WINDOW = timedelta(seconds=2)
+
+
+class ThrottleDecision(Enum):
+    """Whether to handle an action, reject it with a warning, or ignore it."""
+
+    ALLOW = 1
+    WARN = 2
+    IGNORE = 3
+
+
+@dataclass
+class _Bucket:
+    tokens: float
+    refilled_at: float
+    rejections: int = 0
+    """Counted since the bucket was last half full."""
+
+
+class Throttle:
+    """An in-memory token bucket for each address: twenty actions a minute.
+
+    All commands in a group share a bucket. An answer to one's own open form and the first press on
+    a new screen are free, and pass even when the bucket is empty. Refused actions are charged
+    afterwards; at MIN_TOKENS free actions are blocked too.
+    Screens are recorded on one thread and pressed on another, so each access to `_unpressed` must
+    be a single atomic operation.
+    """
+
+    def __init__(self, clock: Callable[[], float]) -> None:
+        """`clock` returns monotonic time in seconds."""
+        self._clock = clock
+        self._buckets: RecentDict[Address, _Bucket] = RecentDict(_MAX_THROTTLE_ENTRIES)
+        self._unpressed: RecentDict[tuple[int, int], bool] = RecentDict(_MAX_THROTTLE_ENTRIES)
+
+    def check_and_charge(self, address: Address, *, costs_token: bool) -> ThrottleDecision:
+        """Decide on an action, and take a token if it is allowed and costs one.
+
+        The first action over the limit gets WARN and later ones IGNORE. The warning is given again
+        only after the bucket has been half full.
+        """
+        bucket = self._refill_bucket(address)
+        if bucket.tokens >= 1 or (not costs_token and bucket.tokens > MIN_TOKENS):
+            bucket.tokens -= 1 if costs_token else 0
+            if bucket.tokens >= BUCKET_CAPACITY / 2:
+                bucket.rejections = 0
+            return ThrottleDecision.ALLOW
+        bucket.rejections += 1
+        return ThrottleDecision.WARN if bucket.rejections == 1 else ThrottleDecision.IGNORE
+
+    def is_flooding(self, address: Address) -> bool:
+        """Return whether input should be dropped unread until the next token. Thread-safe."""
+        bucket = self._buckets.get(address)
+        if bucket is None or bucket.rejections < FLOOD_REJECTIONS:
+            return False
+        return bucket.tokens + (self._clock() - bucket.refilled_at) * TOKENS_PER_SECOND < 1
+
+    def charge(self, address: Address) -> None:
+        """Take a token for a refused action, going into debt down to MIN_TOKENS."""
+        bucket = self._refill_bucket(address)
+        bucket.tokens = max(MIN_TOKENS, bucket.tokens - 1)
+
+    def forgive(self, address: Address) -> None:
+        """Refill a bucket: the retries of an update that could not be saved are no flood."""
+        self._buckets.pop(address, None)
+
+    def grant_free_press(self, chat_id: int, message_id: int) -> None:
+        """Exempt the next button press on a newly shown message from throttling."""
+        self._unpressed[chat_id, message_id] = True
+
+    def use_free_press(self, chat_id: int, message_id: int | None) -> bool:
+        """Use up the message's free button press; return False if it has none."""
+        return self._unpressed.pop((chat_id, message_id or 0), False)
+
+    def _refill_bucket(self, address: Address) -> _Bucket:
+        now = self._clock()
+        bucket = self._buckets.pop(address, None) or _Bucket(BUCKET_CAPACITY, now)
+        self._buckets[address] = bucket
+        bucket.tokens = min(
+            BUCKET_CAPACITY, bucket.tokens + (now - bucket.refilled_at) * TOKENS_PER_SECOND
+        )
+        bucket.refilled_at = now
+        return bucket
+
+
+class DoubleTapGuard:
+    """Stops a double tap from overwriting a permanent message or repeating a reply.
+
+    State in memory is enough: only a press that was already in transit is affected.
+    """
+
+    def __init__(self) -> None:
+        self._permanent_digests: RecentDict[tuple[int, int], int] = RecentDict()
+        self._last_replies: RecentDict[int, tuple[object, datetime]] = RecentDict()
+
+    def adjust_reply(self, incoming: IncomingUpdate, reply: Reply, now: datetime) -> Reply:
+        """Return the reply, changed if it answers the second press of a double tap.
+
+        A reply that would overwrite a message that has just become permanent is sent as a new
+        message. One that repeats the previous reply below a permanent message within
+        DOUBLE_TAP_WINDOW is reduced to its alert.
+        """
+        event = incoming.event
+        if not (isinstance(event, ButtonPress) and event.message_id and reply.rendered.html):
+            self._last_replies.pop(incoming.chat_id, None)
+            return reply
+        if event.is_on_permanent and not reply.can_replace_message(event):
+            return self._suppress_duplicate(incoming.chat_id, event, reply, now)
+        message_key = (incoming.chat_id, event.message_id)
+        as_permanent = reply.rendered if reply.permanent else reply.rendered.as_permanent()
+        digest = hash((as_permanent.html, as_permanent.buttons))
+        if message_key in self._permanent_digests and not reply.edit_in_place:
+            if self._permanent_digests[message_key] == digest:
+                return replace(reply, rendered=as_permanent)
+            return replace(reply, send_as_new=True)
+        if reply.permanent and reply.can_replace_message(event):
+            self._permanent_digests[message_key] = digest
+        return reply
+
+    def _suppress_duplicate(
+        self, chat_id: int, press: ButtonPress, reply: Reply, now: datetime
+    ) -> Reply:
+        current = (press.message_id, reply.rendered.content_hash())
+        previous, previous_at = self._last_replies.get(chat_id, (None, now))
+        self._last_replies[chat_id] = (current, now)
+        if previous == current and abs(now - previous_at) < DOUBLE_TAP_WINDOW:
+            return replace(reply, rendered=RenderedScreen("", alert=reply.rendered.alert))
+        return reply

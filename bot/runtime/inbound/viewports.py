@@ -1,0 +1,35 @@
+"""Remembers which page of a list each chat user is on."""
+
+from __future__ import annotations
+
+from bot.features.home.callbacks import ShowMenu
+from bot.framework.callbacks import Callback, ShowMoreButtons, ShowPage
+from bot.framework.feature import Command
+from bot.framework.rendering import Viewport
+from bot.framework.request import Request
+from bot.framework.screen import Screen
+from bot.lib.address import Address
+from bot.runtime.inbound.events import ButtonPress, InboundEvent
+from bot.runtime.inbound.recent_dict import RecentDict
+
+
+class ViewportTracker:
+    """Returns a user to the same page after they open or change one of its items.
+
+    A command, the menu or a restart resets the list to its first page.
+    """
+
+    def __init__(self) -> None:
+        self._pages: RecentDict[Address, tuple[Callback | None, int]] = RecentDict()
+
+    def follow(self, request: Request, event: InboundEvent | None, response: Screen) -> Viewport:
+        """Record a turned page, and return the part of `response` to show after `event`."""
+        address, codec = request.sender.address, request.app.renderer.codec
+        callback = codec.find(event.data) if isinstance(event, ButtonPress) else None
+        if isinstance(callback, ShowPage):
+            self._pages[address] = (response.source, callback.page)
+        elif isinstance(event, Command) or isinstance(callback, ShowMenu):
+            self._pages.pop(address, None)
+        source, page = self._pages.get(address, (None, 0))
+        more_count = callback.count if isinstance(callback, ShowMoreButtons) else 0
+        return Viewport(page if source == response.source else 0, more_count=more_count)

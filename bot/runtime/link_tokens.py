@@ -1,0 +1,85 @@
+"""Signs and verifies the tokens of emailed links, and removes them from text."""
+
+from __future__ import annotations
+
+import hmac
+import re
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+
+from bot.framework.records.models import Subject
+from bot.framework.request import Sender
+from bot.lib.address import Address, email_address
+from storage.emails import EmailRecipient
+from storage.store import Store
+
+LINK_PATH = "/e/"
+"""A link is this, a token, and the ordinary path of a page."""
+STOP_PATH = "/stop"
+LINK_TTL = timedelta(days=60)
+
+_SIGNATURE_CHARS = 32
+_PATTERN = r"([0-9]{1,15})\.([a-z_]{0,30})\.([0-9]{1,18})\.([0-9]{1,7})\.key[0-9a-f]{32}"
+_TOKEN_IN_URL = re.compile(rf"(?:/|%2[Ff])e(?:/|%2[Ff]){_PATTERN}")
+_WRAPPED_SIGNATURE = re.compile(r"k[\s>=]*+e[\s>=]*+y(?:[\s>=]*+[0-9a-f]){32}")
+
+
+@dataclass(frozen=True)
+class EmailLink:
+    """A link whose signature is valid."""
+
+    token: str
+    recipient: EmailRecipient
+    subject: Subject
+    is_expired: bool
+    """An expired link can still stop the mail."""
+
+    @property
+    def address(self) -> Address:
+        return email_address(self.recipient.address)
+
+    @property
+    def sender(self) -> Sender:
+        return Sender(self.address, "", link_subject=self.subject)
+
+
+class LinkTokens:
+    """Makes tokens of the form `<person>.<subject type>.<subject id>.<last day>.key<signature>`.
+
+    The signature also covers the person's ref and address, so a link stops working with either.
+    """
+
+    def __init__(self, load_secret: Callable[[Store], str], now: Callable[[], datetime]) -> None:
+        """`load_secret` returns the installation's secret; it is called once, at the first use."""
+        self._load_secret = load_secret
+        self._secret = ""
+        self._now = now
+
+    def create(self, store: Store, recipient: EmailRecipient, subject: Subject) -> str:
+        return self._sign(store, recipient, subject, (self._now() + LINK_TTL).toordinal())
+
+    def verify(self, store: Store, token: str) -> EmailLink | None:
+        """Return the link; None if it is forged, or its address or person is gone."""
+        match = re.fullmatch(_PATTERN, token)
+        recipient = store.emails.find_recipient(int(match[1])) if match else None
+        if not (match and recipient):
+            return None
+        subject, last_day = Subject(match[2], int(match[3])), int(match[4])
+        if not hmac.compare_digest(token, self._sign(store, recipient, subject, last_day)):
+            return None
+        return EmailLink(token, recipient, subject, self._now().toordinal() > last_day)
+
+    def _sign(
+        self, store: Store, recipient: EmailRecipient, subject: Subject, last_day: int
+    ) -> str:
+        self._secret = self._secret or self._load_secret(store)
+        claims = f"{recipient.person_id}.{subject.type}.{subject.id}.{last_day}"
+        signed = f"email link {claims} {recipient.ref} {recipient.address}"
+        signature = hmac.new(self._secret.encode(), signed.encode(), "sha256").hexdigest()
+        return f"{claims}.key{signature[:_SIGNATURE_CHARS]}"
+
+
+def remove_link_tokens(text: str) -> str:
+    """Turn emailed links into ordinary ones, and hide the signature of one that is wrapped."""
+    return _WRAPPED_SIGNATURE.sub("…", _TOKEN_IN_URL.sub("", text))

@@ -1,0 +1,70 @@
+"""Sends the codes and account notices that are meant for one exact address.
+
+They bypass the outbox, which writes to people, chooses among their addresses and keeps the text.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from datetime import datetime, timedelta
+
+import structlog
+
+from bot.framework.rendered import RenderedScreen
+from bot.lib.address import Address
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
+from bot.runtime.workers.base import SleepingWorker
+from storage.database import Database
+from storage.people.account_messages import AccountMessage
+
+RETRY_DELAY = timedelta(minutes=1)
+
+SendToAddress = Callable[[Address, RenderedScreen], Awaitable[object]]
+"""Raises DeliveryError on failure."""
+
+log = structlog.get_logger("veche.accounts")
+
+
+class AccountMessageWorker(SleepingWorker):
+    """Serves one channel. A message is deleted once it is sent, refused for good or expired."""
+
+    def __init__(
+        self,
+        database: Database,
+        channel: str,
+        send: SendToAddress,
+        *,
+        now: Callable[[], datetime],
+    ) -> None:
+        self.name = f"{channel} account messages"
+        super().__init__(database, now=now)
+        self._channel = channel
+        self._send = send
+
+    async def deliver_due(self) -> None:
+        await self._run_once()
+
+    async def _run_once(self) -> datetime | None:
+        while message := await self._database.read(
+            lambda store: store.account_messages.find_next(self._channel)
+        ):
+            if message.not_before > self._now():
+                return message.not_before
+            self._stalls.record_progress()
+            await self._attempt(message)
+        return None
+
+    async def _attempt(self, message: AccountMessage) -> None:
+        try:
+            if self._now() < message.expires_at:
+                address = Address(self._channel, message.address)
+                await self._send(address, RenderedScreen.from_json(message.body))
+        except DeliveryError as error:
+            log.warning("account message failed", reason=error.failure.detail)
+            if error.failure.outcome not in PERMANENT_OUTCOMES:
+                retry_at = self._now() + RETRY_DELAY
+                await self._database.transaction(
+                    lambda store: store.account_messages.postpone(message.id, retry_at)
+                )
+                return
+        await self._database.transaction(lambda store: store.account_messages.delete(message.id))

@@ -1,0 +1,92 @@
+"""Background maintenance: redundant receipts and expired data."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime, timedelta
+
+from bot.lib.address import TELEGRAM
+from bot.runtime.file_quota import purge_outsider_files
+from bot.runtime.inbound.events import IncomingUpdate
+from bot.runtime.workers.base import SleepingWorker
+from storage.database import Database
+from storage.inbox import InboxRepository
+from storage.people.applications import ApplicationRepository
+from storage.sql import EPOCH
+from storage.store import Store
+
+PURGE_INTERVAL = timedelta(hours=1)
+
+
+class CleanupWorker(SleepingWorker):
+    """Cancels redundant receipts and deletes expired data.
+
+    Sent replies are recorded in batches, so that they need no extra commit.
+    """
+
+    name = "cleanup"
+
+    def __init__(self, database: Database, *, now: Callable[[], datetime]) -> None:
+        super().__init__(database, now=now)
+        self._redundant_receipt_ids: list[int] = []
+        self._answered: list[IncomingUpdate] = []
+        self._purged_at = EPOCH
+
+    def mark_receipts_redundant(self, receipt_ids: tuple[int, ...]) -> None:
+        """Remember to cancel these queued receipts, because the direct reply arrived."""
+        self._redundant_receipt_ids.extend(receipt_ids)
+
+    def mark_answered(self, incoming: IncomingUpdate) -> None:
+        """Remember to delete the record that this update is owed a reply."""
+        self._answered.append(incoming)
+
+    def _has_work(self) -> bool:
+        has_sent_replies = bool(self._redundant_receipt_ids or self._answered)
+        return has_sent_replies or self._database.is_wal_truncation_due
+
+    async def _run_once(self) -> datetime:
+        await self.record_sent_replies()
+        if self._database.is_wal_truncation_due:
+            await self._database.truncate_wal()
+        if abs(self._now() - self._purged_at) >= PURGE_INTERVAL:
+            self._purged_at = self._now()
+            await self.purge_expired()
+        return self._purged_at + PURGE_INTERVAL
+
+    async def record_sent_replies(self) -> None:
+        """Commit what `mark_receipts_redundant` and `mark_answered` have collected."""
+        receipt_ids, answered = tuple(self._redundant_receipt_ids), tuple(self._answered)
+
+        def unit(store: Store) -> bool:
+            store.outbox.cancel(receipt_ids, self._now())
+            store.handled_updates.delete_pending_replies(
+                [(each.chat_id, each.update_id) for each in answered]
+            )
+            senders = {each.sender.address.value for each in answered}
+            return store.people.are_all_known(TELEGRAM, senders)
+
+        if receipt_ids or answered:
+            have_all_consented = await self._database.transaction(unit)
+            if not have_all_consented:  # even a visitor's deleted chat id must not remain
+                self._database.is_wal_truncation_due = True
+            del self._redundant_receipt_ids[: len(receipt_ids)]
+            del self._answered[: len(answered)]
+
+    async def purge_expired(self) -> None:
+        """Delete stored data whose retention period has ended, in one transaction."""
+        await self._database.transaction(lambda store: delete_expired_data(store, self._now()))
+
+
+def delete_expired_data(store: Store, now: datetime) -> None:
+    """Delete or blank all stored data whose retention period has ended."""
+    store.handled_updates.delete_expired(now)
+    store.rate_limits.delete_expired(now)
+    store.use(InboxRepository).delete_expired(now)
+    store.drafts.delete_expired_unchanged(now)
+    store.imports.delete_expired(now)
+    store.live_cards.delete_expired(now)
+    store.outbox.purge(now)
+    store.use(ApplicationRepository).erase_expired_answers(now)
+    store.sessions.delete_expired(now)
+    store.accounts.delete_expired_codes(now)
+    purge_outsider_files(store, now)

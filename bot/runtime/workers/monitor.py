@@ -1,0 +1,76 @@
+"""The worker that reads queues and problems, so that `/readyz` and `/metrics` need no database."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from datetime import datetime, timedelta
+
+from bot.framework.app_context import AppContext
+from bot.framework.problems import Problem
+from bot.framework.request import Context
+from bot.framework.screen import Text
+from bot.runtime.metrics import ClusterMetrics
+from bot.runtime.workers.base import SleepingWorker, earliest
+from storage.database import Database
+from storage.outbox import OutboxBacklog
+from storage.store import Store
+
+MAX_MESSAGE_DELAY = timedelta(minutes=15)
+"""A broadcast to 3,000 email addresses takes ten minutes."""
+MAX_JOB_DELAY = timedelta(minutes=1)
+FAILURE_REPORT_PERIOD = timedelta(hours=24)
+"""How long a failed job or message is a problem. The texts in problems.ftl repeat this."""
+
+
+def find_current_problems(context: Context) -> list[Problem]:
+    """Return late and failed messages and jobs, and `Feature.problems`. Uses only quick queries."""
+    store, now, problems = context.store, context.now, []
+    message_due_at = store.outbox.measure_backlog(now).first_due_at
+    if message_due_at and now - message_due_at >= MAX_MESSAGE_DELAY:
+        text = Text.of("problem-messages-late", minutes=MAX_MESSAGE_DELAY // timedelta(minutes=1))
+        problems.append(Problem(text, since=message_due_at))
+    job_due_at = store.jobs.find_next_run_time()
+    if job_due_at and now - job_due_at >= MAX_JOB_DELAY:
+        problems.append(Problem(Text("problem-jobs-late"), since=job_due_at))
+    count, first_at = store.outbox.count_given_up(since=now - FAILURE_REPORT_PERIOD)
+    if count:
+        problems.append(Problem(Text.of("problem-messages-failed", count=count), since=first_at))
+    count, first_at = store.jobs.count_failed(since=now - FAILURE_REPORT_PERIOD)
+    if count:
+        problems.append(Problem(Text.of("problem-jobs-failed", count=count), since=first_at))
+    for find_problems in context.app.features.problems:
+        problems += find_problems(context)
+    return problems
+
+
+class Monitor(SleepingWorker):
+    """Reads the queues itself, because the workers that empty them may be stuck."""
+
+    name = "monitor"
+
+    def __init__(
+        self,
+        database: Database,
+        app_context: AppContext,
+        metrics: ClusterMetrics,
+        *,
+        now: Callable[[], datetime],
+    ) -> None:
+        super().__init__(database, now=now)
+        self._app = app_context
+        self._metrics = metrics
+
+    async def _run_once(self) -> datetime | None:
+        now = self._now()
+
+        def read(store: Store) -> tuple[OutboxBacklog, datetime | None, list[Problem]]:
+            problems = find_current_problems(Context(now, store, self._app))
+            return store.outbox.measure_backlog(now), store.jobs.find_next_run_time(), problems
+
+        outbox, next_job_at, self._found_problems = await self._database.read(read)
+        self._metrics.outbox, self._metrics.next_job_at = outbox, next_job_at
+        late_times = (
+            outbox.first_due_at + MAX_MESSAGE_DELAY if outbox.first_due_at else None,
+            next_job_at + MAX_JOB_DELAY if next_job_at else None,
+        )
+        return earliest(outbox.next_due_at, *(at for at in late_times if at and at > now))

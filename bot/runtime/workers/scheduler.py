@@ -1,0 +1,99 @@
+"""The worker that runs scheduled jobs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from contextlib import nullcontext
+from datetime import datetime, timedelta
+
+import structlog
+
+from bot.framework.app_context import AppContext
+from bot.framework.feature import JobHandler
+from bot.framework.request import JobContext
+from bot.runtime.failpoints import FailPoints
+from bot.runtime.inbound.quarantine import Quarantine
+from bot.runtime.workers.base import SleepingWorker
+from storage.database import Database, DatabaseUnavailableError
+from storage.jobs import Job
+from storage.store import Store
+
+JOB_BATCH_SIZE = 100
+RETRY_DELAY = timedelta(seconds=30)
+MAX_ATTEMPTS = 3
+
+log = structlog.get_logger("veche.scheduler")
+
+
+class Scheduler(SleepingWorker):
+    """Runs each due job once, with the handler registered for its kind.
+
+    A job is claimed and run in one transaction, so a crash leaves it either done or waiting. A
+    clock jump makes jobs early or late; their handlers must cope with that. A job that was due
+    before a backup was restored may already have run: it runs again, but its messages are held
+    until an organiser releases them.
+    """
+
+    name = "scheduler"
+
+    def __init__(
+        self,
+        database: Database,
+        app_context: AppContext,
+        handlers: Mapping[str, JobHandler],
+        *,
+        now: Callable[[], datetime],
+        quarantine: Quarantine,
+        failpoints: FailPoints,
+    ) -> None:
+        """`handlers` are keyed by job kind."""
+        super().__init__(database, now=now)
+        self._app = app_context
+        self._handlers = handlers
+        self._quarantine = quarantine
+        self._failpoints = failpoints
+
+    async def _run_once(self) -> datetime | None:
+        try:
+            await self.run_due_jobs()
+        except DatabaseUnavailableError:
+            self._app.availability.up_since = self._now()
+            raise
+        return await self._database.read(lambda store: store.jobs.find_next_run_time())
+
+    async def run_due_jobs(self) -> None:
+        """Run jobs until none is due, committing after each batch.
+
+        A job that raises is rolled back and retried after RETRY_DELAY. After MAX_ATTEMPTS it is
+        marked as failed. So is a job that keeps crashing or hanging the process.
+        """
+        while await self._database.transaction(self._run_batch):
+            self._failpoints.reach("due-committed")
+
+    def _run_batch(self, store: Store) -> int:
+        now = self._now()
+        jobs = store.jobs.list_due(now, limit=JOB_BATCH_SIZE)
+        restored_at = store.held_messages.find_pending_restore_time() if jobs else None
+        for job in jobs:
+            predates_restore = restored_at is not None and job.due_at <= restored_at
+            with store.held_messages.hold_new_messages() if predates_restore else nullcontext():
+                self._run_job(store, job, now)
+        if jobs:
+            self._failpoints.reach("due-before-commit")
+        return len(jobs)
+
+    def _run_job(self, store: Store, job: Job, now: datetime) -> None:
+        run_id = f"job-{job.id}-{job.due_at:%Y%m%d%H%M%S}"
+        try:
+            with self._quarantine.guard(run_id), store.savepoint():
+                if store.jobs.claim(job, now):
+                    context = JobContext(now, store, self._app, job.key, job.due_at)
+                    self._handlers[job.kind](context)
+        except DatabaseUnavailableError:
+            raise
+        except BaseException as error:
+            log.exception("job failed", kind=job.kind, key=job.key, exc_info=error)
+            if job.failed_attempts + 1 >= MAX_ATTEMPTS:
+                store.jobs.mark_failed(job, now)
+            else:
+                store.jobs.retry_later(job, now + RETRY_DELAY)

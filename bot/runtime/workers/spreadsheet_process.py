@@ -1,0 +1,43 @@
+"""Parses an untrusted spreadsheet in a child process with memory and time limits."""
+
+from __future__ import annotations
+
+from zoneinfo import ZoneInfo
+
+import structlog
+
+from bot.features.people.spreadsheets.cells import RowParser, Spellings, list_choice_spellings
+from bot.features.people.spreadsheets.models import Layout, ParsedList
+from bot.features.people.spreadsheets.parser import parse_sheets
+from bot.framework.i18n import Translator
+from bot.lib.limited_process import LimitExceededError, ProcessFailedError, run_limited
+from bot.lib.reports.spreadsheet_reader import (
+    UnreadableReason,
+    UnreadableSpreadsheetError,
+    read_sheets,
+)
+
+log = structlog.get_logger("veche.spreadsheets")
+
+
+async def parse_in_subprocess(
+    content: bytes, layout: Layout, *, phone_region: str | None = "RU"
+) -> ParsedList:
+    """Parse a file of participants. A bad file, a crash or a timeout sets the result's `fault`."""
+    spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))  # a child would parse all texts
+    try:
+        output = await run_limited(_parse, content, layout, spellings, phone_region)
+        return ParsedList.from_json(output)
+    except LimitExceededError:
+        return ParsedList(fault=UnreadableReason.TOO_LARGE)
+    except ProcessFailedError as error:
+        log.warning("spreadsheet parser failed", reason=str(error))
+        return ParsedList(fault=UnreadableReason.BROKEN)
+
+
+def _parse(content: bytes, layout: Layout, spellings: Spellings, phone_region: str | None) -> str:
+    parser = RowParser(spellings, phone_region)
+    try:
+        return parse_sheets(read_sheets(content), layout, parser).to_json()
+    except UnreadableSpreadsheetError as error:
+        return ParsedList(fault=error.reason).to_json()

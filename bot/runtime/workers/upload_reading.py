@@ -1,0 +1,132 @@
+"""The worker that reads spreadsheets and Word files, once downloaded, outside any transaction."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Generic, TypeVar
+
+import structlog
+
+from bot.features.documents import reading
+from bot.features.documents.reading import ReadFile, VersionReading
+from bot.features.documents.word.rules import Readability, WordContent
+from bot.features.people.spreadsheets.models import Import, ParsedList
+from bot.features.people.spreadsheets.services import save_parse_result
+from bot.framework.app_context import AppContext
+from bot.framework.request import Context
+from bot.lib.reports.spreadsheet_reader import UnreadableReason
+from bot.runtime.delivery.channel import PERMANENT_OUTCOMES, DeliveryError
+from bot.runtime.workers.base import SleepingWorker
+from bot.runtime.workers.spreadsheet_process import parse_in_subprocess
+from storage.database import Database, DatabaseUnavailableError
+from storage.store import Store
+
+U = TypeVar("U")
+R = TypeVar("R")
+
+log = structlog.get_logger("veche.uploads")
+
+
+@dataclass(frozen=True)
+class UploadKind(Generic[U, R]):
+    """How to turn the queued uploads of one kind into results."""
+
+    list_queued: Callable[[Store], Sequence[U]]
+    read: Callable[[Database, ReadFile, U], Awaitable[R]]
+    save: Callable[[Context, U, R], None]
+    """Stores the result, which takes the upload off the queue."""
+    lost: R
+    """The result for a file that can never be downloaded."""
+    broken: R
+    """The result that is saved if saving the real one raises."""
+
+
+async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Import) -> ParsedList:
+    content = await read_file(queued.file)
+    settings = await database.read(lambda store: store.cluster_settings.get())
+    return await parse_in_subprocess(content, queued.layout, phone_region=settings.phone_region)
+
+
+_KINDS: tuple[UploadKind[Any, Any], ...] = (
+    UploadKind(
+        lambda store: store.imports.list_queued(),
+        _read_spreadsheet,
+        save_parse_result,
+        lost=ParsedList(fault="lost"),
+        broken=ParsedList(fault=UnreadableReason.BROKEN),
+    ),
+    UploadKind(
+        reading.list_unread_versions,
+        lambda _database, read_file, version: reading.read_version(read_file, version),
+        reading.save_version_reading,
+        lost=VersionReading(WordContent(Readability.MISSING)),
+        broken=VersionReading(WordContent(Readability.DAMAGED)),
+    ),
+    UploadKind(
+        reading.list_unread_comments,
+        lambda _database, read_file, comment: reading.read_comment(read_file, comment),
+        reading.save_remarks,
+        lost=(),
+        broken=(),
+    ),
+)
+
+
+class UploadReadingWorker(SleepingWorker):
+    """Reads pending uploads one at a time; one interrupted by a crash is read again."""
+
+    name = "upload reading"
+
+    def __init__(
+        self,
+        database: Database,
+        app_context: AppContext,
+        read_file: ReadFile,
+        *,
+        now: Callable[[], datetime],
+    ) -> None:
+        super().__init__(database, now=now)
+        self._app = app_context
+        self._read_file = read_file
+
+    async def read_pending(self) -> None:
+        """Read all pending uploads and save the results.
+
+        An upload stays pending while its file waits for the download, whose commit wakes us.
+        """
+        pending = await self._database.read(
+            lambda store: [(kind, upload) for kind in _KINDS for upload in kind.list_queued(store)]
+        )
+        for kind, upload in pending:
+            self._stalls.record_progress()
+            result = await self._read(kind, upload)
+            if result is not None:
+                await self._commit_result(kind, upload, result)
+
+    async def _run_once(self) -> None:
+        await self.read_pending()
+
+    async def _read(self, kind: UploadKind[U, R], upload: U) -> R | None:
+        """Return the result, or None if a file is not there yet."""
+        try:
+            return await kind.read(self._database, self._read_file, upload)
+        except DeliveryError as error:
+            return kind.lost if error.failure.outcome in PERMANENT_OUTCOMES else None
+
+    async def _commit_result(self, kind: UploadKind[U, R], upload: U, result: R) -> None:
+        """Save the result; if that raises, report the file as broken to avoid retries."""
+
+        async def commit(value: R) -> None:
+            await self._database.transaction(
+                lambda store: kind.save(Context(self._now(), store, self._app), upload, value)
+            )
+
+        try:
+            await commit(result)
+        except DatabaseUnavailableError:
+            raise
+        except Exception as error:
+            log.exception("saving an upload failed", exc_info=error)
+            await commit(kind.broken)

@@ -1,0 +1,134 @@
+"""End-to-end replay of 2016, from the notice of the July assembly to the dossier in December."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import AsyncIterator
+from io import BytesIO
+from pathlib import Path
+
+import docx
+import pytest
+from python_calamine import CalamineWorkbook
+
+from bot.app.admin.checks import verify_journal
+from bot.app.admin.exports import export_dossier
+from tests.support import users
+from tests.support.samples.assembly_of_2016 import (
+    TIED_BALLOT,
+    members,
+)
+from tests.support.samples.minutes_of_2016 import (
+    assert_docx_matches_reference,
+)
+from tests.support.samples.word import pdf_file
+from tests.support.steps import formalisation_of_2016 as formalisation
+from tests.support.steps.dossier import download_report
+from tests.support.steps.meetings import open_meeting
+from tests.support.steps.replay_of_2016 import (
+    SHORT_TITLE,
+    check_in_attendees,
+    check_numbers,
+    create_cluster,
+    play_2016,
+    prepare_item_ballot,
+    send_notice,
+    vote_on_item,
+)
+from tests.support.word_text import text_lines
+from tests.support.world import World
+
+SECTIONS = [
+    "Общие сведения",
+    "Участники кластера",
+    "Органы кластера",
+    "Дорожная карта",
+    "Функциональная связанность",
+    "Совместные проекты",
+    "Заседания и заочные голосования",
+    "Принятые решения",
+    "Приложения",
+]
+REFERENCE_FIGURES = (
+    "Подтверждённых связей\n24, из них действующих: 22",
+    "Связанных пар\n21",
+    "связанная группа\n19 из 20",
+    "11,1 % возможных пар",
+    "Промышленных участников\n12",
+    "от 20 % — у 11, ниже — у 1",
+)
+
+
+@pytest.fixture
+async def cluster(tmp_path: Path) -> AsyncIterator[World]:
+    """Twenty voters and three observers, admitted before the meeting notice."""
+    world = await create_cluster(tmp_path)
+    yield world
+    await world.app.close()
+
+
+async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Path) -> None:
+    dossier = await play_2016(cluster)
+
+    assert re.findall(r"^\d\. (.+)", dossier.text, re.MULTILINE) == SECTIONS
+    for member in members():
+        assert member.inn in dossier.text
+    council = dossier.text.partition("Совет кластера. Состав избран решением")[2]
+    assert set(council.splitlines()[4:10:2]) == set(formalisation.COUNCIL)
+    for expected in (formalisation.ASSOCIATION, "Ассоциация.", "Эндопротез", "20 из 20"):
+        assert expected in dossier.text
+    for figure in REFERENCE_FIGURES:
+        assert figure in dossier.text
+    assert "Выполнено мероприятий: 13 из 14." in dossier.lines
+    assert not re.search("[0-9a-f]{16}|@|Рентген-аппараты", dossier.text)
+    summary = docx.Document(BytesIO(dossier.summary))
+    gantt, links = summary.inline_shapes
+    assert min(gantt.width.mm, links.height.mm) > 190
+    assert [each.page_width > each.page_height for each in summary.sections].count(True) == 1
+
+    listed = dossier.lines[dossier.lines.index("9. Приложения") + 1 :]
+    texts = {name: _read_annex(name, content) for name, content in dossier.annexes.items()}
+    for number, (line, name) in enumerate(zip(listed, texts, strict=True), 1):
+        assert name.startswith(f"{number:02}. {line.partition(' (')[0][:40].rstrip('.')}")
+    kinds = Counter(name.split()[1].partition(".")[0] for name in texts)
+    assert kinds == {"Протокол": 6, "Паспорт": 8} | dict.fromkeys(
+        ("Стратегия", "Устав", "Соглашение", "Матрица"), 1
+    )
+    assert all(texts.values())
+    assert "составляет 50 тыс." in texts["07. Стратегия кластера.docx"]
+    assert any("Опытная партия керамических головок" in text for text in texts.values())
+    assert "ООО «СтериУпак»" in texts["10. Матрица связанности.xlsx"]
+    assert_docx_matches_reference(
+        dossier.annexes["01. Протокол № 1 от 5 июля 2016 г. (Общее собрание).docx"]
+    )
+
+    report = await download_report(cluster, "01.07.2016", "31.08.2016")
+    assert sum("Протокол" in name for name in report.annexes) == 2
+    assert "Выполнено мероприятий: 5 из 5." in report.lines
+    assert not re.search("Стратегия кластера|Учредительное", report.text)
+
+    exported = export_dossier(cluster.settings, tmp_path / "dossier.zip")
+    assert (exported.file_count, exported.missing) == (len(dossier.files), [])
+    assert verify_journal(cluster.settings) == []
+
+
+def _read_annex(name: str, content: bytes) -> str:
+    if name.endswith(".docx"):
+        return "\n".join(text_lines(content))
+    if name.endswith(".xlsx"):
+        return str(
+            CalamineWorkbook.from_filelike(BytesIO(content)).get_sheet_by_index(0).to_python()
+        )
+    assert content == pdf_file()
+    return name
+
+
+async def test_equal_votes_in_the_hall_adopt_nothing(cluster: World) -> None:
+    await send_notice(cluster)
+    await prepare_item_ballot(cluster, TIED_BALLOT)
+    await check_in_attendees(cluster)
+    await open_meeting(cluster, users.ORGANISER, "Вести собрание", title=SHORT_TITLE)
+    result = await vote_on_item(cluster, TIED_BALLOT)
+    assert "Решение не принято" in result
+    check_numbers(result, TIED_BALLOT)

@@ -1,0 +1,121 @@
+"""The register of decisions, repeals and dissents."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import FOR, Ballot, BallotKind
+from tests.support import users
+from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
+from tests.support.steps.voters import add_representative, add_voters
+from tests.support.steps.voting import open_card, open_remote_ballot
+from tests.support.world import World
+
+REASON = "Взнос не обоснован сметой"
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await add_voters(world, 1, 2, 3)
+    return world
+
+
+async def adopt(
+    world: World, question: str, choice: str = FOR, body_id=1, **fields: object
+) -> Ballot:
+    meeting = await assembly.add_meeting(world, is_remote=True, body_id=body_id)
+    ballot = await assembly.add_ballot(world, meeting, question, **fields)
+    for account in (501, 502):
+        await assembly.cast_vote(world, ballot, account, choice)
+    return await assembly.close_ballot(world, ballot)
+
+
+async def dissent(world: World, account: int, ballot: Ballot, text: str = REASON) -> str:
+    await open_card(world, account, ballot)
+    await world.presses(account, "Особое мнение")
+    return await world.says(account, text)
+
+
+async def test_the_register_words_decisions_as_statements_and_omits_procedure(cluster):
+    await adopt(cluster, "Утвердить план работы?")
+    await adopt(cluster, "Перейти к третьему вопросу", is_procedural=True)
+    options = assembly.options("Томск", "Омск")
+    await adopt(cluster, "Где провести форум?", "B", kind=BallotKind.CHOICE, options=options)
+
+    shown = await press(cluster, 503, callbacks.ShowDecisions())
+
+    assert "Утвердить план работы." in shown
+    assert "По вопросу «Где провести форум?» выбрать: Омск." in shown
+    assert "№ 2" in shown
+    assert "Перейти" not in shown
+
+
+async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_assembly(cluster):
+    group_id = await assembly.add_body(cluster, "Рабочая группа", [1, 2])
+    await adopt(cluster, "Раннее решение")
+    await adopt(cluster, "Утвердить взнос")
+    await adopt(cluster, "Решение группы", body_id=group_id)
+    await press(cluster, users.ORGANISER, callbacks.ShowDecision(2))
+    assert "Отметить отменённым" not in await cluster.all_labels(users.ORGANISER)
+    await adopt(cluster, "Отменить взнос")
+
+    await press(cluster, users.ORGANISER, callbacks.ShowDecision(2))
+    assert "Отменить взнос" in await cluster.presses(users.ORGANISER, "Отметить отменённым")
+    shown = await cluster.presses(users.ORGANISER, "Отметить отменённым")
+
+    assert "Отменено решением: № 4" in shown
+    assert "отменено" in await press(cluster, 503, callbacks.ShowDecisions())
+    assert "Отменено" not in await cluster.presses(users.ORGANISER, "Снять отметку")
+
+
+async def test_a_dissent_from_a_final_decision_stands_beside_it_and_reaches_staff(cluster):
+    ballot = await adopt(cluster, "Утвердить взнос")
+
+    await dissent(cluster, 503, ballot)
+
+    assert REASON in cluster.screen(users.ORGANISER)
+    assert REASON in await press(cluster, 501, callbacks.ShowDecision(1))
+
+
+async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):
+    ballot = await open_remote_ballot(cluster)
+    await dissent(cluster, 503, ballot)
+
+    shown = await dissent(cluster, 503, ballot, "Смета не приложена")
+
+    assert "Смета не приложена" in shown
+    assert REASON not in shown
+    assert "Смета" not in await cluster.presses(503, "Отозвать")
+
+
+async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_dissent(cluster):
+    ballot = await open_remote_ballot(cluster)
+    await dissent(cluster, 503, ballot)
+    await add_representative(cluster, 3, 777)
+
+    for account in (users.ORGANISER, 777):
+        await press(cluster, account, callbacks.WithdrawDissent(ballot.id, 3))
+        await press(cluster, account, callbacks.AddDissent(ballot.id, 3))
+        await cluster.says(account, "Мы согласны")
+
+    assert await cluster.rows("SELECT text FROM dissents") == [(REASON,)]
+
+
+async def test_staff_enter_a_telephoned_dissent_and_its_organisation_is_told(cluster):
+    ballot = await adopt(cluster, "Утвердить взнос")
+
+    await press(cluster, users.ORGANISER, callbacks.AddDissent(ballot.id, 3))
+    await cluster.says(users.ORGANISER, REASON)
+
+    assert f"(записано организатором): {REASON}" in cluster.screen(503)
+
+
+async def test_an_organisation_off_the_roll_is_offered_no_dissent(cluster):
+    group_id = await assembly.add_body(cluster, "Рабочая группа", [1, 2])
+    ballot = await adopt(cluster, "Решение группы", body_id=group_id)
+
+    await open_card(cluster, 503, ballot)
+
+    assert "Особое мнение" not in await cluster.all_labels(503)

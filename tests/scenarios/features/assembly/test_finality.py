@@ -1,0 +1,118 @@
+"""What the services let become final, whichever screen calls them."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.assembly.counting.ballot_file import recount_ballot_file
+from bot.features.assembly.models import AGAINST, FOR, BallotKind, PaperCount, Procedure, Verdict
+from bot.features.assembly.services import attendance, integrity, votes
+from bot.features.assembly.services.roll import list_seats
+from bot.lib.refusal import Refusal
+from tests.support.steps import assembly
+from tests.support.steps.people import as_organiser
+from tests.support.steps.voters import add_representative, add_voters
+from tests.support.steps.voting import open_remote_ballot
+from tests.support.world import World
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await add_voters(world, 1, 2, 3, 4, 5)
+    return world
+
+
+async def list_mismatches(world: World, ballot) -> list[str]:
+    return await world.app.database.read(lambda store: integrity.find_mismatches(store, ballot.id))
+
+
+@pytest.mark.parametrize(
+    ("own", "entered", "is_final"),
+    [
+        ([FOR, FOR, AGAINST], [], True),
+        ([FOR, FOR, FOR], [AGAINST], True),
+        ([FOR, FOR], [FOR], False),  # the quorum depends on the entry
+        ([FOR, AGAINST, AGAINST], [FOR, FOR], False),
+        ([], [FOR, FOR, FOR], False),
+    ],
+)
+async def test_a_remote_result_is_final_only_if_own_votes_give_it(cluster, own, entered, is_final):
+    ballot = await open_remote_ballot(cluster)
+    for number, choice in enumerate(own, 1):
+        await assembly.cast_vote(cluster, ballot, 500 + number, choice)
+    await assembly.enter_hands(cluster, ballot, dict(enumerate(entered, len(own) + 1)))
+
+    ballot = await assembly.close_ballot(cluster, ballot)
+
+    assert ballot.verdict is Verdict.ADOPTED
+    assert (ballot.final_at is not None) == is_final
+    assert await cluster.rows("SELECT number FROM decisions") == [(1,)] * is_final
+    assert await list_mismatches(cluster, ballot) == []
+
+
+async def test_somebody_listed_by_staff_after_the_opening_cannot_replace_an_own_vote(cluster):
+    ballot = await open_remote_ballot(cluster)
+    await assembly.cast_vote(cluster, ballot, 501, AGAINST)
+    await add_representative(cluster, 1, 777)
+
+    with pytest.raises(Refusal, match="ballot-own-vote-stands"):
+        await assembly.cast_vote(cluster, ballot, 777, FOR)
+
+
+async def test_a_secret_ballot_with_too_few_votes_has_no_choices_in_its_file(cluster):
+    ballot = await open_remote_ballot(cluster, procedure=Procedure.SECRET)
+    for account in (501, 502):
+        await assembly.cast_vote(cluster, ballot, account, AGAINST)
+    ballot = await assembly.close_ballot(cluster, ballot)
+
+    text = await cluster.app.database.read(lambda store: integrity.ballot_file(store, ballot))
+
+    assert recount_ballot_file(text.encode())["result"]["verdict"] == "no_quorum"
+    assert AGAINST not in text
+
+
+async def test_a_mistaken_check_in_leaves_the_count_until_the_result_is_final(cluster):
+    meeting = await assembly.add_meeting(cluster)
+    await assembly.check_in(cluster, meeting, [1, 2, 3])
+    ballot = await assembly.add_ballot(cluster, meeting)
+    await assembly.enter_hands(cluster, ballot, dict.fromkeys([1, 2, 3], FOR))
+    assert (await assembly.close_ballot(cluster, ballot)).awaits_signature
+
+    def remove(request, organisation_id):
+        seats = [s for s in list_seats(request, meeting) if s.organisation_id == organisation_id]
+        attendance.remove_attendance(request, meeting, seats)
+
+    await as_organiser(cluster, lambda request: remove(request, 3))
+    assert (await assembly.finalise(cluster, ballot)).verdict is Verdict.NO_QUORUM
+    with pytest.raises(Refusal, match="attendance-is-final"):
+        await as_organiser(cluster, lambda request: remove(request, 2))
+
+
+async def test_paper_totals_are_corrected_until_the_result_is_final(cluster):
+    meeting = await assembly.add_meeting(cluster)
+    fields = {"kind": BallotKind.CHOICE, "options": assembly.options("Орлова", "Ким")}
+    ballot = await assembly.add_ballot(cluster, meeting, procedure=Procedure.PAPER, **fields)
+
+    def enter(request, totals):
+        current = request.store.ballots.get(ballot.id)
+        votes.enter_paper_count(request, current, PaperCount(5, 0, totals))
+
+    await as_organiser(cluster, lambda request: enter(request, {"A": 4, "B": 1}))
+    await as_organiser(cluster, lambda request: enter(request, {"A": 1, "B": 4}))
+    await assembly.finalise(cluster, ballot)
+
+    assert await cluster.rows("SELECT winners FROM decisions") == [("Ким",)]
+    with pytest.raises(Refusal, match="ballot-is-final"):
+        await as_organiser(cluster, lambda request: enter(request, {"A": 5}))
+
+
+async def test_a_vote_altered_in_the_database_keeps_the_result_from_becoming_final(cluster):
+    ballot = await open_remote_ballot(cluster)
+    for account in (501, 502, 503):
+        await assembly.cast_vote(cluster, ballot, account, AGAINST)
+    await cluster.execute("UPDATE votes SET choice = 'for'")
+
+    assert (await assembly.close_ballot(cluster, ballot)).final_at is None
+    assert await list_mismatches(cluster, ballot) == ["votes"]
+    with pytest.raises(Refusal, match="ballot-differs-from-journal"):
+        await assembly.finalise(cluster, ballot)

@@ -1,0 +1,398 @@
+"""Motions, shows of hands and paper ballots in the hall."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
+from bot.features.assembly.services.meetings import close_meeting
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly
+from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
+from tests.support.steps.callbacks import send_callback
+from tests.support.steps.counting import CountedChat
+from tests.support.steps.people import as_organiser
+from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.users import ORGANISER, participant
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+NUMBERS = range(1, 8)
+PRESENT = range(1, 7)
+MEMBER = VOTER_BASE + 1
+NAMES = {number: participant(number).short_name for number in NUMBERS}
+FIRST, SECOND = sorted(PRESENT, key=NAMES.__getitem__)[:2]
+LAST = max(PRESENT, key=NAMES.__getitem__)
+"""On the second page of the chat's table."""
+
+
+@pytest.fixture
+@cached_step
+async def meeting(world: World) -> Meeting:
+    await add_voters(world, *NUMBERS)
+    meeting = await assembly.add_meeting(world, "Утвердить план", "О взносах")
+    await assembly.check_in(world, meeting, PRESENT)
+    await open_item(world, meeting)
+    return meeting
+
+
+async def read_votes(world: World, ballot_id: int = 1) -> dict[object, object]:
+    sql = f"SELECT organisation_id, choice FROM votes WHERE ballot_id = {ballot_id}"
+    return dict(await world.rows(sql))
+
+
+async def list_informed(world: World) -> list[int]:
+    """Return a representative's number for each message that they got about a ballot."""
+    return [
+        number
+        for number in NUMBERS
+        for message in world.messages(VOTER_BASE + number)
+        if "Голосование №" in message["text"]
+    ]
+
+
+def count_messages(world: World) -> list[int]:
+    return [len(world.messages(VOTER_BASE + number)) for number in NUMBERS]
+
+
+def all_for() -> dict[int, str]:
+    return dict.fromkeys(PRESENT, "for")
+
+
+async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_item(world, meeting):
+    before = count_messages(world)
+    await world.presses(ORGANISER, "Предложение", "Взять тему пункта")
+    shown = await world.presses(ORGANISER, "Единогласно")
+    assert "Пункт 1 из 2" in shown
+    ballot = await assembly.load_ballot(world, 1)
+    assert (ballot.question, ballot.verdict) == ("Утвердить план", Verdict.ADOPTED)
+    assert ballot.awaits_signature
+    assert await read_votes(world) == all_for()
+    assert count_messages(world) == before
+
+
+async def test_a_subject_that_is_no_resolution_is_not_offered_as_the_motion(world, meeting):
+    assert "О взносах" in await world.presses(ORGANISER, "Следующий пункт", "Предложение")
+    assert "Взять тему пункта" not in world.labels(ORGANISER)
+
+
+async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
+    before = count_messages(world)
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}", "Остальные (5): За")
+    assert await read_votes(world) == all_for() | {FIRST: AGAINST}
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
+    assert count_messages(world) == before
+
+
+async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_result(world, meeting):
+    world.clock.tick(hours=13)
+    late = await assembly.add_meeting(world)
+    await assembly.check_in(world, late, PRESENT)
+    await open_item(world, late)
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, "Голосовать")
+    assert await list_informed(world) == [*PRESENT]
+    await send_callback(world, ORGANISER, callbacks.ShowAttendance(late.id))
+    await world.presses(ORGANISER, "Все организации")
+    assert await list_informed(world) == [*NUMBERS]
+    before = count_messages(world)
+    await open_item(world, late)
+    await world.presses(ORGANISER, "К голосованию", "Остальные (7)")
+    assert count_messages(world) == before
+
+
+async def test_an_own_vote_is_hidden_until_the_count_and_never_replaced(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, "Голосовать")
+    await world.presses(MEMBER, "Против")
+    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 1, 1, "for"))
+    assert "проголосовала сама" in world.alert(ORGANISER)
+    assert f"{NAMES[1]} · проголосовала сама" in await world.says(ORGANISER, NAMES[1])
+    await world.presses(ORGANISER, "Остальные (5)")
+    assert await read_votes(world) == all_for() | {1: AGAINST}
+
+
+async def test_the_others_are_not_entered_if_somebody_came_meanwhile(world, meeting):
+    await move(world, "Ввести взносы")
+    await assembly.check_in(world, meeting, [7])
+    await world.presses(ORGANISER, "Единогласно")
+    assert "Список присутствующих изменился" in world.alert(ORGANISER)
+    assert await read_votes(world) == {}
+    await world.presses(ORGANISER, "Единогласно")
+    assert len(await read_votes(world)) == 7
+
+
+async def test_without_a_quorum_the_wording_is_kept_and_nothing_is_unanimous(world, meeting):
+    small = await assembly.add_meeting(world)
+    await assembly.check_in(world, small, [1, 2])
+    await open_item(world, small)
+    assert "Кворума нет" in await move(world, "Ввести взносы")
+    assert "Единогласно" not in world.labels(ORGANISER)
+    assert "Ввести взносы" in await world.presses(ORGANISER, "К пункту")
+
+
+async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
+    await as_organiser(world, lambda request: close_meeting(request, meeting))
+    before = count_messages(world)
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, "Голосовать", "Остальные")
+    assert await read_votes(world) == all_for()
+    assert count_messages(world) == before
+
+
+@pytest.mark.parametrize(
+    ("steps", "changes"),
+    [
+        ([f"Снять «Против»: {NAMES[FIRST]}"], {}),
+        ([f"Снять «Против»: {NAMES[FIRST]}", f"Против: {NAMES[SECOND]}"], {SECOND: AGAINST}),
+        (["За", f"За: {NAMES[FIRST]}"], {}),
+        (["Воздержаться", f"Воздержаться: {NAMES[FIRST]}"], {FIRST: "abstain"}),
+        (["Не было в зале", f"Не было в зале: {NAMES[FIRST]}"], {FIRST: None}),
+        ([None, f"Против: {NAMES[LAST]}"], {FIRST: AGAINST, LAST: AGAINST}),
+        ([None, "Не было в зале"], {FIRST: AGAINST, LAST: None}),
+    ],
+)
+async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, steps, changes):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}", "Остальные")
+    await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
+    chat = CountedChat(world, ORGANISER)
+    await chat.presses("Исправить")
+    for label in steps:
+        await (chat.presses(label) if label else chat.says(NAMES[LAST].lower()))
+    expected = {number: choice for number, choice in (all_for() | changes).items() if choice}
+    assert await read_votes(world) == expected
+    assert chat.actions <= 3
+
+
+async def test_a_correction_recounts_until_the_result_is_final(world, meeting):
+    await adopt_unanimously(world, "Ввести взносы")
+    for number in (1, 2, 3):
+        await send_callback(world, ORGANISER, callbacks.EnterHand(1, number, 1, AGAINST))
+    ballot = await assembly.load_ballot(world, 1)
+    assert ballot.verdict is Verdict.NOT_ADOPTED
+    await assembly.finalise(world, ballot)
+    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 1, 1, "for"))
+    assert (await read_votes(world))[1] == AGAINST
+    assert not any(NAMES[1] in label for label in world.labels(ORGANISER))
+
+
+async def test_a_typo_in_a_decision_by_hands_is_mended(world, meeting):
+    await adopt_unanimously(world, "Взнос 500 000")
+    await world.presses(ORGANISER, "Взнос 500 000", "Изменить")
+    await world.presses_keys(ORGANISER, "label-ballot_question")
+    await world.says(ORGANISER, "Взнос 50 000")
+    await world.presses(ORGANISER, "Сохранить")
+    ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
+    assert (ballot.question, ballot.verdict) == ("Взнос 50 000", Verdict.ADOPTED)
+
+
+async def test_a_sent_ballot_follows_its_corrected_words(world, meeting):
+    await move(world, "Взнос 500 000")
+    await world.presses(ORGANISER, "Голосовать")
+    await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
+    await world.presses_keys(ORGANISER, "record-edit", "label-ballot_question")
+    await world.says(ORGANISER, "Взнос 50 000")
+    await world.presses(ORGANISER, "Сохранить")
+    assert "Взнос 50 000" in world.screen(MEMBER)
+    assert await list_informed(world) == [*PRESENT]
+
+
+async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, "Внести поправку")
+    assert "только в протокол" in await world.says(ORGANISER, "Снизить взнос вдвое")
+    assert "Внести поправку" not in world.labels(ORGANISER)
+    assert "только в протокол" in await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}")
+    counted = await world.presses(ORGANISER, "Остальные")
+    assert "вдвое (поправка или порядок ведения) — Предложение принято" in counted
+    assert "Решение принято" not in counted
+    motion = await world.presses(ORGANISER, "Поставить на голосование")
+    assert "Ввести взносы" in motion
+    assert "только в протокол" not in motion
+    await world.presses(ORGANISER, "Единогласно")
+    for ballot_id in (1, 2):
+        await assembly.finalise(world, await assembly.load_ballot(world, ballot_id))
+    assert await world.rows("SELECT agenda_item_id FROM ballots") == [(1,), (1,)]
+    assert await world.rows("SELECT ballot_id FROM decisions") == [(1,)]
+
+
+async def test_a_ballot_left_open_is_shown_under_a_later_item(world, meeting):
+    await move(world, "Ввести взносы")
+    await world.presses(ORGANISER, "Голосовать", "К пункту")
+    assert "Ещё не закрыто" in await world.presses(ORGANISER, "Следующий пункт")
+    await world.presses(ORGANISER, "Ввести взносы")
+    await world.presses_keys(ORGANISER, "ballot-hold", "hall-close")
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
+
+
+async def test_an_election_by_hands_goes_to_a_run_off_under_its_item(world, meeting):
+    names = assembly.options("Орлова", "Ким", "Петров")
+    ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
+    await assembly.enter_hands(world, ballot, {1: "A", 2: "A", 3: "A", 4: "C"})
+    await open_hands(world, ballot)
+    await world.presses(ORGANISER, "Ким", "Остальные (2): Ким")
+    shown = await world.presses(ORGANISER, "Следующий тур")
+    assert "Ким" in shown
+    assert "Петров" not in shown
+    await world.presses(ORGANISER, "Голосовать", "Остальные (6): Орлова")
+    assert await world.rows("SELECT agenda_item_id, verdict FROM ballots ORDER BY id") == [
+        (1, "run_off"),
+        (1, "adopted"),
+    ]
+
+
+async def test_several_seats_are_filled_by_hands_candidate_by_candidate(world, meeting):
+    names = assembly.options("Орлова", "Ким", "Петров")
+    ballot = await assembly.add_ballot(
+        world, meeting, kind=BallotKind.CHOICE, options=names, seats=2, max_marks=2
+    )
+    await open_hands(world, ballot)
+    await world.presses(ORGANISER, "Остальные (6): Орлова", "Петров", "Петров: ", "Ким")
+    await world.presses(ORGANISER, "Остальные (5): Ким", "Подсчитать")
+    assert await read_votes(world) == dict.fromkeys(PRESENT, "AB") | {FIRST: "AC"}
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
+
+
+async def test_a_mistyped_ballot_is_cancelled_from_its_item(world, meeting):
+    await move(world, "Взнос 500 000")
+    await world.presses(ORGANISER, "Голосовать")
+    await world.presses(MEMBER, "За")
+    await world.presses(ORGANISER, "К пункту", "Взнос 500 000")
+    await world.presses_keys(ORGANISER, "record-cancel")
+    await world.says(ORGANISER, "Опечатка в сумме")
+    await world.presses_keys(ORGANISER, "record-cancel-yes")
+    assert (await assembly.load_ballot(world, 1)).cancel_reason == "Опечатка в сумме"
+    await open_item(world, meeting)
+    assert world.labels(ORGANISER)[0] == "Следующий пункт"
+
+
+async def test_an_election_closed_after_one_vote_waits_for_a_signature(world, meeting):
+    names = assembly.options("Орлова", "Ким")
+    ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
+    await assembly.cast_vote(world, ballot, MEMBER, "A")
+    await open_hands(world, ballot)
+    await world.presses(ORGANISER, "Остальные (5): Орлова")
+    world.clock.tick(days=60)
+    await world.settle()
+    ballot = await assembly.load_ballot(world, 1)
+    assert (ballot.verdict, ballot.final_at) == (Verdict.ADOPTED, None)
+    assert await world.rows("SELECT id FROM decisions") == []
+
+
+async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(world, meeting):
+    names = assembly.options("Орлова", "Ким")
+    ballot = await assembly.add_ballot(
+        world, meeting, kind=BallotKind.CHOICE, options=names, procedure=Procedure.SECRET
+    )
+    await assembly.cast_vote(world, ballot, MEMBER, "A")
+    await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
+    assert world.labels(ORGANISER) == ["Подсчитать", "К пункту"]
+    assert "ещё не все" in await world.presses(ORGANISER, "Подсчитать")
+    shown = await world.presses(ORGANISER, "Подсчитать")
+    assert "Кворума нет, голосование не состоялось." in shown
+    assert "подпи" not in shown
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
+
+
+async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
+    await adopt_unanimously(world, "Ввести взносы")
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/ballots/1/hands")
+    assert page.html.count('class="more choice"') == 7
+    await page.presses("Против")
+    assert await read_votes(world) == all_for() | {FIRST: AGAINST}
+
+
+async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, meeting):
+    choices = ("Единогласно", "Внести поправку", "Остальные", "✓", "Воздержаться", "За", "Не было")
+
+    def count_rows() -> int:
+        rows = world.messages(ORGANISER)[-1]["buttons"]
+        return sum(not row[0]["text"].startswith(choices) for row in rows)
+
+    await move(world, "Ввести взносы")
+    for label in ("Голосовать", "Остальные", "Ввести взносы", "Исправить", "К пункту"):
+        assert count_rows() <= 6
+        await world.presses(ORGANISER, label)
+
+
+# Paper
+
+
+async def put_on_paper(world: World, meeting: Meeting) -> None:
+    ballot = await assembly.add_ballot(world, meeting, is_open=False, procedure=Procedure.PAPER)
+    await open_hands(world, ballot)
+    assert "Единогласно" not in world.labels(ORGANISER)
+    await world.presses(ORGANISER, "Голосовать")
+
+
+async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting):
+    await put_on_paper(world, meeting)
+    assert await list_informed(world) == []
+    assert "Подсчитать" not in world.labels(ORGANISER)
+    await world.presses(ORGANISER, "Внести подсчёт")
+    assert "с правом голоса: 6" in await world.says(ORGANISER, "7")
+    assert "чем выдано: 6" in await world.says(ORGANISER, "6", "7")
+    assert "2. Против" in await world.says(ORGANISER, "1")
+    assert "3, а у вас 2" in await world.says(ORGANISER, "1 0")
+    assert "действительных бюллетеней только 5" in await world.says(ORGANISER, "5 1 0")
+    assert "не учтено: 1" in await world.says(ORGANISER, "4 0 0")
+    await world.presses(ORGANISER, "Сохранить подсчёт")
+    world.clock.tick(days=60)
+    await world.settle()
+    ballot = await assembly.load_ballot(world, 1)
+    assert (ballot.verdict, ballot.final_at) == (Verdict.ADOPTED, None)
+    assert await world.rows("SELECT id FROM decisions") == []
+
+
+async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
+    await put_on_paper(world, meeting)
+    page = await telegram_user_browser(world, ORGANISER)
+    await page.opens("/ballots/1/hands")
+    assert "2. Против" in await page.presses("Внести подсчёт")
+    refused = await page.fills(paper_issued="6", paper_invalid="0", paper_totals="6 1 0")
+    assert "Голосов получается 7" in refused
+    await page.fills(paper_totals="1 5 0")
+    await page.presses("Сохранить подсчёт")
+
+    await open_hands(world, await assembly.load_ballot(world, 1))
+    assert "1 5 0" in await world.presses(ORGANISER, "Исправить подсчёт", "Голоса")
+    await world.says(ORGANISER, "5 1 0")
+    await world.presses(ORGANISER, "Сохранить подсчёт")
+    ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
+    assert ballot.verdict is Verdict.ADOPTED
+    await send_callback(world, ORGANISER, callbacks.EnterPaperCount(1))
+    assert await world.rows("SELECT form FROM drafts") == []
+
+
+# The whole job
+
+
+@pytest.mark.parametrize("is_one_against", [False, True])
+async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
+    world: World, is_one_against: bool
+) -> None:
+    await add_voters(world, *NUMBERS)
+    starts_at = world.clock.now() - timedelta(minutes=5)
+    titles = [f"Вопрос {number}" for number in range(1, 7)]
+    meeting = await assembly.add_meeting(world, *titles, starts_at=starts_at)
+    await send_callback(world, ORGANISER, callbacks.ShowMeeting(meeting.id))
+    before, chat = count_messages(world), CountedChat(world, ORGANISER)
+
+    await chat.presses("Кто пришёл?", "Все организации", "Следующий пункт", "Предложение")
+    await chat.says("Утвердить план работы")
+    await chat.presses("Единогласно", "Следующий пункт", "Предложение")
+    await chat.says("Ввести взносы")
+    await chat.presses(*(["Против: ", "Остальные"] if is_one_against else ["Единогласно"]))
+    await chat.presses(*["Следующий пункт"] * 3, "Оформить протокол", "Оформить")
+
+    assert chat.actions <= 16
+    assert await world.app.database.read(lambda store: store.minutes.find_latest(meeting.id))
+    assert await world.rows("SELECT verdict FROM ballots") == [("adopted",)] * 2
+    assert await world.rows("SELECT is_reached FROM agenda_items") == [(1,)] * 6
+    assert all(new - old <= 1 for old, new in zip(before, count_messages(world), strict=True))

@@ -1,0 +1,501 @@
+"""Calling, editing, copying and cancelling a meeting."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.features.assembly.models import Meeting
+from bot.framework.records.callbacks import EditRecord
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly
+from tests.support.steps.callbacks import press
+from tests.support.steps.meetings import (
+    LINK,
+    PLACE,
+    TITLE,
+    call_meeting,
+    edit_meeting,
+    fill_meeting_form,
+    open_meeting,
+)
+from tests.support.steps.records import attach, file_names, texts, wait
+from tests.support.steps.voters import VOTER_BASE, add_representative, add_voters
+from tests.support.users import ORGANISER, SECOND_ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+FIRST, SECOND, THIRD = (VOTER_BASE + number for number in (2, 3, 4))
+"""They represent the organisations 1, 2 and 3. The first two are the council."""
+COUNCIL = "Совет"
+INVITATION = "Приглашение на"
+
+
+@pytest.fixture
+@cached_step
+async def cluster(world: World) -> World:
+    await add_voters(world, 2, 3, 4)
+    await assembly.add_body(world, COUNCIL, [1, 2], notice_days=3)
+    return world
+
+
+async def load(world: World, meeting_id: int = 1) -> Meeting:
+    return await world.app.database.read(lambda store: store.meetings.get(meeting_id))
+
+
+async def calendar_lines(world: World, label: str = "В календарь") -> set[str]:
+    await wait(world)  # or it would be a double tap
+    await world.presses(FIRST, label)
+    stored = world.telegram.find_file(world.messages(FIRST)[-1]["document"]["file_id"])
+    return set(stored.content.decode().replace("\r\n ", "").split("\r\n"))
+
+
+# Calling
+
+
+async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -> None:
+    review = await fill_meeting_form(cluster)
+    assert "Приглашаются 3 организации" in review
+    assert "По правилам" not in review
+    assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
+    card = await cluster.presses(ORGANISER, "Созвать собрание")
+    assert "Секретарь: Ольга Секретарёва" in card
+    notice = cluster.screen(FIRST)
+    for fact in (TITLE, "16 марта 2026", "10:00", f"Место: {PLACE}\n", LINK, "О создании кластера"):
+        assert fact in notice.replace("\xa0", " ")
+    assert {"Буду очно", "Буду онлайн", "Не смогу", "В календарь"} <= set(cluster.labels(FIRST))
+    assert not texts(cluster, ORGANISER, INVITATION)
+    assert TITLE in await cluster.says(FIRST, "/desk")
+
+
+async def test_only_the_members_of_a_body_are_invited_but_all_can_read(cluster: World) -> None:
+    assert "Приглашаются 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, SECOND, THIRD)] == [1, 1, 0]
+    assert PLACE in await open_meeting(cluster, THIRD)
+    assert "Буду очно" not in await cluster.all_labels(THIRD)
+    assert TITLE not in await cluster.says(THIRD, "/desk")
+
+
+@pytest.mark.parametrize(
+    ("when", "start", "end"),
+    [
+        ("17 марта с 10:00 до 16:00", "20260317T030000Z", "20260317T090000Z"),
+        ("16 апреля 2026г.17-00ч.", "20260416T100000Z", "20260416T120000Z"),
+    ],
+)
+async def test_calendar_file_has_the_typed_times(
+    cluster: World, when: str, start: str, end: str
+) -> None:
+    await call_meeting(cluster, when=when)
+    assert {f"DTSTART:{start}", f"DTEND:{end}"} <= await calendar_lines(cluster)
+
+
+async def test_a_caption_answers_no_question_unless_it_is_an_agenda(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/meetings")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    assert "Как называется" in await attach(cluster, "Устав.pdf", caption="Проект устава")
+    await cluster.says(ORGANISER, TITLE, "16 марта 10:00", LINK)
+    assert "Каждый вопрос" in await attach(cluster, "Смета.pdf", caption="Смета на год")
+    review = await attach(cluster, "План.pdf", caption="1. Об уставе\n2. О плане")
+    assert f"Название: {TITLE}" in review
+    assert "2. О плане" in review
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    await wait(cluster)
+    assert file_names(cluster, FIRST) == ["Устав.pdf", "Смета.pdf", "План.pdf"]
+
+
+async def test_pasted_notice_is_shown_and_corrected_item_by_item(cluster: World) -> None:
+    notice = "Коллеги!\n1. Отчёт – докл. ревизор\n2. Смета\n3. Сайт\n\nЯвка <обязательна>."
+    left_out = "Не вошло:\nКоллеги!\nЯвка <обязательна>."
+    review = await fill_meeting_form(cluster, agenda=notice)
+    assert "1. Отчёт — докладчик: ревизор\n2. Смета\n3. Сайт\n" in review
+    assert left_out in review
+    await cluster.presses(ORGANISER, "Повестка")
+    assert "Напишите номер от 1 до 3" in await cluster.says(ORGANISER, "убрать 4")
+    assert "Повестка осталась прежней" in await cluster.says(ORGANISER, "второй не нужен")
+    await cluster.says(ORGANISER, "+ Устав")
+    for text in ("+ Разное", "убрать пункты 4, 5", "3. Взнос – 5000 руб.", "Убрать 2", "+ Выборы"):
+        await cluster.presses(ORGANISER, "Повестка")
+        review = await cluster.says(ORGANISER, text)
+    assert "ревизор\n2. Взнос – 5000 руб.\n3. Выборы\n" in review
+    assert left_out in review
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    assert "Взнос – 5000 руб." in cluster.screen(FIRST)
+    assert "Смета" not in cluster.screen(FIRST)
+
+
+async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/meetings")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    assert "одну строку" in await cluster.says(ORGANISER, "Отчёт\nСмета")
+    assert "без времени" in await cluster.says(ORGANISER, TITLE, "16 марта")
+    await cluster.says(ORGANISER, "16 марта 10:00", PLACE, "Отчёт")
+    await cluster.presses(ORGANISER, "Окончание")
+    assert "позже начала" in await cluster.says(ORGANISER, "9:30")
+    assert "до 13:00" in await cluster.says(ORGANISER, "до 13:00")
+    await cluster.presses(ORGANISER, "Ссылка")
+    assert "не похоже на ссылку" in await cluster.says(ORGANISER, "в зуме")
+    assert "https://zoom.us/j/1" in await cluster.says(ORGANISER, "zoom.us/j/1")
+
+
+async def test_short_notice_is_said_and_does_not_wait_for_the_morning(cluster: World) -> None:
+    cluster.clock.tick(hours=13)
+    review = await fill_meeting_form(cluster, when="завтра в 9:00")
+    assert "извещают за 14 дн., а до него осталось 1 дн." in review
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    assert texts(cluster, FIRST, INVITATION)
+
+
+async def test_a_past_meeting_is_closed_at_once_and_sends_nothing(cluster: World) -> None:
+    before = texts(cluster, FIRST)
+    assert "дата уже прошла" in await fill_meeting_form(cluster, when="20 февраля 10:00")
+    await cluster.presses(ORGANISER, "Внести собрание")
+    assert (await load(cluster)).closed_at
+    await edit_meeting(cluster, "Место", "Зал 2")
+    await wait(cluster, days=1)
+    assert texts(cluster, FIRST) == before
+
+
+async def test_a_date_that_was_past_by_mistake_can_be_mended(cluster: World) -> None:
+    await call_meeting(cluster, when="20 февраля 10:00")
+    await edit_meeting(cluster, "Начало", "20 марта 10:00")
+    await wait(cluster, minutes=11)
+    assert cluster.screen(FIRST).startswith(f"{INVITATION} 20 марта")
+    assert "Буду очно" in await cluster.presses(FIRST, "Буду очно")
+
+
+async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: World) -> None:
+    await call_meeting(cluster, title="Заседание", body=COUNCIL, when="20 февраля с 10:00 до 13:00")
+    await open_meeting(cluster, title="Заседание")
+    assert "Созвать такое же" in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, "Созвать такое же")
+    await cluster.says(ORGANISER, "20 марта 15:00")
+    await cluster.presses(ORGANISER, "Повестка")
+    await cluster.says(ORGANISER, "1. Об итогах\n2. О смете")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    for fact in ("Заседание", COUNCIL, PLACE, "15:00", "до 17:00", "2. О смете"):
+        assert fact in cluster.screen(FIRST)
+    assert not texts(cluster, THIRD, INVITATION)
+
+
+async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/meetings")
+    await cluster.presses(ORGANISER, "Органы", COUNCIL, "Созвать собрание")
+    assert f"Орган: {COUNCIL}" in await cluster.says(
+        ORGANISER, TITLE, "20 марта 15:00", PLACE, "Смета"
+    )
+
+
+async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/meetings")
+    await page.presses("Созвать собрание")
+    await page.fills(
+        meeting_title=TITLE,
+        meeting_start="2026-03-17T10:00",
+        meeting_until="2026-03-17T16:00",
+        meeting_agenda="Отчёт\nСмета",
+    )
+    assert "Смета" in await page.presses("Созвать собрание")
+    await page.presses("Изменить")
+    await page.fills(meeting_start="2026-03-19T10:00")
+    assert "19 марта, 10:00, до 16:00" in await page.fills()
+
+
+# Editing
+
+
+async def test_a_typo_in_the_title_is_mended_quietly_at_any_stage(cluster: World) -> None:
+    await call_meeting(cluster, title="Общее сорбание")
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Название", "Общее собрине", title="сорбание")
+    await wait(cluster, minutes=11)
+    assert texts(cluster, SECOND, "Общее") == texts(cluster, SECOND, "собрине") != []
+
+    await wait(cluster, days=14, minutes=30)
+    meeting = await load(cluster)
+    await assembly.check_in(cluster, meeting)
+    ballot = await assembly.add_ballot(cluster, meeting)
+    await assembly.enter_hands(cluster, ballot, dict.fromkeys([1, 2, 3], "for"))
+    await assembly.finalise(cluster, await assembly.close_ballot(cluster, ballot))
+    await wait(cluster, days=1)
+    assert TITLE in await edit_meeting(cluster, "Название", TITLE, title="собрине")
+    assert not {"Удалить", "Отменить собрание"} & set(await cluster.all_labels(ORGANISER))
+    assert "перенести его нельзя" in await edit_meeting(cluster, "Начало", "1 апреля 10:00") + (
+        cluster.alert(ORGANISER)
+    )
+
+
+async def test_a_new_date_is_told_and_asks_for_rsvps_again(cluster: World) -> None:
+    await call_meeting(cluster, when="16 марта с 10:00 до 16:00")
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Начало", "18 марта 11:00")
+    await wait(cluster, minutes=10)
+    assert "прежние ответы об участии больше не действуют" in cluster.screen(FIRST)
+    assert "Буду очно" in cluster.labels(FIRST)
+    assert "DTEND:20260318T090000Z" in await calendar_lines(cluster)
+    assert TITLE in await cluster.says(FIRST, "/desk")
+    assert await cluster.rows("SELECT rsvp FROM seats") == [(None,)]
+
+
+@pytest.mark.parametrize("mended", ["16 марта 10:00", "16 марта 11:00"])
+async def test_a_mistyped_day_that_is_mended_at_once_keeps_rsvps(
+    cluster: World, mended: str
+) -> None:
+    await call_meeting(cluster, when="16 марта 10:00")
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Начало", "16 апреля 10:00")
+    await wait(cluster, minutes=9)
+    await edit_meeting(cluster, "Начало", mended)
+    await wait(cluster, minutes=11)
+    assert not texts(cluster, FIRST, "не действуют")
+    assert TITLE not in await cluster.says(FIRST, "/desk")
+    assert await cluster.rows("SELECT count(rsvp) FROM seats") == [(1,)]
+
+
+async def test_an_rsvp_for_the_new_day_outlasts_the_correction(cluster: World) -> None:
+    await call_meeting(cluster, when="16 марта 10:00")
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Начало", "18 марта 10:00")
+    await wait(cluster, minutes=1)
+    await cluster.presses(SECOND, "Буду очно")
+    await edit_meeting(cluster, "Начало", "18 марта 11:00")
+    await wait(cluster, minutes=10)
+    assert await cluster.rows("SELECT organisation_id FROM seats WHERE rsvp IS NOT NULL") == [(2,)]
+
+
+async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(FIRST, "Буду очно")
+    await edit_meeting(cluster, "Место", "Зал 2")
+    await edit_meeting(cluster, "Начало", "16 марта 11:00")
+    await wait(cluster, minutes=10)
+    [message] = texts(cluster, FIRST, "Исправлено")
+    assert "Стало: Зал 2" in message
+    assert "11:00" in message
+    assert "не действуют" not in message
+    assert TITLE not in await cluster.says(FIRST, "/desk")
+
+
+async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: World) -> None:
+    await call_meeting(cluster)
+    ballot = await assembly.add_ballot(cluster, await load(cluster), item=2, is_open=False)
+    await edit_meeting(cluster, "Повестка", "1. Устав\n2. Разное\n3. О создании Кластера — Ким Б.")
+    await wait(cluster)
+    [notice] = texts(cluster, FIRST, INVITATION)
+    assert "1. Устав (включено после извещения)\n2. Разное\n3. О создании Кластера —" in notice
+    sql = f"SELECT number FROM agenda_items WHERE id = {ballot.agenda_item_id}"
+    assert await cluster.rows(sql) == [(3,)]
+
+    shown = await edit_meeting(cluster, "Повестка", "убрать 3")
+    assert "убрать его здесь нельзя" in shown + cluster.alert(ORGANISER)
+    assert await cluster.rows(sql) == [(3,)]
+
+
+async def test_a_new_date_reaches_somebody_who_had_blocked_the_bot(cluster: World) -> None:
+    await call_meeting(cluster)
+    cluster.telegram.block(FIRST)
+    await edit_meeting(cluster, "Начало", "19.03.2026 11:00")
+    await wait(cluster, minutes=11)
+    cluster.telegram.unblock(FIRST)
+    await wait(cluster)
+    notice, correction = texts(cluster, FIRST, "19 марта")
+    assert "Повестка" in notice
+    assert "Стало" in correction
+
+
+async def test_a_file_of_the_same_name_replaces_and_recalls_the_old_one(cluster: World) -> None:
+    await fill_meeting_form(cluster)
+    await attach(cluster, "Смета.pdf")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    await wait(cluster)
+    await open_meeting(cluster, ORGANISER, "Изменить")
+    await cluster.sends_file(ORGANISER, "смета.pdf", b"%PDF-1.7 new", mime="application/pdf")
+    await cluster.presses(ORGANISER, "Сохранить")
+    await wait(cluster)
+    assert file_names(cluster, FIRST) == ["смета.pdf"]
+    assert await cluster.rows("SELECT name FROM files") == [("смета.pdf",)]
+    assert "смета.pdf" in await open_meeting(cluster, FIRST, "Повестка, файлы")
+
+
+async def test_a_deleted_material_is_recalled_and_people_are_told(cluster: World) -> None:
+    await fill_meeting_form(cluster)
+    assert "Зарплаты.pdf" in await attach(cluster, "Зарплаты.pdf")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    await wait(cluster)
+    assert file_names(cluster, FIRST) == ["Зарплаты.pdf"]
+
+    await open_meeting(cluster, ORGANISER, "Изменить", "Файлы", "Убрать", "Готово", "Сохранить")
+    await wait(cluster, minutes=11)
+
+    assert file_names(cluster, FIRST) == []
+    assert await cluster.rows("SELECT name FROM files") == []
+    assert "Файл отозван" in cluster.messages(FIRST)[-2]["text"]
+    assert "Убрано из чатов" in cluster.screen(ORGANISER)
+
+
+async def test_a_new_date_is_told_although_a_new_file_resends_the_notice(cluster: World) -> None:
+    await fill_meeting_form(cluster)
+    await attach(cluster, "Смета.pdf")
+    await cluster.presses(ORGANISER, "Созвать собрание")
+    await wait(cluster, minutes=30)
+    await open_meeting(cluster, ORGANISER, "Изменить")
+    await cluster.sends_file(ORGANISER, "смета.pdf", b"%PDF-1.7 new", mime="application/pdf")
+    await cluster.presses(ORGANISER, "Начало")
+    await cluster.says(ORGANISER, "18 марта 10:00")
+    await cluster.presses(ORGANISER, "Сохранить")
+    await wait(cluster, minutes=10)
+    [message] = texts(cluster, FIRST, "Исправлено")
+    assert "Было: 16 марта" in message
+    assert "Дата изменилась" in message
+
+
+async def test_a_form_on_the_page_leaves_the_chat_card_its_buttons(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await call_meeting(cluster)
+    await page.opens("/meetings/1")
+    await page.presses("Изменить")
+    await page.fills(meeting_place="Зал 2")
+    await wait(cluster)
+    assert "Зал 2" in cluster.screen(ORGANISER)
+    assert "Изменить" in cluster.labels(ORGANISER)
+
+
+# Removing
+
+
+async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(cluster: World) -> None:
+    await call_meeting(cluster)
+    assert "Удалить" in await cluster.all_labels(ORGANISER)
+    ballot = await assembly.add_ballot(cluster, await load(cluster), is_open=False)
+    calendars = [await calendar_lines(cluster)]
+    await edit_meeting(cluster, "Начало", "17.03.2026 11:00")
+    calendars.append(await calendar_lines(cluster))
+    await cluster.presses(SECOND, "Буду очно")
+    await open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await cluster.says(ORGANISER, "Зал занят")
+    await cluster.presses(ORGANISER, "Да, отменить")
+    await wait(cluster)
+    calendars.append(await calendar_lines(cluster, "Убрать из календаря"))
+
+    assert len({line for lines in calendars for line in lines if line.startswith("UID:")}) == 1
+    versions = [line for lines in calendars for line in lines if line.startswith("SEQUENCE:")]
+    assert versions == ["SEQUENCE:0", "SEQUENCE:1", "SEQUENCE:2"]
+    assert {"METHOD:CANCEL", "STATUS:CANCELLED"} <= calendars[2]
+    assert (await assembly.load_ballot(cluster, ballot.id)).cancel_reason == "Зал занят"
+    await wait(cluster, days=11, hours=7)
+    assert cluster.screen(SECOND).startswith(f"Собрание отменено: {TITLE}")
+    assert "Зал занят" in await open_meeting(cluster, SECOND)
+
+
+async def test_cancelling_deletes_the_files_of_its_items(cluster: World) -> None:
+    await call_meeting(cluster)
+    await cluster.presses(SECOND, "Буду очно")
+    [(item_id,)] = await cluster.rows("SELECT min(id) FROM agenda_items")
+    await press(cluster, ORGANISER, EditRecord(item_id, "agenda_item"))
+    await attach(cluster, "Зарплаты.pdf")
+    await cluster.presses(ORGANISER, "Сохранить")
+    assert await cluster.rows("SELECT name FROM files") == [("Зарплаты.pdf",)]
+    await open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await cluster.says(ORGANISER, "Зал занят")
+    await cluster.presses(ORGANISER, "Да, отменить")
+    assert await cluster.rows("SELECT name FROM files") == []
+
+
+# Later
+
+
+async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(cluster: World) -> None:
+    await call_meeting(cluster, when="18 марта 10:00")
+    await cluster.all_press({FIRST: "Буду онлайн", SECOND: "Не смогу"})
+    for _ in range(16 * 4 - 1):
+        cluster.clock.tick(hours=6)
+        await cluster.settle()
+    await wait(cluster, hours=6)
+    [reminder] = texts(cluster, FIRST, "Напоминание")
+    assert LINK in reminder
+    assert not texts(cluster, SECOND, "Напоминание")
+    first, last = texts(cluster, THIRD, "Напоминание")
+    assert all(PLACE in text for text in (first, last))
+    assert not (await load(cluster)).closed_at
+    await wait(cluster, hours=10)
+    assert (await load(cluster)).closed_at
+    assert "Ждём вашего ответа" not in await cluster.says(THIRD, "/desk")
+
+
+async def test_whoever_joins_later_gets_the_notice_once(cluster: World) -> None:
+    await call_meeting(cluster)
+    await add_representative(cluster, 5, VOTER_BASE + 5)
+    for _ in range(3):
+        await wait(cluster, hours=1)
+    assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, VOTER_BASE + 5)] == [1, 1]
+    assert TITLE in await cluster.says(VOTER_BASE + 5, "/desk")
+
+
+# Reading
+
+
+async def test_list_has_the_nearest_first_and_then_the_past(cluster: World) -> None:
+    for title, days in (("Давнее", -9), ("Дальнее", 9), ("Недавнее", -2), ("Ближнее", 2)):
+        starts_at = cluster.clock.now() + timedelta(days=days)
+        await assembly.add_meeting(cluster, title=title, starts_at=starts_at)
+    await assembly.add_meeting(cluster, is_remote=True)
+    await cluster.says(FIRST, "/meetings")
+    assert cluster.labels(FIRST)[:4] == ["Ближнее", "Дальнее", "Недавнее", "Давнее"]
+    assert "Заочное" not in cluster.screen(FIRST)
+
+
+async def test_card_fits_six_rows_for_every_role_at_every_stage(cluster: World) -> None:
+    await add_representative(cluster, 3, SECOND_ORGANISER)
+    await fill_meeting_form(cluster, body=COUNCIL)
+    await attach(cluster, "1.pdf", "2.pdf", "3.pdf")
+    await cluster.presses(ORGANISER, "Председатель", f"Человек {FIRST}", "Созвать собрание")
+    for delta in ({}, {"days": 14, "minutes": 30}, {"days": 1}):
+        await wait(cluster, **delta)
+        for person in (ORGANISER, SECOND_ORGANISER, FIRST, SECOND, THIRD):
+            await open_meeting(cluster, person)
+            assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
+            if "Ещё…" in cluster.labels(person):
+                await cluster.presses(person, "Ещё…")
+                assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
+
+
+PHRASES = {
+    PLACE: (
+        "когда собрание?|Where is the meeting?|пришлите ссылку|где будет|А куда приходить?"
+        "|where is it?|где?|а когда начало|куда ехать|как добраться"
+        "|какой адрес?|во сколько начало|когда следующее|кто придёт?|как подключиться"
+        "|кто ещё придёт|можно онлайн?|who else is coming?|can I join online?"
+        "|когда общее|будет ли кворум|when is it|where do I go?|how do I get there"
+        "|who's coming?|what time do we start?|is there a zoom link|when's the next one?"
+    ),
+    "О создании кластера": (
+        "что в повестке|покажи повестку|what's on the agenda?|где материалы|where are the slides?"
+    ),
+    "никому не отправлено": "Когда платить взнос?|где взять счёт|where can I park?",
+}
+
+
+@pytest.mark.parametrize("answer", PHRASES)
+async def test_everyday_phrases_are_answered(cluster: World, answer: str) -> None:
+    await call_meeting(cluster)
+    for phrase in PHRASES[answer].split("|"):
+        cluster.clock.tick(minutes=3)
+        assert answer in await cluster.says(FIRST, phrase), phrase
+    assert not await cluster.rows("SELECT 1 FROM seats")
+
+
+async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster: World) -> None:
+    assert "пока не назначено" in await cluster.says(FIRST, "когда собрание?")
+    assert "Созвать собрание" not in cluster.labels(FIRST)
+    await call_meeting(cluster)
+    await call_meeting(cluster, title="Заседание", body=COUNCIL, when="10 марта 10:00")
+    assert "Заседание" in await cluster.says(FIRST, "когда собрание?")
+    assert TITLE in await cluster.says(FIRST, "когда общее собрание?")
+    assert TITLE in await cluster.says(THIRD, "когда собрание?")
+    await cluster.presses(THIRD, "Буду очно")
+    assert "Буду очно" in await cluster.says(THIRD, "когда собрание?")
+    assert "Не смогу" not in cluster.labels(THIRD)
+    assert TITLE in await (await telegram_user_browser(cluster, THIRD)).opens("/")

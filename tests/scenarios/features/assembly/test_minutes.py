@@ -1,0 +1,522 @@
+"""Issuing, signing and reissuing minutes."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.minutes.content import fingerprint
+from bot.features.assembly.models import Meeting
+from bot.features.assembly.services.meetings import close_meeting
+from bot.features.people.models import ListingRole
+from bot.features.people.privacy.services import erase_person
+from bot.sandbox.telegram.faults import Fault
+from tests.support import users
+from tests.support.samples import minutes as samples
+from tests.support.samples.files import file_content
+from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly as steps
+from tests.support.steps.callbacks import press
+from tests.support.steps.counting import CountedChat
+from tests.support.steps.documents import last_file
+from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
+from tests.support.steps.minutes import (
+    issue_minutes,
+    open_minutes,
+    person_id,
+    read_minutes,
+    sign_minutes,
+)
+from tests.support.steps.people import add_colleague, as_organiser, list_by_email
+from tests.support.steps.records import file_names, texts, wait
+from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER
+from tests.support.web_client import WebSite, telegram_user_browser
+from tests.support.word_text import text_lines
+from tests.support.world import World
+
+MEMBER, ABSENTEE = CHAIR + 1, CHAIR + 7
+QUESTION = "Утвердить плам работы"
+
+
+@pytest.fixture
+@cached_step
+async def meeting(world: World) -> Meeting:
+    """Seven of eight organisations came, and adopted ballot 1 by a show of hands."""
+    await samples.add_members(world)
+    held = await hold_meeting(world, title="Годовое сабрание")
+    await vote_by_hands(world, held, QUESTION, "+-+++++")
+    return held
+
+
+async def count_decisions(world: World) -> int:
+    return len(await world.rows("SELECT id FROM decisions"))
+
+
+async def force_signature(world: World, meeting: Meeting, account: int, edition: int = 1) -> str:
+    """Press the button that the chair would get, and return the refusal."""
+    shown = await press(world, account, callbacks.SignMinutes(meeting.id, edition, fingerprint([])))
+    return f"{world.alert(account)} {shown}"
+
+
+async def dissent(world: World, account: int, text: str) -> None:
+    await press(world, account, callbacks.AddDissent(1, 0))
+    await world.says(account, text)
+
+
+async def upload_scan(world: World) -> str:
+    await world.presses(ORGANISER, "Загрузить скан")
+    await world.sends_file(ORGANISER, "скан.pdf", file_content("скан.pdf"), mime="application/pdf")
+    return await world.presses(ORGANISER, "Разослать скан")
+
+
+async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeting: Meeting):
+    await open_minutes(world, meeting)
+    secretary = CountedChat(world, ORGANISER)
+    assert "Кто подпишет: Демидова Анна Павловна" in await secretary.presses("Оформить протокол")
+    assert "Ждёт подписи: Демидова" in await secretary.presses("Оформить")
+    assert await world.rows("SELECT id FROM meetings WHERE closed_at IS NULL") == []
+    assert await count_decisions(world) == 0
+
+    assert "«за» — 6, «против» — 1" in world.screen(CHAIR)
+    assert "Подписан: Демидова" in await CountedChat(world, CHAIR).presses("Подписать")
+    assert await count_decisions(world) == 1
+    assert "Подписан: Протокол № 1" in world.screen(ORGANISER)
+
+
+async def test_member_gets_one_message_with_what_was_entered(world: World, meeting: Meeting):
+    await samples.assign(world, meeting, 1, "подготовить смету", to=2)
+    before = {account: len(world.messages(account)) for account in (MEMBER, ABSENTEE)}
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, CHAIR)
+
+    assert all(len(world.messages(account)) == count + 1 for account, count in before.items())
+    for part in ("присутствие, Лугов", f"{QUESTION} — «против»", "подготовить смету"):
+        assert part in world.screen(MEMBER)
+    assert world.labels(MEMBER) == ["Скачать протокол", "Особое мнение", "Открыть"]
+    assert "«за» — 6" in world.screen(ABSENTEE)
+    assert "внесено" not in world.screen(ABSENTEE)
+
+
+async def test_numbers_run_per_body_and_year(world: World, meeting: Meeting):
+    council = await steps.add_body(world, "Совет", [1, 2, 3])
+    last_year = world.clock.now() - timedelta(days=90)
+    meetings = [
+        meeting,
+        await hold_meeting(world, body_id=council),
+        await hold_meeting(world, starts_at=last_year),
+        await hold_meeting(world),
+    ]
+    for each, number in zip(meetings, (1, 1, 1, 2), strict=True):
+        assert f"Протокол № {number} от" in await issue_minutes(world, each)
+    assert "Протокол № 1 от 2 декабря 2025" in await world.says(MEMBER, "протоколы")
+
+
+async def test_open_ballot_must_be_finished_first(world: World, meeting: Meeting):
+    await steps.add_ballot(world, meeting, "Утвердить смету")
+    assert "подведите итог голосования «Утвердить смету»" in await open_minutes(world, meeting)
+    assert "Оформить протокол" not in world.labels(ORGANISER)
+    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    assert "Оформить" not in world.labels(ORGANISER)
+
+
+async def test_secretary_issues_but_the_chair_and_members_do_not(world: World, meeting: Meeting):
+    changed = replace(meeting, secretary_id=await person_id(world, MEMBER))
+    await as_organiser(world, lambda request: request.store.meetings.update(changed))
+    for account in (CHAIR, ABSENTEE):
+        await press(world, account, callbacks.IssueMinutes(meeting.id))
+        assert "Оформить" not in world.labels(account)
+
+    await issue_minutes(world, meeting, MEMBER)
+    assert "Подписать" not in await world.all_labels(MEMBER)
+    assert "не тот, кто его оформил" in await force_signature(world, meeting, MEMBER)
+    assert await count_decisions(world) == 0
+
+
+async def test_organiser_who_chairs_cannot_sign_alone(world: World, meeting: Meeting):
+    changed = replace(meeting, chair_id=await person_id(world, ORGANISER))
+    await as_organiser(world, lambda request: request.store.meetings.update(changed))
+    assert "Ждёт подписи: Садовый" in await issue_minutes(world, meeting)
+    await force_signature(world, meeting, ORGANISER)
+    assert await count_decisions(world) == 0
+
+
+async def test_only_those_who_took_part_and_were_listed_before_sign(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await add_colleague(world, users.participant(2))
+    current = await world.app.database.read(lambda store: store.meetings.get(meeting.id))
+    changed = replace(current, chair_id=await person_id(world, SECOND_ORGANISER))
+    await as_organiser(world, lambda request: request.store.meetings.update(changed))
+    for account in (ABSENTEE, COLLEAGUE, SECOND_ORGANISER, ORGANISER):
+        await open_minutes(world, meeting, account)
+        assert "Подписать" not in await world.all_labels(account)
+        await force_signature(world, meeting, account)
+    assert await count_decisions(world) == 0
+
+    await sign_minutes(world, meeting, MEMBER)
+    assert await count_decisions(world) == 1
+
+
+async def test_contact_neither_signs_nor_is_offered_a_dissent(world: World, meeting: Meeting):
+    await add_colleague(world, users.participant(2), role=ListingRole.CONTACT)
+    await issue_minutes(world, meeting)
+    assert world.labels(COLLEAGUE) == ["Скачать протокол", "Открыть"]
+    await force_signature(world, meeting, COLLEAGUE)
+    assert await count_decisions(world) == 0
+
+
+async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, meeting: Meeting):
+    await dissent(world, MEMBER + 1, "Сроки нереальны")
+    await issue_minutes(world, meeting)
+    assert "Сроки нереальны" in world.screen(CHAIR)
+    await dissent(world, MEMBER, "Наш голос записан неверно")
+
+    assert "Наш голос записан неверно" in await world.presses(CHAIR, "Подписать")
+    assert await count_decisions(world) == 0
+    await world.presses(CHAIR, "Подписать")
+    assert await count_decisions(world) == 1
+    lines = await read_minutes(world, meeting)
+    assert f"Особое мнение {samples.name_of(3)}: Сроки нереальны." in lines
+    assert lines[-1].endswith("по вопросу 1, 2 марта 2026 г.: Наш голос записан неверно.")
+
+
+@pytest.mark.parametrize("change", ["hand", "cancellation", "new ballot"])
+async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, change: str):
+    await issue_minutes(world, meeting)
+    ballot = await steps.load_ballot(world, 1)
+    if change == "hand":
+        await steps.enter_hands(world, ballot, {2: "for"})
+    elif change == "cancellation":
+        await samples.cancel(world, ballot, "ошибка")
+    else:
+        await vote_by_hands(world, meeting, "Утвердить смету", "+++++++")
+
+    assert "нужно переиздать" in await world.presses(CHAIR, "Подписать")
+    assert "Подписать" not in world.labels(CHAIR)
+    assert "переиздать протокол" in await world.says(ORGANISER, "/desk")
+    await world.presses(ORGANISER, "Переиздать", "Оформить")
+    assert "Протокол № 1 от 2 марта 2026 г., редакция 2" in world.screen(MEMBER)
+    assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
+    assert await count_decisions(world) == 0
+    assert "Подписан: Демидова" in await sign_minutes(world, meeting, CHAIR)
+
+
+async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await world.execute("UPDATE votes SET salt = 'x' WHERE organisation_id = 2")
+    await world.presses(CHAIR, "Подписать")
+    assert await count_decisions(world) == 0
+    assert "Ждёт подписи" in await open_minutes(world, meeting)
+
+
+async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    assert "Подписан на бумаге" in await upload_scan(world)
+
+    assert await count_decisions(world) == 1
+    assert not any("Загрузить скан" in label for label in await world.all_labels(ORGANISER))
+    for account in (MEMBER, ABSENTEE):
+        assert file_names(world, account) == ["скан.pdf"]
+        assert "Ольга Секретарёва" in world.screen(account)
+    await issue_minutes(world, meeting)
+    await open_minutes(world, meeting, MEMBER)
+    await world.presses(MEMBER, "Выписки и редакции", "Скан редакции 1")
+    assert file_names(world, MEMBER) == ["скан.pdf"] * 2
+
+
+async def test_scan_that_is_rejected_after_it_was_sent_can_be_sent_anew(
+    world: World, meeting: Meeting
+):
+    await issue_minutes(world, meeting)
+    await world.presses(ORGANISER, "Загрузить скан")
+    world.telegram.faults.add(Fault("unreachable", method="getFile"))
+    await world.sends_file(ORGANISER, "фото.pdf", b"not a PDF", mime="application/pdf")
+    await world.presses(ORGANISER, "Разослать скан")
+    await wait(world, seconds=5)
+    assert "«фото.pdf» не принят" in world.screen(ORGANISER)
+
+    await open_minutes(world, meeting)
+    await upload_scan(world)
+    await wait(world)
+    assert file_names(world, MEMBER)[-1] == "скан.pdf"
+    assert await count_decisions(world) == 1
+
+
+async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, CHAIR)
+    message_count = len(world.messages(MEMBER))
+    await open_minutes(world, meeting)
+
+    secretary, chair = CountedChat(world, ORGANISER), CountedChat(world, CHAIR)
+    await secretary.presses("Исправить опечатку")
+    assert "Годовое собрание" in await secretary.says("сабрание", "собрание")
+    await secretary.presses("Исправить и переиздать")
+    assert "сабрание → собрание" in world.screen(CHAIR)
+    assert "Подписан: Демидова" in await chair.presses("Подписать")
+    assert secretary.actions + chair.actions <= 5
+
+    assert len(world.messages(MEMBER)) == message_count
+    assert (await read_minutes(world, meeting, MEMBER))[2:5] == [
+        "ПРОТОКОЛ № 1",
+        "Годовое собрание",
+        "Редакция 2 от 2 марта 2026 г.",
+    ]
+    await world.presses(MEMBER, "Выписки и редакции", "Редакция 1")
+    assert "Годовое сабрание" in text_lines(last_file(world, MEMBER))
+    assert await count_decisions(world) == 1
+
+
+@pytest.mark.parametrize("is_signed", [False, True])
+async def test_typo_in_a_decision_is_mended_or_annotated(
+    world: World, meeting: Meeting, is_signed: bool
+):
+    await issue_minutes(world, meeting)
+    if is_signed:
+        await sign_minutes(world, meeting, CHAIR)
+    await open_minutes(world, meeting)
+    await world.presses(ORGANISER, "Исправить опечатку")
+    assert "Не нашлось «плат»" in await world.says(ORGANISER, "плат")
+    assert ("в примечании" in await world.says(ORGANISER, "плам", "план")) == is_signed
+    await world.presses(ORGANISER, "Исправить и переиздать")
+
+    lines = await read_minutes(world, meeting)
+    assert "РЕШИЛИ: Утвердить план работы." in lines
+    note = f"Примечание: исправлена опечатка; при голосовании было записано «{QUESTION}»."
+    assert [line for line in lines if "плам" in line] == ([note] if is_signed else [])
+    assert ((await steps.load_ballot(world, 1)).question == QUESTION) == is_signed
+    assert "Подписан: Демидова" in await sign_minutes(world, meeting, CHAIR)
+
+
+async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeting: Meeting):
+    ballot = await steps.add_ballot(world, meeting, "Утвердить смиту")
+    await steps.cast_vote(world, ballot, MEMBER, "for")
+    await steps.close_ballot(world, ballot)
+    await issue_minutes(world, meeting)
+    await world.presses(ORGANISER, "Исправить опечатку")
+    assert "останутся как есть" in await world.says(ORGANISER, "смиту", "смету")
+    await world.presses(ORGANISER, "Исправить и переиздать")
+
+    lines = await read_minutes(world, meeting)
+    assert "ПРЕДЛОЖЕНО: Утвердить смиту." in lines
+    assert "Редакционная поправка: Утвердить смету." in lines
+
+
+async def test_without_a_chair_an_attendee_is_asked_and_named(world: World, meeting: Meeting):
+    changed = replace(meeting, chair_id=None)
+    await as_organiser(world, lambda request: request.store.meetings.update(changed))
+    shown = await issue_minutes(world, meeting)
+    assert "Ждёт подписи: Садовый" in shown
+    assert "записи изменились" not in shown
+
+    lines = await read_minutes(world, meeting)
+    assert "От участников\t\t\tСадовый И. А." in lines
+    assert not any(line.startswith("Председатель") for line in lines)
+
+
+async def test_edition_is_frozen_and_staff_see_that_records_changed(world: World, meeting: Meeting):
+    assert "записи изменились" not in await issue_minutes(world, meeting)
+    await samples.take_notes(world, meeting, 1, heard="Доклад о плане")
+
+    assert "записи изменились" in await open_minutes(world, meeting)
+    assert world.labels(ORGANISER)[0] == "Переиздать"
+    assert "СЛУШАЛИ: Доклад о плане." not in await read_minutes(world, meeting)
+    await issue_minutes(world, meeting)
+    assert "СЛУШАЛИ: Доклад о плане." in await read_minutes(world, meeting)
+
+
+async def test_reissue_keeps_the_name_of_somebody_erased(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    erased_id = await person_id(world, MEMBER)
+    await as_organiser(world, lambda r: erase_person(r, r.store.people.get(erased_id)))
+    await issue_minutes(world, meeting)
+    assert "Лугов Евгений Викторович, директор" in await read_minutes(world, meeting)
+
+
+async def test_editions_issued_at_night_make_one_message(world: World, meeting: Meeting):
+    world.clock.tick(hours=13)
+    await issue_minutes(world, meeting)
+    await issue_minutes(world, meeting)
+    world.clock.tick(hours=12)
+    await world.settle()
+    [message] = texts(world, MEMBER, "Протокол № 1")
+    assert "редакция 2" in message
+
+
+async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meeting: Meeting):
+    await as_organiser(world, lambda request: close_meeting(request, meeting))
+    assert "оформить протокол" in await world.says(ORGANISER, "/desk")
+    await world.presses(ORGANISER, "Оформить протокол", "Оформить")
+
+    assert "протокол" not in await world.says(ORGANISER, "/desk")
+    for _day in range(14):
+        world.clock.tick(days=1)
+        await world.settle()
+    assert len(texts(world, CHAIR, "ждёт вашей подписи")) == 2
+    assert "Демидова Анна Павловна, +73830000001" in await world.says(ORGANISER, "/desk")
+    assert "протокол" not in await world.says(MEMBER, "/desk")
+    await world.says(CHAIR, "/desk")
+    await CountedChat(world, CHAIR).presses("Подписать протокол", "Подписать")
+    for account in (ORGANISER, CHAIR):
+        assert "протокол" not in await world.says(account, "/desk")
+
+
+async def test_reminder_signs_in_one_press_and_is_then_not_repeated(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    world.clock.tick(days=2)
+    await world.settle()
+    assert "ждёт вашей подписи" in world.screen(CHAIR)
+    await world.presses(CHAIR, "Подписать")
+    before = len(texts(world, CHAIR, "ждёт вашей подписи"))
+    world.clock.tick(days=2)
+    await world.settle()
+    assert len(texts(world, CHAIR, "ждёт вашей подписи")) == before
+    assert await count_decisions(world) == 1
+
+
+async def test_task_buttons_name_the_job_once_and_the_meeting(world: World, meeting: Meeting):
+    for each in (meeting, await hold_meeting(world, title="Совет")):
+        await as_organiser(world, lambda request, each=each: close_meeting(request, each))
+    assert "Совет, 2 марта 2026 г." in await world.says(ORGANISER, "/desk")
+    assert any(label.startswith("Оформить протокол: Совет") for label in world.labels(ORGANISER))
+
+
+async def test_final_absentee_results_need_no_issue_but_may_be_signed(world: World):
+    await samples.add_members(world)
+    vote = await samples.absentee_vote(world)
+    await world.settle()
+
+    assert texts(world, MEMBER, "Протокол") == []
+    assert "протокол" not in await world.says(ORGANISER, "/desk")
+    assert "подпись не нужна" in await open_minutes(world, vote, MEMBER)
+    assert "Подписан: Лугов" in await sign_minutes(world, vote, MEMBER)
+
+
+async def test_phoned_votes_wait_for_signed_minutes(world: World):
+    await samples.add_members(world)
+    vote = await steps.add_meeting(world, is_remote=True)
+    await steps.enter_hands(
+        world, await steps.add_ballot(world, vote), dict.fromkeys(range(1, 6), "for")
+    )
+    assert "когда голосование закончится" in await open_minutes(world, vote)
+    await samples.close(world, vote)
+
+    assert "Проект протокола" in await open_minutes(world, vote)
+    await world.presses(ORGANISER, "Оформить протокол", "Кто подпишет")
+    await world.says(ORGANISER, "Лугов")
+    await world.presses(ORGANISER, "Оформить")
+    assert await count_decisions(world) == 0
+    await world.presses(MEMBER, "Подписать")
+    assert await count_decisions(world) == 1
+
+
+@pytest.mark.parametrize("voters", [0, 2])
+async def test_absentee_vote_that_decided_nothing_is_closed_in_one_press(world: World, voters: int):
+    await samples.add_members(world)
+    vote = await steps.add_meeting(world, is_remote=True)
+    ballot = await steps.add_ballot(world, vote)
+    await steps.enter_hands(world, ballot, dict.fromkeys(range(1, voters + 1), "for"))
+    await samples.close(world, vote)
+
+    assert "оформить протокол" not in await world.says(ORGANISER, "/desk")
+    assert "решение не состоялось" in await world.presses(ORGANISER, "Закрыть без протокола")
+    assert "протокол" not in await world.says(ORGANISER, "/desk")
+    assert "подписи" not in await world.says(MEMBER, "/ballots")
+    assert (await steps.load_ballot(world, ballot.id)).final_at is None
+
+
+async def test_rejected_motion_is_not_closed_without_minutes(world: World):
+    await samples.add_members(world)
+    vote = await steps.add_meeting(world, is_remote=True)
+    ballot = await steps.add_ballot(world, vote)
+    await steps.enter_hands(world, ballot, dict.fromkeys(range(1, 6), "against"))
+    await samples.close(world, vote)
+
+    await press(world, ORGANISER, callbacks.CloseWithoutMinutes(vote.id))
+    assert "оформить протокол" in await world.says(ORGANISER, "/desk")
+
+
+async def test_minutes_are_issued_and_signed_on_the_website(world: World, meeting: Meeting):
+    secretary = await telegram_user_browser(world, ORGANISER)
+    await secretary.opens(f"/minutes/{meeting.id}")
+    assert "Ждёт подписи: Демидова" in await secretary.presses("Оформить протокол", "Оформить")
+    chair = await telegram_user_browser(world, CHAIR)
+    await chair.opens("/minutes")
+    assert "Подписан: Демидова" in await chair.presses(
+        "Протокол № 1 от 2 марта 2026 г.", "Подписать"
+    )
+
+
+async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
+    async with open_email_world(tmp_path) as world:
+        await samples.add_members(world)
+        await list_by_email(world, "Орлова Вера", ANNA_EMAIL)
+        [(chair_id,)] = await world.rows("SELECT id FROM people WHERE name = 'Орлова Вера'")
+        meeting = await hold_meeting(world, chair_id=chair_id)
+        await vote_by_hands(world, meeting, QUESTION, "+++++++")
+        await issue_minutes(world, meeting)
+        links = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])
+
+        browser = WebSite(world).new_client()
+        assert "Протокол № 1 от 2026-03-02.docx" in await browser.opens(links["Скачать протокол"])
+        file = await browser.client.get(f"{links['Скачать протокол']}?file=generated")
+        assert "ПРОТОКОЛ № 1" in text_lines(file.content)
+        assert "«за» — 7" in await browser.opens(links["Подписать"])
+        await browser.presses("Подписать")
+        assert await count_decisions(world) == 0
+
+        await upload_scan(world)
+        scan_page = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])["Скан с подписью"]
+        assert "скан.pdf" in await browser.opens(scan_page)
+        [scan_link] = re.findall(r'href="([^"]+[?&]file=\d+)"', browser.html)
+        assert (await browser.client.get(scan_link)).content == file_content("скан.pdf")
+
+
+async def test_decision_leads_to_its_extract(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, CHAIR)
+    await press(world, MEMBER, callbacks.ShowDecision(1))
+    await world.presses(MEMBER, "Выписка")
+    assert f"РЕШИЛИ: {QUESTION}." in text_lines(last_file(world, MEMBER))
+
+
+async def test_meeting_recorded_afterwards_sends_only_its_minutes(world: World):
+    await samples.add_members(world)
+    count = len(world.messages(MEMBER))
+    meeting = await hold_meeting(world, starts_at=world.clock.now() - timedelta(days=3))
+    await as_organiser(world, lambda request: close_meeting(request, meeting))
+    await vote_by_hands(world, meeting, QUESTION, "+++++++")
+    await issue_minutes(world, meeting)
+
+    assert len(world.messages(MEMBER)) == count + 1
+    assert "Дата и время\t27 февраля 2026 г., 10:00–12:00 (НСК)" in await read_minutes(
+        world, meeting
+    )
+
+
+async def test_long_minutes_reach_the_chat_and_can_be_signed(world: World, meeting: Meeting):
+    for number in range(15):
+        await vote_by_hands(
+            world, meeting, f"Утвердить {number} {'длинный текст ' * 60}", "+++++++"
+        )
+    await issue_minutes(world, meeting)
+
+    assert "Утвердить 14" in " ".join(texts(world, MEMBER))
+    await world.presses(CHAIR, "Подписать")
+    assert texts(world, CHAIR, "Подписан: Демидова")
+    assert await count_decisions(world) == 16
+
+
+async def test_reissue_asks_the_right_chair_once_a_wrong_one_is_replaced(world, meeting):
+    await issue_minutes(world, meeting)
+    chair_id = await person_id(world, MEMBER)
+    await world.execute("UPDATE meetings SET chair_id = :id", id=chair_id)
+
+    await issue_minutes(world, meeting)
+
+    assert await world.rows("SELECT asked_id FROM minutes WHERE edition = 2") == [(chair_id,)]

@@ -1,0 +1,304 @@
+"""The group's cards and posts, and their buttons."""
+
+from __future__ import annotations
+
+import json
+import re
+from itertools import pairwise
+
+import pytest
+
+from bot.features.assembly.callbacks import ClosePoll, RecordRsvp
+from bot.features.assembly.models import Ballot, Meeting, Rsvp
+from bot.features.assembly.services.ballots import cancel_ballot
+from bot.features.assembly.services.meetings import close_meeting
+from bot.features.groups.posts import POSTS
+from bot.runtime.delivery import outbox
+from tests.support.steps import absentee, assembly, roadmap
+from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
+from tests.support.steps.callbacks import press
+from tests.support.steps.groups import TITLE, list_messages, list_posts, press_in_group
+from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meeting, open_meeting
+from tests.support.steps.polls import DATES, send_poll
+from tests.support.steps.records import (
+    ANNAS_ORGANISATION,
+    BORISS_ORGANISATION,
+    NOTICE,
+    announce,
+    edit,
+    list_person,
+    wait,
+)
+from tests.support.users import STRANGER
+from tests.support.world import World
+
+IN_GROUP = ("В группу", TITLE, "Готово")
+RSVPS = "SELECT rsvp FROM seats WHERE rsvp IS NOT NULL"
+SECRET = {"Способ": "Тайно"}
+
+
+def list_labels(world: World, group: int) -> list[str]:
+    return [button["text"] for row in list_messages(world, group)[-1]["buttons"] for button in row]
+
+
+async def test_an_rsvp_is_a_pop_up_and_the_card_counts_it(cluster: World, group: int) -> None:
+    await call_meeting(cluster)
+    await wait(cluster)
+    private = cluster.messages(ANNA)
+    pop_up = await press_in_group(cluster, group, ANNA, "Буду очно")
+    assert pop_up == f"Ответ записан: {ANNAS_ORGANISATION} — «Буду очно»."
+    await cluster.presses(BORIS, "Буду онлайн")
+    await wait(cluster)
+    await wait(cluster)
+    [card] = list_posts(cluster, group)
+    assert "Ответили: 2 из 2" in card
+    assert "Для кворума достаточно" in card
+    assert cluster.messages(ANNA) == private
+
+    await wait(cluster, days=14)
+    assert list_labels(cluster, group) == ["Подробнее"]
+
+
+async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
+    cluster: World, group: int, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await call_meeting(cluster)
+    await send_poll(cluster, DATES)
+    await wait(cluster)
+    monkeypatch.setattr(outbox, "MAX_RATE_LIMIT_WAIT_SECONDS", 0)  # only `tick` passes time
+    cluster.telegram.rate_limits.enabled = True
+    for second in range(60):
+        if second < 30:
+            label = ("Буду очно", "11 марта", "Не смогу")[second % 3]
+            await press_in_group(cluster, group, (ANNA, BORIS)[second % 2], label)
+        cluster.clock.tick(seconds=1)
+        await cluster.settle()
+    calls = [call for call in cluster.telegram.log if call.params.get("chat_id") == str(group)]
+    edited_at = [call.time.timestamp() for call in calls if call.method == "editMessageText"]
+    assert len(edited_at) > 2
+    assert all(later - earlier >= 10 for earlier, later in pairwise(edited_at))
+    shown = list_posts(cluster, group)
+    assert all(call.status != 429 for call in cluster.telegram.log)
+    assert "Обещали быть: 0 из 2" in shown[0]
+    assert "Ответили: 2 из 2" in shown[1]
+
+
+async def test_a_correction_cancellation_and_deletion_reach_the_card(
+    cluster: World, group: int
+) -> None:
+    await call_meeting(cluster, title="Ошибка")
+    await call_meeting(cluster)
+    await wait(cluster)
+    await open_meeting(cluster, ORGANISER, "Удалить", "Да, удалить", title="Ошибка")
+    await edit_meeting(cluster, "Место", "Дом учёных")
+    await wait(cluster, minutes=11)
+    [card] = list_posts(cluster, group)
+    assert "Дом учёных" in card
+    await press_in_group(cluster, group, ANNA, "Буду очно")
+    await cancel_meeting(cluster)
+    await wait(cluster, seconds=10)
+    [card] = list_posts(cluster, group)
+    assert card.startswith("Собрание отменено")
+    assert "Зал занят" not in card
+
+
+async def test_those_who_cannot_answer_at_once_go_on_in_private(cluster: World, group: int) -> None:
+    await list_person(cluster, ANNA, BORISS_ORGANISATION)
+    await call_meeting(cluster)
+    await wait(cluster)
+    before = list_messages(cluster, group)
+    for person in (ANNA, ORGANISER):
+        assert "meet.example.org" in await press_in_group(cluster, group, person, "Буду очно")
+    await press_in_group(cluster, group, STRANGER, "Буду очно")
+    refusal = await cluster.presses_keys(STRANGER, "consent-agree")
+    assert "только участникам" in refusal
+    assert "Общее собрание" not in refusal
+    await wait(cluster)
+    assert (await cluster.rows(RSVPS), list_messages(cluster, group)) == ([], before)
+
+
+async def test_forged_presses_act_for_nobody_else(cluster: World, group: int) -> None:
+    await call_meeting(cluster)
+    await send_poll(cluster)
+    await wait(cluster)
+    before, encode = list_messages(cluster, group), cluster.app.context.renderer.codec.encode
+    forged = [RecordRsvp(1, Rsvp.COMING, acting_for=1), ClosePoll(1), RecordRsvp(9, Rsvp.COMING)]
+    for person in (ORGANISER, STRANGER):
+        for data in [*map(encode, forged), "nonsense"]:
+            query = cluster.telegram.press(person, before[-1]["message_id"], data, chat_id=group)
+            await cluster.settle()
+            assert cluster.telegram.callback_answer(query)
+    await wait(cluster)
+    assert (await cluster.rows(RSVPS), list_messages(cluster, group)) == ([], before)
+
+
+async def test_a_poll_is_answered_and_its_result_is_a_post(cluster: World, group: int) -> None:
+    await send_poll(cluster, DATES)
+    await wait(cluster)
+    assert "Ответ записан" in await press_in_group(cluster, group, ANNA, "11 марта")
+    assert "Ответ снят" in await press_in_group(cluster, group, ANNA, "11 марта")
+    await press_in_group(cluster, group, BORIS, "10 марта")
+    await press(cluster, ORGANISER, ClosePoll(1))
+    assert "закрыт" in await press_in_group(cluster, group, ANNA, "11 марта")
+    await wait(cluster)
+    await wait(cluster)
+    card, result = list_posts(cluster, group)
+    assert "Ответили: 1 из 2" in card
+    assert "Больше всего ответов (1): вт, 10 марта" in result
+
+
+async def test_a_vote_is_cast_in_private_and_its_result_is_a_post(
+    cluster: World, group: int
+) -> None:
+    vote = await absentee.send_vote(cluster)
+    await wait(cluster)
+    assert absentee.QUESTION in await press_in_group(cluster, group, ANNA, "Голосовать")
+    await cluster.presses(ANNA, "За")
+    await wait(cluster)
+    [card] = list_posts(cluster, group)
+    assert "Проголосовали: 1 из 2" in card
+    await cluster.presses(BORIS, "За")
+    await absentee.reach_deadline(cluster, vote)
+    await wait(cluster)
+    await wait(cluster)
+    card, result = list_posts(cluster, group)
+    assert "Голосование завершено" in card
+    assert re.search(r"(?i)принято.*\nза\W+2", result), result
+
+
+async def test_results_of_a_hall_are_posted_once_they_are_signed(
+    cluster: World, group: int
+) -> None:
+    await call_meeting(cluster)
+    await wait(cluster, days=14)
+    meeting = await assembly.as_person(cluster, ORGANISER, lambda r: r.store.meetings.get(1))
+    ballot = await hold_ballot(cluster, meeting)
+    assert list_posts(cluster, group, "Итоги") == []
+    await assembly.finalise(cluster, ballot)
+    await wait(cluster)
+    [result] = list_posts(cluster, group, "Итоги собрания")
+    assert ballot.question in result
+
+
+async def hold_ballot(world: World, meeting: Meeting) -> Ballot:
+    """Vote by a show of hands, and close the meeting."""
+    await assembly.check_in(world, meeting)
+    ballot = await assembly.add_ballot(world, meeting)
+    ballot = await assembly.close_ballot(
+        world, await assembly.enter_hands(world, ballot, {1: "for", 2: "for"})
+    )
+    await assembly.as_person(world, ORGANISER, lambda request: close_meeting(request, meeting))
+    await wait(world)
+    return ballot
+
+
+async def test_an_announcement_is_posted_acknowledged_corrected_and_taken_out(
+    cluster: World, group: int
+) -> None:
+    await announce(cluster, "С отметкой")
+    assert list_posts(cluster, group) == []
+    await edit(cluster, *IN_GROUP)
+    assert list_posts(cluster, group)[0].startswith(NOTICE)
+    assert "Прочтение отмечено" in await press_in_group(cluster, group, ANNA, "Прочитано")
+    await edit(cluster, "Уведомить", text="Собрание в субботу.")
+    await wait(cluster, minutes=10)
+    [post] = list_posts(cluster, group)
+    assert post.startswith("Собрание в субботу.")
+    await edit(cluster, "В группу", TITLE, "Не нужно")
+    assert list_posts(cluster, group) == []
+
+
+async def reach_milestone(world: World) -> None:
+    await roadmap.add_item(world, "Устав готов", ANNAS_ORGANISATION, "01.04.2026", "Инициирование")
+    await world.presses(ORGANISER, "Отметить выполнение")
+    await wait(world, days=1)
+
+
+async def test_a_reached_milestone_is_posted_with_the_mornings_news(
+    cluster: World, group: int
+) -> None:
+    await reach_milestone(cluster)
+    assert list_posts(cluster, group) == ["Веха пройдена: Устав готов"]
+    await cluster.presses(ORGANISER, "Вернуть в работу")
+    await wait(cluster)
+    assert list_posts(cluster, group) == []
+
+
+@pytest.mark.parametrize(
+    ("typed", "posted"),
+    [
+        ("Zoom https://zoom.us/j/123?pwd=abc", "Zoom …"),
+        ("Звонить 8 (383) 222-33-44", "Звонить …"),
+        ("К @ivan_petrov, 913-123-45-67", "К … …"),
+        ("845 1234 5678, код доступа 4321", "…, …"),
+        ("Смета 1 500 000 000 на 2026-2030", "Смета 1 500 000 000 на 2026-2030"),
+        ("Код проекта", "Код проекта"),
+    ],
+)
+async def test_typed_contacts_and_codes_are_left_out(
+    cluster: World, group: int, typed: str, posted: str
+) -> None:
+    await send_poll(cluster, f"Как?\n{typed}\nИначе")
+    await wait(cluster)
+    assert list_labels(cluster, group)[0] == posted
+    await press_in_group(cluster, group, ANNA, posted)
+    await press(cluster, ORGANISER, ClosePoll(1))
+    await wait(cluster)
+    await wait(cluster)
+    assert list_posts(cluster, group, f"Больше всего ответов (1): {posted}")
+
+
+async def test_questions_keep_their_numbers_when_one_is_withdrawn(
+    cluster: World, group: int
+) -> None:
+    vote = await absentee.send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
+    await assembly.as_person(
+        cluster, ORGANISER, lambda request: cancel_ballot(request, vote.ballots[0], "Ошибка")
+    )
+    await wait(cluster)
+    assert list_posts(cluster, group, "1. Вопрос снят.\n2. Принять устав")
+
+
+async def test_nothing_personal_is_ever_posted(cluster: World, group: int) -> None:
+    """Take every type on the allow-list through its life, and read all that the group was sent."""
+    contacts = "тел. +7 913 000-11-22, anna@example.org, zoom.us/j/77"
+    await call_meeting(cluster, agenda=f"Бюджет ({contacts}) — Иван Докладчиков", guests="Гость Г.")
+    await send_poll(cluster)
+    await announce(cluster, *IN_GROUP, "С отметкой")
+    votes = [
+        await absentee.send_vote(cluster, question, fields)
+        for question, fields in (("Тайный вопрос", SECRET), ("Открытый вопрос", {}))
+    ]
+    await wait(cluster)
+    await wait(cluster)
+    running = list_posts(cluster, group, "Тайный вопрос")
+    for label in ("Буду онлайн", "В парке", "Прочитано"):
+        await press_in_group(cluster, group, ANNA, label)
+    for vote in votes:
+        await assembly.cast_vote(cluster, vote.ballots[0], ANNA, "against")
+    await reach_milestone(cluster)
+    await wait(cluster, minutes=1)
+    assert list_posts(cluster, group, "Тайный вопрос") == running != []
+    assert not re.search("(?i)против|в парке", " ".join(list_posts(cluster, group)))
+    for _ in range(15):
+        await wait(cluster, days=1)
+
+    sent = await cluster.rows(
+        "SELECT subject_type, kind FROM outbox WHERE person_id IN (SELECT id FROM group_chats)"
+    )
+    assert {subject for subject, _ in sent} == set(POSTS)
+    assert {kind for _, kind in sent} == {"group card", "group result", "notice replacement"}
+    calls = [
+        call.params for call in cluster.telegram.log if call.params.get("chat_id") == str(group)
+    ]
+    everything = json.dumps(calls, ensure_ascii=False, default=str)
+    assert "Тайный вопрос" in everything
+    names = await cluster.rows(
+        """SELECT short_name FROM organisations
+        UNION SELECT name FROM people WHERE id NOT IN (SELECT id FROM group_chats)"""
+    )
+    for private in (*(name for (name,) in names), "Докладчиков", "example.org", "zoom", "000-11"):
+        assert private not in everything
+    assert not re.search(r"[0-9A-Z]{4}-[0-9A-Z]{4}", everything)
+    links = set(re.findall(r"https?://[^\s\"\\]+", everything))
+    assert all(re.fullmatch(r"https://t.me/\w+(\?start=[a-z_]+-\d+)?", each) for each in links)

@@ -1,0 +1,173 @@
+"""How many messages come unasked in twelve ordinary weeks and the nine idle months after them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import date, datetime, time, timedelta
+
+from bot.features.assembly import callbacks
+from tests.support.steps import (
+    absentee,
+    agenda,
+    attendance,
+    documents,
+    meetings,
+    minutes,
+    polls,
+    roadmap,
+)
+from tests.support.steps.announcements import send_announcement
+from tests.support.steps.callbacks import send_callback
+from tests.support.steps.people import as_organiser
+from tests.support.steps.records import wait
+from tests.support.steps.voters import VOTER_BASE, add_voters
+from tests.support.steps.voting import vote
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+DIRECTOR = VOTER_BASE + 2
+VOTERS = (DIRECTOR, roadmap.HEAD, VOTER_BASE + 3)
+LAST_DEADLINE = date(2026, 9, 17)
+"""Of the template's last milestone, for an assembly on 23 March."""
+FORGOTTEN = "подготовить справку о формах"
+
+
+class Chat:
+    """Tells the messages that answer a person's own actions from those that come unasked."""
+
+    def __init__(self, world: World, account: int) -> None:
+        self._world, self._account = world, account
+        self._seen = {message["message_id"] for message in world.messages(account)}
+        self._unasked: list[str] = []
+
+    def _take_new(self) -> list[str]:
+        new = [m for m in self._world.messages(self._account) if m["message_id"] not in self._seen]
+        self._seen.update(message["message_id"] for message in new)
+        return [message["text"] for message in new]
+
+    @contextmanager
+    def acting(self) -> Iterator[None]:
+        self._unasked += self._take_new()
+        yield
+        self._take_new()
+
+    def take_unasked(self) -> list[str]:
+        """Return the texts that came unasked since the last call."""
+        unasked, self._unasked = self._unasked + self._take_new(), []
+        return unasked
+
+
+async def live_until(world: World, day: date, hour: int = 16) -> None:
+    """Let the bot do its work on every afternoon, up to that hour of a day."""
+    zone = world.app.context.zone
+    target = datetime.combine(day, time(hour), zone)
+    while world.clock.now() < target:
+        tomorrow = world.clock.now().astimezone(zone).date() + timedelta(days=1)
+        world.clock.current_time = min(target, datetime.combine(tomorrow, time(16), zone))
+        await wait(world)
+
+
+async def hold_assembly(world: World, director: Chat, secretary: Chat) -> None:
+    """Adopt a motion by hands, give the director an action item, and have the minutes signed."""
+    meeting = await as_organiser(world, lambda request: request.store.meetings.get(1))
+    with director.acting():
+        for account in VOTERS:
+            await attendance.scan_qr_code(world, meeting, account)
+    [_, item, _] = await agenda.list_items(world, meeting)
+    with secretary.acting():
+        await agenda.open_item(world, meeting, 2)
+        await agenda.adopt_unanimously(world, "Создать кластер")
+        await send_callback(world, ORGANISER, callbacks.NewActionItems(item.id))
+        await world.says(ORGANISER, f"Обь-Имплант — {FORGOTTEN} — 3 апреля")
+        await minutes.issue_minutes(world, meeting)
+    await wait(world)
+    await minutes.sign_minutes(world, meeting, roadmap.HEAD)
+
+
+async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> None:
+    """A poll, an assembly, a ballot, a review, three announcements and the road map's template.
+
+    The director answers the poll and the review, comes and votes, but forgets the action item.
+    """
+
+    async def announce(day: date, text: str) -> None:
+        await live_until(world, day)
+        with secretary.acting():
+            await send_announcement(world, text)
+
+    async def close_milestone(day: date, number: int) -> None:
+        await live_until(world, day)
+        with secretary.acting():
+            await roadmap.open_milestone(world, ORGANISER, number)
+            await world.presses(ORGANISER, "Отметить выполнение")
+
+    with secretary.acting():
+        await roadmap.fill_roadmap_template(world, day="23.03.2026")
+        await world.presses(ORGANISER, "Составить")
+        await polls.send_poll(world)
+    await live_until(world, date(2026, 3, 3))
+    with director.acting():
+        await world.presses(DIRECTOR, "В зале")
+
+    await live_until(world, date(2026, 3, 10))
+    with secretary.acting():
+        await meetings.call_meeting(world, when="23.03.2026 10:00")
+    await live_until(world, date(2026, 3, 11))
+    with director.acting():
+        await world.presses(DIRECTOR, "Буду очно")
+    await close_milestone(date(2026, 3, 19), 3)
+    await live_until(world, date(2026, 3, 23), hour=10)
+    await hold_assembly(world, director, secretary)
+    await close_milestone(date(2026, 3, 23), 4)
+    await announce(date(2026, 3, 30), "Открыт приём заявок на выставку.")
+
+    await live_until(world, date(2026, 4, 6))
+    with secretary.acting():
+        [ballot] = (await absentee.send_vote(world)).ballots
+    await live_until(world, date(2026, 4, 7))
+    with director.acting():
+        for account in VOTERS:
+            await vote(world, account, ballot, "За")
+    await close_milestone(date(2026, 4, 16), 5)
+    await announce(date(2026, 4, 20), "Министерство объявило конкурс субсидий.")
+
+    await live_until(world, date(2026, 4, 27))
+    with secretary.acting():
+        await documents.add_document(world, documents.strategy_file())
+        await documents.open_review(world, "15.05.2026")
+    await close_milestone(date(2026, 5, 7), 6)
+    await live_until(world, date(2026, 5, 8))
+    with director.acting():
+        await world.presses(DIRECTOR, "Замечаний нет")
+    await announce(date(2026, 5, 18), "Опубликован каталог продукции кластера.")
+    await live_until(world, date(2026, 5, 25))
+
+
+async def test_a_director_gets_few_messages_and_the_secretary_no_echo(world: World) -> None:
+    await roadmap.add_responsible_organisations(world)
+    await add_voters(world, 2, 3)
+    await wait(world, hours=1)
+    director, secretary = Chat(world, DIRECTOR), Chat(world, ORGANISER)
+
+    await live_twelve_weeks(world, director, secretary)
+    unasked = director.take_unasked()
+    assert len(unasked) <= 25, unasked
+    assert sum(text.startswith(f"Напоминание: {FORGOTTEN}") for text in unasked) == 2
+    assert sum(text.startswith(f"Напоминание: {meetings.TITLE}") for text in unasked) == 1
+    assert FORGOTTEN in await world.says(DIRECTOR, "/desk")
+    assert [text.splitlines()[0] for text in secretary.take_unasked()] == [
+        "Опрос «Где встретимся?» закрыт. Больше всего ответов (1): В зале.",
+        "Подписан: Протокол № 1 от 23 марта 2026 г.",
+        "Итог голосования № 2",
+    ]
+
+    director = Chat(world, DIRECTOR)
+    await live_until(world, LAST_DEADLINE + timedelta(days=1))  # it is told as overdue
+    headings = {text.splitlines()[0] for text in director.take_unasked()}
+    assert headings == {"Скоро срок вехи", "Веха просрочена"}
+
+    await live_until(world, date(2027, 2, 25))
+    assert director.take_unasked() == []
+    assert secretary.take_unasked() == []
+    assert FORGOTTEN in await world.says(ORGANISER, "/desk")

@@ -1,0 +1,450 @@
+"""Whatever people send reaches the organisers, whose answer comes back."""
+
+from __future__ import annotations
+
+import html
+import re
+
+import pytest
+
+from bot.features.inbox import callbacks, services
+from bot.sandbox.demo.cluster import start_and_consent
+from bot.sandbox.telegram.models import Json, Upload
+from tests.support.records.clients import ChatClient
+from tests.support.steps.announcements import (
+    ANNA,
+    BORIS,
+    ORGANISER,
+    SECOND_ORGANISER,
+    set_up_audience,
+)
+from tests.support.steps.inbox import (
+    SEND,
+    WRITE,
+    answer_item,
+    let_staff_hear,
+    open_inbox,
+    reply_to_newest,
+    write_to_organisers,
+)
+from tests.support.steps.records import announce, file_names, pdf, texts, wait
+from tests.support.users import STRANGER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+QUESTION = "Можно ли прийти вдвоём?"
+SENT = "Отправлено организаторам."
+HEAD, TAIL = ("Первый. " * 439).strip(), ("Хвост. " * 252).strip()
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await set_up_audience(world)
+    return world
+
+
+async def test_reply_reaches_staff_with_its_subject_and_the_answer_comes_back(
+    cluster: World,
+) -> None:
+    await announce(cluster)
+    assert await reply_to_newest(cluster, ANNA, QUESTION) == SENT
+    for organiser in (ORGANISER, SECOND_ORGANISER):
+        notice = await let_staff_hear(cluster, organiser)
+        assert re.match("Пишет Борис Заречный, ООО «Обь-Имплант»", notice)
+        assert "О чём: Объявление «Собрание переносится" in notice
+        assert len(texts(cluster, organiser, QUESTION)) == 1
+    await answer_item(cluster, "Можно.")
+    answer = cluster.screen(ANNA)
+    assert answer.startswith("Ответ организаторов\n\nМожно.")
+    assert QUESTION in answer
+    assert "Ольга" not in answer
+    await wait(cluster, seconds=30)
+    assert "закрыто" in cluster.screen(SECOND_ORGANISER)
+
+    assert await reply_to_newest(cluster, ANNA, "А втроём?") == SENT
+    notice = await let_staff_hear(cluster)
+    assert all(words in notice for words in ("А втроём?", "Можно.", "О чём: Объявление"))
+    await reply_to_newest(cluster, ORGANISER, "И втроём.")
+    assert "И втроём." in cluster.screen(ANNA)
+
+
+async def test_open_items_are_a_task_until_closed_and_can_be_reopened(cluster: World) -> None:
+    await write_to_organisers(cluster, ANNA, QUESTION)
+    assert "разобрать входящие: 1" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert re.search(f"{QUESTION[:-1]}.*Обь-Имплант", await open_inbox(cluster), re.DOTALL)
+    receipts = texts(cluster, ANNA)
+    await cluster.presses(ORGANISER, QUESTION, "Закрыть")
+    await let_staff_hear(cluster)
+    assert not texts(cluster, SECOND_ORGANISER, QUESTION), "it was dealt with first"
+    assert "входящие" not in await cluster.says(SECOND_ORGANISER, "/desk")
+    await cluster.presses(ORGANISER, "Вернуть во входящие")
+    assert "разобрать входящие: 1" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert texts(cluster, ANNA) == receipts
+
+
+async def test_text_goes_nowhere_until_it_is_sent_and_then_only_once(cluster: World) -> None:
+    await cluster.says(ANNA, QUESTION)
+    offer_id = cluster.messages(ANNA)[-1]["message_id"]
+    await let_staff_hear(cluster)
+    assert "Новых сообщений нет" in await open_inbox(cluster)
+    staff = await ChatClient.connect(cluster, ORGANISER)
+    assert QUESTION not in await staff.send(callbacks.ShowInboxItem(1))
+    restarted = await cluster.restart()
+    for _ in range(2):
+        restarted.telegram.press_label(ANNA, offer_id, SEND)
+    await restarted.settle()
+    await let_staff_hear(restarted)
+    assert len(texts(restarted, SECOND_ORGANISER, QUESTION)) == 1
+
+
+@pytest.mark.parametrize("kind", ["voice", "audio", "video", "video_note"])
+@pytest.mark.parametrize("is_reply", [False, True], ids=["alone", "reply"])
+async def test_recording_reaches_staff_in_the_chat(
+    cluster: World, kind: str, is_reply: bool
+) -> None:
+    await announce(cluster)
+    notice_id = cluster.messages(ANNA)[-1]["message_id"] if is_reply else None
+    sent = cluster.telegram.send_voice(ANNA, kind=kind, reply_to=notice_id)
+    await cluster.settle()
+    if not is_reply:
+        await cluster.presses(ANNA, SEND)
+    assert ("О чём: Объявление" in await let_staff_hear(cluster)) is is_reply
+    assert [m[kind] for m in cluster.messages(ORGANISER) if m.get(kind)] == [sent.content[kind]]
+
+
+async def test_voice_plays_on_the_page_for_staff_only(cluster: World) -> None:
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    await cluster.presses(ANNA, SEND)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    assert "Голосовое сообщение" in await browser.opens("/inbox")
+    page = await browser.client.get("/inbox/1")
+    assert "media-src 'self'" in page.headers["content-security-policy"]
+    [url] = map(html.unescape, re.findall(r'<audio [^>]*src="([^"]+)"', page.text))
+    whole = await browser.client.get(url)
+    assert (whole.headers["content-type"], whole.content) == ("audio/ogg", b"OggS")
+    part = await browser.client.get(url, headers={"Range": "bytes=0-1"})
+    assert (part.status_code, part.headers["content-range"]) == (206, "bytes 0-1/4")
+    assert part.content == b"Og"
+    other = await telegram_user_browser(cluster, BORIS)
+    assert (await other.client.get(url)).status_code in {403, 404}
+
+
+async def test_captioned_album_and_text_are_one_item(cluster: World) -> None:
+    photos = [Upload(f"{n}.jpg", b"\xff\xd8\xff" + bytes([n]), "image/jpeg") for n in range(3)]
+    cluster.telegram.send_album(ANNA, photos, caption="Наш новый цех")
+    await cluster.settle()
+    await cluster.says(ANNA, "Поставьте в рассылку")
+    await cluster.presses(ANNA, f"{SEND} (4")
+    assert "Наш новый цех\n\nПоставьте в рассылку" in await let_staff_hear(cluster)
+    assert sum(bool(each.get("photo")) for each in cluster.messages(ORGANISER)) == 3
+    assert len(texts(cluster, ORGANISER, "Пишет")) == 1
+
+
+async def test_messages_within_two_minutes_are_one_item_and_one_notice(cluster: World) -> None:
+    await announce(cluster)
+    await reply_to_newest(cluster, ANNA, "Замечания в файле")
+    await wait(cluster, seconds=90)
+    file = pdf("Замечания.pdf")
+    assert "Добавлено" in await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
+    await wait(cluster, seconds=90)
+    await cluster.says(ANNA, "И ещё одно")
+    await let_staff_hear(cluster)
+    [notice] = [a.text for a in cluster.telegram.accepted_messages if "Пишет" in a.text][::2]
+    assert "Замечания в файле\n\nИ ещё одно" in notice
+    assert file_names(cluster, ORGANISER) == ["Замечания.pdf"]
+    await cluster.says(ANNA, "Это уже другое")
+    assert SEND in cluster.labels(ANNA)
+
+
+async def test_files_beyond_ten_go_on_in_a_second_item(cluster: World) -> None:
+    await announce(cluster)
+    await reply_to_newest(cluster, ANNA, "Высылаю")
+    for file in (pdf(f"{number}.pdf") for number in range(12)):
+        await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
+    await let_staff_hear(cluster)
+    await wait(cluster, seconds=30)
+    assert len(file_names(cluster, ORGANISER)) == 12
+    assert len(texts(cluster, ORGANISER, "О чём: Объявление")) == 2
+
+
+@pytest.mark.parametrize("way", ["reply", "alone", "form"])
+async def test_paste_that_the_client_cuts_arrives_whole(cluster: World, way: str) -> None:
+    await announce(cluster)
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    if way == "form":
+        await cluster.presses(ANNA, WRITE)
+    cluster.telegram.say(ANNA, HEAD, reply_to=notice_id if way == "reply" else None)
+    await cluster.says(ANNA, TAIL)
+    if way == "alone":
+        await cluster.presses(ANNA, "Отправить")
+    assert "Это начало. Чтобы прочитать всё" in await let_staff_hear(cluster)
+    await cluster.presses(ORGANISER, "Открыть")
+    await wait(cluster)
+    page = await (await telegram_user_browser(cluster, ORGANISER)).opens("/inbox/1")
+    assert (page.count("Первый."), page.count("Хвост.")) == (439, 252)
+
+
+async def test_cut_paste_is_one_answer_to_a_form(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce", HEAD[:2100], TAIL[:700])
+    await cluster.presses(ORGANISER, "Отправить")
+    assert cluster.screen(ANNA).startswith(f"{HEAD[:2100].strip()}\n{TAIL[:700].strip()}")
+
+
+async def test_no_part_of_a_paste_that_is_too_long_is_taken_alone(cluster: World) -> None:
+    for parts in ((HEAD, TAIL), (HEAD + "Первый" * 90, TAIL)):
+        await cluster.says(ORGANISER, "/announce")
+        assert "3800" in re.sub(r"\s", "", await cluster.says(ORGANISER, *parts))
+        assert "Отправить" not in cluster.labels(ORGANISER)
+
+
+@pytest.mark.parametrize(
+    "content",
+    [
+        {"pinned_message": {"message_id": 1, "date": 0, "chat": {"id": ANNA, "type": "private"}}},
+        {"message_auto_delete_timer_changed": {"message_auto_delete_time": 86400}},
+        {"write_access_allowed": {}},
+    ],
+    ids=["pin", "timer", "access"],
+)
+async def test_service_message_gets_no_answer(cluster: World, content: Json) -> None:
+    before, chat = texts(cluster, ANNA), cluster.telegram.open_chat(ANNA)
+    message = cluster.telegram.new_message(chat, ANNA)
+    message.content = content
+    cluster.telegram.deliver(chat, message)
+    await cluster.settle()
+    assert texts(cluster, ANNA) == before
+
+
+async def test_edited_message_changes_nothing_and_says_so(cluster: World) -> None:
+    await cluster.says(ORGANISER, "/announce")
+    message = cluster.telegram.say(ORGANISER, "В пятницу")
+    cluster.telegram.edit(ORGANISER, message.message_id, "В субботу")
+    await cluster.settle()
+    assert "Правка сообщения не учитывается" in cluster.screen(ORGANISER)
+    await cluster.presses(ORGANISER, "Отправить")
+    assert cluster.screen(ANNA).startswith("В пятницу")
+
+
+async def test_reply_to_a_notice_does_not_answer_the_open_form(cluster: World) -> None:
+    await announce(cluster)
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    await cluster.says(ANNA, "/menu")
+    await cluster.presses(ANNA, WRITE)
+    cluster.telegram.say(ANNA, QUESTION, reply_to=notice_id)
+    await cluster.settle()
+    assert cluster.screen(ANNA) == SENT
+    await cluster.says(ANNA, "Другое")
+    assert len(await cluster.rows("SELECT 1 FROM inbox_items")) == 2
+
+
+@pytest.mark.parametrize("starts_with_file", [False, True])
+async def test_a_written_message_is_sent_at_once_and_what_follows_joins_it(
+    cluster: World, *, starts_with_file: bool
+) -> None:
+    await announce(cluster)
+    await cluster.presses(ANNA, WRITE)
+    file = pdf("Список.pdf")
+    steps = [
+        lambda: cluster.says(ANNA, QUESTION),
+        lambda: cluster.sends_file(ANNA, file.name, file.content, mime=file.mime),
+    ]
+    for step in reversed(steps) if starts_with_file else steps:
+        await step()
+    assert texts(cluster, ANNA, SENT) == [SENT]
+
+    await let_staff_hear(cluster)
+
+    [notice] = texts(cluster, ORGANISER, "О чём: Объявление")
+    assert QUESTION in notice
+    assert file_names(cluster, ORGANISER) == [file.name]
+
+
+async def test_deleting_an_item_recalls_its_file_but_not_the_answer(cluster: World) -> None:
+    file = pdf("Зарплата.pdf")
+    await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
+    await cluster.presses(ANNA, SEND)
+    await let_staff_hear(cluster)
+    assert file_names(cluster, SECOND_ORGANISER) == ["Зарплата.pdf"]
+    await answer_item(cluster, "Это не тот файл.")
+    assert "Зарплата.pdf" in await open_inbox(cluster, "Файл", "Удалить")
+    await cluster.presses(ORGANISER, "Да, удалить")
+    await wait(cluster)
+    assert file_names(cluster, SECOND_ORGANISER) == []
+    assert await cluster.rows("SELECT name FROM files") == []
+    assert await reply_to_newest(cluster, ANNA, "Простите") == SENT
+    assert "Это не тот файл." in await let_staff_hear(cluster)
+
+
+async def test_stranger_sends_text_only_and_is_told_so(cluster: World) -> None:
+    await cluster.says(STRANGER, "До согласия")
+    assert await cluster.rows("SELECT 1 FROM inbox_items") == []
+    await start_and_consent(cluster, STRANGER)
+    cluster.telegram.send_voice(STRANGER)
+    await cluster.settle()
+    assert "Напишите организаторам текстом" in cluster.screen(STRANGER)
+    assert await cluster.rows("SELECT 1 FROM files") == []
+    await cluster.says(STRANGER, "Как вступить?")
+    await cluster.presses(STRANGER, SEND)
+    assert "без организации" in await let_staff_hear(cluster)
+    await answer_item(cluster, "Подайте заявку.")
+    assert "Подайте заявку." in cluster.screen(STRANGER)
+
+
+async def test_erasure_does_not_reset_a_strangers_limit(cluster: World) -> None:
+    await start_and_consent(cluster, STRANGER)
+    for number in range(services.STRANGER_DAILY_ITEMS):
+        assert await write_to_organisers(cluster, STRANGER, f"Вопрос {number}") == SENT
+        cluster.clock.tick(minutes=3)
+    await cluster.says(STRANGER, "/forget")
+    await cluster.presses(STRANGER, "Да, стереть")
+    await start_and_consent(cluster, STRANGER)
+    await cluster.says(STRANGER, "Снова я")
+    await cluster.presses(STRANGER, SEND)
+    assert "слишком много" in cluster.alert(STRANGER)
+    cluster.clock.tick(days=1)
+    assert await cluster.presses(STRANGER, SEND) == SENT
+
+
+async def test_erasure_removes_messages_answers_and_files(cluster: World) -> None:
+    await write_to_organisers(cluster, ANNA, QUESTION)
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    await let_staff_hear(cluster)
+    await answer_item(cluster, "Можно вдвоём.")
+    await cluster.says(ANNA, "Не отправлено", "/mydata")
+    export = cluster.telegram.find_file(cluster.messages(ANNA)[-1]["document"]["file_id"])
+    assert QUESTION in export.content.decode()
+    await cluster.says(ANNA, "/forget")
+    await cluster.presses(ANNA, "Да, стереть")
+    for table in ("inbox_items", "inbox_answers", "files"):
+        assert await cluster.rows(f"SELECT 1 FROM {table}") == []
+    assert "вдвоём" not in str(await cluster.rows("SELECT body FROM outbox"))
+
+
+async def test_unsent_message_and_its_file_are_deleted_after_a_week(cluster: World) -> None:
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    cluster.clock.tick(days=7)
+    await cluster.app.cleanup.purge_expired()
+    assert await cluster.rows("SELECT id FROM inbox_items UNION SELECT id FROM files") == []
+
+
+async def test_nobody_else_reads_or_sends_a_members_message(cluster: World) -> None:
+    await write_to_organisers(cluster, ANNA, QUESTION)
+    await let_staff_hear(cluster)
+    await answer_item(cluster, "Можно вдвоём.")
+    cluster.clock.tick(minutes=3)
+    await cluster.says(ANNA, "Черновик")
+    boris = await ChatClient.connect(cluster, BORIS)
+    for button in (
+        callbacks.ShowInbox(),
+        callbacks.ShowInboxItem(1),
+        callbacks.ShowInboxAnswer(1),
+        callbacks.SendToOrganisers(2),
+    ):
+        assert "вдвоём" not in await boris.send(button)
+    assert await cluster.rows("SELECT state FROM inbox_items") == [("closed",), ("held",)]
+
+
+async def test_member_writes_on_the_website(cluster: World) -> None:
+    browser = await telegram_user_browser(cluster, ANNA)
+    await browser.opens("/")
+    await browser.presses(WRITE)
+    form = browser.input_form
+    response = await browser.client.post(form.action, data={**form.fields, "inbox_text": QUESTION})
+    assert SENT in response.text
+    assert QUESTION in await let_staff_hear(cluster)
+
+
+@pytest.mark.parametrize(
+    ("way", "text"),
+    [
+        ("typed", "да"),
+        ("typed", "Да, отправьте"),
+        ("to offer", "Да!"),
+        ("to offer", "Срочно"),
+        ("to notice", "См. выше"),
+    ],
+)
+async def test_held_voice_goes_with_a_yes_or_a_reply(cluster: World, way: str, text: str) -> None:
+    await announce(cluster)
+    ids = {"to notice": cluster.messages(ANNA)[-1]["message_id"]}
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    ids["to offer"] = cluster.messages(ANNA)[-1]["message_id"]
+    cluster.clock.tick(minutes=1 if way == "to notice" else 10)
+    cluster.telegram.say(ANNA, text, reply_to=ids.get(way))
+    await cluster.settle()
+    assert cluster.screen(ANNA) == SENT
+    notice = await let_staff_hear(cluster)
+    assert ("О чём: Объявление" in notice) is (way == "to notice")
+    assert (text in notice) is (text in {"Срочно", "См. выше"})
+    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
+    assert len(texts(cluster, ORGANISER, "Пишет")) == 1
+
+
+async def test_held_text_goes_for_the_word_send_but_not_for_a_yes(cluster: World) -> None:
+    await cluster.says(ANNA, "долги соседа", "когда собрание", "да")
+    assert "Новых сообщений нет" in await open_inbox(cluster)
+    await wait(cluster)
+    assert await cluster.says(ANNA, QUESTION, "Да, отправьте, пожалуйста") == SENT
+    notice = await let_staff_hear(cluster)
+    assert QUESTION in notice
+    assert "отправьте" not in notice
+
+
+async def test_no_to_the_offer_sends_nothing(cluster: World) -> None:
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    assert "не отправляем" in await reply_to_newest(cluster, ANNA, "Нет")
+    assert "Новых сообщений нет" in await open_inbox(cluster)
+
+
+@pytest.mark.parametrize(
+    "refusal", ["нет", "Не надо", "Нет, не отправляйте", "нет, спасибо", "Don't send it"]
+)
+async def test_refused_voice_does_not_go_with_the_next(cluster: World, refusal: str) -> None:
+    for answer in (refusal, "да"):
+        cluster.telegram.send_voice(ANNA)
+        await cluster.settle()
+        await cluster.says(ANNA, answer)
+    await let_staff_hear(cluster)
+    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
+
+
+async def test_other_words_minutes_after_a_voice_are_offered_with_it(cluster: World) -> None:
+    cluster.telegram.send_voice(ANNA)
+    await cluster.settle()
+    cluster.clock.tick(minutes=20)
+    assert "вложения (1)" in await cluster.says(ANNA, "Да, конечно")
+    await cluster.presses(ANNA, SEND)
+    await let_staff_hear(cluster)
+    assert sum(bool(each.get("voice")) for each in cluster.messages(ORGANISER)) == 1
+
+
+async def test_earlier_searches_never_go_unseen(cluster: World) -> None:
+    await announce(cluster)
+    notice_id = cluster.messages(ANNA)[-1]["message_id"]
+    offer = await cluster.says(ANNA, "долги соседа", "Пришлите счёт")
+    assert "долги соседа\nПришлите счёт" in offer
+    cluster.telegram.say(ANNA, QUESTION, reply_to=notice_id)
+    await cluster.settle()
+    assert "долги" not in await let_staff_hear(cluster)
+
+
+async def test_both_sides_can_go_on_right_after_an_answer(cluster: World) -> None:
+    await write_to_organisers(cluster, ANNA, QUESTION)
+    await let_staff_hear(cluster)
+    await reply_to_newest(cluster, ORGANISER, "Можно.")
+    offer = await cluster.says(ORGANISER, "долги соседа", "И пропуск закажем")
+    assert "Получит Борис Заречный" in offer
+    assert "пропуск" not in cluster.screen(ANNA)
+    await cluster.presses(ORGANISER, "Отправить вслед")
+    assert cluster.screen(ANNA).startswith("Ответ организаторов\n\nИ пропуск закажем")
+    assert not texts(cluster, ANNA, "долги")
+
+    assert await cluster.says(ANNA, "Спасибо, а акт?") == SENT
+    assert "Спасибо, а акт?" in await let_staff_hear(cluster)
+    assert "ответьте на его сообщение" in await cluster.says(ORGANISER, "Акт завтра")
+    assert SEND not in cluster.labels(ORGANISER)

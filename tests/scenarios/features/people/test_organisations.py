@@ -1,0 +1,313 @@
+"""Staff add, correct, delete and merge organisations at once; members can read what was done."""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+import pytest
+
+from bot.features.people import callbacks
+from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.framework.records.callbacks import RemoveRecord
+from tests.support.records.clients import ChatClient
+from tests.support.steps import assembly
+from tests.support.steps.cooperation import create_project, open_projects, state_link
+from tests.support.steps.counting import CountedChat
+from tests.support.steps.people import (
+    add_colleague,
+    admit_organisation,
+    change_status,
+    list_by_email,
+    list_people,
+    open_organisation,
+    register_organisers,
+)
+from tests.support.steps.voting import open_remote_ballot
+from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, STRANGER, participant
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+ANNA, BORIS = APPLICANT, STRANGER
+IMPLANT, OTHER = participant(2), participant(3)
+DUPLICATE = "Обь Имплант (Новосибирск)"
+STATUSES = "SELECT short_name, status FROM organisations WHERE deleted_at IS NULL ORDER BY id"
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await register_organisers(world)
+    await admit_organisation(world, IMPLANT, person=ANNA)
+    await admit_organisation(world, OTHER, person=BORIS)
+    return world
+
+
+async def read_activity(world: World, person: int = BORIS) -> str:
+    await world.says(person, "/participants")
+    return await world.presses(person, "Журнал изменений")
+
+
+# Adding and editing
+
+
+async def test_a_name_is_enough_to_add_a_voting_organisation(world: World) -> None:
+    await register_organisers(world)
+    await open_organisation(world, "Добавить организацию")
+    await world.says(ORGANISER, "ООО «Лад»")
+    card = await world.presses(ORGANISER, "Добавить")
+    assert "Статус: Голосует" in card
+    assert "никто не указан" in card
+
+
+async def test_pasted_details_fill_the_form(cluster: World) -> None:
+    firm = participant(4)
+    await open_organisation(cluster, "Добавить организацию")
+    await cluster.says(ORGANISER, f"{firm.short_name}\nИНН {firm.inn}\nОГРН {firm.ogrn}")
+    card = await cluster.presses(ORGANISER, "Добавить")
+    assert f"ИНН: {firm.inn}" in card
+    assert f"ОГРН: {firm.ogrn}" in card
+
+
+@pytest.mark.parametrize(
+    "name",
+    ["Обь-Имплант", "обь имплант ооо", 'Общество с ограниченной ответственностью "ОбьИмплант"'],
+)
+async def test_an_organisation_is_not_added_twice(cluster: World, name: str) -> None:
+    await open_organisation(cluster, "Добавить организацию")
+    await cluster.says(ORGANISER, name)
+    await cluster.presses(ORGANISER, "Добавить")
+    assert "уже есть: ООО «Обь-Имплант»" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
+    assert len(await cluster.rows(STATUSES)) == 2
+
+
+@pytest.mark.parametrize(
+    ("full_name", "corrected"),
+    [
+        ("ООО «Лдa»", "ООО «Лад»"),
+        (
+            "Общество с ограниченной ответственностью «Лдa»",
+            "Общество с ограниченной ответственностью «Лад»",
+        ),
+    ],
+)
+async def test_correcting_the_short_name_corrects_the_full_one(
+    cluster: World, full_name: str, corrected: str
+) -> None:
+    await list_by_email(cluster, "Орлова Анна", None, organisation="ООО «Лдa»")
+    await cluster.execute("UPDATE organisations SET full_name = :name WHERE id = 3", name=full_name)
+    await open_organisation(cluster, "Лдa", "Изменить", "Название")
+    await cluster.says(ORGANISER, "ООО «Лад»")
+    await cluster.presses(ORGANISER, "Сохранить")
+    names = await cluster.rows("SELECT short_name, full_name FROM organisations WHERE id = 3")
+    assert names == [("ООО «Лад»", corrected)]
+    assert "ООО «Лад»: прежнее название — ООО «Лдa»" in await read_activity(cluster)
+
+
+async def test_another_organisations_inn_is_refused_and_the_edit_is_kept(cluster: World) -> None:
+    await open_organisation(cluster, IMPLANT.short_name, "Изменить", "ИНН")
+    await cluster.says(ORGANISER, OTHER.inn)
+    shown = await cluster.presses(ORGANISER, "Сохранить")
+    assert f"уже у другой организации: {OTHER.short_name}" in cluster.alert(ORGANISER) + shown
+    assert OTHER.inn in shown
+    assert await cluster.rows("SELECT inn FROM organisations WHERE id = 1") == [(IMPLANT.inn,)]
+
+
+async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World) -> None:
+    page = await telegram_user_browser(cluster, ANNA)
+    await page.opens("/participants/1")
+    assert not {"Удалить", "Статус", "Это дубль"} & {each.label for each in page.forms + page.links}
+    await page.presses("Изменить")
+    assert not {"organisation_short_name", "organisation_inn"} & page.input_form.inputs.keys()
+    await page.submits(
+        page.input_form, organisation_offers="Титановые пластины", organisation_short_name="Газпром"
+    )
+    saved = await cluster.rows("SELECT short_name, offers FROM organisations WHERE id = 1")
+    assert saved == [(IMPLANT.short_name, "Титановые пластины")]
+
+
+async def test_others_see_only_the_main_representatives_name(cluster: World) -> None:
+    await add_colleague(cluster, IMPLANT)
+    card = await open_organisation(cluster, IMPLANT.short_name, person=BORIS)
+    assert f"Представляет: {IMPLANT.name}" in card
+    assert "Напарник" not in card
+    assert "+7" not in card
+    assert "Изменить" not in await cluster.all_labels(BORIS)
+
+
+# Status
+
+
+async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: World) -> None:
+    await open_organisation(cluster, IMPLANT.short_name)
+    chat, before = CountedChat(cluster, ORGANISER), len(cluster.messages(ANNA))
+    assert "Статус: Наблюдатель" in await chat.presses("Статус", "Наблюдатель", "Сохранить")
+    assert chat.actions <= 3
+    [notice] = cluster.messages(ANNA)[before:]
+    assert "статус наблюдателя" in notice["text"]
+    await open_remote_ballot(cluster)
+    assert await cluster.rows("SELECT organisation_id FROM ballot_rolls") == [(2,)]
+
+
+async def test_the_reason_reaches_the_organisation_but_not_the_activity_log(cluster: World) -> None:
+    await open_organisation(cluster, IMPLANT.short_name, "Статус", "Выбыла", "Причина")
+    await cluster.says(ORGANISER, "Не платит взносы")
+    await cluster.presses(ORGANISER, "Сохранить")
+    assert "Причина: Не платит взносы" in cluster.screen(ANNA)
+    assert OTHER.short_name not in await cluster.says(ANNA, "/participants")
+    log = await read_activity(cluster)
+    assert "ООО «Обь-Имплант»: новый статус — выбыла" in log
+    assert "Ольга Секретарёва" in log
+    assert "взносы" not in log + str(await cluster.rows("SELECT entry FROM journal"))
+    assert IMPLANT.short_name not in await cluster.says(BORIS, "/participants")
+
+
+async def test_a_former_participant_comes_back_with_its_people(cluster: World) -> None:
+    await change_status(cluster, IMPLANT.short_name, OrganisationStatus.FORMER)
+    await open_organisation(cluster, IMPLANT.short_name, "Статус", "Голосует", "Сохранить")
+    assert OTHER.short_name in await cluster.says(ANNA, "/participants")
+
+
+async def test_status_role_and_main_representative_change_in_the_row(cluster: World) -> None:
+    await add_colleague(cluster, IMPLANT)
+    page = await telegram_user_browser(cluster, ORGANISER)
+    codec = cluster.app.context.renderer.codec
+    await page.opens("/participants")
+    for callback in (
+        callbacks.SetStatus(1, OrganisationStatus.OBSERVES),
+        callbacks.SetClusterRole(1, "finance"),
+        callbacks.MakeMain(3, callbacks.Place.TABLE),
+    ):
+        [option] = [
+            each for each in page.forms if each.fields.get("data") == codec.encode(callback)
+        ]
+        await page.submits(option)
+        assert page.url.endswith("/participants")
+    row = await cluster.rows("SELECT status, cluster_role FROM organisations WHERE id = 1")
+    assert row == [("observes", "finance")]
+    assert [role for _, role, _ in await list_people(cluster, "Имплант")] == [
+        "representative",
+        "main",
+    ]
+
+    member = await telegram_user_browser(cluster, ANNA)
+    await member.opens("/participants")
+    assert "<details" not in member.html.partition("<table")[2]
+
+
+# Deleting
+
+
+async def test_a_wrong_row_is_deleted_in_three_actions(cluster: World) -> None:
+    await list_by_email(cluster, "Итого", "total@example.org", organisation="Итого по списку")
+    await open_organisation(cluster, "Итого по списку")
+    chat = CountedChat(cluster, ORGANISER)
+    directory = await chat.presses("Ещё", "Удалить", "Да, удалить")
+    assert chat.actions <= 3
+    assert "Голосуют: 2." in directory
+    assert "Итого" not in directory
+    assert (
+        await cluster.rows("SELECT person_id FROM current_listings WHERE email IS NOT NULL") == []
+    )
+    assert "Итого по списку: запись удалена" in await read_activity(cluster)
+
+
+async def test_a_notice_alone_does_not_keep_a_wrong_row(cluster: World) -> None:
+    await list_by_email(cluster, "Итого", None, organisation="Итого по списку")
+    await assembly.add_meeting(cluster, starts_at=cluster.clock.now() + timedelta(days=7))
+    assert "Удалено" in await open_organisation(cluster, "Итого", "Удалить", "Да, удалить")
+
+
+async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> None:
+    staff = await ChatClient.connect(cluster, ORGANISER)
+    await staff.send(RemoveRecord(1, "organisation"))
+    [agree, *_] = staff.buttons
+    await open_remote_ballot(cluster)
+    assert "Удалить уже нельзя" in await staff.send(agree)
+    await open_organisation(cluster, IMPLANT.short_name)
+    assert "Удалить" not in await cluster.all_labels(ORGANISER)
+
+
+async def test_people_of_a_deleted_organisation_are_told(cluster: World) -> None:
+    await open_organisation(cluster, IMPLANT.short_name, "Удалить", "Да, удалить")
+    assert "Вы больше не в списке: ООО «Обь-Имплант»" in cluster.screen(ANNA)
+
+
+# Merging
+
+
+async def add_duplicate(world: World) -> None:
+    await list_by_email(world, "Ким Олег", "kim@example.org", organisation=DUPLICATE)
+
+
+async def merge_duplicate(world: World) -> str:
+    return await open_organisation(
+        world, DUPLICATE, "Это дубль", IMPLANT.short_name, "Да, объединить"
+    )
+
+
+async def test_a_duplicate_is_merged_in_four_actions(cluster: World) -> None:
+    for number in range(12):
+        await list_by_email(cluster, None, f"{number}@example.org", organisation=f"Альфа {number}")
+    await add_duplicate(cluster)
+    await open_organisation(cluster, DUPLICATE)
+    chat = CountedChat(cluster, ORGANISER)
+    await chat.presses("Ещё", "Это дубль", IMPLANT.short_name, "Да, объединить")
+    assert chat.actions <= 4
+    assert await list_people(cluster, "Имплант") == [
+        (IMPLANT.name, "main", None),
+        ("Ким Олег", "representative", "kim@example.org"),
+    ]
+    assert "Записи объединены" in cluster.screen(ANNA)
+    assert "больше не в списке" not in str(cluster.messages(ANNA))
+    assert DUPLICATE not in str(
+        await cluster.rows("SELECT short_name FROM organisations WHERE status <> 'former'")
+    )
+    assert f"{DUPLICATE}: запись объединена с ООО «Обь-Имплант»" in await read_activity(cluster)
+
+
+async def test_a_merge_moves_details_links_and_projects(cluster: World) -> None:
+    await add_duplicate(cluster)
+    await state_link(cluster, ANNA, IMPLANT.short_name, OTHER.short_name, "Винты")
+    await state_link(cluster, ANNA, IMPLANT.short_name, DUPLICATE, "Винты")
+    await create_project(cluster, ANNA, "Новый эндопротез")
+    await open_organisation(cluster, IMPLANT.short_name, "Это дубль", DUPLICATE)
+    card = await cluster.presses(ORGANISER, "Да, объединить")
+    assert f"ИНН: {IMPLANT.inn}" in card
+    links = await cluster.rows("SELECT supplier_id, customer_id FROM links WHERE state <> 'ended'")
+    assert links == [(3, 2)]
+    await open_projects(cluster, ANNA)
+    assert DUPLICATE in await cluster.presses(ANNA, "Новый эндопротез")
+
+
+async def test_a_merge_waits_for_an_open_ballot_and_the_result_keeps_both_names(
+    cluster: World,
+) -> None:
+    await add_duplicate(cluster)
+    ballot = await open_remote_ballot(cluster)
+    await assembly.cast_vote(cluster, ballot, ANNA, "for")
+    await open_organisation(cluster, DUPLICATE, "Это дубль", IMPLANT.short_name)
+    assert "Сейчас объединить нельзя" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
+    await assembly.close_ballot(cluster, ballot)
+    await merge_duplicate(cluster)
+    roll = await cluster.rows("SELECT name FROM ballot_rolls")
+    assert {(DUPLICATE,), (IMPLANT.short_name,)} < set(roll)
+
+
+async def test_old_buttons_of_a_merged_record_say_where_it_went(cluster: World) -> None:
+    await add_duplicate(cluster)
+    await merge_duplicate(cluster)
+    staff = await ChatClient.connect(cluster, ORGANISER)
+    for button in (callbacks.ShowOrganisation(3), callbacks.SetStatus(3, OrganisationStatus.VOTES)):
+        assert "объединена с другой: ООО «Обь-Имплант»" in await staff.send(button)
+    assert (DUPLICATE, "former") in await cluster.rows(STATUSES)
+
+
+async def test_somebody_listed_for_both_keeps_one_listing_with_the_higher_role(
+    cluster: World,
+) -> None:
+    await add_colleague(cluster, IMPLANT, role=ListingRole.CONTACT)
+    await add_colleague(cluster, OTHER, person=COLLEAGUE)
+    await open_organisation(
+        cluster, OTHER.short_name, "Это дубль", IMPLANT.short_name, "Да, объединить"
+    )
+    people = await list_people(cluster, "Имплант")
+    assert [role for name, role, _ in people if name == "Игорь Напарник"] == ["representative"]

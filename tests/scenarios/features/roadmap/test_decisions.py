@@ -1,0 +1,82 @@
+"""A final decision completes the milestone that asked for it."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.assembly.callbacks import NewLegalFormBallot
+from bot.features.roadmap.callbacks import (
+    ApplyTemplate,
+)
+from tests.support.steps import absentee, assembly, documents, minutes
+from tests.support.steps.callbacks import press
+from tests.support.steps.records import wait
+from tests.support.steps.roadmap import (
+    OTHER,
+    OWNER,
+    list_messages_of_days,
+    open_milestone,
+)
+from tests.support.steps.voters import VOTER_BASE
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+VOTERS = (OWNER, OTHER, VOTER_BASE + 4)
+DONE = "SELECT code FROM action_items WHERE state = 'done'"
+
+
+@pytest.fixture
+async def planned(cluster: World) -> World:
+    await press(cluster, ORGANISER, ApplyTemplate())
+    await cluster.says(ORGANISER, "02.03.2026")
+    await cluster.presses(ORGANISER, "Не нужно", "Не нужно", "Не нужно", "Составить")
+    return cluster
+
+
+async def hold_vote(world: World, *labels: str) -> None:
+    await world.presses(ORGANISER, "Поставить на голосование")
+    await wait(world)
+    for person, label in zip(VOTERS, labels, strict=False):
+        await world.presses(person, label)
+    assert await world.rows(DONE) == []
+    await absentee.reach_deadline(world, await absentee.latest_vote(world))
+
+
+async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
+    review = await press(planned, ORGANISER, NewLegalFormBallot())
+    assert "Веха: Опрос об организационно-правовой форме" in review
+    await hold_vote(planned, "АНО", "АНО", "Фонд")
+
+    assert await planned.rows(DONE) == [("legal_form",)]
+    assert "Решение: № 1" in await open_milestone(planned, OWNER, 5)
+    assert "АНО" in await planned.presses(OWNER, "Открыть решение")
+    [messages] = await list_messages_of_days(planned, 30, OWNER)
+    [news] = [text for text in messages if "Опрос об" in text]
+    assert "Веха выполнена\nОпрос об" in news
+
+
+@pytest.mark.parametrize(
+    ("votes", "done"), [(("За", "За"), [("programme",)]), (("Против", "Против"), []), (("За",), [])]
+)
+async def test_only_adopting_a_document_completes_its_milestone(
+    planned: World, votes: tuple[str, ...], done: list[tuple[str]]
+) -> None:
+    await documents.add_document(planned, documents.strategy_file())
+    assert "Веха: Утверждение программы" in await documents.draft_adoption(planned)
+    await hold_vote(planned, *votes)
+    assert await planned.rows(DONE) == done
+
+
+async def test_result_of_a_show_of_hands_waits_for_the_signature(planned: World) -> None:
+    chair_id = await minutes.person_id(planned, OWNER)
+    meeting = await assembly.add_meeting(planned, "Об уставе", chair_id=chair_id)
+    await assembly.check_in(planned, meeting)
+    ballot = await assembly.add_ballot(planned, meeting, "Утвердить устав", milestone_id=9)
+    await assembly.enter_hands(planned, ballot, dict.fromkeys((1, 2, 3), "for"))
+    await assembly.close_ballot(planned, ballot)
+    await minutes.issue_minutes(planned, meeting)
+    assert await planned.rows(DONE) == []
+
+    await minutes.sign_minutes(planned, meeting, OWNER)
+    assert await planned.rows(DONE) == [("charter",)]
+    assert "Веха выполнена" in str(await list_messages_of_days(planned, 1, OWNER))

@@ -1,0 +1,273 @@
+"""Reporting on, closing and correcting milestones and action items."""
+
+from __future__ import annotations
+
+from bot.features.people.models import OrganisationStatus
+from bot.features.people.organisations.services import merge
+from bot.features.roadmap.callbacks import (
+    ApplyTemplate,
+    NewReport,
+    NewRoadmapItem,
+    Place,
+    SetDone,
+    SetDue,
+    SetOwner,
+    ShowReport,
+)
+from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.steps.callbacks import press
+from tests.support.steps.cooperation import edit_fields
+from tests.support.steps.inbox import let_staff_hear, reply_to_newest
+from tests.support.steps.people import as_organiser, change_status
+from tests.support.steps.records import file_names, texts, wait
+from tests.support.steps.roadmap import (
+    EVERYBODY,
+    OTHER,
+    OTHER_NAME,
+    OWNER,
+    OWNER_NAME,
+    STAFF,
+    add_item,
+    list_messages_of_days,
+    open_item,
+    send_report,
+)
+from tests.support.steps.voters import VOTER_BASE
+from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+THIRD = VOTER_BASE + 4
+STATES = "SELECT state FROM action_items"
+
+
+async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -> None:
+    await add_item(cluster, "Прислать данные", EVERYBODY, "20.03.2026")
+    await cluster.presses(OWNER, "Открыть")
+    await send_report(cluster, OWNER, "Выручка 5 млн")
+
+    assert "Прислать данные" not in await cluster.says(OWNER, "/desk")
+    assert "Выполнить и сообщить: «Прислать данные»" in await cluster.says(OTHER, "/desk")
+    assert "Отчёты: 1 из 3" in await open_item(cluster, ORGANISER, "Прислать данные")
+    assert "Выручка" not in await open_item(cluster, OTHER, "Прислать данные")
+    assert "Выручка" not in await press(cluster, OTHER, ShowReport(1))
+    for person in (OTHER, THIRD):
+        assert await cluster.rows(STATES) == [("open",)]
+        await open_item(cluster, person, "Прислать данные")
+        await send_report(cluster, person)
+    assert await cluster.rows(STATES) == [("done",)]
+
+
+async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(cluster: World) -> None:
+    await add_item(cluster, "Прислать данные", EVERYBODY, "20.04.2026")
+    await cluster.presses(OWNER, "Открыть")
+    await send_report(cluster, OWNER)
+    for label, heading in (
+        ("Отметить выполнение", "Поручение закрыто, отчёт больше не нужен"),
+        ("Вернуть в работу", "Поручение возвращено в работу"),
+    ):
+        await cluster.presses(ORGANISER, label)
+        reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
+        assert (reported, silent.partition("\n")[0]) == ([], heading)
+
+
+async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    assert "Вам дано поручение" in cluster.screen(OWNER)
+
+    owner, other, staff = await list_messages_of_days(cluster, 60, OWNER, OTHER, ORGANISER)
+
+    assert [text.partition("\n")[0] for text in owner] == ["Напоминание: Справка"] * 2
+    assert "ещё не сообщила о выполнении. Срок: " in owner[0]
+    assert other == staff == []
+    assert "«Справка»: срок прошёл, нет отчёта: 1" in await cluster.says(ORGANISER, "/desk")
+    assert OWNER_NAME in await cluster.presses(ORGANISER, "Кому позвонить")
+
+
+async def test_item_without_an_owner_is_a_task_of_the_staff(cluster: World) -> None:
+    await add_item(cluster, "Снять зал", STAFF, "06.03.2026")
+    assert "Снять зал" in await cluster.says(SECOND_ORGANISER, "/desk")
+    assert "Снять зал" not in await cluster.says(OWNER, "/desk")
+    await cluster.presses(ORGANISER, "Отметить выполнение")
+    assert "Снять зал" not in await cluster.says(SECOND_ORGANISER, "/desk")
+
+
+async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", "Инициирование")
+    await open_item(cluster, OWNER, "Каталог")
+    await cluster.presses(OWNER, "Сообщить о выполнении")
+    await cluster.says(OWNER, "Издан")
+    await cluster.sends_file(OWNER, "Каталог.pdf", b"%PDF-1.7", mime="application/pdf")
+    await cluster.presses(OWNER, "Отправить отчёт")
+
+    assert await list_messages_of_days(cluster, 8, OWNER, OTHER) == [[], []]
+    assert "отметить выполнение: Каталог" in await cluster.says(SECOND_ORGANISER, "/desk")
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, "Отметить выполнение")
+    assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
+    [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
+    assert news.startswith("Веха выполнена\nКаталог")
+    assert echo == []
+    await cluster.presses(OTHER, "Открыть", "Отчёт", "Каталог.pdf")
+    assert file_names(cluster, OTHER) == ["Каталог.pdf"]
+
+
+async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await open_item(cluster, OWNER, "Каталог")
+    await send_report(cluster, OWNER)
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, "Вернуть в работу")
+
+    [news], others = await list_messages_of_days(cluster, 1, OWNER, OTHER)
+    assert (news.partition("\n")[0], others) == ("Веха возвращена в работу", [])
+    await cluster.presses(OWNER, "Открыть")
+    await send_report(cluster, OWNER, "Доделано")
+    assert "есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
+
+
+async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
+    await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await edit_fields(cluster, ORGANISER, {"Что сделать": "Каталог"})
+    [[assigned]] = await list_messages_of_days(cluster, 1, OWNER)
+    assert assigned.startswith("Вы отвечаете за веху\nКаталог")
+
+    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await wait(cluster)
+    assert not texts(cluster, OWNER, "Каталог")
+    assert "Делать его не нужно" in cluster.screen(OWNER)
+    assert "Вех пока нет" in await cluster.says(OWNER, "/roadmap")
+    assert await list_messages_of_days(cluster, 55, OWNER, OTHER) == [[], []]
+
+
+async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await open_item(cluster, OWNER, "Каталог")
+    await send_report(cluster, OWNER)
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.says(ORGANISER, "Нет бумаги")
+    await cluster.presses(ORGANISER, "Да, отозвать")
+
+    [[news]] = await list_messages_of_days(cluster, 1, OWNER)
+    assert news.startswith("Веха отменена")
+    assert "Нет бумаги" in news
+    assert "Каталог" not in await cluster.says(OTHER, "/roadmap")
+    await open_item(cluster, ORGANISER, "Каталог")
+    await cluster.presses(ORGANISER, "Вернуть в работу")
+    assert "Каталог" in await cluster.says(OTHER, "/roadmap")
+    assert "21 апреля" in await edit_fields(cluster, ORGANISER, {"Срок": "21.04.2026"})
+
+
+async def test_report_is_corrected_and_deleting_it_reopens_the_item(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    await cluster.presses(OWNER, "Открыть")
+    await send_report(cluster, OWNER, "Гатова")
+    assert await cluster.rows(STATES) == [("done",)]
+    assert "Готова" in await edit_fields(cluster, OWNER, {"Что сделано": "Готова"})
+
+    await cluster.presses(OWNER, "Удалить", "Да, удалить")
+    assert await cluster.rows(STATES) == [("open",)]
+    assert "Справка" in await cluster.says(OWNER, "/desk")
+    assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
+
+
+async def test_staff_enter_a_report_that_came_by_telephone(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    await cluster.presses(ORGANISER, "Внести отчёт")
+    await cluster.says(ORGANISER, "Передали курьером")
+    assert "Внесён организатором" in await cluster.presses(ORGANISER, "Отправить отчёт")
+    assert await cluster.rows(STATES) == [("done",)]
+    await wait(cluster)
+    assert "Передали курьером" in await cluster.presses(OWNER, "Открыть")
+
+
+async def test_reply_to_the_notice_is_filed_as_the_report(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    await reply_to_newest(cluster, OWNER, "Отправили вчера")
+    await let_staff_hear(cluster)
+    await cluster.presses(ORGANISER, "Отчёт о выполнении")
+    assert await cluster.rows("SELECT html, is_entered FROM reports") == [("Отправили вчера", 1)]
+    assert await cluster.rows(STATES) == [("done",)]
+
+
+async def test_new_owner_is_asked_and_the_old_one_released(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    await edit_fields(cluster, ORGANISER, {"Организация": OTHER_NAME})
+    await wait(cluster, minutes=10)
+    assert "Ответственный сменился" in cluster.screen(OWNER)
+    assert "Вам дано поручение" in cluster.screen(OTHER)
+    assert "Справка" not in await cluster.says(OWNER, "/desk")
+    assert "Справка" in await cluster.says(OTHER, "/desk")
+
+
+async def test_item_of_a_former_participant_goes_to_staff(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    await change_status(cluster, OWNER_NAME, OrganisationStatus.FORMER)
+    assert "нового ответственного: Справка" in await cluster.says(ORGANISER, "/desk")
+    [messages] = await list_messages_of_days(cluster, 20, OWNER)
+    assert "Справка" not in str(messages)
+
+
+async def test_merging_moves_an_open_item_with_its_request(cluster: World) -> None:
+    await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
+    await as_organiser(cluster, lambda r: merge(r, *map(r.store.organisations.get, (1, 2))))
+    await wait(cluster)
+    assert "Справка" in await cluster.says(OTHER, "/desk")
+    await open_item(cluster, OTHER, "Справка")
+    await send_report(cluster, OTHER)
+    assert await cluster.rows(STATES) == [("done",)]
+
+
+async def test_erased_person_is_named_nowhere_and_the_organisation_keeps_the_item(
+    cluster: World,
+) -> None:
+    await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
+    await press(cluster, ORGANISER, NewRoadmapItem())
+    await cluster.says(ORGANISER, "Каталог", "Человек", "Заречный", "06.03.2026")
+    assert "Заречный" in await cluster.presses(ORGANISER, "Инициирование", "Записать")
+    await list_messages_of_days(cluster, 7)
+    assert "Веха просрочена" in str(await list_messages_of_days(cluster, 2, OTHER))
+
+    await cluster.says(OWNER, "/forget")
+    await cluster.presses(OWNER, "Да, стереть")
+    card = await open_item(cluster, OTHER, "Каталог")
+    assert f"Ответственный: ООО «{OWNER_NAME}»" in card
+    assert "Заречный" not in str(texts(cluster, OTHER))
+
+
+async def test_members_cannot_plan_close_or_report_for_others(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await start_and_consent(cluster, STRANGER)
+    assert "Каталог" not in await cluster.says(STRANGER, "/roadmap")
+    await open_item(cluster, OTHER, "Каталог")
+    assert await cluster.all_labels(OTHER) == ["Назад"]
+    before = await cluster.rows("SELECT * FROM action_items")
+    attempts = (SetDone(1, 1, Place.CARD), SetOwner(1, 2), SetDue(1, "2026-05-05"), ApplyTemplate())
+    for callback in attempts:
+        await press(cluster, OWNER, callback)
+    for acting_for in (0, 1, 2):
+        await press(cluster, OTHER, NewReport(1, acting_for))
+    assert await cluster.rows("SELECT * FROM action_items") == before
+    assert await cluster.rows("SELECT form FROM drafts") == []
+
+
+async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> None:
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    page = await telegram_user_browser(cluster, ORGANISER)
+    await page.opens("/roadmap")
+    assert "5 мая 2026" in await page.submits(page.button("Сохранить"), date="2026-05-05")
+    for day in ("0202-01-01", "soon"):
+        await page.submits(page.button("Сохранить"), date=day)
+    await page.presses(OTHER_NAME)
+    assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
+        ("2026-05-05", 2)
+    ]
+    assert "Выполнено вех: 1 из 1" in await page.presses("Отметить выполнение")
+    assert "15 января 2026" in await page.submits(page.button("Сохранить"), date="2026-01-15")
+    assert "Выполнено вех: 0 из 1" in await page.presses("Вернуть в работу")
+    assert "Было: 20 апреля" in await page.presses("Каталог", "История")
+
+    member = await telegram_user_browser(cluster, OWNER)
+    assert "Каталог" in await member.opens("/roadmap")
+    assert 'class="more choice"' not in member.html

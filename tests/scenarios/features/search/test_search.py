@@ -1,0 +1,270 @@
+"""What a typed text finds or opens, in the chat and on the website."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime
+from hashlib import sha256
+
+import pytest
+
+from bot.features.assembly.models import FOR
+from tests.support.samples.word import word_file
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly, documents
+from tests.support.steps.announcements import send_announcement
+from tests.support.steps.cooperation import create_project
+from tests.support.steps.inbox import SEND, let_staff_hear
+from tests.support.steps.meetings import PLACE, TITLE, call_meeting
+from tests.support.steps.minutes import issue_minutes
+from tests.support.steps.polls import send_poll
+from tests.support.steps.voters import add_voters
+from tests.support.users import ORGANISER, participant
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+MEMBER, OBSERVER = 502, 524
+DECISIONS = (
+    "Купить томограф для общего центра",
+    "Утвердить правила работы на томографе",
+    "Застраховать оба томографа",
+    "Обучить врачей работе с томографами",
+    "Продать старый ТОМОГРАФ",
+)
+STERILISER_NAME = "ООО «СтериУпак»"
+
+
+@pytest.fixture
+@cached_step
+async def cluster(world: World) -> World:
+    """Five decisions on one subject, minutes 1 to 8 of 2022 and 1 of 2023, and a coming meeting."""
+    await add_voters(world, 2, 7, 13, 17, 24)
+    days = [(2022, month) for month in range(1, 9)] + [(2023, 1)]
+    for position, (year, month) in enumerate(days):
+        starts_at = datetime(year, month, 20, 4, tzinfo=UTC)
+        meeting = await assembly.add_meeting(world, f"Отчёт комиссии {month}", starts_at=starts_at)
+        await assembly.check_in(world, meeting)
+        for question in DECISIONS[position : position + 1]:
+            ballot = await assembly.add_ballot(world, meeting, question)
+            await assembly.enter_hands(world, ballot, dict.fromkeys((1, 2, 3), FOR))
+            await assembly.finalise(world, await assembly.close_ballot(world, ballot))
+        world.clock.tick(minutes=1)
+        await issue_minutes(world, meeting)
+    await call_meeting(world, agenda="Бюджет на 2026 год\nВыставка в Казани — Анна Демидова")
+    await world.says(MEMBER, "/menu")
+    return world
+
+
+async def read_all_pages(world: World, person: int) -> str:
+    """Turn the newest message's pages to the end; none has more than six rows of buttons."""
+    pages = []
+    while True:
+        pages.append(world.screen(person))
+        assert len(world.messages(person)[-1]["buttons"]) <= 6
+        assert any(label.startswith("Отправить") for label in world.labels(person))
+        if "→" not in world.labels(person):
+            return "\n".join(pages)
+        await world.presses(person, "→")
+
+
+@pytest.mark.parametrize("text", ["томограф", "томографе", "ТОМОГРАФЫ", "тамограф", "томографов?"])
+async def test_any_form_of_a_word_finds_every_decision(cluster: World, text: str) -> None:
+    await cluster.says(MEMBER, text)
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/meetings")
+    for results in (await read_all_pages(cluster, MEMBER), await browser.searches(text)):
+        assert "Решения: 5" in results
+        assert all(decision in results for decision in DECISIONS)
+
+
+@pytest.mark.parametrize(
+    ("text", "found"),
+    [
+        ("протокол № 8 за 2022 год", ["8 от 20 августа 2022"]),
+        ("Пришлите, пожалуйста, протокол №3 2022 г.", ["3 от 20 марта 2022"]),
+        ("minutes no. 1 of 2023", ["1 от 20 января 2023"]),
+        ("протокол 1", ["1 от 20 января 2023", "1 от 20 января 2022"]),
+        ("протоколы за 2023 год", ["1 от 20 января 2023"]),
+    ],
+)
+async def test_minutes_are_found_by_number_and_year(
+    cluster: World, text: str, found: list[str]
+) -> None:
+    results = " ".join((await cluster.says(MEMBER, text)).split())
+    assert re.findall(r"Протокол № (\d+ от \d+ \w+ \d+)", results) == found
+    assert found[0] in " ".join((await cluster.presses(MEMBER, "Протокол")).split())
+
+
+async def test_missing_minutes_are_not_passed_off_as_found(cluster: World) -> None:
+    results = await cluster.says(MEMBER, "протокол № 8 за 2021 год")
+    assert "Всех слов сразу нигде нет" in results
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        *("когда собрание?", "Где будет следующее заседание", "во сколько начало?"),
+        *("when is the meeting?", "Where is the next meeting", "ссылка на собрание"),
+    ],
+)
+async def test_a_question_about_the_next_meeting_opens_it(cluster: World, text: str) -> None:
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/")
+    for card in (await cluster.says(MEMBER, text), await browser.searches(text)):
+        assert TITLE in card
+        assert PLACE in card
+        assert "Поиск:" not in card
+
+
+@pytest.mark.parametrize(
+    ("text", "start"),
+    [
+        ("Участники", "Участники"),
+        ("документы", "Документы"),
+        ("что мне нужно сделать?", "Ждёт вас"),
+        ("повестка", "Повестка"),
+        ("протоколы", "Протоколы"),
+        ("проекты", "Совместные проекты"),
+        ("Собрания", "Собрания"),
+    ],
+)
+async def test_a_section_opens_by_its_name_or_a_synonym(
+    cluster: World, text: str, start: str
+) -> None:
+    assert (await cluster.says(MEMBER, text)).startswith(start)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "I have a question about the budget for the next meeting",
+        "У меня вопрос по бюджету к следующему собранию",
+        "На собрании нужен проектор",
+        "Когда пришлют счёт?",
+        "Спасибо",
+        "Добрый день!\n\nМы <b>не</b> согласны & просим отсрочку",
+    ],
+)
+async def test_any_other_text_can_be_sent_to_the_organisers(cluster: World, text: str) -> None:
+    assert "никому не отправлено" in await cluster.says(MEMBER, text)
+    assert "Буду очно" not in cluster.labels(MEMBER)
+    await cluster.presses(MEMBER, SEND)
+    assert text in await let_staff_hear(cluster)
+
+
+async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> None:
+    await cluster.says(MEMBER, "/cooperation")
+    await cluster.presses(MEMBER, "Указать связь")
+    for text in ("Участники", "томограф", "когда собрание?"):
+        assert "Поиск:" not in await cluster.says(MEMBER, text)
+    await cluster.says(MEMBER, "СтериУпак", "Обь-Имплант", "Пакеты")
+    assert STERILISER_NAME in await cluster.presses(MEMBER, "Поставка", "Указать связь")
+
+
+async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World) -> None:
+    await send_announcement(cluster, "Новости недели\nЗаявки на выставку принимаем до среды.")
+    await send_poll(cluster, "Куда поедем?\n1. На выставку\n2. На завод")
+    await create_project(cluster, MEMBER, "Общий стенд на выставке")
+    content = word_file("Общие положения.", "Расходы на выставки делятся поровну.")
+    await documents.add_document(cluster, content, name="Положение.docx")
+    await cluster.presses(ORGANISER, "Опубликовать", "Да, разослать")
+    await cluster.says(MEMBER, "выставка")
+    results = await read_all_pages(cluster, MEMBER)
+    for group, passage in {
+        "Документы: 1": "Положение\nРасходы на выставки делятся поровну.",
+        "Проекты: 1": "Общий стенд на выставке",
+        "Собрания: 1": "Выставка в Казани",
+        "Опросы: 1": "На выставку",
+        "Объявления: 1": "Заявки на выставку принимаем до среды.",
+    }.items():
+        assert passage in results.partition(f"{group}\n• ")[2].partition("\n\n")[0]
+    assert "Протоколы: 9" in await cluster.says(MEMBER, "отчёты комиссий")
+
+
+async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
+    await cluster.says(MEMBER, "томограф", "стерилизация")
+    cluster = await cluster.restart()
+    count = len(cluster.messages(MEMBER))
+    await cluster.presses(MEMBER, "→")
+    assert len(cluster.messages(MEMBER)) == count
+    assert DECISIONS[0] in cluster.messages(MEMBER)[-2]["text"]
+    assert DECISIONS[0] in await cluster.presses(MEMBER, DECISIONS[0])
+    assert "Представляет: Человек 507" in await cluster.presses(MEMBER, STERILISER_NAME)
+    assert len(cluster.messages(MEMBER)) == count + 2
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        *("СТЕРИЛИЗАЦИИ", "стерелизация", STERILISER_NAME, participant(7).inn, "Брдск"),
+        *("кто у нас занимается стерилизацией", "ищу поставщика стерилизации", "Человек 507"),
+        "бердск " + " ".join(sha256(bytes([n])).hexdigest() for n in range(60)),
+    ],
+    ids=lambda text: text[:20],
+)
+async def test_a_participant_is_found_by_its_card(cluster: World, text: str) -> None:
+    assert STERILISER_NAME in await cluster.says(OBSERVER, text)
+
+
+async def test_search_follows_a_correction(cluster: World) -> None:
+    await send_announcement(cluster, "Привезли тренажёры")
+    await cluster.presses(ORGANISER, "Изменить", "Текст")
+    await cluster.says(ORGANISER, "Привезли жёлтые шезлонги")
+    await cluster.presses(ORGANISER, "Сохранить")
+    assert "Объявления" not in await cluster.says(ORGANISER, "тренажёры")
+    assert "Объявления: 1" in await cluster.says(ORGANISER, "желтый шезлонг")
+
+
+async def test_english_words_are_stemmed_too(cluster: World) -> None:
+    await send_announcement(cluster, "Two companies are voting on deliveries")
+    await cluster.says(MEMBER, "/language")
+    await cluster.presses(MEMBER, "English")
+    results = await cluster.says(MEMBER, "company delivery")
+    assert "Announcements: 1" in results
+    assert "Send to the organisers" in cluster.labels(MEMBER)
+
+
+@pytest.mark.parametrize(
+    "text", ["", "—", "%", "' OR x = x --", "((.*", "<script>", "ß" * 3000, "²"], ids=range(8)
+)
+async def test_odd_text_finds_nothing(cluster: World, text: str) -> None:
+    browser = await telegram_user_browser(cluster, MEMBER)
+    await browser.opens("/")
+    page = await browser.searches(text)
+    assert ("Ничего не нашлось" if text else "Введите любые слова") in page
+    assert "<script>" not in browser.html
+
+
+async def test_a_corrected_typo_is_named(cluster: World) -> None:
+    assert "вы имели в виду «томограф" in await cluster.says(MEMBER, "тамограф")
+    assert "вы имели в виду" not in await cluster.says(MEMBER, "томографы")
+
+
+async def test_a_long_document_is_quoted_at_the_rarest_word(cluster: World) -> None:
+    filler = ["Томограф стоит в общем центре."] * 400
+    await documents.add_document(cluster, word_file(*filler, "Гелий для томографа покупает центр."))
+    assert "Гелий для томографа покупает центр." in await cluster.says(ORGANISER, "томограф гелий")
+
+
+@pytest.mark.parametrize("text", ["Меня не будет на собрании", "I will be at the meeting"])
+async def test_a_statement_that_opens_the_meeting_can_be_sent(cluster: World, text: str) -> None:
+    await cluster.says(MEMBER, "когда собрание?")
+    assert SEND not in cluster.labels(MEMBER)
+    assert PLACE in await cluster.says(MEMBER, text)
+    assert len(cluster.messages(MEMBER)[-1]["buttons"]) <= 6
+    await cluster.presses(MEMBER, SEND)
+    assert text in await let_staff_hear(cluster)
+    assert "Не смогу" in cluster.labels(ORGANISER)
+
+
+async def test_a_sum_is_found_with_or_without_spaces(cluster: World) -> None:
+    for text in ("Взнос 120 000 рублей", "Аренда 120000 рублей", "Зал на 120 мест"):
+        await send_announcement(cluster, text)
+    for text in ("120000", "120 000"):
+        assert "Объявления: 2" in await cluster.says(MEMBER, text)
+
+
+async def test_asking_what_was_decided_finds_decisions(cluster: World) -> None:
+    results = await cluster.says(MEMBER, "что решили по томографу")
+    assert "Решения: 5" in results
+    assert "Всех слов сразу" not in results

@@ -1,0 +1,21 @@
+"""Every record type has the texts that the general screens need."""
+
+from __future__ import annotations
+
+from zoneinfo import ZoneInfo
+
+import pytest
+
+from bot.app.registry import ALL_FEATURES
+from bot.framework.forms.views import prompt_name
+from bot.framework.i18n import Translator
+
+
+@pytest.mark.parametrize("name", ALL_FEATURES.record_types)
+def test_the_form_and_its_questions_have_their_texts(name: str):
+    form = ALL_FEATURES.record_types[name].form
+    keys = [f"record-name-{name}", f"form-name-{form.name}", f"form-send-{form.name}"]
+    for question in form.questions:
+        keys += [f"question-{prompt_name(form, question, {})}", f"label-{question.key}"]
+    translator = Translator(ZoneInfo("UTC"))
+    assert [key for key in keys if not translator.choose_key(key, "")] == []

@@ -1,0 +1,41 @@
+"""Exporting tables on the console."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from bot.app.admin.exports import export_table
+from bot.app.registry import ALL_FEATURES
+from bot.cli.main import main
+from bot.config.errors import FatalError
+from tests.support import users
+from tests.support.steps.people import admit_organisation, register_organisers
+from tests.support.steps.spreadsheets import (
+    read_xlsx,
+)
+from tests.support.world import World
+
+
+async def test_export_writes_a_new_file_and_never_overwrites_one(
+    world: World, tmp_path: Path
+) -> None:
+    await register_organisers(world)
+    await admit_organisation(world, users.participant(2), person=users.APPLICANT)
+    for name in ("register.xlsx", "register.csv"):
+        assert export_table(world.settings, "participants", tmp_path / name) == 1
+    assert users.participant(2).inn in read_xlsx((tmp_path / "register.xlsx").read_bytes())[1]
+    content = (tmp_path / "register.csv").read_bytes()
+    with pytest.raises(FatalError, match="already exists"):
+        export_table(world.settings, "tasks", tmp_path / "register.csv")
+    assert (tmp_path / "register.csv").read_bytes() == content
+
+
+def test_unknown_table_is_a_usage_error() -> None:
+    assert main(["export", "everything", "out.csv"]) == 2
+
+
+def test_command_line_offers_every_export(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["export", "--help"]) == 0
+    assert "|".join(ALL_FEATURES.exports) in "".join(capsys.readouterr().out.split())

@@ -1,0 +1,251 @@
+"""The `smoke-test` command, over HTTP to the fake Telegram and with local mail servers."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import sys
+from functools import partial
+
+import pytest
+from pydantic import SecretStr
+
+from bot.app.admin import smoke_test
+from bot.app.admin.smoke_test import run_smoke_test
+from bot.channels.email.parser import parse_email
+from bot.lib.reports import chart_cache, render_process
+from bot.runtime.delivery.rate_limit import RateLimiter
+from bot.sandbox.telegram.bot_api import create_bot_api_app
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.faults import Fault
+from tests.support.fake_telegram import TOKEN, Clock
+from tests.support.http_server import serve_asgi
+from tests.support.imap_server import serve_imap
+from tests.support.paths import ROOT
+from tests.support.smtp_server import SENDER, serve_smtp
+from tests.support.stub_http_server import serve_stub
+from tests.support.world import make_settings
+
+CHAT_ID = 77
+READ_ONLY_CALLS = {"getMe", "getWebhookInfo", "getMyCommands", "getFile"}
+SENDING_CALLS = {"sendMessage", "sendPhoto", "sendDocument", "sendMediaGroup", "sendChatAction"}
+EDITING_CALLS = {"editMessageText", "editMessageCaption", "editMessageReplyMarkup", "deleteMessage"}
+ALL_CALLS = READ_ONLY_CALLS | SENDING_CALLS | EDITING_CALLS | {"answerCallbackQuery"}
+REAL_CHARTS = chart_cache.ChartCache(render_process.render)
+
+
+@pytest.fixture
+def telegram(monkeypatch) -> FakeTelegram:
+    """A fake with one user, whose clock moves when the sender waits."""
+    clock = Clock()
+
+    async def wait(seconds: float) -> None:
+        clock.tick(seconds=seconds + 0.001)
+
+    limiter = partial(RateLimiter, clock=lambda: clock.current_time.timestamp() % 86400, sleep=wait)
+    monkeypatch.setattr(smoke_test, "RateLimiter", limiter)
+    monkeypatch.setattr(chart_cache, "charts", REAL_CHARTS)
+    fake = FakeTelegram(now=clock, token=TOKEN)
+    fake.add_person("Olga", person_id=CHAT_ID)
+    fake.start(CHAT_ID)
+    return fake
+
+
+@pytest.fixture
+async def api_url(telegram):
+    async with serve_asgi(create_bot_api_app(telegram)) as url:
+        yield url
+
+
+@pytest.fixture
+def find_problems(api_url, tmp_path):
+    """Run the test with other settings, if given; return {step: words} of the failures."""
+
+    async def run(chat_id: int = CHAT_ID, **overrides: object) -> dict[str, str]:
+        values = {"bot_token": SecretStr(TOKEN), "telegram_api_url": api_url} | overrides
+        findings = await run_smoke_test(make_settings(tmp_path, **values), chat_id)
+        assert TOKEN.partition(":")[2] not in repr(findings)
+        return {finding.name: finding.words for finding in findings if not finding.is_well}
+
+    return run
+
+
+@pytest.mark.parametrize("language", ["ru", "en"])
+async def test_every_call_is_made_and_nothing_of_a_running_bot_is_touched(
+    telegram, find_problems, tmp_path, language
+):
+    assert await find_problems(default_language=language, public_url="https://example.org") == {}
+    assert {call.method for call in telegram.log} == ALL_CALLS
+    assert len(telegram.data.updates) == 1  # the Start that the bot has not fetched yet
+    assert list(tmp_path.iterdir()) == []
+
+
+@pytest.mark.parametrize("kind", ["group", "supergroup", "forum", "channel"])
+async def test_group_is_tested_within_its_rate_limit(telegram, find_problems, kind):
+    if kind == "channel":
+        chat = telegram.add_channel("News", CHAT_ID)
+        telegram.set_bot_status(CHAT_ID, chat.id, "administrator")
+    else:
+        chat = telegram.add_group("Cluster", [CHAT_ID], kind=kind)
+    telegram.rate_limits.enabled = True
+    assert await find_problems(chat.id) == {}
+    assert {call.method for call in telegram.log} == ALL_CALLS | {"getChatMember"}
+    buttons = [
+        button for row in telegram.history(CHAT_ID, chat.id)[-1]["buttons"] for button in row
+    ]
+    assert [button["url"].startswith("https://t.me/") for button in buttons] == [True, True]
+
+
+async def test_group_that_cannot_be_posted_in(telegram, find_problems):
+    kicked, muted, upgraded = (telegram.add_group("Cluster", [CHAT_ID]).id for _ in range(3))
+    telegram.set_bot_status(CHAT_ID, kicked, "kicked")
+    telegram.set_bot_status(CHAT_ID, muted, "restricted")
+    closed = telegram.add_group("Cluster", [CHAT_ID], kind="forum").id
+    telegram.close_topic(closed, None)
+    remedies = {
+        kicked: "add the bot",
+        muted: "let it post",
+        closed: "let it post",
+        upgraded: f"use {telegram.upgrade_to_supergroup(upgraded).id}",
+    }
+    for chat_id, remedy in remedies.items():
+        assert remedy in next(iter((await find_problems(chat_id)).values()))
+
+
+@pytest.mark.parametrize("method", sorted(ALL_CALLS))
+async def test_rejected_call_is_reported_although_the_bot_has_a_fallback(
+    telegram, find_problems, method
+):
+    telegram.faults.add(Fault("400", method, description="Bad Request: can't parse entities"))
+    [words] = (await find_problems()).values()
+    assert "parse entities" in words
+    assert words.endswith("send this output to the developers")
+
+
+async def test_wrong_token(find_problems):
+    problems = await find_problems(bot_token=SecretStr("5000000:AAwrong-token"))
+    assert list(problems) == ["token"]
+    assert "BotFather" in problems["token"]
+    assert "AAwrong" not in problems["token"]
+
+
+async def test_chat_that_cannot_be_written_to(telegram, find_problems):
+    telegram.add_person("Never started", person_id=78)
+    telegram.block(CHAT_ID)
+    remedies = {78: "press Start", 79: "check that CHAT_ID", CHAT_ID: "unblock", -5: "add the bot"}
+    for chat_id, remedy in remedies.items():
+        [(step, words)] = (await find_problems(chat_id)).items()
+        assert step == "chat"
+        assert remedy in words
+
+
+async def test_no_network(find_problems):
+    problems = await find_problems(telegram_api_url="http://127.0.0.1:9")
+    assert "set PROXY_URL" in problems["token"]
+
+
+async def test_calls_go_through_the_proxy_and_its_password_is_not_shown(telegram, find_problems):
+    async with serve_stub() as proxy:
+        proxy.queue_error(502, f"swordfish-1 cannot reach /bot{TOKEN}/getMe")
+        url = proxy.url.replace("//", "//user:swordfish-1@")
+        problems = await find_problems(proxy_url=SecretStr(url))
+    assert (len(proxy.calls), len(telegram.log)) == (1, 0)
+    assert problems["token"].endswith("and PROXY_URL")
+    assert "swordfish" not in problems["token"]
+
+
+async def test_rate_limit_says_how_long_to_wait(telegram, find_problems):
+    telegram.faults.add(Fault("429", "getMe", retry_after=40))
+    assert (await find_problems())["token"].endswith("try again in 40 seconds")
+
+
+async def test_nothing_more_is_tried_after_a_rate_limit(telegram, find_problems):
+    telegram.faults.add(Fault("429", "sendMessage", retry_after=40))
+    assert list(await find_problems()) == ["formatted text"]
+    assert telegram.log[-1].method.lower() == "sendmessage"
+
+
+async def test_foreign_or_failing_webhook_is_reported_and_left_alone(telegram, find_problems):
+    webhook = telegram.data.webhook
+    telegram.block(CHAT_ID)
+    webhook.url, webhook.last_error_message = "http://127.0.0.1:9/secret", "Connection refused"
+    assert "not WEBHOOK_URL" in (await find_problems())["webhook"]
+    assert "cannot deliver updates (" in (await find_problems(webhook_url=webhook.url))["webhook"]
+    assert telegram.data.webhook.url == "http://127.0.0.1:9/secret"
+
+
+# Email
+
+
+@pytest.fixture
+async def mail(monkeypatch, tmp_path):
+    """(SMTP server, inbox, settings). The server does not deliver to the inbox by itself."""
+    monkeypatch.setattr(smoke_test, "MAIL_POLL_SECONDS", 0)
+    monkeypatch.setattr(smoke_test, "MAIL_POLLS", 2)
+    async with serve_smtp() as smtp, serve_imap() as inbox:
+        urls = {"mail_url": SecretStr(smtp.url), "mailbox_url": SecretStr(inbox.url)}
+        yield smtp, inbox, make_settings(tmp_path, mail_from=SENDER, **urls)
+
+
+async def test_round_trip_leaves_other_mail_unread_and_is_ignored_by_the_bot(mail):
+    smtp, inbox, settings = mail
+    await inbox.deliver(b"From: anna@example.org\r\nSubject: Question\r\n\r\nWhen?\r\n")
+    accept = smtp.handle_DATA
+
+    async def deliver(server, session, envelope) -> str:
+        await inbox.deliver(envelope.content, is_read=True)  # a running bot was quicker
+        return await accept(server, session, envelope)
+
+    smtp.handle_DATA = deliver
+    findings = await run_smoke_test(settings, None)
+
+    assert [finding.is_well for finding in findings] == [True]
+    assert findings[-1].words == "an email to cluster@example.org arrived in the mailbox"
+    assert (await inbox.count_unread(), await inbox.count_flagged()) == (1, 0)
+    [sent] = smtp.emails_to("cluster@example.org")
+    as_the_bot_reads_it = parse_email(bytes(sent))
+    assert as_the_bot_reads_it.is_auto_reply
+    assert not as_the_bot_reads_it.possible_codes
+
+
+async def test_lost_or_refused_email_is_reported(mail):
+    smtp, inbox, settings = mail
+    await inbox.deliver(b"Subject: Veche smoke test of yesterday\r\n\r\nTest\r\n")
+    *_, lost = await run_smoke_test(settings, None)
+    smtp.responses.append("550 5.7.1 spam")
+    *_, refused = await run_smoke_test(settings, None)
+    assert (lost.is_well, refused.is_well) == (False, False)
+    assert "spam folder" in lost.words
+    assert "550" in refused.words
+
+
+async def test_nothing_is_sent_if_the_mailbox_refuses_the_password(mail):
+    smtp, inbox, settings = mail
+    wrong = {"mailbox_url": SecretStr(inbox.url.replace("word", "phrase"))}
+    *_, mailbox = await run_smoke_test(settings.model_copy(update=wrong), None)
+    assert "password in MAILBOX_URL" in mailbox.words
+    assert smtp.received == []
+
+
+# The command line
+
+
+async def test_command_tests_the_named_cluster_and_creates_no_data(api_url, tmp_path):
+    cluster_file = tmp_path / "north.env"
+    cluster_file.write_text(f"BOT_TOKEN={TOKEN}\n")
+    cluster_file.chmod(0o600)
+    environment = {"CLUSTERS_DIR": ".", "TELEGRAM_API_URL": api_url, "PYTHONPATH": str(ROOT)}
+
+    async def run(*arguments: str) -> tuple[int | None, bytes]:
+        command = (sys.executable, "-m", "bot", "smoke-test", *arguments)
+        process = await asyncio.create_subprocess_exec(
+            *command, cwd=tmp_path, env=environment, stdout=asyncio.subprocess.PIPE
+        )
+        output, _ = await process.communicate()
+        return process.returncode, output
+
+    exit_code, output = await run("-5", "--cluster", "north", "--json")
+    assert exit_code == 1
+    assert [row["name"] for row in json.loads(output) if not row["is_well"]] == ["chat"]
+    assert await run("--cluster", "north") == (2, b"")
+    assert list(tmp_path.iterdir()) == [cluster_file]

@@ -1,0 +1,50 @@
+"""When the organisations' own votes decide a ballot without a signature."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.features.assembly.counting.rules import has_every_own_vote, is_decided_by_own_votes
+from bot.features.assembly.models import BallotBox, Procedure, QuorumRule, VoteSource, VotingTerms
+from tests.support.samples.ballots import MOTION, make_box, make_choice
+
+NO_QUORUM_NEEDED = VotingTerms(quorum=QuorumRule.NONE)
+
+
+def mix(own: str, entered: str = "", *, is_secret: bool = False) -> BallotBox:
+    """Return a roll of five with these choices, separated by spaces."""
+    box = make_box(dict(enumerate(f"{own} {entered}".split())), range(5), is_secret=is_secret)
+    votes = {
+        id_: vote if id_ < len(own.split()) else replace(vote, source=VoteSource.LISTED_LATE)
+        for id_, vote in box.votes.items()
+    }
+    return replace(box, votes=votes)
+
+
+def test_one_person_decides_nothing_however_many_organisations_they_represent():
+    box = mix("for for for")
+    assert is_decided_by_own_votes(MOTION, box)
+    votes = {id_: replace(vote, person_id=1) for id_, vote in box.votes.items()}
+    assert not is_decided_by_own_votes(MOTION, replace(box, votes=votes))
+
+
+@pytest.mark.parametrize(
+    ("seats", "own", "entered", "is_decided"),
+    [(1, "A A B", "A", True), (1, "A A B", "B B", False), (0, "A A B", "C C", False)],
+)
+def test_own_votes_must_give_the_same_winners_or_order(seats, own, entered, is_decided):
+    ballot = make_choice("abc", terms=NO_QUORUM_NEEDED, seats=seats)
+    assert is_decided_by_own_votes(ballot, mix(own, entered)) == is_decided
+
+
+def test_one_secret_vote_that_is_not_own_needs_a_signature():
+    ballot = replace(MOTION, procedure=Procedure.SECRET)
+    assert is_decided_by_own_votes(ballot, mix("for for for for", is_secret=True))
+    assert not is_decided_by_own_votes(ballot, mix("for for for for", "for", is_secret=True))
+
+
+def test_an_entered_vote_does_not_complete_the_roll():
+    assert has_every_own_vote(mix("for for for for for"))
+    assert not has_every_own_vote(mix("for for for for", "for"))

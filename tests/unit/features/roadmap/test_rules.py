@@ -1,0 +1,103 @@
+"""The stages of an item, the template's dates, and what counts as news."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+import pytest
+
+from bot.features.roadmap import rules
+from bot.features.roadmap.models import ActionItem, Phase, Stage, State
+from bot.features.roadmap.rules import Event
+from tests.support.samples.calendar import CALENDAR
+
+DUE = date(2016, 8, 19)
+MILESTONE = ActionItem(
+    text="Карта",
+    due=DUE,
+    phase=Phase.STRATEGY,
+    published_on=date(2016, 7, 5),
+    notified_stage=Stage.PLANNED,
+    notified_due=DUE,
+)
+
+
+@pytest.mark.parametrize(
+    ("days_left", "stage"),
+    [(8, Stage.PLANNED), (7, Stage.SOON), (0, Stage.SOON), (-1, Stage.OVERDUE)],
+)
+def test_item_is_overdue_from_the_day_after_its_date(days_left: int, stage: Stage):
+    assert MILESTONE.stage(DUE - timedelta(days_left)) is stage
+
+
+@pytest.mark.parametrize(
+    "change", [{"is_reported": True}, {"state": State.DONE}, {"state": State.CANCELLED}]
+)
+def test_reported_or_finished_item_is_not_overdue(change: dict):
+    assert replace(MILESTONE, **change).stage(date.max) is not Stage.OVERDUE
+
+
+def test_template_gives_the_dates_of_2016():
+    dates = [rules.template_due_date(each, date(2016, 7, 5), CALENDAR) for each in rules.TEMPLATE]
+    assert dates == sorted(dates)
+    assert dates[3:5] == [date(2016, 7, 5), date(2016, 7, 29)]
+    assert dates[-1] == date(2016, 12, 30)
+
+
+def test_open_items_come_first_and_then_the_latest_closed_ones():
+    items = [replace(MILESTONE, id=n, due=DUE + timedelta(n)) for n in range(4)]
+    items[:2] = [replace(item, state=State.DONE) for item in items[:2]]
+    assert [item.id for item in rules.by_urgency(items)] == [2, 3, 1, 0]
+
+
+def test_bar_starts_at_the_previous_milestone_of_its_phase():
+    earlier = replace(MILESTONE, due=DUE - timedelta(40))
+    items = [earlier, replace(MILESTONE, due=DUE - timedelta(3), phase=Phase.ASSEMBLY), MILESTONE]
+    assert rules.start_date(MILESTONE, items) == earlier.due
+    assert rules.start_date(earlier, items) == earlier.due - rules.DEFAULT_DURATION
+
+
+def test_months_are_thinned_out_to_the_limit():
+    months = rules.month_starts(date(2016, 7, 5), date(2017, 2, 1), limit=3)
+    assert months == [date(2016, 7, 1), date(2016, 10, 1), date(2017, 1, 1)]
+
+
+@pytest.mark.parametrize(
+    ("change", "days_left", "event"),
+    [
+        ({}, 8, None),
+        ({}, 7, Event.SOON),
+        ({"notified_stage": Stage.SOON}, 1, None),
+        ({"notified_stage": Stage.SOON}, -1, Event.OVERDUE),
+        ({"notified_stage": Stage.OVERDUE}, -300, None),
+        ({"notified_due": DUE - timedelta(1)}, 30, Event.MOVED),
+        ({"state": State.DONE}, 30, Event.DONE),
+        ({"state": State.DONE, "notified_stage": Stage.DONE}, 30, None),
+        ({"notified_stage": Stage.DONE}, 30, Event.REOPENED),
+        ({"is_reported": True}, -1, None),
+        ({"published_on": DUE + timedelta(1)}, -1, None),
+        ({"phase": None}, -1, None),
+    ],
+)
+def test_news_is_the_difference_from_what_was_told(change: dict, days_left: int, event: Event):
+    assert rules.find_event(replace(MILESTONE, **change), DUE - timedelta(days_left)) is event
+
+
+@pytest.mark.parametrize(
+    ("title", "code"),
+    [
+        ("Устав ассоциации", "charter"),
+        ("Проект устава", "charter"),
+        ("Соглашение об участии в кластере", "agreement"),
+        ("Стратегия развития кластера", "programme"),
+        ("Программа (стратегия) развития", "programme"),
+        ("Cluster development strategy", "programme"),
+        ("Изменения в устав", None),
+        ("Уставный капитал", None),
+        ("Соглашение с банком", None),
+        ("Программа конференции", None),
+    ],
+)
+def test_document_is_matched_to_its_milestone_by_its_title(title: str, code: str | None):
+    assert rules.find_document_code(title) == code

@@ -1,0 +1,28 @@
+"""Patterns stay linear on repetitive text: a quadratic one runs into the test time-out."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from bot.config import logs
+from bot.features.assembly.action_items import parser as action_items
+from bot.lib.parsing import person_names, phone_and_email, requisites
+
+
+@pytest.mark.parametrize(
+    ("pattern", "character"),
+    [
+        (requisites._EMAIL, "a"),
+        (phone_and_email._EXTENSION, ","),
+        (person_names._NAME_POSITION_SEPARATOR, " "),
+        (action_items._DEADLINE, ","),
+        (logs.BOT_TOKEN_PATTERN, "1"),
+    ],
+    ids=["email", "extension", "separator", "deadline", "token"],
+)
+def test_a_search_through_a_million_equal_characters_ends(
+    pattern: re.Pattern[str], character: str
+) -> None:
+    assert pattern.search(character * 1_000_000) is None

@@ -1,0 +1,45 @@
+"""Matching inflected personal names and abbreviating names to initials."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.lib.parsing.person_names import matches_name, surname_with_initials
+
+
+@pytest.mark.parametrize(
+    ("mention", "name"),
+    [
+        ("Иванову", "Иванов Иван Петрович"),
+        ("Иванову И. П.", "Иванов Иван Петрович"),
+        ("И.П. Иванову", "Иван Петрович Иванов"),
+        ("Анне Дёминой", "Анна Демина"),
+        ("Заречному", "Борис Заречный"),
+        ("Кравцу", "Олег Кравец"),
+        ("Игорю Ткаченко", "Игорь Ткаченко"),
+        ("Секретарёвой О. И.", "Секретарёва Ольга Игоревна"),
+        ("Zarechny", "Boris Zarechny"),
+    ],
+)
+def test_inflected_or_abbreviated_name_matches(mention: str, name: str):
+    assert matches_name(mention, name)
+
+
+@pytest.mark.parametrize(
+    ("mention", "name"),
+    [
+        ("Ивановой", "Иванов Иван Петрович"),
+        ("Иванову П. П.", "Иванов Иван Петрович"),
+        ("И. П.", "Иванов Иван Петрович"),
+        ("Обь-Имплант", "Борис Заречный"),
+        ("", "Борис Заречный"),
+    ],
+)
+def test_different_name_does_not_match(mention: str, name: str):
+    assert not matches_name(mention, name)
+
+
+def test_initials_are_used_only_if_the_surname_can_be_identified():
+    assert surname_with_initials("Иванов Иван Петрович") == "Иванов И. П."
+    assert surname_with_initials("Иван Петрович Иванов") == "Иванов И. П."
+    assert surname_with_initials("Борис Заречный") == "Борис Заречный"
