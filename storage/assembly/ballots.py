@@ -103,7 +103,7 @@ def _to_roll_entry(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database ro
 class VoteRepository(Repository):
     """Rolls and votes.
 
-    Only `bot.features.assembly.services` writes them, together with the journal.
+    Only `bot.features.assembly.operations` writes them, together with the journal.
     """
 
     def load_box(self, ballot: Ballot) -> BallotBox:

@@ -11,8 +11,8 @@ from random import Random
 from bot.features.assembly.minutes import services as minutes
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import ASSEMBLY_ID, FOR, AgendaItem, Ballot, Meeting
-from bot.features.assembly.services import attendance, ballots, votes
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import attendance, ballots, votes
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.permissions import load_actor
 from bot.framework.records.models import Subject
 from bot.framework.request import Request, Sender

@@ -10,7 +10,7 @@ import pytest
 
 from bot.features.assembly.agenda import hall_views
 from bot.features.assembly.counting import rules
-from bot.features.assembly.services import votes
+from bot.features.assembly.operations import votes
 from bot.framework.records import responses
 from storage.assembly.minutes import MinutesRepository
 from tests.support.simulation.invariants import Invariant, InvariantError

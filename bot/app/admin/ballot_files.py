@@ -16,7 +16,7 @@ from bot.features.assembly.counting.ballot_file import (
     recount_ballot_file,
 )
 from bot.features.assembly.models import BallotKind
-from bot.features.assembly.services import integrity
+from bot.features.assembly.operations import integrity
 from storage.store import Store
 
 RECOUNT_TEMPLATE = """SHA-256 {sha256}

@@ -23,10 +23,10 @@ from bot.features.assembly.attendance.views import quorum_progress, rsvp_buttons
 from bot.features.assembly.ballots.views import lines
 from bot.features.assembly.meetings.views import period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
+from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
 from bot.features.assembly.polls.models import Poll
 from bot.features.assembly.polls.services import polls
-from bot.features.assembly.services import ballots
 from bot.features.groups.models import GroupChat
 from bot.features.roadmap.models import ActionItem, State
 from bot.framework.messages import MessageKind

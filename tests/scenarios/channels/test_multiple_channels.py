@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.features.assembly.services.integrity import find_mismatches
+from bot.features.assembly.operations.integrity import find_mismatches
 from tests.support import users
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement

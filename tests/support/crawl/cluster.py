@@ -20,7 +20,7 @@ from unittest.mock import patch
 from bot.features.announcements import callbacks as announcements
 from bot.features.announcements import forms as announcement
 from bot.features.announcements.handlers import ANNOUNCEMENT
-from bot.features.assembly.services import integrity
+from bot.features.assembly.operations import integrity
 from bot.features.cooperation import callbacks as cooperation
 from bot.features.cooperation.handlers import LINK
 from bot.features.documents import callbacks as documents

@@ -8,10 +8,10 @@ from datetime import date
 from bot.features.assembly.minutes import files
 from bot.features.assembly.minutes.services import issue_automatically
 from bot.features.assembly.models import Ballot, BallotKind, Meeting, Procedure
-from bot.features.assembly.services import attendance
-from bot.features.assembly.services.ballots import cancel_ballot
-from bot.features.assembly.services.meetings import close_meeting
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.ballots import cancel_ballot
+from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.services import create
 from bot.framework.i18n import Language

@@ -8,8 +8,8 @@ from datetime import timedelta
 from typing import Any, TypeVar
 
 from bot.features.assembly.models import AbsenteeVote, AgendaItem, Ballot, Meeting, Option
-from bot.features.assembly.services import attendance, ballots, votes
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import attendance, ballots, votes
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.permissions import load_actor
 from bot.framework.request import Request, Sender
 from bot.lib.address import telegram_address

@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting, Seat
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.records import copies, responses
 from bot.framework.request import Request
 from tests.support.steps.assembly import add_meeting

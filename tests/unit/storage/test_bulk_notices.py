@@ -21,8 +21,8 @@ from bot.features.assembly.models import (
     Meeting,
     Rsvp,
 )
-from bot.features.assembly.services import attendance, ballots, votes
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import attendance, ballots, votes
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.i18n import Language
 from bot.framework.permissions import Actor, Role
 from bot.framework.records import copies, responses

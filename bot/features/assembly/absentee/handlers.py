@@ -13,9 +13,9 @@ from bot.features.assembly.ballots import record
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body, Stage
+from bot.features.assembly.operations import absentee, ballots
+from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
-from bot.features.assembly.services import absentee, ballots
-from bot.features.assembly.services.roll import build_roll
 from bot.features.assembly.views import body_name
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
 from bot.framework.confirmation import Confirmation

@@ -9,8 +9,8 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import rules, views
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import Ballot, Meeting, Stage
+from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.policies import may_see
-from bot.features.assembly.services.absentee import shorten
 from bot.features.home.views import menu_button
 from bot.framework.feature import PRIORITY_AT_RISK, Feature, Task
 from bot.framework.permissions import Permission

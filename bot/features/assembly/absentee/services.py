@@ -11,8 +11,8 @@ from bot.features.assembly.ballots import record
 from bot.features.assembly.counting.rules import has_every_own_vote
 from bot.features.assembly.minutes.services import issue_automatically
 from bot.features.assembly.models import CLOSING_GRACE, AbsenteeVote, AgendaItem, Ballot, Stage
-from bot.features.assembly.services import absentee, ballots, meetings
-from bot.features.assembly.services.roll import build_roll
+from bot.features.assembly.operations import absentee, ballots, meetings
+from bot.features.assembly.operations.roll import build_roll
 from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.forms.questions import NOW
 from bot.framework.messages import MessageKind

@@ -11,7 +11,7 @@ from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.ballots.views import lines
 from bot.features.assembly.counting.rules import may_have_next_round
 from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
-from bot.features.assembly.services.roll import build_roll
+from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.views import body_name
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Context

@@ -11,9 +11,9 @@ from bot.features.assembly.agenda import rules, services
 from bot.features.assembly.attendance import cards as attendance_cards
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage, Verdict
+from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.services.agenda import find_current
-from bot.features.assembly.services.roll import list_seats
 from bot.features.roadmap.callbacks import ShowActionItems
 from bot.features.roadmap.views import item_line
 from bot.framework.chat_layout import shorten_label

@@ -20,8 +20,8 @@ from bot.features.assembly.ballots.views import result_blocks
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Procedure, Stage
-from bot.features.assembly.services import ballots, votes
-from bot.features.assembly.services.agenda import make_current
+from bot.features.assembly.operations import ballots, votes
+from bot.features.assembly.operations.agenda import make_current
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers, Form, Suggestions, Widget

@@ -23,7 +23,7 @@ from bot.features.assembly.models import (
     RollEntry,
     Stage,
 )
-from bot.features.assembly.services.roll import build_roll
+from bot.features.assembly.operations.roll import build_roll
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context, Request
 from bot.framework.screen import (

@@ -8,9 +8,9 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, forms, rules, services
 from bot.features.assembly.agenda.parser import MAX_AGENDA_ITEMS
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
+from bot.features.assembly.operations.agenda import find_current, make_current
+from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.assembly.policies import PART_POLICY
-from bot.features.assembly.services.agenda import find_current, make_current
-from bot.features.assembly.services.meetings import close_meeting
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers

@@ -7,7 +7,7 @@ from bot.features.assembly.agenda import rules, services
 from bot.features.assembly.agenda.hall import show_hands, show_result
 from bot.features.assembly.ballots.views import choice_text, key_text
 from bot.features.assembly.models import Ballot, PaperCount
-from bot.features.assembly.services import ballots, votes
+from bot.features.assembly.operations import ballots, votes
 from bot.framework.forms.engine import (
     Answers,
     Draft,

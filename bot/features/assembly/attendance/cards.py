@@ -7,8 +7,8 @@ from bot.features.assembly.attendance import rules, views
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.attendance.sign_in_sheet import build_sign_in_sheet
 from bot.features.assembly.models import Meeting, Stage
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.services.roll import list_seats
 from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Progress, Screen, Text, screen

@@ -6,7 +6,7 @@ from functools import partial
 
 from bot.features.assembly.attendance.rules import presence_of
 from bot.features.assembly.models import Seat
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import Text

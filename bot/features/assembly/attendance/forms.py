@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.features.assembly.models import Guest, Seat
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.models import Listing
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Suggestions

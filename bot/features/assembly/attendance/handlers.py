@@ -11,9 +11,9 @@ from bot.features.assembly.attendance.export import export_rsvps
 from bot.features.assembly.attendance.seats import get_seat, list_invited_ids
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import may_see
-from bot.features.assembly.services import attendance
-from bot.features.assembly.services.roll import list_seats
 from bot.features.people.callbacks import NewListing
 from bot.features.people.policies import may_manage_people
 from bot.framework.acting import Acting, ActingFor

@@ -7,8 +7,8 @@ import hmac
 from bot.features.assembly.attendance import cards
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import Ballot, Meeting, Stage
-from bot.features.assembly.services import ballots
-from bot.features.assembly.services.agenda import find_current
+from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.agenda import find_current
 from bot.framework.request import Context
 from bot.framework.screen import Block, Heading, Progress, Screen, Text, screen
 

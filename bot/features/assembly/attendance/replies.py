@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import rules, services
 from bot.features.assembly.attendance.seats import filter_own, get_seat, rsvp_version
 from bot.features.assembly.models import Meeting, Rsvp
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.acting import ActingFor
 from bot.framework.records import responses
 from bot.framework.records.filing import Filing, Reply

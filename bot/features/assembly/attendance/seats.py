@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal

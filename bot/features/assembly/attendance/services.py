@@ -9,7 +9,7 @@ from bot.features.assembly.attendance import rules
 from bot.features.assembly.attendance.seats import get_seat, list_entered_rsvp_ids, rsvp_version
 from bot.features.assembly.ballots.hall import send_to_latecomers
 from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
-from bot.features.assembly.services import attendance
+from bot.features.assembly.operations import attendance
 from bot.features.people.models import Listing
 from bot.framework.acting import ActingFor
 from bot.framework.records import responses

@@ -7,8 +7,8 @@ from functools import partial
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.attendance.seats import name_attendees
 from bot.features.assembly.models import Meeting, Seat
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.services.roll import list_seats
 from bot.features.people.listings.views import describe_power
 from bot.framework.request import Request
 from bot.framework.screen import LazyFile

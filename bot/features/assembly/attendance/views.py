@@ -15,9 +15,9 @@ from bot.features.assembly.attendance.seats import (
     rsvp_version,
 )
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
+from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.services.agenda import find_current
-from bot.features.assembly.services.roll import list_seats
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.request import Request
 from bot.framework.screen import (

@@ -11,8 +11,8 @@ from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Stage
+from bot.features.assembly.operations import integrity, votes
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.services import integrity, votes
 from bot.features.assembly.views import show_meeting
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import RemoveRecord

@@ -14,9 +14,9 @@ from bot.features.assembly.counting.majorities import apply_body_terms, quorum_n
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.views import dissent_blocks
 from bot.features.assembly.models import Ballot, BallotBox, BallotKind, Meeting, Outcome, RollEntry
+from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import runs_meeting
-from bot.features.assembly.services import integrity
-from bot.features.assembly.services.roll import build_roll
 from bot.features.assembly.views import body_name
 from bot.framework.i18n import Language
 from bot.framework.records.callbacks import GetGeneratedFile

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.features.assembly.models import Ballot
-from bot.features.assembly.services import integrity
+from bot.features.assembly.operations import integrity
 from bot.framework.request import Context
 from bot.framework.screen import TextFile
 from bot.lib.refusal import Refusal

@@ -18,7 +18,7 @@ from bot.features.assembly.models import (
     ThresholdBase,
     VotingTerms,
 )
-from bot.features.assembly.services.ballots import may_reword
+from bot.features.assembly.operations.ballots import may_reword
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,

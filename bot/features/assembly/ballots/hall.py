@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from bot.features.assembly.ballots.views import voting_notice
 from bot.features.assembly.models import Ballot, Meeting
-from bot.features.assembly.services.votes import is_taking_votes
+from bot.features.assembly.operations.votes import is_taking_votes
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies
 from bot.framework.records.models import Subject

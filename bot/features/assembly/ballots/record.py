@@ -8,8 +8,8 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import downloads, forms
 from bot.features.assembly.ballots.hall import correct_sent_ballot
 from bot.features.assembly.models import Ballot, Meeting
+from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.policies import PART_POLICY
-from bot.features.assembly.services import absentee, ballots
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing

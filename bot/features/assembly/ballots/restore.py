@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from bot.features.assembly.ballots.voting import VOTING_CANCELLED
 from bot.features.assembly.models import Ballot, Meeting
-from bot.features.assembly.services import ballots, meetings
-from bot.features.assembly.services.absentee import shorten
+from bot.features.assembly.operations import ballots, meetings
+from bot.features.assembly.operations.absentee import shorten
 from bot.features.assembly.views import show_meeting
 from bot.framework.records import copies, responses
 from bot.framework.records.models import Action, Audience, Subject

@@ -12,7 +12,7 @@ from bot.features.assembly.ballots.voters import list_own_voters
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.counting.tracking_codes import find_tracking_code, looks_like_only_a_code
 from bot.features.assembly.models import Ballot
-from bot.features.assembly.services import integrity
+from bot.features.assembly.operations import integrity
 from bot.features.inbox.services import is_follow_up
 from bot.framework.feature import FreeMessage
 from bot.framework.permissions import Permission

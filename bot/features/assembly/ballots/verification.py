@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from bot.features.assembly.services import integrity
+from bot.features.assembly.operations import integrity
 from bot.framework.problems import Problem
 from bot.framework.request import Context
 from bot.framework.screen import Text

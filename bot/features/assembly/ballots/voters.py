@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from bot.features.assembly.models import Ballot, BallotBox, RollEntry, Vote, VoteSource
-from bot.features.assembly.services import votes
+from bot.features.assembly.operations import votes
 from bot.framework.request import Request
 
 

@@ -15,7 +15,7 @@ from bot.features.assembly.ballots.voters import (
 )
 from bot.features.assembly.counting.choices import check_choice
 from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
-from bot.features.assembly.services import ballots, votes
+from bot.features.assembly.operations import ballots, votes
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Ballot, Body, Outcome, Verdict
-from bot.features.assembly.services.ballots import count
+from bot.features.assembly.operations.ballots import count
 from bot.features.people import activity
 from bot.features.people.models import Act
 from bot.framework.messages import MessageKind

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions.views import dissent_text, list_dissents
 from bot.features.assembly.models import Ballot, Dissent, Meeting, VoteSource
-from bot.features.assembly.services.votes import find_source
+from bot.features.assembly.operations.votes import find_source
 from bot.features.assembly.views import show_meeting
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.forms.engine import Answers

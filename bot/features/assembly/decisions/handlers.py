@@ -8,7 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.decisions import dissents, views
 from bot.features.assembly.decisions.wording import decision_number, decision_text
 from bot.features.assembly.models import ASSEMBLY_ID, Decision
-from bot.features.assembly.services.votes import load_accessible_box
+from bot.features.assembly.operations.votes import load_accessible_box
 from bot.features.assembly.views import body_name, show_meeting
 from bot.framework.feature import Feature, merge_features
 from bot.framework.forms.engine import Answers, Form

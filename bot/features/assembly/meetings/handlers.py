@@ -11,8 +11,8 @@ from bot.features.assembly.attendance import replies
 from bot.features.assembly.meetings import forms, services, views
 from bot.features.assembly.meetings.card import meeting_card, next_meeting_screen
 from bot.features.assembly.models import Body, Meeting, Stage
+from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, runs_meeting
-from bot.features.assembly.services.meetings import has_final_result
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.forms.engine import Answers, ParseContext

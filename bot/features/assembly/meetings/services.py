@@ -13,8 +13,8 @@ from bot.features.assembly.meetings import forms, rules, views
 from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.meetings.rules import GuestLine
 from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
-from bot.features.assembly.services import meetings
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import meetings
+from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind

@@ -22,8 +22,8 @@ from bot.features.assembly.minutes.models import (
     Section,
 )
 from bot.features.assembly.models import Ballot, BallotBox, Dissent, Meeting, Seat
-from bot.features.assembly.services.ballots import count
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations.ballots import count
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import surname_with_initials
 

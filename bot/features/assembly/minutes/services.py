@@ -13,8 +13,8 @@ from bot.features.assembly.minutes.content import collect, fingerprint, list_dis
 from bot.features.assembly.minutes.models import Content, Edition, Participant
 from bot.features.assembly.minutes.state import MinutesState, load_state
 from bot.features.assembly.models import Meeting
-from bot.features.assembly.services import ballots
-from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.roadmap import lifecycle as action_items
 from bot.features.roadmap.news import take_for_minutes
 from bot.framework.i18n import Language

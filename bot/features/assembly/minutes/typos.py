@@ -8,7 +8,7 @@ from functools import partial
 from typing import TypeVar
 
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Option, Seat
-from bot.features.assembly.services import ballots
+from bot.features.assembly.operations import ballots
 from bot.framework.request import Context
 
 T = TypeVar("T", Meeting, AgendaItem, Seat)

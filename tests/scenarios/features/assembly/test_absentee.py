@@ -17,7 +17,7 @@ from bot.features.assembly.models import (
     Threshold,
     Verdict,
 )
-from bot.features.assembly.services import votes
+from bot.features.assembly.operations import votes
 from bot.features.people.listings.services import add_listing, set_role
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.forms.callbacks import ResumeForm, SubmitForm

@@ -18,7 +18,7 @@ from bot.features.assembly.models import (
     VoteSource,
     VotingTerms,
 )
-from bot.features.assembly.services import ballots
+from bot.features.assembly.operations import ballots
 from tests.support import users
 from tests.support.paths import FIXTURES
 from tests.support.snapshots import cached_step

@@ -11,7 +11,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting, Presence, Verdict
-from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.models import ListingRole
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.sandbox.demo.cluster import start_and_consent

@@ -16,7 +16,7 @@ from bot.features.assembly.models import (
     Verdict,
     VotingTerms,
 )
-from bot.features.assembly.services import ballots
+from bot.features.assembly.operations import ballots
 from bot.features.people.models import OrganisationStatus
 from tests.support import users
 from tests.support.steps import assembly

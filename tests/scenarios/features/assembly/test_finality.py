@@ -6,8 +6,8 @@ import pytest
 
 from bot.features.assembly.counting.ballot_file import recount_ballot_file
 from bot.features.assembly.models import AGAINST, FOR, BallotKind, PaperCount, Procedure, Verdict
-from bot.features.assembly.services import attendance, integrity, votes
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import attendance, integrity, votes
+from bot.features.assembly.operations.roll import list_seats
 from bot.lib.refusal import Refusal
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser

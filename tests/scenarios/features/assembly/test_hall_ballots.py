@@ -8,7 +8,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
-from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.operations.meetings import close_meeting
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item

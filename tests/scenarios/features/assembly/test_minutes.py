@@ -12,7 +12,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import Meeting
-from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.models import ListingRole
 from bot.features.people.privacy.services import erase_person
 from bot.sandbox.telegram.faults import Fault

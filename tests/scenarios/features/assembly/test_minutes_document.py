@@ -8,8 +8,8 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import BallotKind, PaperCount, Procedure, Threshold, VotingTerms
-from bot.features.assembly.services.ballots import add_next_round, open_ballot
-from bot.features.assembly.services.votes import enter_paper_count
+from bot.features.assembly.operations.ballots import add_next_round, open_ballot
+from bot.features.assembly.operations.votes import enter_paper_count
 from bot.framework.i18n import Language
 from bot.framework.request import Request
 from tests.support.samples import minutes as samples

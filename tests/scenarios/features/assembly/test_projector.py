@@ -10,7 +10,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
-from bot.features.assembly.services.meetings import cancel_meeting, close_meeting
+from bot.features.assembly.operations.meetings import cancel_meeting, close_meeting
 from bot.lib.reports.qr import render_qr_svg
 from tests.support.steps import assembly
 from tests.support.steps.attendance import get_projector_path, open_card

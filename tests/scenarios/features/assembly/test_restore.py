@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from bot.features.assembly.services.integrity import find_mismatches
+from bot.features.assembly.operations.integrity import find_mismatches
 from tests.support.steps import absentee, assembly
 from tests.support.steps.backups import restart_from_backup, take_backup
 from tests.support.steps.voters import add_voters

@@ -16,7 +16,7 @@ from bot.features.assembly.models import (
     Threshold,
     VotingTerms,
 )
-from bot.features.assembly.services import ballots, votes
+from bot.features.assembly.operations import ballots, votes
 from bot.framework.i18n import Language
 from tests.support import users
 from tests.support.independent_recount import recount

@@ -15,8 +15,8 @@ from bot.app.admin.ballot_files import RECOUNT_TEMPLATE, export_ballot_file, ver
 from bot.app.admin.checks import find_damage, verify_journal
 from bot.config.errors import FatalError
 from bot.features.assembly.models import Ballot, BallotKind, Procedure, Threshold, VotingTerms
-from bot.features.assembly.services import ballots
-from bot.features.assembly.services.integrity import find_mismatches
+from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.integrity import find_mismatches
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import FileMessage, FormPost, RepliedTo, TextMessage

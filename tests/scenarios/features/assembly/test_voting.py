@@ -6,7 +6,7 @@ import pytest
 
 from bot.features.assembly.callbacks import CastVote, Choose, StartVoting, TakeBackVote
 from bot.features.assembly.models import BallotKind
-from bot.features.assembly.services import absentee
+from bot.features.assembly.operations import absentee
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users

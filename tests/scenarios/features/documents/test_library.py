@@ -9,7 +9,7 @@ import pytest
 
 from bot.features.assembly.callbacks import NextRound
 from bot.features.assembly.models import Ballot
-from bot.features.assembly.services.ballots import cancel_ballot, open_ballot
+from bot.features.assembly.operations.ballots import cancel_ballot, open_ballot
 from bot.features.documents import callbacks
 from bot.features.documents.review import services as reviews
 from bot.framework.records.callbacks import EditRecord, GetGeneratedFile, RemoveRecord

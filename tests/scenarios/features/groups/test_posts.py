@@ -10,8 +10,8 @@ import pytest
 
 from bot.features.assembly.callbacks import ClosePoll, RecordRsvp
 from bot.features.assembly.models import Ballot, Meeting, Rsvp
-from bot.features.assembly.services.ballots import cancel_ballot
-from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.operations.ballots import cancel_ballot
+from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.groups.posts import POSTS
 from bot.runtime.delivery import outbox
 from tests.support.steps import absentee, assembly, roadmap

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly.models import Meeting, Rsvp, Seat
-from bot.features.assembly.services.meetings import close_meeting
+from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.listings.services import move_listings_and_tasks
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser, download_personal_data, open_organisation

@@ -19,8 +19,8 @@ from bot.features.assembly.models import (
     Vote,
     VoteSource,
 )
-from bot.features.assembly.services import absentee, attendance, ballots, integrity
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import absentee, attendance, ballots, integrity
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
 

@@ -6,8 +6,8 @@ from collections.abc import Collection, Sequence
 from dataclasses import replace
 
 from bot.features.assembly.models import Meeting, Seat, Stage
-from bot.features.assembly.services import ballots, integrity
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import ballots, integrity
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 

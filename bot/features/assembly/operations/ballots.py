@@ -9,8 +9,8 @@ from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms
 from bot.features.assembly.models import Ballot, Meeting, Outcome
-from bot.features.assembly.services import integrity
-from bot.features.assembly.services.roll import build_roll
+from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.records import copies
 from bot.framework.request import Context

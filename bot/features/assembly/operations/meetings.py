@@ -6,8 +6,8 @@ from dataclasses import replace
 from typing import TypeVar
 
 from bot.features.assembly.models import Meeting
-from bot.features.assembly.services import ballots
-from bot.features.assembly.services.roll import list_seats
+from bot.features.assembly.operations import ballots
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
