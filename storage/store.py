@@ -6,12 +6,19 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import TypeVar
 
+from storage.announcements import AnnouncementRepository
+from storage.assembly.absentee import AbsenteeRepository
+from storage.assembly.attendance import AttendanceRepository
 from storage.assembly.ballots import BallotRepository, VoteRepository
 from storage.assembly.bodies import BodyRepository
 from storage.assembly.decisions import DecisionRepository, DissentRepository
 from storage.assembly.meetings import AgendaRepository, MeetingRepository, SeatRepository
 from storage.assembly.minutes import MinutesRepository
+from storage.assembly.polls import PollRepository
 from storage.cluster_settings import ClusterSettingsRepository
+from storage.cooperation import LinkRepository, ProjectRepository
+from storage.documents import DocumentRepository, ReviewRepository
+from storage.dossier import DossierRepository
 from storage.drafts import DraftRepository
 from storage.email_stops import EmailStopRepository
 from storage.emails import EmailRepository
@@ -20,15 +27,18 @@ from storage.group_chats import GroupChatRepository
 from storage.handled_updates import HandledUpdateRepository
 from storage.held_messages import HeldMessageRepository
 from storage.ids import IdRepository
+from storage.inbox import InboxRepository
 from storage.jobs import JobRepository
 from storage.journal import JournalRepository
 from storage.live_cards import LiveCardRepository
 from storage.outbox import AttemptRepository, OutboxRepository
 from storage.people.account_messages import AccountMessageRepository
 from storage.people.accounts import AccountRepository
-from storage.people.listings import ListingRepository
+from storage.people.applications import ApplicationRepository
+from storage.people.listings import ActivityRepository, InvitationRepository, ListingRepository
 from storage.people.organisations import OrganisationRepository
 from storage.people.people import PersonRepository
+from storage.people.privacy import PrivacyRepository
 from storage.people.spreadsheets import ImportRepository
 from storage.people.staff import OrganiserRepository
 from storage.rate_limits import RateLimitRepository
@@ -36,6 +46,7 @@ from storage.records.changes import ChangeRepository
 from storage.records.copies import CopyRepository
 from storage.records.responses import ResponseRepository
 from storage.roadmap import ActionItemRepository
+from storage.search import SearchRepository
 from storage.sessions import SessionRepository
 from storage.sql import Sql
 
@@ -48,12 +59,21 @@ def _repository(repository_class: Callable[[Sql], R]) -> cached_property[R]:
 
 
 class Store:
-    """All repositories, bound to one database connection."""
+    """All repositories, bound to one database connection.
 
+    This is the only way to a repository: handlers write `request.store.meetings.get(7)`. To add
+    one, give it a line here.
+    """
+
+    absentee_votes = _repository(AbsenteeRepository)
     account_messages = _repository(AccountMessageRepository)
     accounts = _repository(AccountRepository)
     action_items = _repository(ActionItemRepository)
+    activity = _repository(ActivityRepository)
     agenda = _repository(AgendaRepository)
+    announcements = _repository(AnnouncementRepository)
+    applications = _repository(ApplicationRepository)
+    attendance = _repository(AttendanceRepository)
     ballots = _repository(BallotRepository)
     bodies = _repository(BodyRepository)
     changes = _repository(ChangeRepository)
@@ -61,6 +81,8 @@ class Store:
     copies = _repository(CopyRepository)
     decisions = _repository(DecisionRepository)
     dissents = _repository(DissentRepository)
+    documents = _repository(DocumentRepository)
+    dossier = _repository(DossierRepository)
     drafts = _repository(DraftRepository)
     email_stops = _repository(EmailStopRepository)
     emails = _repository(EmailRepository)
@@ -70,8 +92,11 @@ class Store:
     held_messages = _repository(HeldMessageRepository)
     ids = _repository(IdRepository)
     imports = _repository(ImportRepository)
+    inbox = _repository(InboxRepository)
+    invitations = _repository(InvitationRepository)
     jobs = _repository(JobRepository)
     journal = _repository(JournalRepository)
+    links = _repository(LinkRepository)
     listings = _repository(ListingRepository)
     live_cards = _repository(LiveCardRepository)
     meetings = _repository(MeetingRepository)
@@ -81,8 +106,13 @@ class Store:
     outbox = _repository(OutboxRepository)
     outbox_attempts = _repository(AttemptRepository)
     people = _repository(PersonRepository)
+    polls = _repository(PollRepository)
+    privacy = _repository(PrivacyRepository)
+    projects = _repository(ProjectRepository)
     rate_limits = _repository(RateLimitRepository)
     responses = _repository(ResponseRepository)
+    reviews = _repository(ReviewRepository)
+    search = _repository(SearchRepository)
     seats = _repository(SeatRepository)
     sessions = _repository(SessionRepository)
     votes = _repository(VoteRepository)
@@ -94,7 +124,3 @@ class Store:
     def on_commit(self, callback: Callable[[], None]) -> None:
         """Call `callback` on the database's thread once this transaction has committed."""
         self.sql.commit_callbacks.append(callback)
-
-    def use(self, repository_class: Callable[[Sql], R]) -> R:
-        """Return a domain's own repository, which therefore need not be listed above."""
-        return repository_class(self.sql)

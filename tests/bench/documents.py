@@ -7,7 +7,6 @@ from functools import partial
 from pathlib import Path
 
 from bot.runtime.file_store import FILES_FOLDER, FileStore
-from storage.documents import DocumentRepository
 from storage.file_contents import FolderContents
 from storage.sqlite import open_database
 from storage.store import Store
@@ -51,7 +50,7 @@ async def _queue_versions(database_path: Path) -> None:
     references = [await files.add("strategy.docx", content) for content in contents]
 
     def queue(store: Store) -> None:
-        documents = store.use(DocumentRepository)
+        documents = store.documents
         for _ in range(DOCUMENTS):
             document_id = documents.add("Стратегия", None)
             for number in range(UPLOADS_PER_DOCUMENT + 1):

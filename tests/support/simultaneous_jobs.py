@@ -7,7 +7,6 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from pathlib import Path
 
-from storage.assembly.absentee import AbsenteeRepository
 from tests.support import users
 from tests.support.bot_process import ProcessHarness, WorldTemplate, process_harness
 from tests.support.steps import absentee, announcements, meetings
@@ -129,4 +128,4 @@ async def send_vote_with_firm_deadline(
     """Send an absentee vote that has had its one extension, so that no outage postpones it."""
     vote = await absentee.send_vote(world, question, {**(fields or {}), "Срок": deadline})
     extended = replace(vote, is_extended=True)
-    await as_organiser(world, lambda r: r.store.use(AbsenteeRepository).save_progress(extended))
+    await as_organiser(world, lambda r: r.store.absentee_votes.save_progress(extended))

@@ -14,16 +14,23 @@ CODE_BLOCK = re.compile(r'^```\w+ title="([^"]+)"\n(.*?)^```', re.MULTILINE | re
 
 
 def add_example(project: Path) -> None:
-    """Do what the text says: each block goes at the end of its file, and one line is added."""
+    """Do what the text says: each block goes at the end of its file, and both lists get a line."""
     for name, content in CODE_BLOCK.findall((ROOT / "CONTRIBUTING.md").read_text("utf-8")):
         for path in {project / name, project / name.replace("locales/en", "locales/ru")}:
             path.parent.mkdir(exist_ok=True)
             with path.open("a", encoding="utf-8") as file:
                 file.write(content)
-    (project / "bot/notes/__init__.py").touch()
+    (project / "bot/features/notes/__init__.py").touch()
     registry = project / "bot/app/registry.py"
     registry.write_text(
         registry.read_text().replace("DOMAINS = (\n", 'DOMAINS = (\n    "notes",\n')
+    )
+    store = project / "storage/store.py"
+    text = store.read_text().replace(
+        "from storage.outbox ", "from storage.notes import NoteRepository\nfrom storage.outbox "
+    )
+    store.write_text(
+        text.replace("    outbox = ", "    notes = _repository(NoteRepository)\n    outbox = ")
     )
 
 

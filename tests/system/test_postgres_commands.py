@@ -33,7 +33,6 @@ from bot.config.settings import Settings, allowed_env_names
 from bot.runtime.file_store import MAX_FILE_BYTES, FileStore, open_file_contents
 from storage.database import ClusterOwnedError, DatabaseUnavailableError
 from storage.files import NewFile
-from storage.people.privacy import PrivacyRepository
 from storage.readonly import list_tables
 from storage.store import Store
 from tests.support import fork_server
@@ -253,7 +252,7 @@ def erase_somebody(cluster: Cluster) -> str:
     def erase(store: Store) -> str:
         person = store.people.get(store.listings.get(1).person_id)
         assert person.name
-        store.use(PrivacyRepository).erase(person.id, NOW, scans=[])
+        store.privacy.erase(person.id, NOW, scans=[])
         return person.ref
 
     async def write() -> str:
@@ -293,10 +292,8 @@ def test_a_copy_of_the_backups_folder_is_complete(
 
     def withdraw(store: Store) -> tuple[str, str]:
         person = store.people.get(store.listings.get(1).person_id)
-        store.use(PrivacyRepository).erase(person.id, NOW, scans=[])
-        address = next(
-            each.email for each in store.use(PrivacyRepository).list_known() if each.email
-        )
+        store.privacy.erase(person.id, NOW, scans=[])
+        address = next(each.email for each in store.privacy.list_known() if each.email)
         store.email_stops.add(address, NOW + timedelta(hours=1))
         return person.ref, address
 

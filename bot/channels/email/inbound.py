@@ -52,7 +52,6 @@ from bot.runtime.inbound.masking import CodeMask
 from bot.runtime.inbound.reply import Reply
 from storage.database import Database
 from storage.files import NewFile
-from storage.inbox import InboxRepository
 from storage.store import Store
 
 MAX_ATTACHMENTS = 10
@@ -121,7 +120,7 @@ class EmailReceiver:
                 await self.file_store.save(file, content)
         if reply is None:  # it is in the inbox, or is a duplicate
             return await self.database.read(
-                lambda store: store.use(InboxRepository).has_email(person_id, email.message_id)
+                lambda store: store.inbox.has_email(person_id, email.message_id)
             )
         await self._send_reply(email, reply)
         return not reply.refused
@@ -295,7 +294,7 @@ def _find_listed(email: IncomingEmail, store: Store) -> Person | None:
 
 def _is_awaited(file: NewFile, store: Store) -> bool:
     """Return whether handling an email has used this attachment, which is not saved yet."""
-    return store.use(InboxRepository).lacks_file(file.reference)
+    return store.inbox.lacks_file(file.reference)
 
 
 def _select_files(files: Iterable[NewFile], bytes_left: int) -> list[NewFile]:

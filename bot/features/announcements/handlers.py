@@ -24,7 +24,6 @@ from bot.framework.records.models import Action, Subject
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Facts, Heading, Markup, Screen, Table, Text, screen
-from storage.announcements import AnnouncementRepository
 
 ANNOUNCEMENT = RecordType(
     model=Announcement,
@@ -56,7 +55,7 @@ routes = Routes(Permission.READ)
 
 @routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 4))
 def show_announcements(request: Request) -> Screen:
-    repository, is_staff = request.store.use(AnnouncementRepository), request.actor.is_organiser
+    repository, is_staff = request.store.announcements, request.actor.is_organiser
     own_ids = [organisation.id for organisation in request.list_own_organisations()]
     headlines = repository.list_all() if is_staff else repository.list_sent_to(own_ids)
     new = Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary()

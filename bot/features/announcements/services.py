@@ -15,7 +15,6 @@ from bot.framework.records.models import Audience
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
-from storage.announcements import AnnouncementRepository
 
 SEND_JOB = "send announcement"
 ACKNOWLEDGEMENT_WORKING_DAYS = 3
@@ -23,12 +22,12 @@ ACKNOWLEDGEMENT_TIME = time(18)
 
 
 def find(context: Context, announcement_id: int) -> Announcement | None:
-    return context.store.use(AnnouncementRepository).find(announcement_id)
+    return context.store.announcements.find(announcement_id)
 
 
 def add(request: Request, answers: Answers) -> int:
     announcement = forms.from_answers(answers, request.now)
-    announcement_id = request.store.use(AnnouncementRepository).add(announcement)
+    announcement_id = request.store.announcements.add(announcement)
     save(request, replace(announcement, id=announcement_id))
     return announcement_id
 
@@ -62,7 +61,7 @@ def save(context: Context, announcement: Announcement) -> Announcement:
         responses.ask(context, announcement, announcement.organisation_ids, due_at)
     else:
         responses.stop_asking(context, announcement)
-    context.store.use(AnnouncementRepository).update(announcement)
+    context.store.announcements.update(announcement)
     return announcement
 
 
@@ -80,7 +79,7 @@ def _acknowledgement_deadline(context: Context) -> datetime:
 
 
 def list_unsent_ids(context: Context) -> list[int]:
-    headlines = context.store.use(AnnouncementRepository).list_all()
+    headlines = context.store.announcements.list_all()
     return [each.id for each in headlines if not (each.is_sent or each.cancel_reason)]
 
 
@@ -114,10 +113,10 @@ def file_acknowledgement(
 
 
 def delete(request: Request, announcement: Announcement) -> None:
-    request.store.use(AnnouncementRepository).delete(announcement.id)
+    request.store.announcements.delete(announcement.id)
 
 
 def cancel(request: Request, announcement: Announcement, reason: str) -> None:
     """Keep the text on record for staff. The files go: nobody could delete them later."""
     cancelled = replace(announcement, cancel_reason=reason, files="")
-    request.store.use(AnnouncementRepository).update(cancelled)
+    request.store.announcements.update(cancelled)

@@ -17,9 +17,7 @@ MAX_NODES = 30
 
 
 def load(context: Context) -> Connectedness:
-    return rules.measure(
-        services.list_participants(context), services.links(context).list_current()
-    )
+    return rules.measure(services.list_participants(context), context.store.links.list_current())
 
 
 def figures_facts(figures: Connectedness) -> Facts:

@@ -85,7 +85,7 @@ def links_table(context: Context, language: Language) -> Table:
             shares[link.supplier_id],
             translate("as-is", text=views.confirmation_text(link)),
         )
-        for link in services.links(context).list_current()
+        for link in context.store.links.list_current()
     )
     header = tuple(map(translate, _LINK_COLUMNS))
     return Table(translate("table-links"), header, rows, context.local_now)

@@ -49,7 +49,7 @@ def _entry_button(link: Link, _response: Response) -> Button:
 
 LINK = RecordType(
     model=Link,
-    load=lambda context, link_id: services.links(context).find(link_id),
+    load=lambda context, link_id: context.store.links.find(link_id),
     policy=LINK_POLICY,
     edit_permission=Permission.REPRESENT,
     title=views.link_title,
@@ -58,7 +58,7 @@ LINK = RecordType(
     form=forms.LINK_FORM,
     to_answers=forms.link_to_answers,
     save=services.save_link,
-    delete=lambda request, link: services.links(request).delete(link.id),
+    delete=lambda request, link: request.store.links.delete(link.id),
     is_relied_on=lambda _context, link: link.is_confirmed and not link.is_entered,
     cancel=services.end_link,
     cancel_wording="link",
@@ -80,7 +80,7 @@ def _passport(request: Request, project: Project) -> LazyFile:
 
 PROJECT = RecordType(
     model=Project,
-    load=lambda context, project_id: services.projects(context).find(project_id),
+    load=lambda context, project_id: context.store.projects.find(project_id),
     policy=PROJECT_POLICY,
     edit_permission=Permission.REPRESENT,
     title=lambda project: project.title,
@@ -90,8 +90,8 @@ PROJECT = RecordType(
     to_answers=forms.project_to_answers,
     editable=_list_editable,
     save=services.save_project,
-    delete=lambda request, project: services.projects(request).delete(project.id),
-    is_relied_on=lambda context, project: services.projects(context).has_milestones(project.id),
+    delete=lambda request, project: request.store.projects.delete(project.id),
+    is_relied_on=lambda context, project: context.store.projects.has_milestones(project.id),
     audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
     notice=views.project_notice,
     recall_notice=lambda _context, _project: screen(Text("project-recalled")),
@@ -114,10 +114,10 @@ def _may_create(request: Request, *, min_participants: int) -> bool:
     command="cooperation",
 )
 def show_cooperation(request: Request) -> Screen:
-    link_count = sum(link.is_confirmed for link in services.links(request).list_current())
+    link_count = sum(link.is_confirmed for link in request.store.links.list_current())
     links = Text.of("cooperation-links", count=link_count)
     needs = Text.of("cooperation-needs", count=len(services.list_needs(request)))
-    projects = Text.of("cooperation-projects", count=len(services.projects(request).list_all()))
+    projects = Text.of("cooperation-projects", count=len(request.store.projects.list_all()))
     sections = [
         Row(Text("connectedness-title"), [links], callbacks.ShowConnectedness()),
         Row(Text("needs"), [needs], callbacks.ShowNeeds()),
@@ -146,7 +146,7 @@ def show_cooperation(request: Request) -> Screen:
 @routes.page(callbacks.ShowConnectedness, path="/connectedness")
 def show_connectedness(request: Request) -> Screen:
     """The lists, which open each organisation's links, are the text version of the map."""
-    links, is_staff = services.links(request).list_current(), request.actor.is_organiser
+    links, is_staff = request.store.links.list_current(), request.actor.is_organiser
     figures = rules.measure(services.list_participants(request), links)
     active = [link for link in figures.links if link.is_active]
     given = Counter(link.supplier_id for link in active)
@@ -206,7 +206,7 @@ def show_links(request: Request, organisation: Organisation) -> Screen:
     own_ids = {each.id for each in request.list_own_organisations()}
     links = [
         link
-        for link in services.links(request).list_current()
+        for link in request.store.links.list_current()
         if organisation.id in link.side_ids
         and (link.is_confirmed or request.actor.is_organiser or own_ids & {*link.side_ids})
     ]
@@ -259,7 +259,7 @@ def show_link(request: Request, link: Link) -> Screen:
 def submit_link(request: Request, answers: Answers) -> Screen:
     link = forms.link_from_answers(answers)
     services.answer_survey(request, link)
-    same = rules.find_duplicate(link, services.links(request).list_current())
+    same = rules.find_duplicate(link, request.store.links.list_current())
     if same and is_insider(request, same):
         return show_link(request, same).prepend(Text("link-exists"))
     shown = created(request, LINK, services.add_link(request, link))
@@ -321,7 +321,7 @@ def show_needs(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowProjects, path="/projects")
 def show_projects(request: Request) -> Screen:
-    projects = services.projects(request).list_all()
+    projects = request.store.projects.list_all()
     columns = (
         "project-column",
         "label-project_priority",

@@ -19,7 +19,6 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
-from storage.cooperation import LinkRepository, ProjectRepository
 
 CONFIRMATION_WORKING_DAYS = 10
 CONFIRMATION_TIME = time(18)
@@ -40,13 +39,9 @@ def list_participants(context: Context) -> list[Organisation]:
 # Links
 
 
-def links(context: Context) -> LinkRepository:
-    return context.store.use(LinkRepository)
-
-
 def add_link(request: Request, link: Link) -> int:
     link = rules.state_link(link, request.list_acting_ids(), is_staff=request.actor.is_organiser)
-    link_id = links(request).add(link)
+    link_id = request.store.links.add(link)
     _ask_for_confirmation(request, replace(link, id=link_id))
     return link_id
 
@@ -64,7 +59,7 @@ def save_link(request: Request, old: Link, answers: Answers) -> None:
     """A side that must confirm it anew gets the notice again, as a new side does from the edit."""
     new, own_ids = forms.link_from_answers(answers, old.id), request.list_acting_ids()
     new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
-    links(request).update(new)
+    request.store.links.update(new)
     if (new.state, new.asked_id) != (old.state, old.asked_id):
         request.store.responses.delete_all(Subject.of(old))
         _ask_for_confirmation(request, new)
@@ -99,7 +94,7 @@ def answer_link(request: Request, link: Link, acting_for: ActingFor, state: Link
     if answered == link or (state is link.state and link.asked_id is None):
         return link
     _use_link_quota(request, link)
-    links(request).update(answered)
+    request.store.links.update(answered)
     request.audit(f"link {state}", link=link.id, organisation=own_id)
     responses.mark_answered(request, link, acting_for)
     copies.update_copies(request, answered)
@@ -133,31 +128,27 @@ def link_audience(context: Context, link: Link) -> Audience:
 
 
 def end_link(request: Request, link: Link, _reason: str) -> None:
-    links(request).update(replace(link, state=LinkState.ENDED))
+    request.store.links.update(replace(link, state=LinkState.ENDED))
 
 
 def end_doubled_links(context: Context, organisation_id: int) -> None:
     """Of the links that a merge has made equal, keep one: confirmed and active, if any is."""
-    own = [link for link in links(context).list_current() if organisation_id in link.side_ids]
+    own = [link for link in context.store.links.list_current() if organisation_id in link.side_ids]
     own.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
     for index, link in enumerate(own):
         if rules.find_duplicate(link, own[:index]):
-            links(context).update(replace(link, state=LinkState.ENDED))
+            context.store.links.update(replace(link, state=LinkState.ENDED))
             responses.stop_asking(context, link)
 
 
 # Projects and needs
 
 
-def projects(context: Context) -> ProjectRepository:
-    return context.store.use(ProjectRepository)
-
-
 def add_project(request: Request, answers: Answers) -> int:
     request.use_daily_quota("project", str(request.actor.id), PROJECT_QUOTA)
     project = forms.project_from_answers(answers)
     is_staff = request.actor.is_organiser
-    return projects(request).add(project if is_staff else replace(project, priority=None))
+    return request.store.projects.add(project if is_staff else replace(project, priority=None))
 
 
 def save_project(request: Request, old: Project, answers: Answers) -> None:
@@ -169,7 +160,7 @@ def save_project(request: Request, old: Project, answers: Answers) -> None:
 
 def _update_project(request: Request, old: Project, new: Project) -> None:
     """The milestones of those who leave go to staff, and come back with them."""
-    projects(request).update(new)
+    request.store.projects.update(new)
     for item in request.store.action_items.list_for_project(old.id):
         if item.is_open and item.organisation_id in old.member_ids ^ new.member_ids:
             has_left = item.organisation_id not in new.member_ids
@@ -215,7 +206,7 @@ def list_needs(context: Context) -> list[Need]:
     ]
     return of_cards + [
         Need(text, project.lead_id, project.lead_name, project)
-        for project in projects(context).list_all()
+        for project in context.store.projects.list_all()
         if project.is_open and project.lead_id in participant_ids
         for text in split_needs(project.needs)
     ]

@@ -13,7 +13,6 @@ from bot.features.documents import callbacks, forms, policies, services, views
 from bot.features.documents.models import BALLOT_SUBJECT, Document, DocumentVersion, VersionStatus
 from bot.features.documents.review import handlers as review_handlers
 from bot.features.documents.review import services as reviews
-from bot.features.documents.services import documents
 from bot.features.documents.word.rules import Readability
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
@@ -51,7 +50,7 @@ def _list_editable(request: Request, version: DocumentVersion) -> Collection[str
 
 DOCUMENT = RecordType(
     model=Document,
-    load=lambda context, document_id: documents(context).find(document_id),
+    load=lambda context, document_id: context.store.documents.find(document_id),
     policy=policies.DOCUMENT_POLICY,
     edit_permission=Permission.MANAGE,
     title=lambda document: document.title,
@@ -74,7 +73,7 @@ DOCUMENT = RecordType(
 
 VERSION = RecordType(
     model=DocumentVersion,
-    load=lambda context, version_id: documents(context).find_version(version_id),
+    load=lambda context, version_id: context.store.documents.find_version(version_id),
     policy=policies.VERSION_POLICY,
     edit_permission=Permission.REPRESENT,
     title=views.version_title,
@@ -114,12 +113,12 @@ routes = Routes(Permission.READ)
 def show_documents(request: Request) -> Screen:
     is_staff, own_ids = request.actor.is_organiser, request.list_acting_ids()
     versions = defaultdict(list)
-    for version in documents(request).list_all_versions():
+    for version in request.store.documents.list_all_versions():
         if version.is_public or is_staff or version.drafter_id in own_ids:
             versions[version.document_id].append(version)
     visible = [
         document
-        for document in documents(request).list_all()
+        for document in request.store.documents.list_all()
         if versions[document.id] or is_staff or document.drafter_id in own_ids
     ]
 
@@ -143,7 +142,7 @@ def show_document(request: Request, document: Document) -> Screen:
     is_drafter = policies.is_drafter(request, document.drafter_id)
     versions = [
         version
-        for version in documents(request).list_versions(document.id)
+        for version in request.store.documents.list_versions(document.id)
         if version.is_public or is_drafter
     ]
     uncancelled = [version for version in versions if not version.cancel_reason]
@@ -197,9 +196,9 @@ def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
 )
 def submit_document(request: Request, answers: Answers) -> Screen:
     drafter_id = int(answers.get(forms.DRAFTER) or 0) or None
-    document_id = documents(request).add(answers[forms.TITLE], drafter_id)
+    document_id = request.store.documents.add(answers[forms.TITLE], drafter_id)
     if file := answers[forms.FIRST_FILE]:
-        version_id = documents(request).add_version(
+        version_id = request.store.documents.add_version(
             document_id, file, "", request.now, is_sent=False
         )
         created(request, VERSION, version_id)
@@ -272,7 +271,7 @@ def submit_version(request: Request, document: Document, answers: Answers) -> Sc
     prepare_upload(request, document)
     reviews.count_upload(request)
     is_staff = request.actor.is_organiser
-    version_id = documents(request).add_version(
+    version_id = request.store.documents.add_version(
         document.id,
         answers[forms.FILE],
         answers[forms.NOTE],
@@ -361,7 +360,9 @@ def describe_review(request: Request, document_version: DocumentVersion) -> Text
     ids = reviews.list_asked_ids(request, version.drafter_id)
     title, name = views.version_title(version), services.file_name(request, version.file)
     lines = [Text.of("review-preview", title=title, name=name, count=len(ids))]
-    if any(each.is_in_review for each in documents(request).list_versions(version.document_id)):
+    if any(
+        each.is_in_review for each in request.store.documents.list_versions(version.document_id)
+    ):
         lines.append(Text("review-will-close-earlier"))
     return Text.of("lines", lines=(*lines, *unreachable_lines(request, ids)))
 

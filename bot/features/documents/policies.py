@@ -9,7 +9,6 @@ from bot.features.documents.models import Comment, Document, DocumentVersion
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
-from storage.documents import DocumentRepository, ReviewRepository
 
 
 def is_drafter(request: Request, drafter_id: int | None) -> bool:
@@ -20,7 +19,7 @@ def is_drafter(request: Request, drafter_id: int | None) -> bool:
 
 
 def _may_read_document(request: Request, document: Document) -> bool:
-    versions = request.store.use(DocumentRepository).list_versions(document.id)
+    versions = request.store.documents.list_versions(document.id)
     return any(each.is_public for each in versions) or is_drafter(request, document.drafter_id)
 
 
@@ -35,7 +34,7 @@ def _may_edit_version(request: Request, version: DocumentVersion) -> bool:
 
 def _may_read_comment(request: Request, comment: Comment) -> bool:
     """Those of a cancelled review quote a file that was recalled."""
-    review = request.store.use(ReviewRepository).find(comment.review_id)
+    review = request.store.reviews.find(comment.review_id)
     return request.actor.is_organiser or bool(review and not review.cancel_reason)
 
 
@@ -43,7 +42,7 @@ def _may_edit_comment(request: Request, comment: Comment) -> bool:
     """An organisation changes its own until it is answered or the review is closed."""
     if request.actor.is_organiser:
         return True
-    repository = request.store.use(ReviewRepository)
+    repository = request.store.reviews
     review = repository.find(comment.review_id)
     is_answered = any(each.conclusion for each in (comment, *repository.list_remarks(comment.id)))
     is_open = bool(review and review.is_open)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import html
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
 
 from bot.features.documents.models import Comment, DocumentVersion
 from bot.features.documents.review.services import MAX_COMMENTS
@@ -25,8 +26,9 @@ from bot.features.documents.word.rules import (
 )
 from bot.framework.records.models import StoredFile
 from bot.framework.request import Context
-from storage.documents import DocumentRepository, ReviewRepository
-from storage.store import Store
+
+if TYPE_CHECKING:
+    from storage.store import Store
 
 ReadFile = Callable[[str], Awaitable[bytes]]
 """Returns the bytes for a file reference, or raises DeliveryError."""
@@ -70,7 +72,7 @@ def choose_earlier(
 
 
 def list_unread_versions(store: Store) -> list[UnreadVersion]:
-    repository, unread = store.use(DocumentRepository), []
+    repository, unread = store.documents, []
     for version in repository.list_unread_versions():
         earlier = choose_earlier(version, repository.list_versions(version.document_id))
         earlier_id, earlier_file = (earlier.id, earlier.file) if earlier else (None, "")
@@ -90,13 +92,13 @@ async def read_version(read_file: ReadFile, version: UnreadVersion) -> VersionRe
 
 def save_version_reading(context: Context, version: UnreadVersion, reading: VersionReading) -> None:
     if version in list_unread_versions(context.store):
-        context.store.use(DocumentRepository).save_reading(
+        context.store.documents.save_reading(
             version.id, reading.content, version.earlier_id, reading.comparison
         )
 
 
 def list_unread_comments(store: Store) -> list[UnreadComment]:
-    repository, unread = store.use(ReviewRepository), []
+    repository, unread = store.reviews, []
     for comment in repository.list_unread_comments():
         review = repository.find(comment.review_id)
         files = store.files.list_by_reference(comment.files.split())
@@ -115,7 +117,7 @@ async def read_comment(read_file: ReadFile, comment: UnreadComment) -> Sequence[
 
 def save_remarks(context: Context, unread: UnreadComment, files: Sequence[ReturnedFile]) -> None:
     """Add the remarks of a comment's files, except those that its organisation has already made."""
-    repository = context.store.use(ReviewRepository)
+    repository = context.store.reviews
     source = repository.find_comment(unread.id)
     if source is None or unread not in list_unread_comments(context.store):
         return

@@ -20,11 +20,6 @@ from bot.framework.records.models import Audience, Record, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import LazyFile, Text
 from bot.lib.refusal import Refusal
-from storage.documents import DocumentRepository, ReviewRepository
-
-
-def documents(context: Context) -> DocumentRepository:
-    return context.store.use(DocumentRepository)
 
 
 def get_version(context: Context, version_id: int | None) -> DocumentVersion:
@@ -51,31 +46,33 @@ def _remove_part(request: Request, part: Record, whole: Record, reason: str | No
 
 def save_document(request: Request, document: Document, answers: Answers) -> None:
     drafter_id = int(answers[forms.DRAFTER] or 0) or None
-    documents(request).update(replace(document, title=answers[forms.TITLE], drafter_id=drafter_id))
-    for version in documents(request).list_versions(document.id):
+    request.store.documents.update(
+        replace(document, title=answers[forms.TITLE], drafter_id=drafter_id)
+    )
+    for version in request.store.documents.list_versions(document.id):
         copies.update_copies(request, version)
         _update_review_copies(request, version)
 
 
 def is_document_relied_on(context: Context, document: Document) -> bool:
-    versions = documents(context).list_versions(document.id)
+    versions = context.store.documents.list_versions(document.id)
     return any(is_version_relied_on(context, version) for version in versions)
 
 
 def is_document_permanent(context: Context, document: Document) -> bool:
-    versions = documents(context).list_versions(document.id)
+    versions = context.store.documents.list_versions(document.id)
     return any(is_version_permanent(context, version) for version in versions)
 
 
 def remove_document(request: Request, document: Document, reason: str | None = None) -> None:
     """Delete a document or, given a reason, cancel it. Its versions go the same way."""
-    for version in documents(request).list_versions(document.id):
+    for version in request.store.documents.list_versions(document.id):
         if not version.cancel_reason:
             _remove_part(request, version, document, reason)
     if reason:
-        documents(request).update(replace(document, cancel_reason=reason))
+        request.store.documents.update(replace(document, cancel_reason=reason))
     else:
-        documents(request).delete(document.id)
+        request.store.documents.delete(document.id)
 
 
 # Versions
@@ -91,9 +88,9 @@ def save_version(request: Request, old: DocumentVersion, answers: Answers) -> No
 
 
 def update_version(context: Context, old: DocumentVersion, new: DocumentVersion) -> None:
-    documents(context).update_version(new)
+    context.store.documents.update_version(new)
     if (new.file, new.is_sent) != (old.file, old.is_sent):
-        documents(context).mark_unread(old.document_id, old.edition + (new.file == old.file))
+        context.store.documents.mark_unread(old.document_id, old.edition + (new.file == old.file))
         _update_review_copies(context, old)
 
 
@@ -104,7 +101,7 @@ def _update_review_copies(context: Context, version: DocumentVersion) -> None:
 
 def is_version_relied_on(context: Context, version: DocumentVersion) -> bool:
     """Whether it was voted on or answered in a review, so that its file cannot be replaced."""
-    repository = context.store.use(ReviewRepository)
+    repository = context.store.reviews
     if version.cancel_reason or version.has_ballot or repository.list_cancelled_ids(version.id):
         return True
     review = repository.find(version.review_id or 0)
@@ -120,22 +117,22 @@ def remove_version(request: Request, version: DocumentVersion, reason: str | Non
     """Delete a version or, given a reason, cancel it. Its file and its review go either way."""
     if review := reviews.find(request, version.review_id or 0):
         _remove_part(request, review, version, reason)
-    documents(request).mark_unread(version.document_id, version.edition)
+    request.store.documents.mark_unread(version.document_id, version.edition)
     if reason:
-        documents(request).update_version(replace(version, file="", cancel_reason=reason))
+        request.store.documents.update_version(replace(version, file="", cancel_reason=reason))
     else:
-        documents(request).delete_version(version.id)
-    for later in documents(request).list_versions(version.document_id):
+        request.store.documents.delete_version(version.id)
+    for later in request.store.documents.list_versions(version.document_id):
         if later.edition > version.edition:
             _update_review_copies(request, later)
 
 
 def find_changes(request: Request, version: DocumentVersion) -> tuple[Comparison, int] | None:
     """Return a version's changes and the number of the earlier one, if the user may read that."""
-    earlier = documents(request).find_version(version.compared_id or 0)
+    earlier = request.store.documents.find_version(version.compared_id or 0)
     if earlier is None or not may_read_version(request, earlier):
         return None
-    comparison = documents(request).find_comparison(version.id)
+    comparison = request.store.documents.find_comparison(version.id)
     return (comparison, earlier.edition) if comparison else None
 
 
@@ -160,7 +157,7 @@ def find_obstacle(context: Context, version: DocumentVersion) -> Refusal | None:
     """Return why a version can be neither reviewed nor put to a ballot now, if anything."""
     if not version.is_undecided:
         return Refusal("record-is-cancelled" if version.cancel_reason else "version-is-decided")
-    for each in documents(context).list_versions(version.document_id):
+    for each in context.store.documents.list_versions(version.document_id):
         if each.is_on_ballot:
             return Refusal("version-is-on-ballot", title=views.version_title(each))
     return None
@@ -188,8 +185,8 @@ def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
 def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
     """Say what is unfinished, and what the ballot will do."""
     version = get_version(request, ballot.subject_id)
-    versions = documents(request).list_versions(version.document_id)
-    comments = request.store.use(ReviewRepository).list_comments(version.review_id or 0)
+    versions = request.store.documents.list_versions(version.document_id)
+    comments = request.store.reviews.list_comments(version.review_id or 0)
     notes = [] if version.is_public else [Text("version-not-seen")]
     if unanswered := sum(not comment.conclusion for comment in comments):
         notes.append(Text.of("version-has-unanswered", count=unanswered))
@@ -202,7 +199,7 @@ def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
 def on_ballot_opened(context: Context, ballot: Ballot) -> None:
     version = get_version(context, ballot.subject_id)
     reviews.close_all(context, version.document_id)
-    documents(context).mark_unread(version.document_id, version.edition + 1)
+    context.store.documents.mark_unread(version.document_id, version.edition + 1)
 
 
 def on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None:

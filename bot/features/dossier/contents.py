@@ -20,9 +20,6 @@ from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.lib.reports.models import Translate
 from bot.lib.reports.spreadsheet_writer import render_xlsx
-from storage.cooperation import ProjectRepository
-from storage.documents import DocumentRepository
-from storage.dossier import DossierRepository
 
 
 @dataclass(frozen=True)
@@ -103,7 +100,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     organisations = {each.id: each for each in store.organisations.list_all()}
     projects = [
         each
-        for each in store.use(ProjectRepository).list_all()
+        for each in store.projects.list_all()
         if period.overlaps(each.starts_on, each.ends_on) and (each.is_open or each.participants)
     ]
     milestones = [
@@ -123,7 +120,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         annexes.append(Annex(title, [AnnexFile(file.name, file.render)]))
     return Contents(
         cluster=context.app.cluster_name,
-        profile=store.use(DossierRepository).get_profile(),
+        profile=store.dossier.get_profile(),
         period=period,
         today=context.today,
         translate=translate,
@@ -148,7 +145,7 @@ def _list_participants(
 ) -> list[Organisation]:
     if period == ALL_TIME:
         return [each for each in organisations.values() if each.is_participant]
-    changes = context.store.use(DossierRepository).list_status_changes()
+    changes = context.store.dossier.list_status_changes()
     ids = rules.list_present_ids(changes, period, context.app.zone)
     # A meeting can be recorded after the event, and its participants entered only then.
     ids |= {seat.organisation_id for each in minutes for seat in each.content.attendance}
@@ -156,7 +153,7 @@ def _list_participants(
 
 
 def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexFile]:
-    stored = context.store.use(DossierRepository).list_files(references)
+    stored = context.store.dossier.list_files(references)
     files = {}
     for reference in references:
         name, sha256 = stored.get(reference, ("", ""))
@@ -190,7 +187,7 @@ def _document_annexes(context: Context, period: Period, translate: Translate) ->
     """The dossier has the documents in force; a report has all that its period adopted."""
     documents = [
         each
-        for each in context.store.use(DocumentRepository).list_adopted()
+        for each in context.store.documents.list_adopted()
         if (each.is_in_force if period == ALL_TIME else each.decided_on in period)
     ]
     files = _load_files(context, [each.file for each in documents])

@@ -14,7 +14,6 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Facts, Heading, LazyFile, Screen, Text, screen
 from bot.lib.parsing.tax_numbers import parse_ogrn
-from storage.dossier import DossierRepository
 
 routes = Routes(Permission.MANAGE)
 
@@ -22,7 +21,7 @@ routes = Routes(Permission.MANAGE)
 @routes.page(callbacks.ShowDossier, path="/dossier", menu=("dossier", 9))
 def show_dossier(request: Request) -> Screen:
     store = request.store
-    profile = store.use(DossierRepository).get_profile()
+    profile = store.dossier.get_profile()
     participants = [each for each in store.organisations.list_all() if each.is_participant]
     needs_inn = store.cluster_settings.get().requires_identifiers
     gaps = {
@@ -54,7 +53,7 @@ def download_dossier(request: Request) -> Screen:
 
 def suggest_period(request: Request) -> Answers:
     """A cluster's record starts with its first participant or its first decision."""
-    changes = request.store.use(DossierRepository).list_status_changes()
+    changes = request.store.dossier.list_status_changes()
     days = [change.at.astimezone(request.app.zone).date() for change in changes]
     days += [decision.decided_on for decision in request.store.decisions.list_all()]
     return forms.from_period(rules.default_period(request.today, min(days, default=request.today)))
@@ -84,11 +83,11 @@ def check_registration_number(request: Request, _draft: Draft, answer: str) -> N
     callbacks.EditClusterProfile,
     forms.PROFILE_FORM,
     refresh=show_dossier,
-    initial=lambda request: forms.from_profile(request.store.use(DossierRepository).get_profile()),
+    initial=lambda request: forms.from_profile(request.store.dossier.get_profile()),
     checks={forms.REGISTRATION_NUMBER: check_registration_number},
 )
 def submit_profile(request: Request, answers: Answers) -> Screen:
-    request.store.use(DossierRepository).save_profile(forms.to_profile(answers))
+    request.store.dossier.save_profile(forms.to_profile(answers))
     request.audit("cluster profile changed")
     return show_dossier(request)
 

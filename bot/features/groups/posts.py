@@ -26,7 +26,6 @@ from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meet
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.polls import views as poll_views
 from bot.features.assembly.polls.models import Poll
-from bot.features.assembly.polls.services import polls
 from bot.features.groups.models import GroupChat
 from bot.features.roadmap.models import ActionItem, State
 from bot.framework.messages import MessageKind
@@ -176,7 +175,7 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
     return screen(
         Heading(Text.of("poll-heading", question=_public(poll.question))),
         poll_views.terms_text(poll) if is_open else Text("poll-is-closed"),
-        poll_views.turnout_text(polls(context).list_answers(poll.id)),
+        poll_views.turnout_text(context.store.polls.list_answers(poll.id)),
         buttons=[
             *(poll_views.option_buttons(_with_public_options(poll)) if is_open else ()),
             _open_button(context, poll),
@@ -187,7 +186,7 @@ def _poll_card(context: Context, poll: Poll) -> Screen | None:
 def _poll_result(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason or poll.is_open(context.now):
         return None
-    answers = polls(context).list_answers(poll.id)
+    answers = context.store.polls.list_answers(poll.id)
     text = poll_views.closing_text(
         _with_public_options(poll), answers, title=_public(poll.question)
     )

@@ -6,7 +6,6 @@ import hmac
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.features.assembly.polls.services import polls
 from bot.features.assembly.views import body_name
 from bot.features.groups import callbacks, posts
 from bot.features.groups.models import ChatProblem, GroupChat
@@ -18,7 +17,6 @@ from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Button, Heading, Text, screen
 from bot.lib.address import telegram_address
 from bot.lib.refusal import Refusal
-from storage.assembly.absentee import AbsenteeRepository
 
 CODE_TTL = timedelta(days=7)
 _USED_CODE = "group code"
@@ -145,8 +143,8 @@ def set_problem(context: Context, chat_id: int, problem: ChatProblem | None) -> 
 def _list_current(context: Context) -> list[Record]:
     return [
         *context.store.meetings.list_unclosed(),
-        *context.store.use(AbsenteeRepository).list_running(),
-        *(poll for poll in polls(context).list_all() if poll.is_open(context.now)),
+        *context.store.absentee_votes.list_running(),
+        *(poll for poll in context.store.polls.list_all() if poll.is_open(context.now)),
     ]
 
 

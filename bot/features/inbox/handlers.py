@@ -11,7 +11,6 @@ from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
-from bot.features.inbox.services import inbox
 from bot.framework.feature import Feature, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.permissions import Permission
@@ -29,7 +28,7 @@ _ANYBODY = Permission.USE_OWN_DATA
 
 ITEM = RecordType(
     model=InboxItem,
-    load=lambda context, item_id: inbox(context).find(item_id),
+    load=lambda context, item_id: context.store.inbox.find(item_id),
     policy=ITEM_POLICY,
     edit_permission=Permission.MANAGE,
     title=views.title,
@@ -44,7 +43,7 @@ ITEM = RecordType(
 
 ANSWER = RecordType(
     model=InboxAnswer,
-    load=lambda context, answer_id: inbox(context).find_answer(answer_id),
+    load=lambda context, answer_id: context.store.inbox.find_answer(answer_id),
     policy=ANSWER_POLICY,
     edit_permission=Permission.MANAGE,
     title=views.title,
@@ -54,7 +53,7 @@ ANSWER = RecordType(
     form=forms.ANSWER_FORM,
     to_answers=lambda answer: {forms.ANSWER_TEXT: answer.html, forms.ANSWER_FILES: answer.files},
     save=lambda request, old, answers: services.save_answer(request, old, forms.answer(answers)),
-    delete=lambda request, answer: inbox(request).delete_answer(answer.id),
+    delete=lambda request, answer: request.store.inbox.delete_answer(answer.id),
     audience=lambda _context, answer: Audience(person_ids=[answer.recipient_id]),
     notice=services.answer_notice,
     chooses_own_time=True,  # an answer ignores quiet hours
@@ -71,7 +70,10 @@ routes.job(services.NOTIFY_JOB)(services.notify_staff)
 @routes.page(callbacks.ShowInbox, path="/inbox", menu=("menu-inbox", 5))
 def show_inbox(request: Request) -> Screen:
     """List the open items, oldest first, and then the closed ones, newest first."""
-    items, find_link = inbox(request).list_sent(), cache(partial(views.find_subject_link, request))
+    items, find_link = (
+        request.store.inbox.list_sent(),
+        cache(partial(views.find_subject_link, request)),
+    )
 
     def to_row(item: InboxItem) -> Row:
         return views.list_row(request, item, find_link(item.subject))
@@ -98,7 +100,7 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
         item,
         *views.item_blocks(request, item, views.formatted(item.html)),
         Facts({"inbox-state": views.status(item), "inbox-filed-as": filed_as}),
-        views.answer_table(inbox(request).list_answers(item.id)),
+        views.answer_table(request.store.inbox.list_answers(item.id)),
         *filing_part.blocks,
         heading=views.item_heading(item),
         buttons=[Button(link.title, link.show) if link else None],
@@ -137,7 +139,7 @@ def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> 
 
 
 def list_tasks(request: Request) -> list[Task]:
-    count = inbox(request).count_open() if request.actor.is_organiser else 0
+    count = request.store.inbox.count_open() if request.actor.is_organiser else 0
     button = Button(Text("menu-inbox"), callbacks.ShowInbox())
     return [Task(None, Text.of("inbox-task", count=count), button)] if count else []
 

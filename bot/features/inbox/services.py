@@ -23,7 +23,6 @@ from bot.lib.address import EMAIL
 from bot.lib.parsing.rich_text import RichText, sanitise_html, strip_html
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
-from storage.inbox import InboxRepository
 
 NOTIFY_JOB = "notify of inbox item"
 DAILY_ITEMS = 30
@@ -47,10 +46,6 @@ _WORDS_BESIDE_NO = _SEND_WORDS | {
     "t",
 }
 _FILLER_WORDS = frozenset({"пожалуйста", "спасибо", "организаторам", "please", "thanks", "it"})
-
-
-def inbox(context: Context) -> InboxRepository:
-    return context.store.use(InboxRepository)
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
@@ -120,7 +115,7 @@ def _find_previous(
     request: Request, message: FreeMessage, window: timedelta = JOIN_WINDOW
 ) -> InboxItem | None:
     """Return the user's unclosed item that came the same way just before a message."""
-    item, email = inbox(request).find_latest(request.actor.id), message.email
+    item, email = request.store.inbox.find_latest(request.actor.id), message.email
     if item is None or item.state is ItemState.CLOSED:
         return None
     if bool(item.email_ids) != bool(email) or (email and email.is_unverified != item.is_unverified):
@@ -166,7 +161,7 @@ def _find_offered(request: Request, message: FreeMessage) -> InboxItem | None:
 
 def _find_recent_answer(request: Request, message: FreeMessage) -> InboxAnswer | None:
     """Return the answer that the user wrote or received just before a chat message."""
-    sent = None if message.email else inbox(request).find_latest_answer(request.actor.id)
+    sent = None if message.email else request.store.inbox.find_latest_answer(request.actor.id)
     return sent if sent and _is_just_before(request, sent.sent_at, message) else None
 
 
@@ -219,12 +214,12 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     is_apart = subject and not (item and item.files and message.content.file)
     if item is None or item.state is not ItemState.HELD or item.subject != subject or is_apart:
         item = new_item(request, request.actor.id, subject)
-    return inbox(request).save(_with_content(request, item, message.content))
+    return request.store.inbox.save(_with_content(request, item, message.content))
 
 
 def with_offer(request: Request, shown: Screen, held: InboxItem) -> Screen:
     """Add to a screen the question whether to send a held item, and its button."""
-    answered = inbox(request).find(held.answered_item_id) if held.answered_item_id else None
+    answered = request.store.inbox.find(held.answered_item_id) if held.answered_item_id else None
     question = views.offer(held, answered, is_staff=request.actor.is_organiser)
     return shown.append(*question.blocks).append_buttons(*question.buttons)
 
@@ -238,7 +233,7 @@ def send_held(request: Request, held: InboxItem) -> Screen:
     """Send a held item to whom its offer named, and return the receipt."""
     if held.answered_item_id and request.actor.is_organiser:
         answered = access.load(request, Subject("inbox_item", held.answered_item_id))
-        inbox(request).delete(held.id)
+        request.store.inbox.delete(held.id)
         return answer(request, answered, RichText(held.html, held.files))
     return views.receipt(request, send(request, held))
 
@@ -254,7 +249,7 @@ def send(request: Request, item: InboxItem) -> InboxItem:
         _use_quota(request, "unverified item", STRANGER_DAILY_ITEMS)
     elif is_new:
         _use_quota(request, "item", STRANGER_DAILY_ITEMS if is_stranger(request) else DAILY_ITEMS)
-    item = inbox(request).save(replace(item, state=ItemState.OPEN, changed_at=request.now))
+    item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
     if is_new:
         request.audit("organisers written to", inbox_item=item.id)
     request.store.jobs.schedule(NOTIFY_JOB, str(item.id), request.now + JOIN_WINDOW)
@@ -269,7 +264,7 @@ def send_form(request: Request, subject: Subject | None, content: RichText) -> I
 
 
 def notify_staff(job: JobContext) -> None:
-    item = inbox(job).find(int(job.key))
+    item = job.store.inbox.find(int(job.key))
     if item and item.state is ItemState.OPEN:
         job.notify_all(
             job.store.organisers.list_all(),
@@ -307,7 +302,7 @@ def receive(request: Request, message: FreeMessage) -> Screen | None:
 
 
 def _discard(request: Request, held: InboxItem) -> Screen:
-    inbox(request).delete(held.id)
+    request.store.inbox.delete(held.id)
     request.store.files.delete_unused(held.files.split())
     return screen(Text("inbox-not-sent"))
 
@@ -339,9 +334,11 @@ def _take(
 def _find_item(context: Context, subject: Subject | None) -> InboxItem | None:
     """Return the item that a message is about, itself or through one of its answers."""
     if subject and subject.type == "inbox_answer":
-        answer = inbox(context).find_answer(subject.id)
-        return inbox(context).find(answer.item_id) if answer else None
-    return inbox(context).find(subject.id) if subject and subject.type == "inbox_item" else None
+        answer = context.store.inbox.find_answer(subject.id)
+        return context.store.inbox.find(answer.item_id) if answer else None
+    return (
+        context.store.inbox.find(subject.id) if subject and subject.type == "inbox_item" else None
+    )
 
 
 def _receive_email(
@@ -388,7 +385,7 @@ def _answer_by_reply(request: Request, item: InboxItem, message: FreeMessage) ->
 
 def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
     """Send an answer, by email if the item came that way; close the item; return the card."""
-    answer_id = inbox(request).add_answer(
+    answer_id = request.store.inbox.add_answer(
         item.id, request.actor.id, content.html, content.file, request.now
     )
     set_state(request, item, ItemState.CLOSED)
@@ -402,14 +399,14 @@ def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
 def write_first(request: Request, person_id: int, subject: Subject, content: RichText) -> Screen:
     """Write to somebody who has not written. Their reply comes to the inbox with this subject."""
     item = replace(new_item(request, person_id, subject), state=ItemState.CLOSED)
-    return answer(request, inbox(request).save(item), content)
+    return answer(request, request.store.inbox.save(item), content)
 
 
 def set_state(request: Request, item: InboxItem, state: ItemState) -> None:
     """Save an item in this state, and refresh the other organisers' notices."""
     if state is not item.state:
         request.audit(f"inbox item {state}", inbox_item=item.id)
-    inbox(request).save(replace(item, state=state))
+    request.store.inbox.save(replace(item, state=state))
     request.refresh_live_cards(type_of(request, item).show(item.id))
 
 
@@ -421,8 +418,8 @@ def save_edit(request: Request, item: InboxItem, content: RichText) -> None:
 def delete(request: Request, item: InboxItem) -> None:
     """Delete an item with its copies and its answers. Those sent stay with the recipient."""
     filing.delete_copies(request, item)
-    answers = inbox(request).list_answers(item.id)
-    inbox(request).delete(item.id)
+    answers = request.store.inbox.list_answers(item.id)
+    request.store.inbox.delete(item.id)
     for each in answers:
         request.store.changes.erase_values(Subject.of(each))
     request.store.files.delete_unused([file for each in answers for file in each.files.split()])
@@ -434,4 +431,4 @@ def answer_notice(context: Context, sent: InboxAnswer) -> Screen:
 
 
 def save_answer(request: Request, sent: InboxAnswer, content: RichText) -> None:
-    inbox(request).update_answer(sent.id, content.html, content.file)
+    request.store.inbox.update_answer(sent.id, content.html, content.file)

@@ -10,7 +10,6 @@ from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, ShortTime, Table, Text, screen
-from storage.people.listings import ActivityRepository
 
 routes = Routes(Permission.READ)
 
@@ -34,7 +33,7 @@ def record(
     """
     if listing:
         organisation_id, person_id = listing.organisation_id, listing.person_id
-    context.store.use(ActivityRepository).add(
+    context.store.activity.add(
         act,
         context.actor_id or None,
         context.now,
@@ -59,7 +58,7 @@ def record_for_body(
     """As `record`, with one entry for each of these organisations, or a single one for none."""
     ids = sorted(organisation_ids)
     actor_id = None if act is Act.BODY_ELECTED else context.actor_id or None
-    context.store.use(ActivityRepository).add_each(act, actor_id, context.now, ids or [None], name)
+    context.store.activity.add_each(act, actor_id, context.now, ids or [None], name)
     context.audit(act.replace("_", " "), body=body_id, organisations=" ".join(map(str, ids)))
 
 
@@ -77,7 +76,7 @@ def show_activity(request: Request) -> Screen:
         when = ShortTime(entry.at, request.now)
         return Row(text, [Text.of(by_key, at=when, name=entry.actor)])
 
-    entries = request.store.use(ActivityRepository).list_all()
+    entries = request.store.activity.list_all()
     return screen(
         Heading(Text("activity-log")),
         Table(entries, to_row) if entries else Text("activity-none"),

@@ -10,7 +10,6 @@ from bot.features.search.models import Entry, Kind
 from bot.features.search.sections import Section, list_names
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
-from storage.search import SearchRepository
 
 
 def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Results:
@@ -25,7 +24,7 @@ def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Re
 
 def _list_records(request: Request) -> Iterator[Entry]:
     """A guest has only their own meetings, and anybody else outside the cluster has nothing."""
-    repository, zone = request.store.use(SearchRepository), request.app.zone
+    repository, zone = request.store.search, request.app.zone
     is_staff, is_insider = request.actor.is_organiser, request.has_permission(Permission.READ)
     assembly = request.app.renderer.translator.for_language(request.language)("body-assembly")
     body_names = {body.id: body.name or assembly for body in request.store.bodies.list_all()}

@@ -10,8 +10,6 @@ from bot.runtime.file_quota import purge_outsider_files
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.runtime.workers.base import SleepingWorker
 from storage.database import Database
-from storage.inbox import InboxRepository
-from storage.people.applications import ApplicationRepository
 from storage.sql import EPOCH
 from storage.store import Store
 
@@ -81,12 +79,12 @@ def delete_expired_data(store: Store, now: datetime) -> None:
     """Delete or blank all stored data whose retention period has ended."""
     store.handled_updates.delete_expired(now)
     store.rate_limits.delete_expired(now)
-    store.use(InboxRepository).delete_expired(now)
+    store.inbox.delete_expired(now)
     store.drafts.delete_expired_unchanged(now)
     store.imports.delete_expired(now)
     store.live_cards.delete_expired(now)
     store.outbox.purge(now)
-    store.use(ApplicationRepository).erase_expired_answers(now)
+    store.applications.erase_expired_answers(now)
     store.sessions.delete_expired(now)
     store.accounts.delete_expired_codes(now)
     purge_outsider_files(store, now)

@@ -116,7 +116,7 @@ async def seed_projects(
                 result=texts["result"],
                 needs="\n".join(texts["needs"]) or None,
             )
-            project_id = services.projects(lead).add(project)
+            project_id = lead.store.projects.add(project)
             created(lead, PROJECT, project_id)
             for number, text in enumerate(texts.get("milestones", ()), 1):
                 due = max(lead.today, moved(row["start"])) + number * MILESTONE_INTERVAL

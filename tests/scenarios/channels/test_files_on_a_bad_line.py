@@ -15,7 +15,6 @@ from bot.sandbox.telegram import api_sending
 from bot.sandbox.telegram.faults import Fault, FaultKind
 from bot.sandbox.telegram.models import BotApiError, StoredFile, Upload
 from bot.sandbox.telegram.params import Params
-from storage.people.privacy import PrivacyRepository
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -263,7 +262,7 @@ async def test_file_of_somebody_erased_during_its_download_is_not_kept(cluster: 
     [(reference, owner_id)] = await cluster.rows("SELECT reference, owner_id FROM files")
     database, now = cluster.app.database, cluster.clock.now()
     file = await database.read(lambda store: store.files.find(reference, channel=""))
-    await database.transaction(lambda store: store.use(PrivacyRepository).erase(owner_id, now))
+    await database.transaction(lambda store: store.privacy.erase(owner_id, now))
     await cluster.app.file_store.fetch(file)
     assert await states(cluster) == []
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 
 from bot.framework.rendered import RenderedScreen
-from storage.people.privacy import PrivacyRepository
 from tests.support.steps.announcements import ORGANISER, set_up_audience
 from tests.support.world import World
 
@@ -54,6 +53,6 @@ async def test_personal_files_are_deleted_when_their_owner_is_erased(cluster: Wo
     now = cluster.clock.now()
     await cluster.app.file_store.add("Скан.pdf", b"scan", owner_id=1)
     assert len(cluster.app.file_store.contents.list_digests()) == 1
-    await cluster.app.database.transaction(lambda store: store.use(PrivacyRepository).erase(1, now))
+    await cluster.app.database.transaction(lambda store: store.privacy.erase(1, now))
     await cluster.app.file_store.delete_unreferenced()
     assert cluster.app.file_store.contents.list_digests() == []

@@ -26,7 +26,6 @@ from bot.framework.forms.questions import NO
 from bot.framework.records.copies import NOTICE
 from bot.framework.rendered import RenderedBlock, RenderedScreen
 from bot.lib.address import Address, telegram_address
-from storage.announcements import AnnouncementRepository
 from storage.outbox import Priority
 from storage.sqlite import open_database
 from storage.store import Store
@@ -189,7 +188,7 @@ def _add_announcements(store: Store, now: datetime) -> None:
     }
     announcement = replace(forms.from_answers(answers, now), is_sent=True)
     for _ in range(ANNOUNCEMENT_COUNT):
-        store.use(AnnouncementRepository).add(announcement)
+        store.announcements.add(announcement)
 
 
 def _enqueue(store: Store, person_id: int, key: str, now: datetime, **overrides: Any) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from zoneinfo import ZoneInfo
 
 from bot.framework.i18n import Translator
-from storage.people.privacy import ERASURE, PrivacyRepository, list_references
+from storage.people.privacy import ERASURE, list_references
 from tests.support.database import MINUTE, NOW, DatabaseHarness
 
 # Rows of an organisation or the cluster. They stay, and name a person who has no name.
@@ -40,9 +40,9 @@ async def test_erasure_is_idempotent_and_leaves_others_alone(db: DatabaseHarness
 
     erased, colleague = await db.add_people(2)
     await db.add_representative(await db.add_organisation(), erased)
-    await db.run(lambda s: s.use(PrivacyRepository).erase(erased, NOW))
+    await db.run(lambda s: s.privacy.erase(erased, NOW))
     before = dump()
-    await db.run(lambda s: s.use(PrivacyRepository).erase(erased, NOW + MINUTE))
+    await db.run(lambda s: s.privacy.erase(erased, NOW + MINUTE))
 
     assert dump() == before
     assert db.rows("SELECT name FROM people ORDER BY id") == [(None,), ("Имя-1",)]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from storage.live_cards import LiveCard
 from storage.message_retention import DORMANT_CARD_TTL
-from storage.people.privacy import PrivacyRepository
 from tests.support.database import MICROSECOND, NOW, DatabaseHarness
 
 ANNA, BORIS = 1, 2
@@ -59,7 +58,7 @@ async def test_erasure_deletes_the_persons_cards(db: DatabaseHarness):
     await db.add_people(2)
     await open_card(db)
     await open_card(db, BORIS)
-    await db.run(lambda s: s.use(PrivacyRepository).erase(ANNA, NOW))
+    await db.run(lambda s: s.privacy.erase(ANNA, NOW))
     assert await db.run(lambda s: s.live_cards.list_to_refresh(limit=10)) != []
     assert db.rows("SELECT person_id FROM live_cards") == [(BORIS,)]
 

@@ -16,7 +16,6 @@ from bot.framework.screen import screen
 from bot.lib.address import telegram_address
 from storage.database import Database
 from storage.outbox import AttemptResult, Delivery, DeliveryState, NewMessage
-from storage.people.privacy import PrivacyRepository
 from storage.store import Store
 from tests.support import engines
 from tests.support.engines import open_test_database
@@ -186,7 +185,7 @@ async def test_delivery_resumes_when_a_person_is_reachable_again(outbox: OutboxD
 
 
 async def test_message_to_an_erased_person_fails_immediately(outbox: OutboxDriver) -> None:
-    await outbox.transaction(lambda s: s.use(PrivacyRepository).erase(ANN, NOW))
+    await outbox.transaction(lambda s: s.privacy.erase(ANN, NOW))
     await outbox.enqueue(ANN, "1")
     await outbox.enqueue(BORIS, "1")
     claimed = await outbox.claim()

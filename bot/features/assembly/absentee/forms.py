@@ -26,7 +26,6 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
-from storage.assembly.absentee import AbsenteeRepository
 
 MAX_QUESTIONS = 20
 MAX_TEXT_CHARS = 3500
@@ -73,7 +72,7 @@ def _deadline_question() -> Question:
 
 
 def _list_coming_items(context: Context) -> dict[int, str]:
-    items = context.store.use(AbsenteeRepository).list_coming_items(context.now)
+    items = context.store.absentee_votes.list_coming_items(context.now)
     return {id_: f"{at.astimezone(context.app.zone):%d.%m}: {title}" for id_, at, title in items}
 
 

@@ -20,7 +20,6 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, Status, Table, Text, screen
 from bot.lib.refusal import Refusal
-from storage.assembly.absentee import AbsenteeRepository
 
 routes = Routes(Permission.READ)
 
@@ -34,7 +33,7 @@ def _to_row(item: Meeting | Ballot, now: datetime) -> Row:
 
 def _list_open(request: Request) -> list[Meeting | Ballot]:
     """Return the open ballots of halls, and then the running absentee votes."""
-    running = request.store.use(AbsenteeRepository).list_running()
+    running = request.store.absentee_votes.list_running()
     remote_ids = {vote.id for vote in running}
     unfinished = request.store.ballots.list_unfinished()
     in_halls = [each for each in unfinished if each.is_open and each.meeting_id not in remote_ids]
@@ -91,7 +90,7 @@ def _list_staff_tasks(request: Request) -> list[Task]:
     """Ask for the next round of a run-off or a tie, and for calls on a vote's last day."""
     if not request.actor.is_organiser:
         return []
-    repository = request.store.use(AbsenteeRepository)
+    repository = request.store.absentee_votes
     tasks = [
         Task(
             None,

@@ -21,7 +21,6 @@ from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Button
 from bot.lib.refusal import Refusal
-from storage.assembly.absentee import AbsenteeRepository
 
 OPEN_JOB = "open absentee vote"
 WATCH_JOB = "watch absentee vote"
@@ -56,7 +55,7 @@ def _reload(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
 
 def audience(context: Context, vote: AbsenteeVote) -> Audience:
     """The roll. Contacts, and the people of those left out of every question, are only informed."""
-    roll = context.store.use(AbsenteeRepository).list_roll(vote.id)
+    roll = context.store.absentee_votes.list_roll(vote.id)
     if not roll:
         return Audience()
     by_organisation = context.store.listings.list_by_organisation()
@@ -160,7 +159,7 @@ def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
     if not old.called_at:
         _schedule_or_open(request, _reload(request, vote))
     elif vote.ends_at != old.ends_at:
-        request.store.use(AbsenteeRepository).save_progress(replace(vote, down_minutes=0))
+        request.store.absentee_votes.save_progress(replace(vote, down_minutes=0))
         _schedule_watch(request, vote)
 
 
@@ -239,13 +238,13 @@ def open_on_schedule(job: JobContext) -> None:
 
 
 def schedule_catch_up(context: Context) -> None:
-    if context.store.use(AbsenteeRepository).list_running():
+    if context.store.absentee_votes.list_running():
         context.store.jobs.schedule(CATCH_UP_JOB, "", context.now)
 
 
 def catch_up(job: JobContext) -> None:
     """Send running votes to those who were listed since, and give a new voter the buttons."""
-    for running in job.store.use(AbsenteeRepository).list_running():
+    for running in job.store.absentee_votes.list_running():
         if (vote := find(job, running.id)) and vote.stage(job.now) is Stage.RUNNING:
             copies.update_copies(job, vote)
             copies.catch_up(job, vote)
@@ -274,7 +273,7 @@ def watch(job: JobContext) -> None:
     )
     vote = replace(vote, down_minutes=vote.down_minutes + lost_minutes)
     if lost_minutes:
-        job.store.use(AbsenteeRepository).save_progress(vote)
+        job.store.absentee_votes.save_progress(vote)
     if vote.stage(job.now) is Stage.RUNNING:
         _schedule_watch(job, vote)
     elif vote.down_minutes > rules.TOLERATED_DOWNTIME_MINUTES and not vote.is_extended:
@@ -287,7 +286,7 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
     deadline = rules.extended_deadline(context.app.calendar, vote.ends_at, context.now)
     vote = replace(vote, ends_at=deadline, is_extended=True)
     context.store.meetings.update(vote)
-    context.store.use(AbsenteeRepository).save_progress(vote)
+    context.store.absentee_votes.save_progress(vote)
     context.audit("absentee vote extended", absentee_vote=vote.id, minutes=vote.down_minutes)
     absentee.sync_with_ballots(context, vote)
     _schedule_watch(context, vote)
@@ -333,14 +332,12 @@ def tell_result(context: Context, vote: AbsenteeVote) -> None:
     if (summary or "cancelled") == vote.announced_result:
         return
     store = context.store
-    store.use(AbsenteeRepository).save_progress(
-        replace(vote, announced_result=summary or "cancelled")
-    )
+    store.absentee_votes.save_progress(replace(vote, announced_result=summary or "cancelled"))
 
     message = views.result_notice(context, vote, outcomes)
     for_staff = message.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
     member_ids = {member.organisation_id for member in store.bodies.list_members(vote.body_id)}
-    roll_ids = store.use(AbsenteeRepository).list_roll(vote.id).keys()
+    roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))
     key, send_at = context.app.new_ref(), context.app.calendar.next_sending_time(context.now)
     context.notify_each(

@@ -12,7 +12,6 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
-from storage.assembly.attendance import AttendanceRepository
 
 
 @dataclass(frozen=True)
@@ -27,7 +26,7 @@ class Quorum:
 
 
 def count_quorum(context: Context, meeting: Meeting) -> Quorum:
-    voters = context.store.use(AttendanceRepository).count_voters(meeting, rules.PROMISES)
+    voters = context.store.attendance.count_voters(meeting, rules.PROMISES)
     counts = {
         Stage.BEFORE: voters.promised,
         Stage.RUNNING: voters.in_hall,
@@ -58,7 +57,7 @@ def filter_own(context: Context, person_id: int, seats: Sequence[Seat]) -> list[
 
 def name_attendees(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:
     """Return the names of those who came, where they are known, by organisation id."""
-    known = context.store.use(AttendanceRepository).list_attendee_names(meeting.id)
+    known = context.store.attendance.list_attendee_names(meeting.id)
     names = {s.organisation_id: s.attendee_name or known.get(s.organisation_id) for s in seats}
     return {organisation_id: name for organisation_id, name in names.items() if name}
 

@@ -17,13 +17,12 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
-from storage.assembly.attendance import AttendanceRepository
 
 
 def set_guests_present(
     context: Context, meeting: Meeting, person_ids: Sequence[int], *, is_present: bool
 ) -> None:
-    repository = context.store.use(AttendanceRepository)
+    repository = context.store.attendance
     if repository.set_guests_present(meeting.id, person_ids, is_present=is_present):
         context.audit(
             "guests checked in" if is_present else "guest check-in removed", meeting=meeting.id

@@ -7,12 +7,11 @@ from collections import Counter
 from bot.features.assembly.models import Ballot, RollChange
 from bot.framework.request import Context
 from bot.framework.screen import Row, Table, Text
-from storage.assembly.absentee import AbsenteeRepository
 
 
 def roll_change_line(context: Context, ballot: Ballot) -> Text | None:
     """Count the differences from the body's previous ballot; None if there are none."""
-    changes = context.store.use(AbsenteeRepository).list_roll_changes(ballot.id)
+    changes = context.store.absentee_votes.list_roll_changes(ballot.id)
     counts = Counter(change.kind for change in changes)
     parts = [Text.of(f"roll-count-{kind}", count=count) for kind, count in counts.items()]
     if not parts:
@@ -28,5 +27,5 @@ def roll_changes_table(context: Context, ballot: Ballot) -> Table[RollChange]:
         key = f"roll-change-{change.kind}"
         return Row(Text.of(key, organisation=change.organisation, name=change.person))
 
-    changes = context.store.use(AbsenteeRepository).list_roll_changes(ballot.id)
+    changes = context.store.absentee_votes.list_roll_changes(ballot.id)
     return Table(changes, to_row, caption=Text("roll-changes"))

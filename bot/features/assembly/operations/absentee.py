@@ -10,7 +10,6 @@ from bot.framework.records import copies, responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from storage.assembly.absentee import AbsenteeRepository
 
 MAX_TITLE_CHARS = 80
 MAX_ITEM_TITLE_CHARS = 300
@@ -51,12 +50,12 @@ def sync_with_ballots(context: Context, vote: Meeting) -> None:
 
 def list_voter_ids(context: Context, vote: Meeting) -> list[int]:
     """Return the organisations that have a vote on at least one question that stands."""
-    roll = context.store.use(AbsenteeRepository).list_roll(vote.id)
+    roll = context.store.absentee_votes.list_roll(vote.id)
     return [organisation_id for organisation_id, has_vote in roll.items() if has_vote]
 
 
 def update_responses(context: Context, vote: Meeting, organisation_ids: Collection[int]) -> None:
     """Count these organisations as having answered if they have voted on every question."""
     context.store.responses.clear(Subject.of(vote), organisation_ids)
-    context.store.use(AbsenteeRepository).mark_responses(Subject.of(vote), organisation_ids)
+    context.store.absentee_votes.mark_responses(Subject.of(vote), organisation_ids)
     copies.schedule_posts(context, vote)

@@ -11,7 +11,6 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.polls import forms, rules, services, views
 from bot.features.assembly.polls.models import Poll, PollAnswer
-from bot.features.assembly.polls.services import polls
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.forms.engine import Answers
@@ -42,7 +41,7 @@ def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
 
 POLL = RecordType(
     model=Poll,
-    load=lambda context, poll_id: polls(context).find(poll_id),
+    load=lambda context, poll_id: context.store.polls.find(poll_id),
     policy=Policy(any_object={Permission.READ, Permission.MANAGE}),
     edit_permission=Permission.MANAGE,
     title=lambda poll: poll.question,
@@ -59,7 +58,7 @@ POLL = RecordType(
     needed_by=lambda poll: poll.closes_at,
     list_scheduled_ids=lambda context: [
         each.id
-        for each in polls(context).list_all()
+        for each in context.store.polls.list_all()
         if each.closes_at > context.now and not each.cancel_reason
     ],
     entry_button=views.entry_button,
@@ -77,7 +76,7 @@ routes = Routes(Permission.READ)
 @routes.page(callbacks.ShowPolls, path="/polls")
 def show_polls(request: Request) -> Screen:
     is_staff = request.actor.is_organiser
-    listed = [poll for poll in polls(request).list_all() if is_staff or not poll.cancel_reason]
+    listed = [poll for poll in request.store.polls.list_all() if is_staff or not poll.cancel_reason]
     new = Button(Text("poll-new"), callbacks.NewPoll()).as_primary()
     back = Button(Text("form-back"), callbacks.ShowBallots()).as_back()
     return screen(
@@ -94,7 +93,7 @@ def show_poll(request: Request, poll: Poll) -> Screen:
     if poll.cancel_reason:
         reason = Text.of("poll-cancelled-because", reason=poll.cancel_reason)
         return card(request, poll, reason, heading=views.heading(poll))
-    answers, is_open = polls(request).list_answers(poll.id), poll.is_open(request.now)
+    answers, is_open = request.store.polls.list_answers(poll.id), poll.is_open(request.now)
     own = _list_own(request, answers) if is_open else []
     results, starts = _results_and_best_starts(request, poll, answers)
     body, is_staff = request.store.bodies.get(poll.body_id), request.actor.is_organiser
@@ -156,7 +155,7 @@ def _results_and_best_starts(
 @routes.page(callbacks.ShowPollFor, path="/polls/{}/answers/{}", allows_email_link=True)
 def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
     """Show one organisation's options, to staff or to somebody who answers for several."""
-    answers = polls(request).list_answers(poll.id)
+    answers = request.store.polls.list_answers(poll.id)
     own_ids = [each.organisation_id for each in _list_own(request, answers)]
     may_answer = organisation_id in services.list_answerable(request, poll, answers)
     if not may_answer or own_ids == [organisation_id]:
@@ -180,7 +179,7 @@ def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
 @routes.page(callbacks.ShowPollAnswers, path="/polls/{}/answers", allows_email_link=True)
 def show_answers(request: Request, poll: Poll) -> Screen:
     """List every organisation that was asked. For staff, a row opens the options to enter."""
-    answers = [] if poll.cancel_reason else polls(request).list_answers(poll.id)
+    answers = [] if poll.cancel_reason else request.store.polls.list_answers(poll.id)
     is_staff = request.actor.is_organiser
     open_ids = services.list_answerable(request, poll, answers) if is_staff else set()
     entered_ids = {
@@ -206,7 +205,7 @@ def show_answers(request: Request, poll: Poll) -> Screen:
 def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
     if not poll.is_open(request.now):
         raise Refusal("record-is-cancelled" if poll.cancel_reason else "poll-is-closed")
-    return [answer.organisation_id for answer in polls(request).list_answers(poll.id)]
+    return [answer.organisation_id for answer in request.store.polls.list_answers(poll.id)]
 
 
 @routes.button(
@@ -269,14 +268,14 @@ def start_from_command(request: Request, payload: str) -> Screen:
 
 @routes.job(services.CLOSING_JOB)
 def close_at_deadline(job: JobContext) -> None:
-    poll = polls(job).find(int(job.key))
+    poll = job.store.polls.find(int(job.key))
     if poll and not poll.cancel_reason:
         services.close(job, poll)
 
 
 @routes.job(services.REFRESH_JOB)
 def refresh_notices(job: JobContext) -> None:
-    poll = polls(job).find(int(job.key))
+    poll = job.store.polls.find(int(job.key))
     if poll and not poll.cancel_reason:
         job.refresh_live_cards(callbacks.ShowPoll(poll.id))
 

@@ -17,19 +17,14 @@ from bot.framework.records.models import Audience, Response, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
-from storage.assembly.polls import PollRepository
 
 CLOSING_JOB = "close poll"
 REFRESH_JOB = "refresh poll"
 MIN_REFRESH_SECONDS = 3
 
 
-def polls(context: Context) -> PollRepository:
-    return context.store.use(PollRepository)
-
-
 def _is_still_closed(context: Context, _person_id: int, subject: Subject) -> bool:
-    poll = polls(context).find(subject.id)
+    poll = context.store.polls.find(subject.id)
     return bool(poll and not poll.cancel_reason and not poll.is_open(context.now))
 
 
@@ -37,11 +32,13 @@ CLOSED = MessageKind("poll closed", before_send=_is_still_closed, is_bulk=True)
 
 
 def audience(context: Context, poll: Poll) -> Audience:
-    return Audience([answer.organisation_id for answer in polls(context).list_answers(poll.id)])
+    return Audience(
+        [answer.organisation_id for answer in context.store.polls.list_answers(poll.id)]
+    )
 
 
 def is_answered(context: Context, poll: Poll) -> bool:
-    return any(answer.keys for answer in polls(context).list_answers(poll.id))
+    return any(answer.keys for answer in context.store.polls.list_answers(poll.id))
 
 
 def list_member_ids(context: Context, body_id: int) -> list[int]:
@@ -50,7 +47,7 @@ def list_member_ids(context: Context, body_id: int) -> list[int]:
 
 
 def add(context: Context, poll: Poll) -> int:
-    poll = replace(poll, id=polls(context).add(poll))
+    poll = replace(poll, id=context.store.polls.add(poll))
     save(context, poll, poll)
     return poll.id
 
@@ -61,7 +58,7 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     An open one asks its body's present members, and again those whose answer the edit removed.
     Such an answer returns with its option, unless the organisation has answered since.
     """
-    repository, is_open = polls(context), poll.is_open(context.now)
+    repository, is_open = context.store.polls, poll.is_open(context.now)
     old_answers = {each.organisation_id: each for each in repository.list_answers(poll.id)}
     given = {each.organisation_id: each for each in responses.list_for(context, poll)}
     asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_answers)
@@ -123,11 +120,11 @@ def _restore_response(
 
 
 def delete(request: Request, poll: Poll) -> None:
-    polls(request).delete(poll.id)
+    request.store.polls.delete(poll.id)
 
 
 def cancel(request: Request, poll: Poll, reason: str) -> None:
-    polls(request).update(replace(poll, cancel_reason=reason))
+    request.store.polls.update(replace(poll, cancel_reason=reason))
 
 
 def list_answerable(request: Request, poll: Poll, answers: Sequence[PollAnswer]) -> set[int]:
@@ -158,12 +155,12 @@ def answer(
     Raises:
         Refusal: If the option is gone, or staff would replace the organisation's own answer.
     """
-    answers, organisation_id = polls(request).list_answers(poll.id), acting_for.organisation_id
+    answers, organisation_id = request.store.polls.list_answers(poll.id), acting_for.organisation_id
     if organisation_id not in list_answerable(request, poll, answers):
         raise Refusal("poll-own-answer-stands", name=acting_for.name)
     old = next(each.keys for each in answers if each.organisation_id == organisation_id)
     marks = rules.updated_marks(poll, old, key, is_ticked=is_ticked)
-    polls(request).save_marks(poll.id, organisation_id, marks)
+    request.store.polls.save_marks(poll.id, organisation_id, marks)
     if marks:
         is_whole = is_filed or not rules.takes_several(poll)
         if is_whole and marks != old:
@@ -190,14 +187,14 @@ def file_answer(
 
 
 def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
-    answers = polls(context).list_answers(poll.id)
+    answers = context.store.polls.list_answers(poll.id)
     return [key for each in answers if each.organisation_id == organisation_id for key in each.keys]
 
 
 def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
     marks = frozenset(keys).intersection(rules.list_keys(poll))
-    polls(request).save_marks(poll.id, earlier.organisation_id, marks)
-    _schedule_refresh(request, poll, len(polls(request).list_answers(poll.id)))
+    request.store.polls.save_marks(poll.id, earlier.organisation_id, marks)
+    _schedule_refresh(request, poll, len(request.store.polls.list_answers(poll.id)))
 
 
 def _schedule_refresh(context: Context, poll: Poll, asked_count: int) -> None:
@@ -211,7 +208,7 @@ def _schedule_refresh(context: Context, poll: Poll, asked_count: int) -> None:
 def close(context: Context, poll: Poll) -> None:
     """Stop taking answers, and tell those who were asked and the staff. There is no verdict."""
     store, poll = context.store, replace(poll, closes_at=min(poll.closes_at, context.now))
-    polls(context).update(poll)
+    context.store.polls.update(poll)
     responses.stop_asking(context, poll)
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)
     context.audit("poll closed", poll=poll.id)
@@ -220,7 +217,7 @@ def close(context: Context, poll: Poll) -> None:
     recipients = replace(audience(context, poll), person_ids=store.organisers.list_ids())
     context.notify_all(
         store.copies.list_addressees(recipients),
-        views.closing_notice(poll, polls(context).list_answers(poll.id)),
+        views.closing_notice(poll, context.store.polls.list_answers(poll.id)),
         kind=CLOSED,
         key=context.app.new_ref(),
         about=poll,

@@ -7,7 +7,6 @@ from collections.abc import Collection, Sequence
 from bot.features.documents import callbacks, forms, policies
 from bot.features.documents.models import Comment, Conclusion, Review
 from bot.features.documents.review import services, views
-from bot.features.documents.review.services import repository
 from bot.features.documents.views import cancellation, drafter_name, version_title
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import Feature, Task
@@ -22,7 +21,6 @@ from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Facts, LazyFile, Progress, Screen, Text
 from bot.lib.refusal import Refusal
-from storage.documents import DocumentRepository
 
 
 def _table_file(request: Request, review: Review) -> LazyFile:
@@ -30,7 +28,7 @@ def _table_file(request: Request, review: Review) -> LazyFile:
         raise Refusal("record-is-cancelled")
     agreeing, silent = services.split_responses(request, review)
     others = {"review-table-no-comments": agreeing, "review-table-silent": silent}
-    return views.table_file(request, review, repository(request).list_comments(review.id), others)
+    return views.table_file(request, review, request.store.reviews.list_comments(review.id), others)
 
 
 REVIEW = RecordType[Review](
@@ -63,7 +61,7 @@ REVIEW = RecordType[Review](
 
 COMMENT = RecordType(
     model=Comment,
-    load=lambda context, comment_id: repository(context).find_comment(comment_id),
+    load=lambda context, comment_id: context.store.reviews.find_comment(comment_id),
     policy=policies.COMMENT_POLICY,
     edit_permission=Permission.REPRESENT,
     title=views.excerpt,
@@ -98,7 +96,7 @@ def show_review(request: Request, review: Review) -> Screen:
     is_staff = request.actor.is_organiser
     if review.cancel_reason and not is_staff:
         return card(request, review, cancellation(review.cancel_reason))
-    comments = repository(request).list_comments(review.id)
+    comments = request.store.reviews.list_comments(review.id)
     unanswered = [comment for comment in comments if not comment.conclusion]
     agreeing, silent = services.split_responses(request, review)
     done = len(agreeing) + len(review.commenter_ids)
@@ -162,7 +160,7 @@ def close_review(request: Request, review: Review) -> Screen:
 def notify_drafter(job: JobContext) -> None:
     """Staff, who have the same task, get no message."""
     review = services.find(job, int(job.key))
-    comments = repository(job).list_comments(int(job.key))
+    comments = job.store.reviews.list_comments(int(job.key))
     unanswered = sum(not comment.conclusion for comment in comments)
     if review and review.drafter_id and unanswered:
         text = Text.of("review-deadline-passed", title=version_title(review), count=unanswered)
@@ -193,7 +191,7 @@ def undo_no_comments(request: Request, review: Review, acting_for: ActingFor) ->
 @routes.page(callbacks.ShowComment, path="/comments/{}")
 def show_comment(request: Request, comment: Comment) -> Screen:
     review = services.get(request, comment.review_id)
-    remarks = repository(request).list_remarks(comment.id)
+    remarks = request.store.reviews.list_remarks(comment.id)
     may_answer = _may_answer(request, review) and not comment.is_only_source
     source = Button(Text("comment-source"), callbacks.ShowComment(comment.source_id or 0))
     has_no_remarks = comment.files and comment.is_read and not remarks
@@ -264,7 +262,7 @@ def _answer(request: Request, comment: Comment, conclusion: Conclusion, explanat
     if conclusion.needs_explanation and not explanation:
         raise Refusal("button-expired")
     services.answer(request, comment, conclusion, explanation)
-    comments = repository(request).list_comments(comment.review_id)
+    comments = request.store.reviews.list_comments(comment.review_id)
     position = next((n for n, each in enumerate(comments) if each.id == comment.id), 0)
     left = [each for each in (*comments[position:], *comments[:position]) if not each.conclusion]
     label = views.conclusion_label(conclusion)
@@ -301,7 +299,7 @@ def list_tasks(request: Request) -> list[Task]:
             Text.of("review-answer-task", title=version_title(version)),
             Button(Text("record-open"), callbacks.ShowReview(version.review_id or 0)),
         )
-        for version in request.store.use(DocumentRepository).list_with_unanswered_comments()
+        for version in request.store.documents.list_with_unanswered_comments()
         if version.drafter_id in drafter_ids
     ]
 

@@ -20,7 +20,6 @@ from bot.framework.records.models import Audience, Response, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Text, screen
 from bot.lib.refusal import Refusal
-from storage.documents import DocumentRepository, ReviewRepository
 
 DEFAULT_WORKING_DAYS = 10
 DEADLINE_TIME = time(23, 59)
@@ -41,12 +40,8 @@ NEWS = MessageKind(
 R = TypeVar("R")
 
 
-def repository(context: Context) -> ReviewRepository:
-    return context.store.use(ReviewRepository)
-
-
 def find(context: Context, review_id: int) -> Review | None:
-    return repository(context).find(review_id)
+    return context.store.reviews.find(review_id)
 
 
 def get(context: Context, review_id: int) -> Review:
@@ -56,18 +51,18 @@ def get(context: Context, review_id: int) -> Review:
 
 def find_latest(context: Context, document_id: int) -> Review | None:
     """Return a document's open review or, failing that, its newest one."""
-    versions = context.store.use(DocumentRepository).list_versions(document_id)
+    versions = context.store.documents.list_versions(document_id)
     open_ones = [version for version in versions if version.is_in_review]
     return find(context, max((each.review_id or 0 for each in open_ones or versions), default=0))
 
 
 def is_undecided(context: Context, review: Review) -> bool:
-    version = context.store.use(DocumentRepository).find_version(review.version_id)
+    version = context.store.documents.find_version(review.version_id)
     return bool(version and version.is_undecided and not review.cancel_reason)
 
 
 def may_reopen(context: Context, review: Review) -> bool:
-    versions = context.store.use(DocumentRepository).list_versions(review.document_id)
+    versions = context.store.documents.list_versions(review.document_id)
     return is_undecided(context, review) and not any(each.is_on_ballot for each in versions)
 
 
@@ -120,9 +115,9 @@ def audience(context: Context, review: Review) -> Audience:
 
 def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
     due = date.fromisoformat(answers[forms.DUE])
-    review_id = repository(request).add(version.id, answers[forms.REVIEW_NOTE], due)
+    review_id = request.store.reviews.add(version.id, answers[forms.REVIEW_NOTE], due)
     _open(request, get(request, review_id))
-    request.store.use(DocumentRepository).mark_unread(version.document_id, version.edition + 1)
+    request.store.documents.mark_unread(version.document_id, version.edition + 1)
     return review_id
 
 
@@ -130,7 +125,7 @@ def save_edit(request: Request, old: Review, answers: Answers) -> None:
     """A new deadline opens a closed review again, and asks those who have joined since."""
     new = replace(old, note=answers[forms.REVIEW_NOTE], due=date.fromisoformat(answers[forms.DUE]))
     if new.due == old.due:
-        repository(request).update(new)
+        request.store.reviews.update(new)
     else:
         _open(request, new)
 
@@ -138,21 +133,21 @@ def save_edit(request: Request, old: Review, answers: Answers) -> None:
 def _open(context: Context, review: Review) -> None:
     close_all(context, review.document_id, except_id=review.id)
     asked_ids = list_asked_ids(context, review.drafter_id)
-    repository(context).update(replace(review, asked_ids=asked_ids, is_closed=False))
+    context.store.reviews.update(replace(review, asked_ids=asked_ids, is_closed=False))
     responses.ask(context, review, asked_ids, due_at(context, review))
     context.store.jobs.schedule(DEADLINE_JOB, str(review.id), due_at(context, review))
 
 
 def close(context: Context, review: Review) -> None:
     """Stop asking, and take the buttons off the notices."""
-    repository(context).update(replace(review, is_closed=True))
+    context.store.reviews.update(replace(review, is_closed=True))
     responses.stop_asking(context, review)
     context.audit("review closed", review=review.id)
     copies.update_copies(context, review)
 
 
 def close_all(context: Context, document_id: int, *, except_id: int = 0) -> None:
-    for version in context.store.use(DocumentRepository).list_versions(document_id):
+    for version in context.store.documents.list_versions(document_id):
         if version.review_id and version.is_in_review and version.review_id != except_id:
             close(context, get(context, version.review_id))
 
@@ -165,10 +160,10 @@ def is_answered(context: Context, review: Review) -> bool:
 def remove(request: Request, review: Review, reason: str | None = None) -> None:
     """Delete a review or, given a reason, cancel it. Unless sent, its version is a draft again."""
     if reason:
-        repository(request).update(replace(review, cancel_reason=reason))
+        request.store.reviews.update(replace(review, cancel_reason=reason))
     else:
-        repository(request).delete(review.id)
-    request.store.use(DocumentRepository).mark_unread(review.document_id, review.edition + 1)
+        request.store.reviews.delete(review.id)
+    request.store.documents.mark_unread(review.document_id, review.edition + 1)
 
 
 def find_response(context: Context, review: Review, organisation_id: int) -> Response | None:
@@ -210,7 +205,7 @@ def add_comment(
 ) -> int:
     """Store a comment as the organisation's response. A worker then reads its files."""
     organisation_id = acting_for.organisation_id
-    existing = repository(request).list_comments(review.id)
+    existing = request.store.reviews.list_comments(review.id)
     if sum(each.organisation_id == organisation_id for each in existing) >= MAX_COMMENTS:
         raise Refusal("comment-too-many", limit=MAX_COMMENTS)
     if files:
@@ -223,7 +218,7 @@ def add_comment(
         is_entered=acting_for.is_entered,
         is_read=not files,
     )
-    comment_id = repository(request).add_comment(comment)
+    comment_id = request.store.reviews.add_comment(comment)
     is_first = _mark_answered(request, review, acting_for, Text("record-name-comment"))
     if not is_first and acting_for.is_entered:
         text = Text.of("response-entered", name=acting_for.name, title=version_title(review))
@@ -240,18 +235,18 @@ def save_comment(request: Request, old: Comment, answers: Answers) -> None:
         raise Refusal("comment-is-empty")
     if new.files != old.files:
         count_upload(request)
-        for remark in repository(request).list_remarks(old.id):
+        for remark in request.store.reviews.list_remarks(old.id):
             if not remark.conclusion:
                 editing.delete_record(request, remark)
         new = replace(new, is_read=not new.files, is_cut=False)
-    repository(request).update_comment(new)
+    request.store.reviews.update_comment(new)
 
 
 def delete_comment(request: Request, comment: Comment) -> None:
     """Delete it with the remarks of its files. Without comments, an answer is awaited again."""
-    for remark in repository(request).list_remarks(comment.id):
+    for remark in request.store.reviews.list_remarks(comment.id):
         editing.delete_record(request, remark)
-    repository(request).delete_comment(comment.id)
+    request.store.reviews.delete_comment(comment.id)
     review, organisation_id = get(request, comment.review_id), comment.organisation_id
     if organisation_id not in review.commenter_ids:
         request.store.responses.clear(Subject.of(review), [organisation_id])
@@ -268,7 +263,7 @@ def answer(request: Request, comment: Comment, conclusion: Conclusion, explanati
     """Store the drafter's answer. An organisation hears of all those of one day in one message."""
     revision = comment.revision + 1
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
-    repository(request).update_comment(answered)
+    request.store.reviews.update_comment(answered)
     request.audit("comment answered", comment=comment.id, conclusion=conclusion)
     review, at = get(request, comment.review_id), request.now + ANSWER_NOTICE_DELAY
     day = request.app.calendar.next_sending_time(at).astimezone(request.app.zone).date()

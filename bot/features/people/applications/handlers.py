@@ -40,7 +40,7 @@ routes = Routes(Permission.MANAGE)
 )
 def show_applications(request: Request) -> Screen:
     if not request.actor.is_organiser:
-        own = services.repository(request).find_latest(request.actor.id)
+        own = request.store.applications.find_latest(request.actor.id)
         return show_application(request, own) if own else request.app.show_home(request, None)
 
     def to_row(application: Application) -> Row:
@@ -48,7 +48,7 @@ def show_applications(request: Request) -> Screen:
         link = callbacks.ShowApplication(application.id)
         return Row(application.organisation_name, details, link=link)
 
-    pending = services.repository(request).list_pending()
+    pending = request.store.applications.list_pending()
     return screen(
         Heading(Text("menu-applications")),
         Table(pending, to_row) if pending else Text("applications-none"),
@@ -61,14 +61,14 @@ def show_applications(request: Request) -> Screen:
 def show_application(request: Request, application: Application) -> Screen:
     if request.actor.is_organiser:
         return services.staff_card(request, application).append_buttons(menu_button())
-    is_latest = application == services.repository(request).find_latest(request.actor.id)
+    is_latest = application == request.store.applications.find_latest(request.actor.id)
     buttons = views.applicant_buttons(application, is_latest=is_latest)
     return services.card(application).append_buttons(*buttons)
 
 
 def load_earlier_answers(request: Request) -> Answers:
     """Start from the user's pending, refused or withdrawn application, if there is one."""
-    latest = services.repository(request).find_latest(request.actor.id)
+    latest = request.store.applications.find_latest(request.actor.id)
     answers = dict(latest.answers) if latest and latest.can_be_resent else {}
     if request.store.cluster_settings.get().requires_identifiers:
         answers[forms.IS_RUSSIAN] = YES
@@ -225,7 +225,7 @@ def write_to_applicant(request: Request, application: Application, answers: Answ
 
 
 def list_tasks(request: Request) -> list[Task]:
-    pending = services.repository(request).list_pending() if request.actor.is_organiser else []
+    pending = request.store.applications.list_pending() if request.actor.is_organiser else []
     return [
         Task(
             None,
@@ -263,7 +263,7 @@ routes.menu_entry(
     callbacks.ShowApplications(),
     "menu-applications",
     10,
-    is_hidden=lambda request: not services.repository(request).list_pending(),
+    is_hidden=lambda request: not request.store.applications.list_pending(),
 )
 
 FEATURE = routes.feature(

@@ -6,11 +6,10 @@ from bot.features.people.applications.models import Application
 from bot.framework.permissions import Permission
 from bot.framework.policies import Condition, Policy
 from bot.framework.request import Request
-from storage.people.applications import ApplicationRepository
 
 
 def _load(request: Request, application_id: int) -> Application:
-    return request.store.use(ApplicationRepository).get(application_id)
+    return request.store.applications.get(application_id)
 
 
 def _is_applicant_or_staff(request: Request, application: Application) -> bool:

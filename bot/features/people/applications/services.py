@@ -23,15 +23,10 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Facts, Screen
 from bot.lib.refusal import Refusal
-from storage.people.applications import ApplicationRepository
-
-
-def repository(context: Context) -> ApplicationRepository:
-    return context.store.use(ApplicationRepository)
 
 
 def _current_card(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
-    application = repository(context).get(subject.id)
+    application = context.store.applications.get(subject.id)
     return application.is_pending and _staff_notice(context, application)
 
 
@@ -81,7 +76,7 @@ def send(request: Request, answers: Answers) -> Application:
     Raises:
         Refusal: If it has just been accepted, or the user's address is at the daily limit.
     """
-    applications, actor = repository(request), request.actor
+    applications, actor = request.store.applications, request.actor
     latest = applications.find_latest(actor.id)
     if latest and latest.is_pending:
         if answers != latest.answers:
@@ -133,7 +128,7 @@ def close(
     organisation_id: int | None = None,
 ) -> Application:
     """Give a pending application its final status, and return it as stored."""
-    applications = repository(request)
+    applications = request.store.applications
     applications.close(
         application.id, status, request.now, reason=reason, organisation_id=organisation_id
     )

@@ -26,7 +26,6 @@ from bot.lib.address import EMAIL, email_address
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
-from storage.people.listings import InvitationRepository
 
 POWER_WARNING = MessageKind("power of attorney ends")
 
@@ -126,7 +125,7 @@ routes = Routes(Permission.MANAGE_PEOPLE)
 def show_listing(request: Request, listing: Listing) -> Screen:
     is_staff, is_own = request.actor.is_organiser, listing.person_id == request.actor.id
     organisation = request.store.organisations.get(listing.organisation_id)
-    invitation = request.store.use(InvitationRepository).find_taken(listing.id)
+    invitation = request.store.invitations.find_taken(listing.id)
     taken = (
         Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
         if invitation

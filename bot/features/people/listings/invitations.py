@@ -21,7 +21,6 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
 from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
-from storage.people.listings import InvitationRepository
 
 LIFETIME = timedelta(days=30)
 
@@ -32,9 +31,7 @@ def make_invitations(request: Request, listings: Sequence[Listing]) -> list[Text
     """Make an invitation for each listing, and return the texts to pass on, in the same order."""
     app, codes = request.app, {listing.id: generate_link_code() for listing in listings}
     hashes = {listing_id: hash_text(code) for listing_id, code in codes.items()}
-    request.store.use(InvitationRepository).add_all(
-        hashes, request.actor.id, request.now + LIFETIME
-    )
+    request.store.invitations.add_all(hashes, request.actor.id, request.now + LIFETIME)
     request.audit("invitations made", count=len(codes))
     organisations = request.store.organisations.get_many(each.organisation_id for each in listings)
 
@@ -64,7 +61,7 @@ def invite(request: Request, listing: Listing) -> Screen:
 def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
     """Return an invitation that the user can take, with its listing, or raise Refusal."""
     store = request.store
-    invitation = store.use(InvitationRepository).find(hash_text(code))
+    invitation = store.invitations.find(hash_text(code))
     listing = store.listings.find(invitation.listing_id) if invitation else None
     if listing and listing.person_id == request.actor.id:
         raise Refusal("invitation-is-yours")
@@ -78,7 +75,7 @@ def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
 
 def open_invitation(request: Request, code: str) -> Screen | None:
     """Ask before taking it: whoever passes a link on often tries it first."""
-    if request.store.use(InvitationRepository).find(hash_text(code)) is None:
+    if request.store.invitations.find(hash_text(code)) is None:
         return None
     try:
         return show_invitation(request, code)
@@ -115,7 +112,7 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     store.listings.set_listed_by(listing_id, invitation.made_by)
     services.tell_of_end(request, listing, successor=store.people.get(taker_id).name)
     account = request.sender.name or request.actor.name or request.actor.address.value
-    store.use(InvitationRepository).mark_taken(invitation.id, listing_id, account, request.now)
+    store.invitations.mark_taken(invitation.id, listing_id, account, request.now)
     taken = store.listings.get(listing_id)
     activity.record(request, Act.INVITATION_TAKEN, listing=taken)
     needs_email = taken.email is None and EMAIL in request.app.channels

@@ -17,7 +17,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.reports.html_page import PageSection, render_html_page
-from storage.people.privacy import PrivacyRepository, list_references
+from storage.people.privacy import list_references
 from storage.sql import from_micros
 
 _OWN_ROW_COLUMNS = {"id", "person_id", "author_id", "owner_id"}
@@ -35,7 +35,7 @@ _VALUE_PREFIXES = {
 
 def build_export(request: Request) -> TextFile:
     """Return an HTML page with the data of the user and of the accounts joined to theirs."""
-    privacy, texts = request.store.use(PrivacyRepository), request.app.renderer.translator
+    privacy, texts = request.store.privacy, request.app.renderer.translator
     accounts = privacy.list_accounts(request.actor.id)
     ids = [account.id for account in accounts]
     paragraphs: dict[str, list[Text]] = {}

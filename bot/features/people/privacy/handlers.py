@@ -13,7 +13,6 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
-from storage.people.privacy import PrivacyRepository
 
 routes = Routes(Permission.USE_OWN_DATA)
 
@@ -58,7 +57,7 @@ def erase_my_data(request: Request) -> Screen:
 
 def _list_others(request: Request) -> list[KnownPerson]:
     """Staff erase themselves with /forget, so an organiser always remains."""
-    known = request.store.use(PrivacyRepository).list_known()
+    known = request.store.privacy.list_known()
     return [person for person in known if person.id != request.actor.id]
 
 

@@ -8,8 +8,6 @@ from bot.features.people.listings.services import end_listing, tell_organisation
 from bot.features.people.models import Act, Listing, Person
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text, screen
-from storage.people.listings import InvitationRepository
-from storage.people.privacy import PrivacyRepository
 
 
 def erase_person(context: Context, person: Person) -> None:
@@ -18,7 +16,7 @@ def erase_person(context: Context, person: Person) -> None:
     Each of their organisations is told. The caller must see to it that an organiser remains.
     The message `data-what-remains` promises what this does, and has to change with it.
     """
-    store, privacy = context.store, context.store.use(PrivacyRepository)
+    store, privacy = context.store, context.store.privacy
     accounts = privacy.list_accounts(person.id)
     for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
@@ -36,7 +34,7 @@ def _list_records_before_invitation(
     context: Context, person: Person, accounts: list[Person]
 ) -> list[Person]:
     """An invitation leaves behind the record that staff had entered, with its name and address."""
-    invitations = context.store.use(InvitationRepository)
+    invitations = context.store.invitations
     replaced = {each for account in accounts for each in invitations.list_replaced(account.id)}
     return [
         each
