@@ -128,6 +128,11 @@ class Route:
     """Hide the route's buttons unless this channel is configured; "" always shows them."""
     path: str = ""
     """The address of the page, with "{}" for each field of the callback."""
+    section: type[Callback] | None = None
+    """The page of the menu under which this one belongs, as `ShowMeetings` for a meeting's card.
+
+    The website highlights it. Without one, it highlights the section that Back leads to.
+    """
     authorise: Callable[[Request, Any], object] | None = None
     """Raises Refusal unless the user may press it; for a button whose object's type varies."""
     confirmed_handler: Callable[[Request, Any, int], Screen] | None = None

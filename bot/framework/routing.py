@@ -51,10 +51,17 @@ T = TypeVar("T")
 
 
 class Routes:
-    """Collects the routes and jobs of a feature. `permission` is the default of its routes."""
+    """Collects the routes and jobs of a feature."""
 
-    def __init__(self, permission: Permission) -> None:
+    def __init__(self, permission: Permission, *, section: type[Callback] | None = None) -> None:
+        """Start an empty collection.
+
+        Args:
+            permission: What its routes need, unless they name another permission.
+            section: The page of the menu under which its routes belong; see `Route.section`.
+        """
         self._permission = permission
+        self._section = section
         self._parts: list[Feature] = []
 
     def page(  # noqa: PLR0913 - named options
@@ -103,6 +110,7 @@ class Routes:
                 permission,
                 required_channel=required_channel,
                 path=path,
+                section=self._section,
                 functions=(handler,),
                 allows_email_link=allows_email_link,
                 authorise=authorise and _bind(authorise),
@@ -178,6 +186,7 @@ class Routes:
                 _bind(handler),
                 permission or self._permission,
                 refresh=_bind(refresh),
+                section=self._section,
                 functions=(handler, refresh, *filter(None, [confirm])),
                 allows_email_link=allows_email_link,
                 authorise=authorise and _bind(authorise),
@@ -234,6 +243,7 @@ class Routes:
                     wraps(handler)(open_form),
                     permission,
                     refresh=_bind(refresh),
+                    section=self._section,
                     opens_form=form,
                     functions=tuple(filter(None, [handler, refresh, initial, preview])),
                 )

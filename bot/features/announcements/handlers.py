@@ -50,7 +50,7 @@ ANNOUNCEMENT = RecordType(
 
 _ASKED = Acting(among=services.list_asked_ids, by_contacts=True)
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowAnnouncements)
 
 
 @routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 4))

@@ -98,7 +98,7 @@ PROJECT = RecordType(
     downloads={"passport": _passport},
 )
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowCooperation)
 
 
 def _may_create(request: Request, *, min_participants: int) -> bool:

@@ -104,7 +104,7 @@ VERSION = RecordType(
     ),
 )
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
 
 
 @routes.page(

@@ -15,7 +15,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Button, Facts, Heading, LazyFile, Screen, Text, screen
 from bot.lib.parsing.tax_numbers import parse_ogrn
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
 
 
 @routes.page(callbacks.ShowDossier, path="/dossier", menu=("dossier", 9))

@@ -33,7 +33,7 @@ from bot.lib.refusal import Refusal
 _CHANNEL_RIGHTS = "post_messages+edit_messages+delete_messages"
 _RECORD_CODE = re.compile(rf"({'|'.join(posts.POSTS)})-(\d{{1,9}})")
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowGroupChats)
 routes.job(copies.UPDATE_POSTS_JOB)(services.update_posts)
 
 

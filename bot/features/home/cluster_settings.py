@@ -52,7 +52,7 @@ FORM = Form(
     submit_label=Text("record-save"),
 )
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowClusterSettings)
 
 
 def _to_answers(settings: ClusterSettings) -> dict[str, str]:

@@ -60,7 +60,7 @@ ANSWER = RecordType(
     files=lambda answer: answer.files.split(),
 )
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowInbox)
 routes.job(services.NOTIFY_JOB)(services.notify_staff)
 
 

@@ -95,7 +95,7 @@ REPORT = RecordType(
     files=lambda report: report.files.split(),
 )
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowRoadmap)
 routes.job(news.JOB)(news.tell)
 
 

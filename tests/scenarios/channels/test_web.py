@@ -9,7 +9,8 @@ from unittest.mock import patch
 
 import pytest
 
-from bot.features.assembly.callbacks import GetMinutesScan, ShowDecisions
+from bot.features.assembly.callbacks import GetMinutesScan, ShowBodies, ShowDecisions, ShowGuide
+from bot.features.cooperation.callbacks import ShowNeeds
 from bot.framework.screen import Text
 from bot.lib.reports import render_process
 from storage.database import DatabaseUnavailableError
@@ -67,7 +68,10 @@ async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
         and context.routes[type(entry.callback)].is_read_only
     ]
     assert len(pages) > 8
-    pages.append((ShowDecisions(), "menu-ballots"))
+    pages.append((ShowDecisions(), "menu-ballots"))  # by its Back button
+    pages.append((ShowGuide(), "menu-ballots"))  # by its section
+    pages.append((ShowNeeds(), "menu-cooperation"))
+    pages.append((ShowBodies(), "menu-preferences"))
     for callback, label in pages:
         await vera.opens(f"/p/{context.renderer.codec.encode(callback)}")
         highlighted = re.findall(r'aria-current="page">([^<]+?) ?<', vera.html)

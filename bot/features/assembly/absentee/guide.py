@@ -15,7 +15,7 @@ from bot.lib.refusal import Refusal
 
 _FACTS = ("pros", "cons", "founders", "governance", "profit", "member_liability", "exit")
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
 
 @routes.page(callbacks.ShowGuide, path="/legal-forms")

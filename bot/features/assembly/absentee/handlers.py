@@ -73,7 +73,7 @@ ABSENTEE_VOTE = RecordType(
     files=lambda vote: vote.files.split(),
 )
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots)
 
 
 # The card

@@ -21,7 +21,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, Status, Table, Text, screen
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
 
 def _to_row(item: Meeting | Ballot, now: datetime) -> Row:

@@ -55,7 +55,7 @@ BODY = RecordType(
     audience=services.audience,
 )
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowBodies)
 
 
 @routes.page(callbacks.ShowBodies, path="/bodies", setting=("bodies", 19))

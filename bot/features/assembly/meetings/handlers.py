@@ -64,7 +64,7 @@ MEETING = RecordType(
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **attendance.DOWNLOADS},
 )
 
-routes = Routes(_SEE)
+routes = Routes(_SEE, section=callbacks.ShowMeetings)
 routes.job(services.INVITE_JOB)(services.invite_newcomers)
 routes.job(services.REMIND_JOB)(services.remind_those_coming)
 routes.job(services.CLOSE_JOB)(services.close_overrun)

@@ -88,7 +88,7 @@ def list_answering_ids(context: Context, review: Review) -> Collection[int]:
 
 _ASKED = Acting(among=list_answering_ids)
 
-routes = Routes(Permission.READ)
+routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
 
 
 @routes.page(callbacks.ShowReview, path="/reviews/{}", allows_email_link=True)

@@ -24,7 +24,7 @@ from bot.lib.refusal import Refusal
 EMAIL_START_CODE = "email"
 """The /start code of the link that leads straight to the question about the email address."""
 
-routes = Routes(Permission.USE_OWN_DATA)
+routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowAccount)
 
 
 @routes.page(callbacks.ShowAccount, path="/account", setting=("menu-account", 89))

@@ -29,7 +29,7 @@ from bot.lib.parsing.requisites import extract_requisites
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowApplications)
 
 
 @routes.page(

@@ -25,7 +25,7 @@ _COLUMNS = (
 )
 
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 
 
 @routes.page(

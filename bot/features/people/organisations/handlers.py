@@ -52,7 +52,7 @@ ORGANISATION = RecordType(
     audience=lambda _context, organisation: Audience([organisation.id]),
 )
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 
 
 @routes.page(callbacks.ShowOrganisation, permission=Permission.READ, path="/participants/{}")

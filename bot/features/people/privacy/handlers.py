@@ -14,7 +14,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.USE_OWN_DATA)
+routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowEverybody)
 
 
 def _is_last_organiser(request: Request) -> bool:

@@ -22,7 +22,7 @@ from bot.lib.refusal import Refusal
 from bot.lib.reports.spreadsheet_writer import Table as Sheet
 from bot.lib.reports.spreadsheet_writer import render_xlsx
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ExportParticipants)
 
 Translate = Callable[[Text], str]
 _CONTACT_COLUMNS = ("name", "position", "phone", "email")

@@ -21,7 +21,7 @@ from bot.lib.parsing.spreadsheet_cells import looks_like_organisation
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ExportParticipants)
 
 
 def _load(request: Request, import_id: int) -> Import:

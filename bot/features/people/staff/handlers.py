@@ -22,7 +22,7 @@ from bot.framework.screen import Button, Heading, Linkified, Row, Screen, Table,
 from bot.lib.address import EMAIL, email_address
 from bot.lib.refusal import Refusal
 
-routes = Routes(Permission.MANAGE)
+routes = Routes(Permission.MANAGE, section=callbacks.ShowOrganisers)
 
 
 def _list_candidates(context: Context) -> dict[int, str]:
