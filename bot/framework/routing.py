@@ -287,10 +287,10 @@ class Routes:
 
 def _declare(record_type: RecordType[Any]) -> Feature:
     """Return the policy of a record type, and the forms that edit and cancel its records."""
-    name, questions = record_type.name, record_type.form.questions
+    name, questions = record_type.name, record_type.editing.form.questions
     form_route = partial(
         FormRoute,
-        permission=record_type.edit_permission,
+        permission=record_type.editing.permission,
         refresh=lambda request, record_id: access.show_card(request, Subject(name, record_id)),
         subject=lambda record_id: {name: record_id},
         authorise=partial(editing.get_uncancelled, record_type),
@@ -306,12 +306,12 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         submit=partial(editing.submit_cancellation, record_type),
         warning=partial(editing.describe_cancellation, record_type),
     )
-    if not record_type.policy.covers(record_type.edit_permission):
-        raise ValueError(f"The policy of {name!r} lacks its `edit_permission`")
+    if not record_type.policy.covers(record_type.editing.permission):
+        raise ValueError(f"The policy of {name!r} lacks the permission to edit")
     return Feature(
         record_types={name: record_type},
         policies={name: replace(record_type.policy, load=record_type.get)},
-        forms=(edit, cancel) if record_type.cancel else (edit,),
+        forms=(edit, cancel) if record_type.removal.cancel else (edit,),
     )
 
 

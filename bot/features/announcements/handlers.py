@@ -17,7 +17,14 @@ from bot.framework.forms.questions import to_picked
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, responses
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Rescheduling,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.records.models import Action, Subject
@@ -25,26 +32,34 @@ from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Facts, Heading, Markup, Screen, Table, Text, screen
 
-ANNOUNCEMENT = RecordType(
+ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
     load=services.find,
     policy=POLICY,
-    edit_permission=Permission.MANAGE,
     title=views.title,
     show=callbacks.ShowAnnouncement,
     show_list=callbacks.ShowAnnouncements(),
-    form=forms.ANNOUNCEMENT_FORM,
-    to_answers=forms.to_answers,
-    save=services.save_edit,
-    delete=services.delete,
-    is_relied_on=services.is_acknowledged,
-    cancel=services.cancel,
-    audience=services.audience,
-    notice=views.notice,
-    chooses_own_time=True,
-    list_scheduled_ids=services.list_unsent_ids,
-    entry_button=views.entry_button,
-    filing=Filing(services.list_filing_options, services.file_acknowledgement),
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.ANNOUNCEMENT_FORM,
+        to_answers=forms.to_answers,
+        save=services.save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=services.is_acknowledged,
+        cancel=services.cancel,
+    ),
+    messages=Messages(
+        audience=services.audience,
+        notice=views.notice,
+        chooses_own_time=True,
+    ),
+    responding=Responding(
+        entry_button=views.entry_button,
+        filing=Filing(services.list_filing_options, services.file_acknowledgement),
+    ),
+    rescheduling=Rescheduling(list_scheduled_ids=services.list_unsent_ids),
     files=lambda announcement: announcement.files.split(),
 )
 

@@ -33,7 +33,13 @@ from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import EditRecord, GetGeneratedFile
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.records.models import Audience, Response
 from bot.framework.request import Context, Request
@@ -47,25 +53,31 @@ def _entry_button(link: Link, _response: Response) -> Button:
     return Button(Text("record-open"), callbacks.ShowLink(link.id))
 
 
-LINK = RecordType(
+LINK = RecordType[Link](
     model=Link,
     load=lambda context, link_id: context.store.links.find(link_id),
     policy=LINK_POLICY,
-    edit_permission=Permission.REPRESENT,
     title=views.link_title,
     show=callbacks.ShowLink,
     show_list=callbacks.ShowCooperation(),
-    form=forms.LINK_FORM,
-    to_answers=forms.link_to_answers,
-    save=services.save_link,
-    delete=lambda request, link: request.store.links.delete(link.id),
-    is_relied_on=lambda _context, link: link.is_confirmed and not link.is_entered,
-    cancel=services.end_link,
-    cancel_wording="link",
-    audience=services.link_audience,
-    notice=views.link_notice,
-    cancellation_notice=views.link_ended_notice,
-    entry_button=_entry_button,
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.LINK_FORM,
+        to_answers=forms.link_to_answers,
+        save=services.save_link,
+    ),
+    removal=Removal(
+        delete=lambda request, link: request.store.links.delete(link.id),
+        is_relied_on=lambda _context, link: link.is_confirmed and not link.is_entered,
+        cancel=services.end_link,
+        cancel_wording="link",
+    ),
+    messages=Messages(
+        audience=services.link_audience,
+        notice=views.link_notice,
+        cancellation_notice=views.link_ended_notice,
+    ),
+    responding=Responding(entry_button=_entry_button),
 )
 
 
@@ -78,23 +90,29 @@ def _passport(request: Request, project: Project) -> LazyFile:
     return exports.passport_files(request, [project], request.language)[0]
 
 
-PROJECT = RecordType(
+PROJECT = RecordType[Project](
     model=Project,
     load=lambda context, project_id: context.store.projects.find(project_id),
     policy=PROJECT_POLICY,
-    edit_permission=Permission.REPRESENT,
     title=lambda project: project.title,
     show=callbacks.ShowProject,
     show_list=callbacks.ShowProjects(),
-    form=forms.PROJECT_FORM,
-    to_answers=forms.project_to_answers,
-    editable=_list_editable,
-    save=services.save_project,
-    delete=lambda request, project: request.store.projects.delete(project.id),
-    is_relied_on=lambda context, project: context.store.projects.has_milestones(project.id),
-    audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
-    notice=views.project_notice,
-    recall_notice=lambda _context, _project: screen(Text("project-recalled")),
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.PROJECT_FORM,
+        to_answers=forms.project_to_answers,
+        editable=_list_editable,
+        save=services.save_project,
+    ),
+    removal=Removal(
+        delete=lambda request, project: request.store.projects.delete(project.id),
+        is_relied_on=lambda context, project: context.store.projects.has_milestones(project.id),
+    ),
+    messages=Messages(
+        audience=lambda _context, project: Audience([project.lead_id, *project.participants]),
+        notice=views.project_notice,
+        recall_notice=lambda _context, _project: screen(Text("project-recalled")),
+    ),
     downloads={"passport": _passport},
 )
 

@@ -26,7 +26,13 @@ from bot.framework.permissions import Permission
 from bot.framework.records import copies
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.records.files import file_table
 from bot.framework.records.models import Audience
@@ -48,60 +54,73 @@ def _list_editable(request: Request, version: DocumentVersion) -> Collection[str
     return [*keys, forms.SEND] if request.actor.is_organiser else keys
 
 
-DOCUMENT = RecordType(
+DOCUMENT = RecordType[Document](
     model=Document,
     load=lambda context, document_id: context.store.documents.find(document_id),
     policy=policies.DOCUMENT_POLICY,
-    edit_permission=Permission.MANAGE,
     title=lambda document: document.title,
     show=callbacks.ShowDocument,
     show_list=callbacks.ShowDocuments(),
-    form=forms.DOCUMENT_FORM,
-    to_answers=lambda document: {
-        forms.TITLE: document.title,
-        forms.DRAFTER: str(document.drafter_id or ""),
-    },
-    save=services.save_document,
-    delete=services.remove_document,
-    is_relied_on=services.is_document_relied_on,
-    cancel=services.remove_document,
-    is_permanent=services.is_document_permanent,
-    audience=lambda _context, document: Audience([*filter(None, [document.drafter_id])]),
-    notice=views.drafter_notice,
-    filing=reviews.filing(lambda context, document: reviews.find_latest(context, document.id)),
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.DOCUMENT_FORM,
+        to_answers=lambda document: {
+            forms.TITLE: document.title,
+            forms.DRAFTER: str(document.drafter_id or ""),
+        },
+        save=services.save_document,
+    ),
+    removal=Removal(
+        delete=services.remove_document,
+        is_relied_on=services.is_document_relied_on,
+        cancel=services.remove_document,
+        is_permanent=services.is_document_permanent,
+    ),
+    messages=Messages(
+        audience=lambda _context, document: Audience([*filter(None, [document.drafter_id])]),
+        notice=views.drafter_notice,
+    ),
+    responding=Responding(
+        filing=reviews.filing(lambda context, document: reviews.find_latest(context, document.id))
+    ),
 )
 
-VERSION = RecordType(
+VERSION = RecordType[DocumentVersion](
     model=DocumentVersion,
     load=lambda context, version_id: context.store.documents.find_version(version_id),
     policy=policies.VERSION_POLICY,
-    edit_permission=Permission.REPRESENT,
     title=views.version_title,
     show=callbacks.ShowVersion,
     show_list=callbacks.ShowDocuments(),
     show_parent=lambda version: callbacks.ShowDocument(version.document_id),
-    form=forms.VERSION_FORM,
-    to_answers=lambda version: {
-        forms.FILE: version.file,
-        forms.NOTE: version.note,
-        forms.SEND: YES if version.is_sent else NO,
-    },
-    editable=_list_editable,
-    save=services.save_version,
-    delete=services.remove_version,
-    is_relied_on=services.is_version_relied_on,
-    cancel=services.remove_version,
-    is_permanent=services.is_version_permanent,
-    audience=services.version_audience,
-    notice=views.version_notice,
-    files=lambda version: version.file.split(),
-    downloads={"changes": services.changes_file},
-    filing=reviews.filing(
-        lambda context, version: (
-            reviews.find(context, version.review_id or 0)
-            or reviews.find_latest(context, version.document_id)
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.VERSION_FORM,
+        to_answers=lambda version: {
+            forms.FILE: version.file,
+            forms.NOTE: version.note,
+            forms.SEND: YES if version.is_sent else NO,
+        },
+        editable=_list_editable,
+        save=services.save_version,
+    ),
+    removal=Removal(
+        delete=services.remove_version,
+        is_relied_on=services.is_version_relied_on,
+        cancel=services.remove_version,
+        is_permanent=services.is_version_permanent,
+    ),
+    messages=Messages(audience=services.version_audience, notice=views.version_notice),
+    responding=Responding(
+        filing=reviews.filing(
+            lambda context, version: (
+                reviews.find(context, version.review_id or 0)
+                or reviews.find_latest(context, version.document_id)
+            )
         )
     ),
+    files=lambda version: version.file.split(),
+    downloads={"changes": services.changes_file},
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowDocuments)

@@ -34,7 +34,7 @@ def file_name(context: Context, reference: str) -> str:
 
 def _remove_part(request: Request, part: Record, whole: Record, reason: str | None) -> None:
     """Delete a version or review, or cancel it if relied on; the whole lists who may have it."""
-    if reason and type_of(request, part).is_relied_on(request, part):
+    if reason and type_of(request, part).removal.is_relied_on(request, part):
         editing.cancel_record(request, part, reason)
     else:
         editing.delete_record(request, part)

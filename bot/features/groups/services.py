@@ -185,7 +185,7 @@ def update_posts(job: JobContext) -> None:
         job.store.jobs.schedule(copies.UPDATE_POSTS_JOB, job.key, changes_at)
     copies.update_posts(job, record)
     send_at = copies.unless_too_late(job, record, job.app.calendar.next_sending_time(job.now))
-    if record_type.chooses_own_time and declared.is_news(job, record):
+    if record_type.messages.chooses_own_time and declared.is_news(job, record):
         send_at = job.now
     _post_missing(job, record, send_at=send_at)
 

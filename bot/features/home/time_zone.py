@@ -85,7 +85,7 @@ def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
     """Return the records with a future time that would read differently, the nearest first."""
     moves = []
     for record_type in request.app.features.record_types.values():
-        for record_id in record_type.list_scheduled_ids(request):
+        for record_id in record_type.rescheduling.list_scheduled_ids(request):
             record = record_type.get(request, record_id)
             old = _read_future_times(request, record_type, record)
             new = {
@@ -94,7 +94,7 @@ def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
             }
             if new == old:
                 continue
-            is_forbidden = record_type.only_moves_later(record) and any(
+            is_forbidden = record_type.rescheduling.only_moves_later(record) and any(
                 new[key] < old[key] for key in old
             )
             is_past = min(new.values()) <= request.now
@@ -108,7 +108,7 @@ def _read_future_times(
     answers = record_type.read_answers(request, record)
     times = {
         question.key: datetime.fromisoformat(answers[question.key])
-        for question in record_type.form.questions
+        for question in record_type.editing.form.questions
         if question.widget is Widget.DATETIME and answers.get(question.key)
     }
     return {key: at for key, at in times.items() if at > request.now}
@@ -156,7 +156,7 @@ def _tell(
             buttons=[Button(Text("record-open"), record_type.show(record.id))],
         )
         if changes:  # its times keep their days on the calendar, so nobody is asked again
-            message = record_type.amend_correction(request, record, other_changes, message)
+            message = record_type.messages.amend_correction(request, record, other_changes, message)
         return copies.for_guest(request, message) if is_guest else message
 
     message_key = request.app.new_ref()

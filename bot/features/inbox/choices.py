@@ -48,7 +48,7 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     subjects = [Subject.from_key(key) for key in item.filed_keys]
     subjects += [each.subject for each in responses.list_owed_by(context, item.person_id)]
     for given in responses.list_given_by(context, [each.organisation_id for each in organisations]):
-        filing = type_of(context, given.subject).filing
+        filing = type_of(context, given.subject).responding.filing
         subjects += [given.subject] if filing and filing.restore else []
     return [
         choice
@@ -62,7 +62,7 @@ def _choices_for(
 ) -> list[FilingChoice]:
     """Leave out the organisations that were not asked, or have answered by themselves since."""
     record_type = context.app.features.record_types.get(subject.type)
-    if record_type is None or record_type.filing is None:
+    if record_type is None or record_type.responding.filing is None:
         return []
     record = record_type.load(context, subject.id)
     if record is None:
@@ -70,9 +70,9 @@ def _choices_for(
     given = responses.list_for(context, record)
     open_ids = {each.organisation_id for each in given if not each.is_own_after(item.written_at)}
     if all(each.answered_at for each in given):  # the silent ones may no longer be awaited
-        audience_ids = record_type.audience(context, record).organisation_ids
+        audience_ids = record_type.messages.audience(context, record).organisation_ids
         open_ids |= {*audience_ids} - {each.organisation_id for each in given}
-    options = record_type.filing.options(context, record)
+    options = record_type.responding.filing.options(context, record)
     return [
         FilingChoice(record, organisation, option, label)
         for organisation in organisations

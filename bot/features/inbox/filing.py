@@ -1,4 +1,4 @@
-"""Files an item as its sender's answer to a request, through `RecordType.filing`."""
+"""Files an item as its sender's answer to a request, through `Responding.filing`."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from bot.framework.request import Context, Request
 
 
 def _filing_of(context: Context, record: Record) -> Filing[Any]:
-    filing = type_of(context, record).filing
+    filing = type_of(context, record).responding.filing
     if filing is None:
         raise TypeError(f"Nothing can be filed in {Subject.of(record).type}")
     return filing

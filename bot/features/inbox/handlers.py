@@ -17,7 +17,12 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -26,37 +31,50 @@ from bot.lib.refusal import Refusal
 
 _ANYBODY = Permission.USE_OWN_DATA
 
-ITEM = RecordType(
+ITEM = RecordType[InboxItem](
     model=InboxItem,
     load=lambda context, item_id: context.store.inbox.find(item_id),
     policy=ITEM_POLICY,
-    edit_permission=Permission.MANAGE,
     title=views.title,
     show=callbacks.ShowInboxItem,
     show_list=callbacks.ShowInbox(),
-    form=forms.ITEM_FORM,
-    to_answers=lambda item: {forms.TEXT: item.html, forms.FILES: item.files},
-    save=lambda request, item, answers: services.save_edit(request, item, forms.message(answers)),
-    delete=services.delete,
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.ITEM_FORM,
+        to_answers=lambda item: {forms.TEXT: item.html, forms.FILES: item.files},
+        save=lambda request, item, answers: services.save_edit(
+            request, item, forms.message(answers)
+        ),
+    ),
+    removal=Removal(delete=services.delete),
     files=lambda item: item.files.split(),
 )
 
-ANSWER = RecordType(
+ANSWER = RecordType[InboxAnswer](
     model=InboxAnswer,
     load=lambda context, answer_id: context.store.inbox.find_answer(answer_id),
     policy=ANSWER_POLICY,
-    edit_permission=Permission.MANAGE,
     title=views.title,
     show=callbacks.ShowInboxAnswer,
     show_list=callbacks.ShowInbox(),
     show_parent=lambda answer: callbacks.ShowInboxItem(answer.item_id),
-    form=forms.ANSWER_FORM,
-    to_answers=lambda answer: {forms.ANSWER_TEXT: answer.html, forms.ANSWER_FILES: answer.files},
-    save=lambda request, old, answers: services.save_answer(request, old, forms.answer(answers)),
-    delete=lambda request, answer: request.store.inbox.delete_answer(answer.id),
-    audience=lambda _context, answer: Audience(person_ids=[answer.recipient_id]),
-    notice=services.answer_notice,
-    chooses_own_time=True,  # an answer ignores quiet hours
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.ANSWER_FORM,
+        to_answers=lambda answer: {
+            forms.ANSWER_TEXT: answer.html,
+            forms.ANSWER_FILES: answer.files,
+        },
+        save=lambda request, old, answers: services.save_answer(
+            request, old, forms.answer(answers)
+        ),
+    ),
+    removal=Removal(delete=lambda request, answer: request.store.inbox.delete_answer(answer.id)),
+    messages=Messages(
+        audience=lambda _context, answer: Audience(person_ids=[answer.recipient_id]),
+        notice=services.answer_notice,
+        chooses_own_time=True,  # an answer ignores quiet hours
+    ),
     files=lambda answer: answer.files.split(),
 )
 

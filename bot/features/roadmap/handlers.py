@@ -21,7 +21,13 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.records import editing
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Responding,
+)
 from bot.framework.records.filing import Filing, Reply
 from bot.framework.records.models import Audience
 from bot.framework.records.responses import OVERDUE_TASK_TTL
@@ -58,40 +64,51 @@ def _show_parent(item: ActionItem) -> callbacks.ShowActionItems | callbacks.Show
     return callbacks.ShowRoadmap()
 
 
-ACTION_ITEM = RecordType(
+ACTION_ITEM = RecordType[ActionItem](
     model=ActionItem,
     load=lambda context, item_id: context.store.action_items.find(item_id),
     policy=policies.ITEM_POLICY,
-    edit_permission=Permission.RUN_MEETING,
     title=lambda item: item.text,
     show=callbacks.ShowActionItem,
     show_list=callbacks.ShowRoadmap(),
     show_parent=_show_parent,
-    form=forms.ITEM_FORM,
-    to_answers=forms.to_answers,
-    editable=_list_editable,
-    save=services.save_edit,
-    delete=services.delete,
-    is_relied_on=services.is_relied_on,
-    cancel=services.cancel,
-    audience=lambda context, item: Audience(news.list_owner_ids(context, item)),
-    answered_label="reports",
-    entry_button=views.entry_button,
-    filing=Filing(services.list_filing_options, services.file_reply),
+    editing=Editing(
+        permission=Permission.RUN_MEETING,
+        form=forms.ITEM_FORM,
+        to_answers=forms.to_answers,
+        editable=_list_editable,
+        save=services.save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=services.is_relied_on,
+        cancel=services.cancel,
+    ),
+    messages=Messages(audience=lambda context, item: Audience(news.list_owner_ids(context, item))),
+    responding=Responding(
+        answered_label="reports",
+        entry_button=views.entry_button,
+        filing=Filing(services.list_filing_options, services.file_reply),
+    ),
 )
-REPORT = RecordType(
+REPORT = RecordType[Report](
     model=Report,
     load=lambda context, report_id: context.store.action_items.find_report(report_id),
     policy=policies.REPORT_POLICY,
-    edit_permission=Permission.REPRESENT,
     title=views.report_title,
     show=callbacks.ShowReport,
     show_list=callbacks.ShowRoadmap(),
     show_parent=lambda report: callbacks.ShowActionItem(report.action_item_id),
-    form=forms.REPORT_FORM,
-    to_answers=lambda report: {forms.REPORT_TEXT: report.html, forms.REPORT_FILES: report.files},
-    save=services.save_report,
-    delete=services.delete_report,
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.REPORT_FORM,
+        to_answers=lambda report: {
+            forms.REPORT_TEXT: report.html,
+            forms.REPORT_FILES: report.files,
+        },
+        save=services.save_report,
+    ),
+    removal=Removal(delete=services.delete_report),
     files=lambda report: report.files.split(),
 )
 

@@ -24,12 +24,12 @@ def check_may_read(request: Request, subject: Subject) -> None:
 
 
 def check_may_edit(request: Request, subject: Subject) -> None:
-    authorise(request, type_of(request, subject).edit_permission, {subject.type: subject.id})
+    authorise(request, type_of(request, subject).editing.permission, {subject.type: subject.id})
 
 
 def check_may_remove(request: Request, subject: Subject) -> None:
     record_type = type_of(request, subject)
-    permission = record_type.remove_permission or record_type.edit_permission
+    permission = record_type.remove_permission
     authorise(request, permission, {subject.type: subject.id})
 
 
@@ -57,7 +57,7 @@ def check_may_see_history(request: Request, subject: Subject) -> None:
         raise Refusal("button-expired")
     if not changes.find(subject, Action.DELETED):
         check_may_read(request, subject)
-    elif not request.has_permission(record_type.edit_permission):
+    elif not request.has_permission(record_type.editing.permission):
         raise Refusal("button-expired")
 
 

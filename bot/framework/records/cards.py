@@ -47,12 +47,12 @@ def card(
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
     edit = Button(Text("record-edit"), callbacks.EditRecord.of(record))
     history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
-    remove_permission = record_type.remove_permission or record_type.edit_permission
+    remove_permission = record_type.remove_permission
     may_remove = is_editable and request.has_permission(remove_permission)
-    may_remove = may_remove and not record_type.is_permanent(request, record)
-    is_relied_on = may_remove and record_type.is_relied_on(request, record)
+    may_remove = may_remove and not record_type.removal.is_permanent(request, record)
+    is_relied_on = may_remove and record_type.removal.is_relied_on(request, record)
     remove = Button(
-        Text(f"{record_type.cancel_wording}-cancel" if is_relied_on else "record-delete"),
+        Text(f"{record_type.removal.cancel_wording}-cancel" if is_relied_on else "record-delete"),
         callbacks.RemoveRecord.of(record),
     )
     has_call_list = bool(result.buttons)  # it offers "Copy as text", which leaves room for Cancel
@@ -63,7 +63,7 @@ def card(
         None if has_call_list else as_text_button(request, record),
         history if access.may_see_history(request, record) else None,
         remove.as_destructive()
-        if may_remove and (record_type.cancel or not is_relied_on)
+        if may_remove and (record_type.removal.cancel or not is_relied_on)
         else None,
         Button(Text("form-back"), record_type.back_from(record)).as_back(),
     ]

@@ -50,12 +50,12 @@ def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
     """Return the people of a record's audience, by id."""
     if is_cancelled(context, record):
         return {}
-    audience = type_of(context, record).audience(context, record)
+    audience = type_of(context, record).messages.audience(context, record)
     return {each.person_id: each for each in context.store.copies.list_addressees(audience)}
 
 
 def all_participants(context: Context, _record: Record) -> Audience:
-    """The `RecordType.audience` of what is for everybody."""
+    """The `Messages.audience` of what is for everybody."""
     return Audience(list_participants(context))
 
 
@@ -68,11 +68,11 @@ def list_notices(context: Context, record: Record) -> list[Copy]:
 def send_notice(context: Context, record: Record, *, except_ids: Collection[int] = ()) -> None:
     """Queue a record's notice for its audience, except the user and the people in `except_ids`."""
     record_type = type_of(context, record)
-    if record_type.notice is None:
+    if record_type.messages.notice is None:
         return
     schedule_posts(context, record)
     send_at = context.app.calendar.next_sending_time(context.now)
-    if record_type.chooses_own_time:  # those whom an edit adds had no part in that choice
+    if record_type.messages.chooses_own_time:  # those whom an edit adds had no part in that choice
         first_at = min((copy.due_at for copy in list_notices(context, record)), default=context.now)
         send_at = follow_up_time(context, first_at)
     notice_for = cache(partial(_build_notice, context, record))
@@ -107,7 +107,7 @@ def catch_up(context: Context, record: Record) -> None:
 
     Listing alone sends nothing, so that there is time to mend a mistyped address.
     """
-    organisation_ids = type_of(context, record).audience(context, record).organisation_ids
+    organisation_ids = type_of(context, record).messages.audience(context, record).organisation_ids
     listed = context.store.copies.list_addressees(Audience(organisation_ids))
     contacted_ids = context.store.listings.list_contacted_ids(organisation_ids)
     waiting_ids = {each.person_id for each in listed} - contacted_ids
@@ -127,13 +127,13 @@ def reopen_address(context: Context, person_id: int, channel: str) -> None:
 
 def unless_too_late(context: Context, record: Record, send_at: datetime) -> datetime:
     """Return `send_at`, or now if the record's audience needs to know before that."""
-    needed_by = type_of(context, record).needed_by(record)
+    needed_by = type_of(context, record).messages.needed_by(record)
     return context.now if needed_by and context.now < needed_by < send_at else send_at
 
 
 def list_guest_ids(context: Context, record: Record) -> set[int]:
     """Return those who are only informed, or are listed for no organisation of the audience."""
-    audience = type_of(context, record).audience(context, record)
+    audience = type_of(context, record).messages.audience(context, record)
     if not audience.person_ids:
         return {*audience.informed_ids}
     listed = context.store.copies.list_addressees(Audience(audience.organisation_ids))
@@ -167,7 +167,9 @@ def _build_notice(
 ) -> Screen:
     """Once it is answered, its primary button is ticked."""
     record_type = type_of(context, record)
-    notice = record_type.notice(context, record) if record_type.notice else screen()
+    notice = (
+        record_type.messages.notice(context, record) if record_type.messages.notice else screen()
+    )
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
     if is_answered and (primary := notice.primary_button):
         others = (button for button in notice.buttons if button != primary)
@@ -390,10 +392,10 @@ def _tell_of_recall(context: Context, record: Record, copies: Sequence[Copy]) ->
     @cache
     def build(sent_at: datetime) -> tuple[Screen, datetime]:
         send_at = follow_up_time(context, sent_at)
-        if is_loaded and cancellation and record_type.cancellation_notice:
-            notice = record_type.cancellation_notice(record)
-        elif is_loaded and record_type.recall_notice:
-            notice = record_type.recall_notice(context, record)
+        if is_loaded and cancellation and record_type.messages.cancellation_notice:
+            notice = record_type.messages.cancellation_notice(record)
+        elif is_loaded and record_type.messages.recall_notice:
+            notice = record_type.messages.recall_notice(context, record)
         else:
             text = Text.of("record-recalled", kind=record_type.label, at=sent_at)
             return screen(text, reason), send_at

@@ -31,71 +31,64 @@ R = TypeVar("R", bound=Record)
 
 
 @dataclass(frozen=True, kw_only=True)
-class RecordType(Generic[R]):
-    """What the platform must know about a kind of record. Pass it to `Routes.feature`.
+class Editing(Generic[R]):
+    """How a record is edited: in the form that created it, filled in with its present values."""
 
-    The type is named after its class, as in the callback field `<name>_id` and in the locale
-    message `record-name-<name>`. The rules are those under "Every mistake can be corrected" in
-    docs/architecture.md.
-    """
-
-    model: type[R]
-    load: Callable[[Context, int], R | None]
-    policy: Policy
-    """Its conditions get the record."""
-    edit_permission: Permission
-    """For editing and removing. Reading needs the permission of the route of `show`."""
-    remove_permission: Permission | None = None
-    """Replaces `edit_permission` for removing."""
-    title: Callable[[R], str | Text]
-    show: Callable[[int], Callback]
-    """The callback class of the record's card."""
-    show_list: Callback
-    """Where to go on once the record is gone."""
-
-    show_parent: Callable[[R], Callback] | None = None
-    """Replaces `show_list` for a record that is part of another's card."""
+    permission: Permission
+    """Who may edit and remove it. Reading needs the permission of the route of its card."""
     form: Form
     """The form that creates a record, and therefore edits it."""
     to_answers: Callable[[R], Answers]
-    """The record as answers to `form`. Leave out those that can no longer be changed."""
+    """Returns the record as answers to `form`, without those that can no longer be changed."""
     related_answers: Callable[[Context, R], Answers] = lambda _context, _record: {}
-    """The answers that are stored apart from the record, such as a meeting's agenda."""
+    """Returns the answers that are stored apart from the record, such as a meeting's agenda."""
     editable: Callable[[Request, R], Collection[str]] | None = None
-    """The keys of the answers that this user may change, if that is not all of them."""
+    """Returns the keys of the answers that this user may change. By default that is all of them."""
     save: Callable[[Request, R, Answers], int | None]
-    """Stores an edit. It gets the keys of `read_answers`, with the changes applied.
+    """Stores an edit. It gets the keys of `RecordType.read_answers`, with the changes applied.
 
     If the edit ends the record and opens another, it returns the new one's id.
     """
-    delete: Callable[[Request, R], None]
 
+
+@dataclass(frozen=True, kw_only=True)
+class Removal(Generic[R]):
+    """How a record is removed: deleted while nobody has relied on it, and cancelled after that."""
+
+    permission: Permission | None = None
+    """Who may remove it, if that differs from who may edit it."""
+    delete: Callable[[Request, R], None]
+    """Deletes its rows. The framework deletes its files and recalls its messages."""
     is_relied_on: Callable[[Context, R], bool] = lambda _context, _record: False
     """Whether somebody has answered, voted or the like, so that it can only be cancelled."""
     cancel: Callable[[Request, R, str], Button | None] | None = None
-    """Marks it as cancelled, given the reason, and may return what to offer next.
+    """Marks it as cancelled, given the reason, and may return a button for what to do next.
 
-    Without it, what is relied on stays.
+    Without it, a record that is relied on cannot be removed.
     """
     is_permanent: Callable[[Context, R], bool] = lambda _context, _record: False
-    """Whether it can be neither deleted nor cancelled any more, as a final result."""
+    """Whether it can be neither deleted nor cancelled any more, like a final result."""
     cancel_wording: str = "record"
     """Replaces "record" in the messages `record-cancel*` and `question-record_reason`."""
 
+
+@dataclass(frozen=True, kw_only=True)
+class Messages(Generic[R]):
+    """Who is told of a record, when and in what words. By default nobody is."""
+
     audience: Callable[[Context, R], Audience] = lambda _context, _record: Audience()
-    """Who should have its notice now; nobody while it is still to be sent."""
+    """Returns who should have its notice now: nobody, while it is still to be sent."""
     concerned_ids: Callable[[Context, R], Collection[int]] = lambda _context, _record: ()
-    """The organisations that know of it from another record's notice, as of one question."""
+    """Returns the organisations that know of it from the notice of another record.
+
+    For example, a ballot is announced in the notice of its absentee vote.
+    """
     notice: Callable[[Context, R], Screen] | None = None
-    """The message for the audience. The platform adds the files and keeps the copies current."""
+    """Builds the message for the audience. The framework adds the files and corrects the copies."""
     chooses_own_time: bool = False
-    """Its form asks when to send, so its notice does not wait for the end of quiet hours."""
+    """Whether its form asks when to send, so that the notice does not wait out quiet hours."""
     needed_by: Callable[[R], datetime | None] = lambda _record: None
-    """Its notice and corrections do not wait for quiet hours that end after this time."""
-    list_scheduled_ids: Callable[[Context], Collection[int]] = lambda _context: ()
-    """The records whose times, as `form` asks for them, follow a change of the time zone."""
-    only_moves_later: Callable[[R], bool] = lambda _record: False
-    """Whether `save` refuses an earlier time."""
+    """Returns when its messages must have arrived. Quiet hours that end later do not hold them."""
     amend_correction: Callable[[Context, R, Sequence[Change], Screen], Screen] = (
         lambda _context, _record, _changes, message: message
     )
@@ -104,18 +97,68 @@ class RecordType(Generic[R]):
     It runs only if they have not been undone, so it may also do what the message announces.
     """
     cancellation_notice: Callable[[R], Screen] | None = None
-    """Replaces the general message of a recall, which does not name the record, once cancelled."""
+    """Builds the message that it was cancelled. The general one does not name the record."""
     recall_notice: Callable[[Context, R], Screen] | None = None
-    """Replaces it once deleted, or for those who left the audience. It must quote no typed text."""
+    """Builds the message that it was deleted, or no longer concerns the reader.
+
+    It must quote no typed text, which may be the very thing that is being recalled.
+    """
+
+
+@dataclass(frozen=True, kw_only=True)
+class Responding(Generic[R]):
+    """How staff see and enter what organisations answer to a record."""
+
     answered_label: str = "record-answered"
     """The locale key of the card's label for how many have responded."""
     entry_button: Callable[[R, Response], Button | None] = lambda _record, _response: None
-    """The button of the call list with which staff enter or correct an organisation's response."""
-
+    """Returns the call list's button with which staff enter or correct a response."""
     filing: Filing[R] | None = None
     """Lets staff file an item of the inbox as an answer to the record."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class Rescheduling(Generic[R]):
+    """Which records keep their time on the clock when the cluster's time zone is changed."""
+
+    list_scheduled_ids: Callable[[Context], Collection[int]] = lambda _context: ()
+    """Returns the records that are still to come. Each is edited through its form."""
+    only_moves_later: Callable[[R], bool] = lambda _record: False
+    """Whether an edit to an earlier time would be refused."""
+
+
+@dataclass(frozen=True, kw_only=True)
+class RecordType(Generic[R]):
+    """What the framework must know about a kind of record. Pass it to `Routes.feature`.
+
+    The type is named after its class, as in the callback field `<name>_id` and in the locale
+    message `record-name-<name>`. Add a field here or to a group only if several types need it.
+    """
+
+    model: type[R]
+    """The record's dataclass."""
+    load: Callable[[Context, int], R | None]
+    """Returns the record with this id, or None if there is none."""
+    policy: Policy
+    """Who may read and change which records. Its conditions get the record."""
+    title: Callable[[R], str | Text]
+    """Returns what the record is called in headings and lists."""
+
+    show: Callable[[int], Callback]
+    """The callback class of the record's card."""
+    show_list: Callback
+    """Where to go on once the record is gone."""
+    show_parent: Callable[[R], Callback] | None = None
+    """Replaces `show_list` for a record that is part of another's card."""
+
+    editing: Editing[R]
+    removal: Removal[R]
+    messages: Messages[R] = field(default_factory=Messages)
+    responding: Responding[R] = field(default_factory=Responding)
+    rescheduling: Rescheduling[R] = field(default_factory=Rescheduling)
+
     files: Callable[[R], Sequence[str]] = lambda _record: ()
-    """The references of its stored files. Whoever may read the record gets them."""
+    """Returns the references of its stored files. Whoever may read the record gets them."""
     downloads: Mapping[str, Callable[[Request, R], TextFile | LazyFile]] = field(
         default_factory=dict
     )
@@ -130,16 +173,20 @@ class RecordType(Generic[R]):
         """What users call such a record, capitalised."""
         return Text(f"record-name-{self.name}")
 
+    @property
+    def remove_permission(self) -> Permission:
+        return self.removal.permission or self.editing.permission
+
     def back_from(self, record: R) -> Callback:
         return self.show_parent(record) if self.show_parent else self.show_list
 
     def read_answers(self, context: Context, record: R) -> Answers:
-        return {**self.to_answers(record), **self.related_answers(context, record)}
+        return {**self.editing.to_answers(record), **self.editing.related_answers(context, record)}
 
     def list_editable(self, request: Request, record: R) -> Answers:
         """Return the current answers that this user may change."""
         answers = self.read_answers(request, record)
-        keys = self.editable(request, record) if self.editable else answers
+        keys = self.editing.editable(request, record) if self.editing.editable else answers
         return {key: value for key, value in answers.items() if key in keys}
 
     def get(self, context: Context, record_id: int) -> R:

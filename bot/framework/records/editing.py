@@ -30,7 +30,7 @@ TELL_CHANGES_JOB = "notify of changes"
 def edit_form(record_type: RecordType[Any]) -> Form:
     return Form(
         f"{record_type.name}_edit",
-        (*record_type.form.questions, switch(TELL_KEY, default=False)),
+        (*record_type.editing.form.questions, switch(TELL_KEY, default=False)),
         is_edit=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
         submit_label=Text("record-save"),
@@ -38,7 +38,7 @@ def edit_form(record_type: RecordType[Any]) -> Form:
 
 
 def cancel_form(record_type: RecordType[Any]) -> Form:
-    wording = record_type.cancel_wording
+    wording = record_type.removal.cancel_wording
     reason = text_question(REASON_KEY, reason_parser(MAX_REASON_CHARS), Widget.TEXTAREA)
     return Form(
         f"{record_type.name}_cancel",
@@ -78,7 +78,10 @@ def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
 def initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> Answers:
     """A required question without an answer is left out, so that it is asked once it applies."""
     record = record_type.get(request, record_id)
-    current, questions = record_type.list_editable(request, record), record_type.form.questions
+    current, questions = (
+        record_type.list_editable(request, record),
+        record_type.editing.form.questions,
+    )
     if unknown_keys := current.keys() - {q.key for q in questions}:
         raise KeyError(
             f"`to_answers` of {record_type.name} gives {unknown_keys}; its form does not"
@@ -140,12 +143,12 @@ def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> S
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))
     old_addressees = copies.list_addressees(request, record)
-    if successor_id := record_type.save(request, record, {**current, **changed}):
+    if successor_id := record_type.editing.save(request, record, {**current, **changed}):
         successor = Subject(subject.type, successor_id)
         return access.show_card(request, successor).prepend(Text(f"record-replaced-{subject.type}"))
 
     is_told = False
-    for question in (q for q in record_type.form.questions if q.key in changed):
+    for question in (q for q in record_type.editing.form.questions if q.key in changed):
         is_wanted = question.tell is Tell.ON_REQUEST and draft.answers.get(TELL_KEY) == YES
         needs_notice = bool(old_addressees) and (question.tell is Tell.ALWAYS or is_wanted)
         is_told |= needs_notice
@@ -181,7 +184,9 @@ def edit_record(request: Request, record: Record, answers: Answers) -> None:
     """Save checked answers as Edit would, for a change in a table's row. The caller authorises."""
     record_type = type_of(request, record)
     get_uncancelled(record_type, request, record.id)
-    save_edit(record_type, request, Draft(record_type.form.name, record.id, answers=answers))
+    save_edit(
+        record_type, request, Draft(record_type.editing.form.name, record.id, answers=answers)
+    )
 
 
 def _audit(request: Request, subject: Subject, action: Action, values: Answers) -> None:
@@ -223,20 +228,20 @@ def tell_changes(job: JobContext) -> None:
         for copy in notices
         if not copy.may_have_arrived or created_at < changes[-1].at <= copy.due_at
     }
-    vital_keys = {q.key for q in record_type.form.questions if q.tell is Tell.ALWAYS}
+    vital_keys = {q.key for q in record_type.editing.form.questions if q.tell is Tell.ALWAYS}
     if any(change.field in vital_keys for change in changes):  # a resent notice does not mark them
         skipped_ids -= job.store.copies.list_replaced_ids(subject, since=changes[0].at)
     if len(author_ids := {change.author_id for change in changes}) == 1:
         skipped_ids.update(filter(None, author_ids))
     addressees = copies.list_addressees(job, record)
-    if record_type.notice:  # whoever has joined since needs the notice, not its correction
+    if record_type.messages.notice:  # whoever has joined since needs the notice, not its correction
         skipped_ids |= addressees.keys() - copies.send_notice_to_newcomers(job, record)
     message = screen(
         Heading(Text.of("record-changed", title=record_type.title(record))),
         Text.of("lines", lines=lines),
         buttons=[Button(Text("record-open"), record_type.show(record.id))],
     )
-    message = record_type.amend_correction(job, record, changes, message)
+    message = record_type.messages.amend_correction(job, record, changes, message)
     guest_ids, guest_message = copies.list_guest_ids(job, record), copies.for_guest(job, message)
     send_at = copies.unless_too_late(job, record, copies.follow_up_time(job, sent_at))
     job.notify_each(
@@ -258,7 +263,7 @@ def tell_changes(job: JobContext) -> None:
 
 def _get_removable(record_type: RecordType[Any], request: Request, record_id: int) -> Record:
     record = get_uncancelled(record_type, request, record_id)
-    if record_type.is_permanent(request, record):
+    if record_type.removal.is_permanent(request, record):
         raise Refusal("record-is-permanent")
     return record
 
@@ -267,7 +272,7 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     """Return None for a record that can only be cancelled, whose form has its own review."""
     record_type = type_of(request, callback.subject)
     record = _get_removable(record_type, request, callback.record_id)
-    if record_type.is_relied_on(request, record):
+    if record_type.removal.is_relied_on(request, record):
         return None
     heading = Heading(Text.of("record-delete-sure", title=record_type.title(record)))
     lines = (*_describe_loss(request, record), *responses.whom_to_call(request, record))
@@ -277,7 +282,7 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
 def _describe_loss(request: Request, record: Record) -> tuple[Text, ...]:
     files = request.store.files.list_by_reference(type_of(request, record).files(record))
     names = ", ".join(file.name for file in files)
-    has_notice = type_of(request, record).notice is not None
+    has_notice = type_of(request, record).messages.notice is not None
     was_sent = has_notice and bool(request.store.copies.list_current(Subject.of(record)))
     return (
         *([Text.of("record-with-files", names=names)] if files else []),
@@ -290,13 +295,13 @@ def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
     subject = callback.subject
     record_type = type_of(request, subject)
     record = _get_removable(record_type, request, subject.id)
-    if record_type.is_relied_on(request, record):
-        if record_type.cancel is None:
+    if record_type.removal.is_relied_on(request, record):
+        if record_type.removal.cancel is None:
             raise Refusal("record-is-relied-on")
         form = request.app.forms[f"{subject.type}_cancel"].form
         return open_form_with_defaults(request, form, subject.id)
     delete_record(request, record)
-    if record_type.notice:  # the history shows the recall
+    if record_type.messages.notice:  # the history shows the recall
         return history.history_screen(request, subject).prepend(Text("record-deleted"))
     return _show_if_allowed(request, record_type.back_from(record)).prepend(Text("record-deleted"))
 
@@ -305,7 +310,7 @@ def delete_record(request: Request, record: Record) -> None:
     """Delete and recall a record. The caller has checked that it may be deleted."""
     subject, record_type = Subject.of(record), type_of(request, record)
     request.store.responses.delete_all(subject)
-    record_type.delete(request, record)
+    record_type.removal.delete(request, record)
     request.store.changes.erase_values(subject)
     request.store.changes.add(subject, Action.DELETED, request.actor.id, request.now)
     request.audit(f"{subject.type} deleted", **{subject.type: subject.id})
@@ -325,7 +330,9 @@ def _show_if_allowed(request: Request, callback: Callback) -> Screen:
 def describe_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Text:
     record = record_type.get(request, draft.subject)
     lines = (
-        Text.of(f"{record_type.cancel_wording}-cancel-sure", title=record_type.title(record)),
+        Text.of(
+            f"{record_type.removal.cancel_wording}-cancel-sure", title=record_type.title(record)
+        ),
         Text.of("record-reason", reason=draft.answers[REASON_KEY]),
         *_describe_loss(request, record),
     )
@@ -336,14 +343,16 @@ def submit_cancellation(record_type: RecordType[Any], request: Request, draft: D
     record, reason = _get_removable(record_type, request, draft.subject), draft.answers[REASON_KEY]
     follow_up = cancel_record(request, record, reason)
     shown = history.history_screen(request, Subject.of(record))
-    shown = shown.prepend(Text(f"{record_type.cancel_wording}-cancelled"))
+    shown = shown.prepend(Text(f"{record_type.removal.cancel_wording}-cancelled"))
     return shown.prepend_buttons(follow_up.as_primary()) if follow_up else shown
 
 
 def cancel_record(request: Request, record: Record, reason: str) -> Button | None:
     """Cancel and recall a record that may be cancelled; return what its type offers next."""
     subject, record_type = Subject.of(record), type_of(request, record)
-    follow_up = record_type.cancel(request, record, reason) if record_type.cancel else None
+    follow_up = (
+        record_type.removal.cancel(request, record, reason) if record_type.removal.cancel else None
+    )
     request.store.responses.keep_only(subject, ())
     request.store.changes.add(
         subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason

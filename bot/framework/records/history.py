@@ -38,12 +38,12 @@ def history_screen(request: Request, subject: Subject) -> Screen:
     """List a record's changes, newest first, below the progress of any recall."""
     record_type, changes = type_of(request, subject), request.store.changes.list_for(subject)
     record = record_type.load(request, subject.id)
-    questions = {question.key: question for question in record_type.form.questions}
+    questions = {question.key: question for question in record_type.editing.form.questions}
 
     def to_row(change: Change) -> Row:
         when = ShortTime(change.at, request.now)
         if change.action is Action.CANCELLED:
-            key = f"{record_type.cancel_wording}-cancelled-by"
+            key = f"{record_type.removal.cancel_wording}-cancelled-by"
             reason = Text.of("record-reason", reason=change.new_value)
             return Row(Text.of(key, at=when, name=change.author_name), [reason])
         title = Text.of(f"history-{change.action}", at=when, name=change.author_name)
@@ -127,7 +127,7 @@ def describe_net_changes(
     """
     record_type = type_of(context, record)
     current, lines = record_type.read_answers(context, record), []
-    for question in record_type.form.questions:
+    for question in record_type.editing.form.questions:
         first = next((change for change in changes if change.field == question.key), None)
         if first is None or question.key not in current:
             continue

@@ -216,7 +216,9 @@ def _send_reminders(
 ) -> None:
     subject = missing[0].subject
     record_type, record = type_of(context, subject), access.load(context, subject)
-    notice = record_type.notice(context, record) if record_type.notice else screen()
+    notice = (
+        record_type.messages.notice(context, record) if record_type.messages.notice else screen()
+    )
     answers = (b for b in notice.buttons if b.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION})
     reminder = screen(
         Heading(Text.of("reminder-title", title=record_type.title(record))),
@@ -328,8 +330,8 @@ def _call_button(record: Record) -> Button:
 def _list_delivered(context: Context, record: Record) -> list[Delivered]:
     """A record without a notice of its own is told with others, to all who can be reached."""
     record_type = type_of(context, record)
-    ids = record_type.audience(context, record).organisation_ids
-    if record_type.notice or not ids:
+    ids = record_type.messages.audience(context, record).organisation_ids
+    if record_type.messages.notice or not ids:
         return context.store.copies.list_delivered(Subject.of(record), ids)
     unreachable = context.store.organisations.list_unreachable(context.app.channels)
     return [Delivered(id_, has_arrived=id_ not in unreachable, is_waiting=False) for id_ in ids]
@@ -340,7 +342,7 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     if not request.actor.is_organiser or access.is_cancelled(request, record):
         return card
     delivered, responses = _list_delivered(request, record), list_for(request, record)
-    has_notice = type_of(request, record).notice is not None
+    has_notice = type_of(request, record).messages.notice is not None
     if not (delivered and (responses or has_notice)):
         return card
     audience_ids = {each.organisation_id for each in delivered}
@@ -353,7 +355,7 @@ def with_progress(request: Request, record: Record, card: Screen) -> Screen:
     arrived = sum(each.has_arrived for each in delivered)
     facts = {
         "record-delivered": progress(arrived, len(delivered)) if has_notice else None,
-        type_of(request, record).answered_label: progress(answered, len(responses))
+        type_of(request, record).responding.answered_label: progress(answered, len(responses))
         if responses
         else None,
         "record-in-group": _describe_posts(request, record),
@@ -381,9 +383,9 @@ def _describe_contact(contact: Contact) -> Text:
 def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
     """For staff, list those whom no message about a record can reach; () if there are none."""
     record_type, store = type_of(request, record), request.store
-    ids = {*record_type.concerned_ids(request, record)}
-    if record_type.notice:
-        ids.update(record_type.audience(request, record).organisation_ids)
+    ids = {*record_type.messages.concerned_ids(request, record)}
+    if record_type.messages.notice:
+        ids.update(record_type.messages.audience(request, record).organisation_ids)
     if not (ids and request.actor.is_organiser):
         return ()
     unreachable = store.organisations.list_unreachable(request.app.channels)
@@ -400,7 +402,9 @@ def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
 
 def as_text_button(request: Request, record: Record) -> Button | None:
     """Return "Copy as text" for staff, if the record has a notice that is in force."""
-    has_notice = type_of(request, record).notice and not access.is_cancelled(request, record)
+    has_notice = type_of(request, record).messages.notice and not access.is_cancelled(
+        request, record
+    )
     button = Button(Text("record-as-text"), callbacks.CopyAsText.of(record))
     return button if has_notice and request.actor.is_organiser else None
 
@@ -408,9 +412,11 @@ def as_text_button(request: Request, record: Record) -> Button | None:
 def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
     """Show a notice in the cluster's language, without its files and with its options as a list."""
     record_type, record = type_of(request, callback.subject), access.load(request, callback.subject)
-    if record_type.notice is None or access.is_cancelled(request, record):
+    if record_type.messages.notice is None or access.is_cancelled(request, record):
         raise Refusal("record-is-cancelled")
-    notice = request.render(record_type.notice(request, record), request.app.default_language)
+    notice = request.render(
+        record_type.messages.notice(request, record), request.app.default_language
+    )
     options = [f"\n• {each.label}" for each in notice.actions if each.kind == ButtonKind.OPTION]
     text = restore_links(html_to_text_with_urls(notice.html)) + "".join(options)
     return screen(
@@ -443,7 +449,7 @@ def call_list_screen(request: Request, record: Record) -> Screen:
 
     def to_row(contact: Contact) -> Row:
         response = by_organisation.get(contact.organisation_id)
-        button = record_type.entry_button(record, response) if response else None
+        button = record_type.responding.entry_button(record, response) if response else None
         details = _describe_contact(contact)
         return Row(contact.organisation, [details], buttons=[button] if button else [])
 

@@ -104,7 +104,9 @@ class Client(ABC):
         """Create a record and return its id. For the arguments, see `samples.plan_answers`."""
         await self.send(await self._build_opener(record_type))
         plan = await self.read(
-            lambda r: samples.plan_answers(r, record_type.form, is_full=is_full, given=given or {})
+            lambda r: samples.plan_answers(
+                r, record_type.editing.form, is_full=is_full, given=given or {}
+            )
         )
         draft = await self.find_draft()
         hidden = draft.answers.get(HIDDEN_KEY, "").split() if draft else ()
@@ -135,7 +137,9 @@ class Client(ABC):
             await write_to_organisers(self.world, self.writer, "Parent")
             return (await self.world.rows("SELECT max(id) FROM inbox_items"))[0][0]
         plan = await self.read(
-            lambda request: samples.plan_answers(request, record_type.form, is_full=False, given={})
+            lambda request: samples.plan_answers(
+                request, record_type.editing.form, is_full=False, given={}
+            )
         )
         keys = [key for key, sample in plan.items() if samples.SAMPLE_WORD in sample.value]
         return await self.create(record_type, given=dict.fromkeys(keys, Sample("Parent", "Parent")))

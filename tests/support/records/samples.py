@@ -55,7 +55,9 @@ Samples = Mapping[str, Sample]
 def find_opener(request: Request, record_type: RecordType) -> Route:
     """Return the route of the button that opens the form which creates such a record."""
     routes = [
-        route for route in request.app.features.routes if route.opens_form is record_type.form
+        route
+        for route in request.app.features.routes
+        if route.opens_form is record_type.editing.form
     ]
     assert routes, f"Declare the form that creates a {record_type.name} with `Routes.form`."
     return routes[0]
@@ -64,7 +66,7 @@ def find_opener(request: Request, record_type: RecordType) -> Route:
 def read_answers(request: Request, record_type: RecordType, record_id: int) -> dict[str, str]:
     """Return a record's `to_answers`, with the names of its files instead of their references."""
     answers = dict(record_type.read_answers(request, record_type.get(request, record_id)))
-    for question in record_type.form.questions:
+    for question in record_type.editing.form.questions:
         if question.input_kind is InputKind.FILE and question.key in answers:
             files = request.store.files.list_by_reference(answers[question.key].split())
             answers[question.key] = " ".join(file.name for file in files)

@@ -24,7 +24,14 @@ from bot.framework.forms.engine import Answers, answers_to_submit
 from bot.framework.permissions import Permission
 from bot.framework.records import access, copies, responses
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Rescheduling,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -39,36 +46,47 @@ def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
     return own_keys | {*record.list_editable(request, vote.ballots[0])}
 
 
-ABSENTEE_VOTE = RecordType(
+ABSENTEE_VOTE = RecordType[AbsenteeVote](
     model=AbsenteeVote,
     load=services.find,
     policy=MEETING_POLICY,
-    edit_permission=Permission.MANAGE,
     title=lambda vote: vote.title,
     show=callbacks.ShowAbsenteeVote,
     show_list=callbacks.ShowBallots(),
-    form=forms.ABSENTEE_FORM,
-    to_answers=forms.to_answers,
-    editable=_list_editable,
-    save=services.save_edit,
-    delete=services.delete,
-    is_relied_on=services.is_relied_on,
-    cancel=services.cancel,
-    is_permanent=lambda _context, vote: bool(vote.closed_at),  # each result is cancelled by itself
-    audience=services.audience,
-    notice=views.notice,
-    chooses_own_time=True,
-    list_scheduled_ids=lambda context: [
-        each.id
-        for each in context.store.meetings.list_all(is_remote=True)
-        if not (each.closed_at or each.cancel_reason)
-    ],
-    only_moves_later=lambda vote: bool(vote.called_at),
-    cancellation_notice=views.cancellation_notice,
-    entry_button=lambda vote, response: (
-        ballot_views.entry_button(vote, response)
-        if any(not ballot.is_secret for ballot in views.list_standing(vote))
-        else None
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.ABSENTEE_FORM,
+        to_answers=forms.to_answers,
+        editable=_list_editable,
+        save=services.save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=services.is_relied_on,
+        cancel=services.cancel,
+        # After the close, each result is cancelled by itself.
+        is_permanent=lambda _context, vote: bool(vote.closed_at),
+    ),
+    messages=Messages(
+        audience=services.audience,
+        notice=views.notice,
+        chooses_own_time=True,
+        cancellation_notice=views.cancellation_notice,
+    ),
+    responding=Responding(
+        entry_button=lambda vote, response: (
+            ballot_views.entry_button(vote, response)
+            if any(not ballot.is_secret for ballot in views.list_standing(vote))
+            else None
+        )
+    ),
+    rescheduling=Rescheduling(
+        list_scheduled_ids=lambda context: [
+            each.id
+            for each in context.store.meetings.list_all(is_remote=True)
+            if not (each.closed_at or each.cancel_reason)
+        ],
+        only_moves_later=lambda vote: bool(vote.called_at),
     ),
     files=lambda vote: vote.files.split(),
 )

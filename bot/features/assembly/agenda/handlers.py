@@ -16,7 +16,12 @@ from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import access
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -25,22 +30,23 @@ from bot.lib.parsing.rich_text import html_to_text_with_urls
 from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
-AGENDA_ITEM = RecordType(
+AGENDA_ITEM = RecordType[AgendaItem](
     model=AgendaItem,
     load=lambda context, item_id: context.store.agenda.find(item_id),
     policy=PART_POLICY,
-    edit_permission=Permission.RUN_MEETING,
     title=lambda item: item.title,
     show=callbacks.ShowAgendaItem,
     show_list=callbacks.ShowMeetings(),
     show_parent=lambda item: callbacks.ShowMeeting(item.meeting_id),
-    form=forms.ITEM_FORM,
-    to_answers=forms.to_answers,
-    editable=services.list_editable,
-    save=services.save_edit,
-    delete=services.delete_item,
-    is_relied_on=services.is_relied_on,
-    audience=services.audience,
+    editing=Editing(
+        permission=Permission.RUN_MEETING,
+        form=forms.ITEM_FORM,
+        to_answers=forms.to_answers,
+        editable=services.list_editable,
+        save=services.save_edit,
+    ),
+    removal=Removal(delete=services.delete_item, is_relied_on=services.is_relied_on),
+    messages=Messages(audience=services.audience),
     files=lambda item: item.files.split(),
 )
 

@@ -83,7 +83,7 @@ def audience(context: Context, item: AgendaItem) -> Audience:
     meeting = context.store.meetings.get(item.meeting_id)
     if not is_changeable(meeting) or meeting.stage(context.now) is not Stage.BEFORE:
         return Audience()
-    return type_of(context, meeting).audience(context, meeting)
+    return type_of(context, meeting).messages.audience(context, meeting)
 
 
 def is_relied_on(context: Context, item: AgendaItem) -> bool:

@@ -13,7 +13,12 @@ from bot.features.assembly.policies import PART_POLICY
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Text
@@ -91,24 +96,28 @@ def corrected_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-send-corrected"), callbacks.SendCorrected(ballot.id))
 
 
-BALLOT = RecordType(
+BALLOT = RecordType[Ballot](
     model=Ballot,
     load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
     policy=PART_POLICY,
-    edit_permission=Permission.RUN_MEETING,
     title=lambda ballot: absentee.shorten(ballot.correction or ballot.question),
     show=callbacks.ShowBallot,
     show_list=callbacks.ShowBallots(),
-    form=forms.BALLOT_FORM,
-    to_answers=forms.to_answers,
-    editable=list_editable,
-    save=_save,
-    delete=_delete,
-    is_relied_on=ballots.is_relied_on,
-    cancel=_cancel,
-    concerned_ids=_list_remote_voter_ids,
-    is_permanent=lambda _context, ballot: bool(ballot.final_at or ballot.cancel_reason),
+    editing=Editing(
+        permission=Permission.RUN_MEETING,
+        form=forms.BALLOT_FORM,
+        to_answers=forms.to_answers,
+        editable=list_editable,
+        save=_save,
+    ),
+    removal=Removal(
+        delete=_delete,
+        is_relied_on=ballots.is_relied_on,
+        cancel=_cancel,
+        is_permanent=lambda _context, ballot: bool(ballot.final_at or ballot.cancel_reason),
+    ),
+    messages=Messages(concerned_ids=_list_remote_voter_ids),
     downloads=downloads.DOWNLOADS,
 )
 
-FEATURE = Routes(BALLOT.edit_permission).feature(BALLOT)
+FEATURE = Routes(BALLOT.editing.permission).feature(BALLOT)

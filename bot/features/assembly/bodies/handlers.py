@@ -14,7 +14,12 @@ from bot.framework.feature import BallotSubject, Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
 from bot.framework.records.editing import created
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -36,23 +41,27 @@ def _save_edit(request: Request, body: Body, answers: Answers) -> None:
     services.save(request, body, forms.apply_answers(body, answers))
 
 
-BODY = RecordType(
+BODY = RecordType[Body](
     model=Body,
     load=lambda context, body_id: context.store.bodies.find(body_id),
     policy=BODY_POLICY,
-    edit_permission=Permission.MANAGE,
     title=body_name,
     show=callbacks.ShowBody,
     show_list=callbacks.ShowBodies(),
-    form=forms.BODY_FORM,
-    to_answers=forms.to_answers,
-    save=_save_edit,
-    delete=services.delete,
-    is_permanent=lambda _context, body: body.is_assembly,
-    is_relied_on=lambda context, body: context.store.bodies.is_relied_on(body.id),
-    cancel=services.dissolve,
-    cancel_wording="body",
-    audience=services.audience,
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.BODY_FORM,
+        to_answers=forms.to_answers,
+        save=_save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=lambda context, body: context.store.bodies.is_relied_on(body.id),
+        cancel=services.dissolve,
+        is_permanent=lambda _context, body: body.is_assembly,
+        cancel_wording="body",
+    ),
+    messages=Messages(audience=services.audience),
 )
 
 routes = Routes(Permission.READ, section=callbacks.ShowBodies)

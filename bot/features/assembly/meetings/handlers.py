@@ -18,7 +18,14 @@ from bot.features.people.reachability import unreachable_lines
 from bot.framework.forms.engine import Answers, ParseContext
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Rescheduling,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.records.files import file_table
 from bot.framework.request import Request
@@ -31,35 +38,44 @@ from bot.lib.work_calendar import MIN_LEAD_TIME
 _SEE, _MANAGE = Permission.SEE_MEETINGS, Permission.MANAGE
 
 
-MEETING = RecordType(
+MEETING = RecordType[Meeting](
     model=Meeting,
     load=services.find,
     policy=MEETING_POLICY,
-    edit_permission=_MANAGE,
     title=lambda meeting: meeting.title,
     show=callbacks.ShowMeeting,
     show_list=callbacks.ShowMeetings(),
-    form=forms.MEETING_FORM,
-    to_answers=forms.to_answers,
-    related_answers=forms.related_answers,
-    editable=services.list_editable_keys,
-    save=services.save_edit,
-    delete=services.delete,
-    is_relied_on=services.is_relied_on,
-    cancel=services.cancel,
-    cancel_wording="meeting",
-    is_permanent=has_final_result,
-    audience=services.audience,
-    notice=views.notice,
-    needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
-    list_scheduled_ids=lambda context: [
-        each.id for each in context.store.meetings.list_unclosed() if each.starts_at > context.now
-    ],
-    amend_correction=services.amend_correction,
-    cancellation_notice=views.cancellation_notice,
-    recall_notice=views.recall_notice,
-    entry_button=attendance.entry_button,
-    filing=replies.FILING,
+    editing=Editing(
+        permission=_MANAGE,
+        form=forms.MEETING_FORM,
+        to_answers=forms.to_answers,
+        related_answers=forms.related_answers,
+        editable=services.list_editable_keys,
+        save=services.save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=services.is_relied_on,
+        cancel=services.cancel,
+        is_permanent=has_final_result,
+        cancel_wording="meeting",
+    ),
+    messages=Messages(
+        audience=services.audience,
+        notice=views.notice,
+        needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
+        amend_correction=services.amend_correction,
+        cancellation_notice=views.cancellation_notice,
+        recall_notice=views.recall_notice,
+    ),
+    responding=Responding(entry_button=attendance.entry_button, filing=replies.FILING),
+    rescheduling=Rescheduling(
+        list_scheduled_ids=lambda context: [
+            each.id
+            for each in context.store.meetings.list_unclosed()
+            if each.starts_at > context.now
+        ]
+    ),
     files=lambda meeting: meeting.files.split(),
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **attendance.DOWNLOADS},
 )

@@ -19,7 +19,14 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import Policy
 from bot.framework.records import responses
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Rescheduling,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.records.filing import Filing
 from bot.framework.request import Context, JobContext, Request
@@ -39,34 +46,44 @@ def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
     services.save(request, poll, _read_answers(request, answers, poll))
 
 
-POLL = RecordType(
+POLL = RecordType[Poll](
     model=Poll,
     load=lambda context, poll_id: context.store.polls.find(poll_id),
     policy=Policy(any_object={Permission.READ, Permission.MANAGE}),
-    edit_permission=Permission.MANAGE,
     title=lambda poll: poll.question,
     show=callbacks.ShowPoll,
     show_list=callbacks.ShowPolls(),
-    form=forms.POLL_FORM,
-    to_answers=forms.to_answers,
-    save=_save_edit,
-    delete=services.delete,
-    is_relied_on=services.is_answered,
-    cancel=services.cancel,
-    audience=services.audience,
-    notice=views.notice,
-    needed_by=lambda poll: poll.closes_at,
-    list_scheduled_ids=lambda context: [
-        each.id
-        for each in context.store.polls.list_all()
-        if each.closes_at > context.now and not each.cancel_reason
-    ],
-    entry_button=views.entry_button,
-    filing=Filing(
-        services.list_filing_options,
-        services.file_answer,
-        services.list_marks,
-        services.restore_marks,
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.POLL_FORM,
+        to_answers=forms.to_answers,
+        save=_save_edit,
+    ),
+    removal=Removal(
+        delete=services.delete,
+        is_relied_on=services.is_answered,
+        cancel=services.cancel,
+    ),
+    messages=Messages(
+        audience=services.audience,
+        notice=views.notice,
+        needed_by=lambda poll: poll.closes_at,
+    ),
+    responding=Responding(
+        entry_button=views.entry_button,
+        filing=Filing(
+            services.list_filing_options,
+            services.file_answer,
+            services.list_marks,
+            services.restore_marks,
+        ),
+    ),
+    rescheduling=Rescheduling(
+        list_scheduled_ids=lambda context: [
+            each.id
+            for each in context.store.polls.list_all()
+            if each.closes_at > context.now and not each.cancel_reason
+        ]
     ),
 )
 

@@ -15,7 +15,13 @@ from bot.framework.permissions import Permission
 from bot.framework.records import responses
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+    Responding,
+)
 from bot.framework.records.editing import created
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
@@ -35,46 +41,55 @@ REVIEW = RecordType[Review](
     model=Review,
     load=services.find,
     policy=policies.REVIEW_POLICY,
-    edit_permission=Permission.MANAGE,
     title=views.title,
     show=callbacks.ShowReview,
     show_list=callbacks.ShowDocuments(),
     show_parent=lambda review: callbacks.ShowDocument(review.document_id),
-    form=forms.REVIEW_FORM,
-    to_answers=lambda review: {forms.DUE: review.due.isoformat(), forms.REVIEW_NOTE: review.note},
-    editable=lambda request, review: (
-        [forms.DUE, forms.REVIEW_NOTE]
-        if services.may_reopen(request, review)
-        else [forms.REVIEW_NOTE]
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=forms.REVIEW_FORM,
+        to_answers=lambda review: {
+            forms.DUE: review.due.isoformat(),
+            forms.REVIEW_NOTE: review.note,
+        },
+        editable=lambda request, review: (
+            [forms.DUE, forms.REVIEW_NOTE]
+            if services.may_reopen(request, review)
+            else [forms.REVIEW_NOTE]
+        ),
+        save=services.save_edit,
     ),
-    save=services.save_edit,
-    delete=services.remove,
-    is_relied_on=services.is_answered,
-    cancel=services.remove,
-    audience=services.audience,
-    notice=views.notice,
-    entry_button=views.entry_button,
+    removal=Removal(
+        delete=services.remove,
+        is_relied_on=services.is_answered,
+        cancel=services.remove,
+    ),
+    messages=Messages(audience=services.audience, notice=views.notice),
+    responding=Responding(
+        entry_button=views.entry_button, filing=services.filing(lambda _context, review: review)
+    ),
     files=lambda review: [] if review.cancel_reason else review.file.split(),
     downloads={"table": _table_file},
-    filing=services.filing(lambda _context, review: review),
 )
 
-COMMENT = RecordType(
+COMMENT = RecordType[Comment](
     model=Comment,
     load=lambda context, comment_id: context.store.reviews.find_comment(comment_id),
     policy=policies.COMMENT_POLICY,
-    edit_permission=Permission.REPRESENT,
     title=views.excerpt,
     show=callbacks.ShowComment,
     show_list=callbacks.ShowDocuments(),
     show_parent=lambda comment: callbacks.ShowReview(comment.review_id),
-    form=forms.COMMENT_FORM,
-    to_answers=lambda comment: {forms.TEXT: comment.html, forms.FILES: comment.files},
-    editable=lambda _request, comment: (
-        [forms.TEXT] if comment.source_id else [forms.TEXT, forms.FILES]
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.COMMENT_FORM,
+        to_answers=lambda comment: {forms.TEXT: comment.html, forms.FILES: comment.files},
+        editable=lambda _request, comment: (
+            [forms.TEXT] if comment.source_id else [forms.TEXT, forms.FILES]
+        ),
+        save=services.save_comment,
     ),
-    save=services.save_comment,
-    delete=services.delete_comment,
+    removal=Removal(delete=services.delete_comment),
     files=lambda comment: comment.files.split(),
 )
 

@@ -18,7 +18,11 @@ from bot.framework.forms.engine import Answers, QuestionNeededError
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    RecordType,
+    Removal,
+)
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, TextInput, screen
@@ -101,20 +105,22 @@ def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
     return None
 
 
-LISTING = RecordType(
+LISTING = RecordType[Listing](
     model=Listing,
     load=lambda context, listing_id: context.store.listings.find(listing_id),
     policy=LISTING_POLICY,
-    edit_permission=Permission.REPRESENT,
     title=views.title,
     show=callbacks.ShowListing,
     show_list=callbacks.ShowDirectory(),
     show_parent=lambda listing: callbacks.ShowOrganisation(listing.organisation_id),
-    form=forms.LISTING_FORM,
-    to_answers=forms.to_answers,
-    editable=_list_editable,
-    save=_save,
-    delete=services.end_listing,
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.LISTING_FORM,
+        to_answers=forms.to_answers,
+        editable=_list_editable,
+        save=_save,
+    ),
+    removal=Removal(delete=services.end_listing),
     files=lambda listing: listing.scans,
 )
 

@@ -15,7 +15,12 @@ from bot.framework.feature import Feature, FreeMessage
 from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
 from bot.framework.records.models import Audience
 from bot.framework.request import Request
 from bot.framework.routing import Routes
@@ -34,22 +39,26 @@ def _save(request: Request, organisation: Organisation, answers: Answers) -> Non
     services.save_details(request, organisation, forms.apply_answers(organisation, answers))
 
 
-ORGANISATION = RecordType(
+ORGANISATION = RecordType[Organisation](
     model=Organisation,
     load=services.find,
     policy=ORGANISATION_POLICY,
-    edit_permission=Permission.REPRESENT,
-    remove_permission=Permission.MANAGE,
     title=lambda organisation: organisation.name,
     show=callbacks.ShowOrganisation,
     show_list=callbacks.ShowDirectory(),
-    form=forms.ORGANISATION_FORM,
-    to_answers=forms.to_answers,
-    editable=_list_editable,
-    save=_save,
-    delete=services.delete,
-    is_relied_on=lambda context, each: context.store.organisations.is_relied_on(each.id),
-    audience=lambda _context, organisation: Audience([organisation.id]),
+    editing=Editing(
+        permission=Permission.REPRESENT,
+        form=forms.ORGANISATION_FORM,
+        to_answers=forms.to_answers,
+        editable=_list_editable,
+        save=_save,
+    ),
+    removal=Removal(
+        permission=Permission.MANAGE,
+        delete=services.delete,
+        is_relied_on=lambda context, each: context.store.organisations.is_relied_on(each.id),
+    ),
+    messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
 )
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)

@@ -77,9 +77,9 @@ async def file_reply(world: World, type_name: str, reply: Reply, number: int) ->
     def work(request: Request) -> None:
         record_type = request.app.features.record_types[type_name]
         record, acting_for = record_type.get(request, 1), ActingFor(1, "Технопарк", is_entered=True)
-        assert record_type.filing
-        assert number in record_type.filing.options(request, record)
-        record_type.filing.file(request, record, acting_for, reply, number)
+        assert record_type.responding.filing
+        assert number in record_type.responding.filing.options(request, record)
+        record_type.responding.filing.file(request, record, acting_for, reply, number)
 
     await as_organiser(world, work)
     await world.settle()

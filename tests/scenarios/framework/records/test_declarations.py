@@ -29,7 +29,12 @@ from bot.framework.permissions import Permission
 from bot.framework.policies import Policy, check_policy_coverage
 from bot.framework.records import copies, responses
 from bot.framework.records.cards import card
-from bot.framework.records.declaration import RecordType
+from bot.framework.records.declaration import (
+    Editing,
+    Messages,
+    RecordType,
+    Removal,
+)
 from bot.framework.records.editing import created
 from bot.framework.rendering import Renderer
 from bot.framework.request import Request
@@ -119,27 +124,33 @@ def buttons(visit: Visit) -> list[Button]:
     ]
 
 
-VISIT = RecordType(
+VISIT = RecordType[Visit](
     model=Visit,
     load=lambda _context, visit_id: VISITS.get(visit_id),
     policy=Policy(any_object={Permission.MANAGE, Permission.READ}),
-    edit_permission=Permission.MANAGE,
     title=lambda visit: visit.title,
     show=ShowVisit,
     show_list=NewVisit(),
-    form=Form(
-        "visit",
-        (
-            questions.text_question("visit_title", str.strip),
-            replace(questions.future_date_question("visit_day"), tell=Tell.ALWAYS),
-            questions.pick_organisation("visit_host"),
+    editing=Editing(
+        permission=Permission.MANAGE,
+        form=Form(
+            "visit",
+            (
+                questions.text_question("visit_title", str.strip),
+                replace(questions.future_date_question("visit_day"), tell=Tell.ALWAYS),
+                questions.pick_organisation("visit_host"),
+            ),
+        ),
+        to_answers=lambda visit: visit.answers,
+        save=save,
+    ),
+    removal=Removal(delete=lambda _request, visit: VISITS.pop(visit.id)),
+    messages=Messages(
+        audience=copies.all_participants,
+        notice=lambda _context, visit: screen(
+            words(f"Визит: {visit.title}"), buttons=buttons(visit)
         ),
     ),
-    to_answers=lambda visit: visit.answers,
-    save=save,
-    delete=lambda _request, visit: VISITS.pop(visit.id),
-    audience=copies.all_participants,
-    notice=lambda _context, visit: screen(words(f"Визит: {visit.title}"), buttons=buttons(visit)),
 )
 
 routes = Routes(Permission.READ)
@@ -152,7 +163,7 @@ def show_visit(request: Request, visit: Visit) -> Screen:
 
 @routes.form(
     NewVisit,
-    VISIT.form,
+    VISIT.editing.form,
     permission=Permission.MANAGE,
     command="visit",
     refresh=lambda request: request.app.show_home(request, None),

@@ -67,7 +67,7 @@ every_field = pytest.mark.parametrize(
     [
         pytest.param(record_type, question, id=f"{name}-{question.key}")
         for name, record_type in ALL_FEATURES.record_types.items()
-        for question in record_type.form.questions
+        for question in record_type.editing.form.questions
         if question.key not in REPLACING_FIELDS | LATER_FIELDS
     ],
 )
@@ -110,7 +110,7 @@ async def create_with(
     *,
     is_full: bool,
 ) -> tuple[int, dict[str, str]]:
-    client, form = ChatClient(world, ORGANISER), record_type.form
+    client, form = ChatClient(world, ORGANISER), record_type.editing.form
     plan = await client.read(partial(samples.plan_answers, form=form, is_full=is_full, given={}))
     answers = {
         q.key: plan[q.key].value if q.key in plan else q.default or "" for q in form.questions
@@ -142,7 +142,7 @@ async def plan_change(
     client: Client, record_type: RecordType, current: dict[str, str], key: str, sample: Sample
 ) -> dict[str, Sample]:
     return await client.read(
-        lambda request: samples.plan_edit(request, record_type.form, current, {key: sample})
+        lambda request: samples.plan_edit(request, record_type.editing.form, current, {key: sample})
     )
 
 
@@ -159,7 +159,9 @@ async def in_words(client: Client, question: Question, value: str) -> str:
 
 
 def find_text_question(record_type: RecordType, answers: dict[str, str]) -> Question:
-    questions = [q for q in record_type.form.questions if SAMPLE_WORD in answers.get(q.key, "")]
+    questions = [
+        q for q in record_type.editing.form.questions if SAMPLE_WORD in answers.get(q.key, "")
+    ]
     assert questions, f"A {record_type.name} has no free text by which to recognise it."
     return questions[0]
 
@@ -201,7 +203,9 @@ async def test_field_of_the_create_form_can_be_edited(
 
     after = await author.read_answers(record_type, record_id)
     assert after[key] == new.value
-    dependent = {q.key for q in record_type.form.questions if q.when(before) != q.when(after)}
+    dependent = {
+        q.key for q in record_type.editing.form.questions if q.when(before) != q.when(after)
+    }
     assert list_changed_keys(before, after) - dependent == {key}
     await author.send(record_type.show(record_id))
     shown = await author.press(ShowHistory)
@@ -217,7 +221,7 @@ async def test_edits_of_different_fields_both_survive(
     first, second = await connect(ORGANISER), await connect(SECOND_ORGANISER)
     others = [
         q
-        for q in record_type.form.questions
+        for q in record_type.editing.form.questions
         if q.key in before and q is not question and q.when({}) and q.key not in REPLACING_FIELDS
     ]
     if question.key not in before or not others:
@@ -342,7 +346,7 @@ async def create_and_send(client: Client, record_type: RecordType) -> int:
 
 async def read_audience(client: Client, record_type: RecordType, record_id: int) -> Audience:
     return await client.read(
-        lambda request: record_type.audience(request, record_type.get(request, record_id))
+        lambda request: record_type.messages.audience(request, record_type.get(request, record_id))
     )
 
 
@@ -431,7 +435,7 @@ async def test_deleting_recalls_every_copy_and_file(
     author, member = await connect(ORGANISER), await ChatClient.connect(world, MEMBER)
     record_id = await create_and_send(author, record_type)
     answers = await author.read_answers(record_type, record_id)
-    questions = [q for q in record_type.form.questions if q.key not in FIXED_FIELDS]
+    questions = [q for q in record_type.editing.form.questions if q.key not in FIXED_FIELDS]
     names = [
         answers[q.key] for q in questions if q.input_kind is InputKind.FILE and q.when(answers)
     ]
@@ -453,7 +457,7 @@ async def test_deleting_recalls_every_copy_and_file(
             if any(word in f"{message.text} {message.content}" for word in (SAMPLE_WORD, *names))
         }
 
-    if record_type.notice:
+    if record_type.messages.notice:
         others = {*audience.person_ids} - {await author.read(lambda request: request.actor.id)}
         assert len(list_holders()) >= len(audience.organisation_ids) + len(others) > 0
 
