@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 from functools import cache
 from pathlib import Path
 
@@ -15,6 +16,11 @@ def python_files(*folders: str) -> list[Path]:
     paths = [path for folder in folders for path in sorted((ROOT / folder).rglob("*.py"))]
     assert paths
     return paths
+
+
+@cache
+def parse_module(path: Path) -> ast.Module:
+    return ast.parse(path.read_text(encoding="utf-8"))
 
 
 def relative_path(path: Path) -> str:
