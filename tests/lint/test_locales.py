@@ -142,14 +142,15 @@ def referenced_keys() -> Iterator[str]:
     for _path, node in product_nodes():
         if isinstance(node, ast.Call) and node.args and callee_name(node) in {"Text", "Refusal"}:
             yield from keys_in_expression(node.args[0])
-        elif (isinstance(node, ast.Assign) and is_key_table(node.targets[0])) or (
-            isinstance(node, ast.AnnAssign) and is_key_table(node.target)
-        ):
+        elif is_key_table(node):
             yield from keys_in_expression(node.value)
 
 
-def is_key_table(target: ast.expr) -> bool:
-    return isinstance(target, ast.Name) and target.id.endswith("_TEXT_KEYS")
+def is_key_table(node: ast.AST) -> bool:
+    match node:
+        case ast.Assign(targets=[ast.Name(id=name)]) | ast.AnnAssign(target=ast.Name(id=name)):
+            return name.endswith("_TEXT_KEYS")
+    return False
 
 
 def keys_in_expression(node: ast.expr) -> Iterator[str]:
