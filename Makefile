@@ -35,19 +35,19 @@ POSTGRES_TESTS := tests/unit/storage tests/scenarios
 QUERY_RECORD := build/queries.jsonl
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
-$(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.dev)
+$(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.test .venv/.dev)
 
 run: .venv/.run
 	@exec $(IN_VENV) bot $(ARGS)
 
-test: .venv/.dev
+test: .venv/.test
 	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS))
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
 	@$(PYTEST) --dist=worksteal $(or $(ARGS),tests/system)
 
-test-postgres: .venv/.dev
+test-postgres: .venv/.test
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
 
 ci:
@@ -101,12 +101,15 @@ audit: .venv/.dev
 	echo 'Warning: the vulnerability database is unreachable, so the locked dependencies were not audited' \
 		'(see build/audit.log).'
 
-# The development lock file includes the runtime one, so one environment serves both.
+# Each lock file includes the one above it, so one environment serves them all.
 .venv/.run: requirements.lock
 	$(call install,requirements.lock,.venv/.run)
 
-.venv/.dev: requirements-dev.lock requirements.lock
-	$(call install,requirements-dev.lock,.venv/.run .venv/.dev)
+.venv/.test: requirements-test.lock requirements.lock
+	$(call install,requirements-test.lock,.venv/.run .venv/.test)
+
+.venv/.dev: requirements-dev.lock requirements-test.lock requirements.lock
+	$(call install,requirements-dev.lock,.venv/.run .venv/.test .venv/.dev)
 
 # $(1) is the lock file, $(2) the stamp files to create on success. build/installing holds the PID
 # of the installer. If that process is gone, the installation was interrupted and starts over.
@@ -152,11 +155,13 @@ define find_python
 	fi
 endef
 
-# Both lock files get the same versions and contain no index URL.
+# All lock files get the same versions and contain no index URL.
 LOCK := uv pip compile --quiet --upgrade --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --no-header --no-annotate
 
 lock:
 	@command -v uv > /dev/null || { echo 'make lock needs uv: run "pipx install uv".' >&2; exit 1; }
 	@$(LOCK) pyproject.toml --group dev --output-file requirements-dev.lock
+	@$(LOCK) pyproject.toml --group test --constraint requirements-dev.lock \
+		--output-file requirements-test.lock
 	@$(LOCK) pyproject.toml --constraint requirements-dev.lock --output-file requirements.lock
