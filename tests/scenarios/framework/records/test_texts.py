@@ -13,7 +13,7 @@ from bot.framework.i18n import Translator
 
 @pytest.mark.parametrize("name", ALL_FEATURES.record_types)
 def test_the_form_and_its_questions_have_their_texts(name: str):
-    form = ALL_FEATURES.record_types[name].form
+    form = ALL_FEATURES.record_types[name].editing.form
     keys = [f"record-name-{name}", f"form-name-{form.name}", f"form-send-{form.name}"]
     for question in form.questions:
         keys += [f"question-{prompt_name(form, question, {})}", f"label-{question.key}"]
