@@ -9,6 +9,7 @@ from pathlib import Path
 
 from tests.support import users
 from tests.support.bot_process import ProcessHarness, WorldTemplate, process_harness
+from tests.support.labels import ru
 from tests.support.steps import absentee, announcements, meetings
 from tests.support.steps.people import as_organiser
 from tests.support.steps.roadmap import add_item
@@ -106,14 +107,14 @@ def count_journal_entries(harness: ProcessHarness, *actions: str) -> list[int]:
 async def _schedule_meeting(world: World, *numbers: int) -> None:
     await meetings.call_meeting(world, when="4 марта 14:00")
     for person in representative_accounts(numbers):
-        await world.presses(person, "Буду онлайн")
+        await world.presses(person, ru("rsvp-online"))
 
 
 async def _open_ballots_and_vote(world: World, *numbers: int) -> None:
     people = representative_accounts(numbers)
     await send_vote_with_firm_deadline(world, "4 марта 12:00")
     for person in people:
-        await world.presses(person, "За")
+        await world.presses(person, ru("ballot-choice-for"))
     await send_vote_with_firm_deadline(world, "4 марта 12:00", "Где собраться?", CHOICE_FIELDS)
     for index, person in enumerate(people):
         await world.presses(person, "Бердск" if index % 2 else "Кольцово")

@@ -30,6 +30,7 @@ from tests.support.bot_process import (
     wait_until,
 )
 from tests.support.imap_server import serve_imap
+from tests.support.labels import ru
 from tests.support.steps.application_form import fill_application
 from tests.support.steps.people import register_organisers
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -102,7 +103,7 @@ async def test_kill_between_commit_and_reply_saves_the_application_once(
     assert submission_receipts(deployment) == []
     deployment.start()
     await wait_until(lambda: "Бот перезапустился" in deployment.texts(APPLICANT)[-1])
-    assert "Моя заявка" in deployment.world.labels(APPLICANT)
+    assert ru("menu-own-application") in deployment.world.labels(APPLICANT)
     organisers = (
         users.ORGANISER,
         users.SECOND_ORGANISER,

@@ -17,6 +17,7 @@ from tests.support.crawl.chat import ChatCrawler
 from tests.support.crawl.cluster import Cluster
 from tests.support.crawl.roles import Role
 from tests.support.crawl.web import serve_from_copy
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.accounts import open_world_with_mail
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
@@ -73,7 +74,7 @@ async def complete(page: WebClient) -> bool:
     path = page.url
     for answer in ANSWERS:
         if 'id="form"' not in page.html:
-            await page.presses("Исправить")
+            await page.presses(ru("attendance-correct"))
         inputs = page.input_form.inputs
         keys = page.errors or (EDITED_FIELDS & inputs.keys())
         choices = dict(reversed(OPTION.findall(page.html)))

@@ -15,6 +15,7 @@ import pytest_asyncio
 
 from tests.support import users
 from tests.support.bot_process import WorldTemplate, free_port, process_harness, wait_until
+from tests.support.labels import ru
 from tests.support.postgres_server import PostgresServer, run_postgres
 from tests.support.simultaneous_jobs import (
     delivered_copies,
@@ -51,7 +52,7 @@ async def prepared(tmp_path_factory: pytest.TempPathFactory) -> Prepared:
         day = f"{START_TIME.day + number} марта"
         await send_vote_with_firm_deadline(world, f"{day} 18:00")
         for voter in VOTERS:
-            buttons[number, voter] = await world._find_button(voter, "За")
+            buttons[number, voter] = await world._find_button(voter, ru("ballot-choice-for"))
         await schedule_announcement(world, f"{day} 10:00")
     await world.app.close()
     return Prepared(WorldTemplate(world), buttons)

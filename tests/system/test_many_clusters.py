@@ -32,6 +32,7 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support import fork_server
 from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
 from tests.support.http_server import serve_asgi
+from tests.support.labels import ru
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 from tests.support.website_link import ask_for_website_link
 
@@ -221,7 +222,7 @@ async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
         telegram = centre.telegrams[name]
         telegram.start(PERSON, code[-1])
         await wait_until(lambda messages=telegram.data.messages: "Согласен(на)" in repr(messages))
-        telegram.press_label(PERSON, max(telegram.data.messages), "Согласен(на)")
+        telegram.press_label(PERSON, max(telegram.data.messages), ru("consent-agree"))
         await wait_until(lambda messages=telegram.data.messages: "вы организатор" in repr(messages))
     for arguments in (["backup"], ["backup", "--cluster", "../north"]):
         centre.output.write_text("")

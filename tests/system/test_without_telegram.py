@@ -19,6 +19,7 @@ from bot.channels.email.rendering import OutgoingEmail
 from bot.sandbox.demo.cluster import requisites_text
 from tests.support import fork_server, users
 from tests.support.bot_process import free_port, kill_and_wait, wait_for_exit, wait_until
+from tests.support.labels import ru
 from tests.support.web_client import FakeMailer, WebClient, WebSite
 
 if TYPE_CHECKING:
@@ -89,15 +90,15 @@ async def test_registration_works_by_email_and_never_mentions_telegram(
 
         [code] = re.findall(r"/c/start/[\w-]+", output.read_text())
         await log_in(olga, OLGA, code)
-        assert "Теперь вы организатор" in await olga.presses("Согласен(на)")
+        assert "Теперь вы организатор" in await olga.presses(ru("consent-agree"))
         await olga.opens("/account")
-        await olga.presses("Изменить имя")
+        await olga.presses(ru("account-edit-name"))
         await olga.writes("Ольга Секретарёва")
         assert "Ольга Секретарёва" in await olga.opens("/organisers")
 
         nina = site.new_client()
         await log_in(nina, NINA, "/login")
-        await nina.presses("Согласен(на)")
+        await nina.presses(ru("consent-agree"))
         assert "Заявка у организаторов" in await apply_on_web(nina)
         await wait_until(lambda: len(mail.emails[OLGA]) > 1)
         assert ORGANISATION.short_name in mail.emails[OLGA][-1].text
@@ -137,9 +138,9 @@ async def crawl_pages(browser: WebClient) -> list[str]:
 
 
 async def apply_on_web(browser: WebClient) -> str:
-    await browser.presses("Подать заявку")
+    await browser.presses(ru("menu-apply"))
     details = requisites_text(ORGANISATION)
-    await browser.submits(browser.button("Сохранить черновик"), applicant_organisation=details)
+    await browser.submits(browser.button(ru("form-save")), applicant_organisation=details)
     return await browser.fills(
         applicant_role="supplier",
         applicant_name="Нина Новичкова",

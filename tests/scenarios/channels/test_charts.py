@@ -13,6 +13,7 @@ from bot.channels.telegram import chart_photos
 from bot.lib.reports import chart_cache, render_process
 from bot.sandbox.demo.driver import button_label
 from bot.sandbox.telegram.faults import Fault
+from tests.support.labels import ru
 from tests.support.steps.cooperation import state_link
 from tests.support.steps.roadmap import ASSEMBLY_TIME, HEAD, METHODIST, OFFICIAL, create_roadmap
 from tests.support.users import ORGANISER
@@ -103,7 +104,9 @@ async def test_roadmap_is_browsed_in_one_message_below_one_photo(world: World):
     next_page = button_label(world, "page-later-arrow")
     before = len(world.messages(HEAD))
     await world.says(HEAD, "/menu")
-    await world.presses(HEAD, "Дорожная карта", next_page, "Официальное оформление", "Назад")
+    await world.presses(
+        HEAD, ru("menu-roadmap"), next_page, ru("phase-formalisation"), ru("form-back")
+    )
     photo, roadmap = world.messages(HEAD)[before:]
     assert "photo" in photo
     assert PROGRESS in roadmap["text"]
@@ -134,13 +137,13 @@ async def test_page_does_not_wait_for_its_map_which_only_its_viewer_gets(
     world: World, roadmap, draw: Mock, request
 ):
     await state_link(world, HEAD, "Обской", "ЦКР", "Испытания")
-    await world.presses(METHODIST, "Подтвердить")
+    await world.presses(METHODIST, ru("link-confirm"))
     release = Event()
     request.addfinalizer(release.set)
     draw.side_effect = lambda _chart: release.wait() and b"png"
     viewer, other = await sign_in(world, HEAD), await sign_in(world, ORGANISER)
     await viewer.opens("/cooperation")
-    await viewer.presses("Связанность кластера")
+    await viewer.presses(ru("connectedness-title"))
     [path] = re.findall(r'src="(/chart/[^"]+)" alt="[^"]+" width="720" height=', viewer.html)
     release.set()
     assert (await viewer.client.get(path)).content == b"png"

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.labels import en, ru
 from tests.support.steps import meetings
 from tests.support.steps.announcements import (
     ANNA,
@@ -47,12 +48,12 @@ async def test_correction_and_recall_are_threaded_under_the_announcement(
     assert first["Subject"] == ANNOUNCEMENT_TEXT
     assert first["From"].addresses[0].display_name == "Кластер «Обской»"
     assert first["Auto-Submitted"] == "auto-generated"
-    assert first["List-Unsubscribe"] == f"<{PUBLIC_URL}{email_links(first)['Не писать мне']}>"
+    assert first["List-Unsubscribe"] == f"<{PUBLIC_URL}{email_links(first)[ru('email-stop')]}>"
     assert ANNOUNCEMENT_TEXT in email_text(first)
-    assert "Написать организаторам" in email_links(first)
-    await correct_announcement(cluster, "Собрание в четверг.", "Уведомить")
+    assert ru("inbox-write") in email_links(first)
+    await correct_announcement(cluster, "Собрание в четверг.", ru("label-record_tell"))
     await advance_time(cluster, minutes=11)
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     _, corrected, recalled = cluster.mail.emails_to(ANNA_EMAIL)
     assert "в четверг" in email_text(corrected)
     assert corrected["In-Reply-To"] == recalled["In-Reply-To"] == first["Message-ID"]
@@ -65,7 +66,7 @@ async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     await link_email(cluster, ANNA)
     await meetings.fill_meeting_form(cluster)
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert invitation["Subject"].startswith("Приглашение на 16 марта 2026 г.: Общее собрание")
     assert "О создании кластера — докладчик: ЦКР" in email_text(invitation)
@@ -76,7 +77,7 @@ async def test_meeting_invitation_links_materials_and_attaches_a_calendar_event(
     )
     assert event.get_param("method") == "REQUEST"
     assert f"ATTENDEE;RSVP=FALSE:mailto:{ANNA_EMAIL}" in event.get_content()
-    await cluster.presses(meetings.REPRESENTATIVES[meetings.CERAMICS], "Буду очно")
+    await cluster.presses(meetings.REPRESENTATIVES[meetings.CERAMICS], ru("rsvp-coming"))
     await meetings.cancel_meeting(cluster)
     cancelled = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     assert cancelled["In-Reply-To"] == invitation["Message-ID"]
@@ -125,7 +126,7 @@ async def test_email_rejected_as_too_large_is_resent_without_attachments(
     await meetings.fill_meeting_form(cluster)
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
     cluster.mail.responses = ["552 5.3.4 the message is too big"]
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
     assert meetings.TITLE in email_text(email)
     assert not email_attachments(email)
@@ -134,7 +135,7 @@ async def test_email_rejected_as_too_large_is_resent_without_attachments(
 async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     await set_up_audience(cluster)
     await cluster.says(ANNA, "/language")
-    await cluster.presses(ANNA, "English")
+    await cluster.presses(ANNA, en("language-en"))
     await link_email(cluster, ANNA)
     await send_announcement(cluster)
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]

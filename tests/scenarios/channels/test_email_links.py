@@ -11,6 +11,7 @@ import pytest
 from bot.features.assembly.callbacks import CastVote
 from bot.features.people.privacy.services import erase_person
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import absentee, documents, meetings, polls
 from tests.support.steps.announcements import (
     ANNOUNCEMENT_TEXT,
@@ -59,12 +60,12 @@ async def test_meeting_notice_is_answered_in_two_actions_with_no_second_email(
     cluster: EmailWorld, browser: WebClient
 ) -> None:
     await meetings.call_meeting(cluster)
-    page = await browser.opens(links(cluster)["Буду очно"])
+    page = await browser.opens(links(cluster)[ru("rsvp-coming")])
     assert meetings.TITLE in page
     assert "О создании кластера" in page
     assert await list_rsvps(cluster) == [], "a mail scanner opens every link"
 
-    assert "Буду очно" in await browser.presses("Буду очно")
+    assert "Буду очно" in await browser.presses(ru("rsvp-coming"))
     assert await list_rsvps(cluster) == [("coming",)]
     cluster.clock.tick(minutes=5)
     await cluster.settle()
@@ -75,19 +76,19 @@ async def test_meeting_notice_is_answered_in_two_actions_with_no_second_email(
 
 async def test_forwarded_email_cannot_vote(cluster: EmailWorld, browser: WebClient) -> None:
     await absentee.send_vote(cluster)
-    await browser.opens(links(cluster)["За"])
+    await browser.opens(links(cluster)[ru("ballot-choice-for")])
     [(organisation_id,)] = await cluster.rows("SELECT max(id) FROM organisations")
     data = cluster.app.context.renderer.codec.encode(CastVote(1, organisation_id, 0, "for"))
-    await browser.submits(browser.button("За"), data=data)
+    await browser.submits(browser.button(ru("ballot-choice-for")), data=data)
     assert browser.url.startswith("/login")
     assert await cluster.rows("SELECT 1 FROM votes") == []
 
 
 async def test_another_site_cannot_press_a_button(cluster: EmailWorld, browser: WebClient) -> None:
     await absentee.send_vote(cluster)
-    await browser.opens(links(cluster)["За"])
+    await browser.opens(links(cluster)[ru("ballot-choice-for")])
     browser.client.headers["sec-fetch-site"] = "cross-site"
-    await browser.presses("За")
+    await browser.presses(ru("ballot-choice-for"))
     await cluster.settle()
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == 1
 
@@ -103,29 +104,29 @@ async def test_announcement_is_acknowledged_and_its_file_closes_with_it(
 ) -> None:
     await compose_announcement(cluster)
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
-    await cluster.presses(ORGANISER, "С отметкой")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("label-announcement_confirm"))
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     [email] = cluster.mail.emails_to(ANNA_EMAIL)
     paths = email_links(email)
     assert not email_attachments(email)
     assert (await browser.client.get(paths["Устав.pdf"])).content == PDF
     assert ANNOUNCEMENT_TEXT in await browser.opens(paths["Прочитано"])
     assert "Чтобы продолжить, нажмите «Прочитано»" in browser.text
-    await browser.presses("Прочитано")
+    await browser.presses(ru("announcement-acknowledge"))
     assert await cluster.rows("SELECT COUNT(*) FROM responses WHERE answered_at > 0") == [(1,)]
 
-    await open_card(cluster, "Отозвать")
+    await open_card(cluster, ru("record-cancel"))
     await cluster.says(ORGANISER, "Ошибка")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await browser.opens(paths["Устав.pdf"], status=404)
 
 
 async def test_materials_are_linked(cluster: EmailWorld, browser: WebClient) -> None:
     await meetings.fill_meeting_form(cluster)
     await cluster.sends_file(ORGANISER, "Устав.pdf", PDF, mime="application/pdf")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert (await browser.client.get(links(cluster)["Устав.pdf"])).content == PDF
-    await browser.opens(links(cluster)["Буду очно"])
+    await browser.opens(links(cluster)[ru("rsvp-coming")])
     assert (await browser.client.get(browser.button("Устав.pdf").action)).content == PDF
 
 
@@ -148,7 +149,7 @@ async def test_link_of_a_file_opens_no_file_of_another_message(
 async def test_link_shows_no_other_subject(cluster: EmailWorld, browser: WebClient) -> None:
     await send_announcement(cluster, "Тайное слово")
     await meetings.call_meeting(cluster)
-    prefix = re.match(r"/e/[^/]+", links(cluster)["Буду очно"])[0]
+    prefix = re.match(r"/e/[^/]+", links(cluster)[ru("rsvp-coming")])[0]
     for path in ("/announcements/1", "/participants", "/", "/c/mydata", "/forms/inbox_item"):
         page = await browser.opens(prefix + path)
         assert "Тайное слово" not in page
@@ -162,7 +163,7 @@ async def test_link_that_has_ended_leads_to_signing_in(
     cluster: EmailWorld, browser: WebClient, end: str
 ) -> None:
     await meetings.call_meeting(cluster, when="16.06.2026 10:00")
-    await browser.opens(links(cluster)["Буду очно"])
+    await browser.opens(links(cluster)[ru("rsvp-coming")])
     [(person_id,)] = await cluster.rows("SELECT person_id FROM identities WHERE channel = 'email'")
     if end == "time":
         cluster.clock.tick(days=61)
@@ -172,7 +173,7 @@ async def test_link_that_has_ended_leads_to_signing_in(
         await cluster.execute("UPDATE identities SET address = 'a@b.org' WHERE channel = 'email'")
     else:
         await as_organiser(cluster, lambda r: erase_person(r, r.store.people.get(person_id)))
-    assert meetings.TITLE not in await browser.presses("Буду очно")
+    assert meetings.TITLE not in await browser.presses(ru("rsvp-coming"))
     assert browser.url.startswith("/login") or end == "listing", "A listing's end is a refusal."
     assert await list_rsvps(cluster) == []
 
@@ -182,15 +183,17 @@ async def test_only_the_recipients_own_session_gets_the_ordinary_page(cluster: E
     await link_email(cluster, member, "own@example.org")
     await meetings.call_meeting(cluster)
     browser = await telegram_user_browser(cluster, member)
-    await browser.opens(email_links(cluster.mail.emails_to("own@example.org")[-1])["Буду очно"])
+    await browser.opens(
+        email_links(cluster.mail.emails_to("own@example.org")[-1])[ru("rsvp-coming")]
+    )
     assert "<nav" in browser.html
-    await browser.opens(links(cluster)["Буду очно"])
+    await browser.opens(links(cluster)[ru("rsvp-coming")])
     assert "<nav" not in browser.html
 
 
 async def test_token_is_sent_to_no_other_site(cluster: EmailWorld, browser: WebClient) -> None:
     await meetings.call_meeting(cluster)
-    response = await browser.client.get(links(cluster)["Буду очно"])
+    response = await browser.client.get(links(cluster)[ru("rsvp-coming")])
     assert response.headers["referrer-policy"] == "same-origin"
     assert response.headers["cache-control"] == "no-store"
     assert PUBLIC_URL + "/e/" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])

@@ -14,6 +14,7 @@ from bot.channels.web.urls import to_callback_data
 from bot.features.people.models import ListingRole
 from bot.runtime.link_tokens import remove_link_tokens
 from tests.support.imap_server import ImapInbox
+from tests.support.labels import ru
 from tests.support.steps import absentee, documents, meetings
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.cooperation import start_link_survey
@@ -60,7 +61,7 @@ async def test_contact_is_sent_a_document_under_review(cluster: EmailWorld) -> N
 
 async def test_attendee_gets_one_reminder_whose_buttons_work(cluster: EmailWorld) -> None:
     await meetings.call_meeting(cluster)
-    await cluster.presses(MAKER, "Буду очно")
+    await cluster.presses(MAKER, ru("rsvp-coming"))
     await link_email(cluster, MAKER)
     cluster.clock.tick(days=11, hours=6)  # the last working day before the meeting, 16:00
     await cluster.settle()
@@ -71,13 +72,13 @@ async def test_attendee_gets_one_reminder_whose_buttons_work(cluster: EmailWorld
 
 async def test_ranking_has_one_button_that_leads_to_all_options(cluster: EmailWorld) -> None:
     await link_email(cluster, MAKER)
-    ranking = {"Вид": "По предпочтению", "Варианты": "Анна\nБорис\nВера\nГлеб"}
+    ranking = {ru("label-ballot_kind"): "По предпочтению", "Варианты": "Анна\nБорис\nВера\nГлеб"}
     await absentee.send_vote(cluster, "Кого избрать?", ranking)
     paths = button_paths(latest(cluster))
     assert list(paths) == ["Проголосовать", "Подробнее", "Открыть"]
     browser = await telegram_user_browser(cluster, MAKER)
     await browser.opens(paths["Проголосовать"])
-    await browser.presses("Проголосовать", "Вера", "Анна", "Подтвердить голос")
+    await browser.presses(ru("ballot-go-vote"), "Вера", "Анна", ru("ballot-confirm"))
     assert await cluster.rows("SELECT choice FROM votes") == [("CA",)]
 
 

@@ -10,6 +10,7 @@ from pydantic import SecretStr
 
 from tests.support import users
 from tests.support.imap_server import ImapInbox
+from tests.support.labels import ru
 from tests.support.samples.word import with_comment
 from tests.support.steps import absentee, documents, meetings
 from tests.support.steps.emails import (
@@ -47,7 +48,7 @@ async def test_typed_vote_in_a_deleted_ballot_reaches_the_organisers(
     await link_email(cluster, MAKER)
     await absentee.send_vote(cluster)
     invitation = cluster.mail.emails_to(ANNA_EMAIL)[-1]
-    await cluster.presses(users.ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(users.ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await deliver(cluster, inbox, make_reply(invitation, "За.\n\nПришлите проект"))
     assert "Пришлите проект" in await let_staff_hear(cluster)
 
@@ -62,7 +63,7 @@ async def test_typed_rsvp_is_filed_by_staff_and_a_typed_vote_is_answered_with_a_
     assert "Отправлено организаторам" in response
     assert await cluster.rows("SELECT COUNT(answered_at) FROM responses") == [(0,)]
     assert meetings.TITLE in await let_staff_hear(cluster)
-    await cluster.presses(users.ORGANISER, "Буду очно")
+    await cluster.presses(users.ORGANISER, ru("rsvp-coming"))
     assert await cluster.rows("SELECT COUNT(answered_at) FROM responses") == [(1,)]
 
     await absentee.send_vote(cluster)
@@ -90,7 +91,7 @@ async def test_word_file_in_a_reply_to_a_review_notice_is_filed_as_comments(
     await deliver(cluster, inbox, reply)
 
     await let_staff_hear(cluster)
-    await cluster.presses(users.ORGANISER, "Замечание")
+    await cluster.presses(users.ORGANISER, ru("record-name-comment"))
     browser = await telegram_user_browser(cluster, MAKER)
     review = await browser.opens("/reviews/1")
     assert "Нереально" in review

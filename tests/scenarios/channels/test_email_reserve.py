@@ -9,6 +9,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, meetings, minutes
 from tests.support.steps.announcements import (
     ANNOUNCEMENT_TEXT,
@@ -76,13 +77,13 @@ async def test_after_a_day_without_telegram_everybody_has_each_notice_once_and_h
         assert list(email_attachments(notice)) == ["meeting.ics"]
         assert subjects.count(ANNOUNCEMENT_TEXT) == 1
         assert sum("протокол № 1" in subject.lower() for subject in subjects) == 1
-        [ballot] = [email for email in emails if "За" in email_links(email)]
+        [ballot] = [email for email in emails if ru("ballot-choice-for") in email_links(email)]
         browser = WebSite(cluster).new_client()
-        await browser.opens(email_links(ballot)["За"])
-        await browser.presses("За")
+        await browser.opens(email_links(ballot)[ru("ballot-choice-for")])
+        await browser.presses(ru("ballot-choice-for"))
         await browser.enters_code(address)
         if "Согласен(на)" in browser.text:
-            await browser.presses("Согласен(на)")
+            await browser.presses(ru("consent-agree"))
     assert await cluster.rows("SELECT choice FROM votes") == [("for",), ("for",)]
 
     cluster.telegram.faults.clear()
@@ -121,11 +122,13 @@ async def test_correction_that_waits_for_telegram_holds_up_no_email(
 async def test_receipt_of_a_secret_vote_is_never_emailed(
     cluster: EmailWorld, procedure: str, email_count: int
 ) -> None:
-    await absentee.send_vote(cluster, fields={"Способ": procedure})
+    await absentee.send_vote(cluster, fields={ru("label-ballot_procedure"): procedure})
     if procedure == "Тайно":
-        await cluster.presses(MEMBER, "Проголосовать", "Против")
+        await cluster.presses(MEMBER, ru("ballot-go-vote"), ru("ballot-choice-against"))
     cluster.telegram.faults.add(Fault("403", chat_id=MEMBER, times=10**6))
-    await cluster.presses(MEMBER, "Подтвердить голос" if procedure == "Тайно" else "Против")
+    await cluster.presses(
+        MEMBER, ru("ballot-confirm") if procedure == "Тайно" else ru("ballot-choice-against")
+    )
     await pass_time(cluster, 2, minutes=1)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(1,)]
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == email_count

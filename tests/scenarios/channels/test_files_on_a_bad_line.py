@@ -15,6 +15,7 @@ from bot.sandbox.telegram import api_sending
 from bot.sandbox.telegram.faults import Fault, FaultKind
 from bot.sandbox.telegram.models import BotApiError, StoredFile, Upload
 from bot.sandbox.telegram.params import Params
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -122,7 +123,7 @@ async def test_twenty_files_are_accepted_kept_and_delivered_on_a_bad_line(
         for name in batch:
             content = pdf(name).content.ljust(200_000)
             assert name in await cluster.sends_file(ORGANISER, name, content, mime="")
-        await cluster.presses(ORGANISER, "Отправить")
+        await cluster.presses(ORGANISER, ru("form-send-announcement"))
     for _ in range(15):
         await wait(cluster, minutes=5)
 
@@ -183,7 +184,7 @@ async def test_list_is_read_by_itself_after_refusals_an_outage_and_a_restart(
     assert "Читаем список" in restarted.screen(ORGANISER)
 
     await wait(restarted, minutes=5)
-    assert "Загрузить" in restarted.labels(ORGANISER)
+    assert ru("import-confirm") in restarted.labels(ORGANISER)
 
 
 async def test_version_and_comment_are_read_once_they_have_arrived(cluster: World) -> None:
@@ -197,9 +198,9 @@ async def test_version_and_comment_are_read_once_they_have_arrived(cluster: Worl
 
     cluster.telegram.faults.clear()
     await wait(cluster, minutes=5)
-    assert "из файла: 1" in await cluster.presses(ANNA, "Что нашлось")
+    assert "из файла: 1" in await cluster.presses(ANNA, ru("comment-refresh"))
     await open_version(cluster, ORGANISER, 2)
-    assert "Все изменения" in " ".join(await cluster.all_labels(ORGANISER))
+    assert ru("version-all-changes") in " ".join(await cluster.all_labels(ORGANISER))
 
 
 async def test_card_of_a_version_shows_the_changes_by_itself(cluster: World) -> None:
@@ -251,7 +252,7 @@ async def test_sender_is_told_that_a_file_is_too_large_to_keep(
     cluster.telegram.send_voice(ANNA, kind="video")
     await wait(cluster)
     assert "больше 20 МБ" in cluster.screen(ANNA)
-    await cluster.presses(ANNA, "Отправить организаторам")
+    await cluster.presses(ANNA, ru("inbox-send", count=1))
     await wait(cluster, minutes=5)
     assert any(message.get("video") for message in cluster.messages(ORGANISER))
 
@@ -285,19 +286,19 @@ async def test_disguised_file_of_an_album_is_taken_out_of_the_form(cluster: Worl
     assert "«2.pdf» не принят" in cluster.screen(ORGANISER)
     assert len(cluster.app.file_store.contents.list_digests()) == 2
 
-    assert "1.pdf, 3.pdf" in await cluster.presses(ORGANISER, "Продолжить")
-    await cluster.presses(ORGANISER, "Отправить")
+    assert "1.pdf, 3.pdf" in await cluster.presses(ORGANISER, ru("form-resume"))
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     assert file_names(cluster, ANNA) == ["1.pdf", "3.pdf"]
 
 
 async def test_form_asks_again_for_its_only_file(cluster: World) -> None:
     await cluster.says(ORGANISER, "/documents")
-    await cluster.presses(ORGANISER, "Добавить документ")
+    await cluster.presses(ORGANISER, ru("document-new"))
     question = await cluster.says(ORGANISER, "Устав")
     await cluster.sends_file(ORGANISER, "Устав.docx", b"<html>", mime="")
     await wait(cluster)
-    assert await cluster.presses(ORGANISER, "Продолжить") == question
+    assert await cluster.presses(ORGANISER, ru("form-resume")) == question
 
 
 async def test_disguised_file_of_a_sent_record_is_neither_served_nor_sent_again(
@@ -306,7 +307,7 @@ async def test_disguised_file_of_a_sent_record_is_neither_served_nor_sent_again(
     refuse_downloads(cluster)
     await cluster.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
     await cluster.sends_file(ORGANISER, "Счёт.pdf", b"MZ %PDF", mime="")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     cluster.telegram.faults.clear()
     page = await telegram_user_browser(cluster, ANNA)
@@ -333,7 +334,7 @@ async def test_local_copies_are_uploaded_after_a_move_to_a_new_bot(
     await cluster.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
     await attach(cluster, *names)
     move_to_new_bot(cluster)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     for person in (ANNA, BORIS):
         assert file_names(cluster, person) == list(names)
@@ -386,7 +387,7 @@ async def test_everybody_is_told_of_a_file_that_cannot_be_sent(
     await attach(cluster, *names)
     move_to_new_bot(cluster)
     await cluster.execute("UPDATE files SET state = 'lost', sha256 = '' WHERE name = 'a.pdf'")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     for person in (ANNA, BORIS):
         assert file_names(cluster, person) == list(names[1:])

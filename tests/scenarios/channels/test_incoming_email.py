@@ -16,6 +16,7 @@ from bot.features.inbox import services
 from bot.runtime import file_quota
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support.imap_server import ImapInbox
+from tests.support.labels import ru
 from tests.support.steps import absentee
 from tests.support.steps.announcements import (
     ANNA,
@@ -205,8 +206,16 @@ async def test_emailed_yes_is_filed_as_an_rsvp(cluster: EmailWorld, inbox: ImapI
     await link_email(cluster, ANNA)
     await call_meeting(cluster)
     await receive(cluster, inbox, make_reply(cluster.mail.emails_to(ANNA_EMAIL)[-1], "Буду"))
-    await cluster.presses(ORGANISER, "Буду")
-    assert "Ответили: 1 из 2" in await cluster.presses(ORGANISER, "Собрание «")
+    await cluster.presses(ORGANISER, ru("rsvp-coming"))
+    assert "Ответили: 1 из 2" in await cluster.presses(
+        ORGANISER,
+        ru(
+            "inbox-subject",
+            type="meeting",
+            kind=ru("record-name-meeting"),
+            title="Общее собрание участников",
+        ),
+    )
 
 
 async def test_automatic_replies_are_ignored(cluster: EmailWorld, inbox: ImapInbox) -> None:

@@ -17,6 +17,7 @@ from bot.framework.request import Request
 from bot.lib.address import email_address
 from tests.support import users
 from tests.support.imap_server import ImapInbox
+from tests.support.labels import ru
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import (
@@ -65,7 +66,7 @@ def last_email(world: EmailWorld) -> EmailMessage:
 async def stop_mail(world: EmailWorld) -> None:
     browser = WebSite(world).new_client()
     await browser.opens(email_links(last_email(world))[NOT_ME])
-    assert "Писем больше не будет" in await browser.presses("Не писать мне")
+    assert "Писем больше не будет" in await browser.presses(ru("email-stop-confirm"))
 
 
 async def is_written_to(world: EmailWorld) -> bool:
@@ -86,10 +87,10 @@ async def test_footer_names_who_listed_the_address_until_consent(cluster: EmailW
     assert f"Ваш адрес указал(а) {users.NAMES[ORGANISER][0]}" in text
     assert "для организации Лад" in text
     browser = await WebSite(cluster).new_client().logs_in(ANNA_EMAIL)
-    await browser.presses("Согласен(на)")
+    await browser.presses(ru("consent-agree"))
     await send_announcement(cluster)
     assert "Ваш адрес указал" not in email_text(last_email(cluster))
-    assert "Не писать мне" in email_links(last_email(cluster))
+    assert ru("email-stop") in email_links(last_email(cluster))
 
 
 async def test_opening_the_stop_link_stops_nothing(cluster: EmailWorld) -> None:
@@ -123,10 +124,10 @@ async def test_stop_survives_erasure_and_a_new_listing(cluster: EmailWorld) -> N
 async def test_only_a_code_lifts_a_stop(cluster: EmailWorld, inbox: ImapInbox) -> None:
     site = WebSite(cluster)
     browser = await site.new_client().logs_in(ANNA_EMAIL)
-    await browser.presses("Согласен(на)")
+    await browser.presses(ru("consent-agree"))
     await send_announcement(cluster)
-    await browser.opens(email_links(last_email(cluster))["Не писать мне"])
-    await browser.presses("Не писать мне")
+    await browser.opens(email_links(last_email(cluster))[ru("email-stop")])
+    await browser.presses(ru("email-stop-confirm"))
     await inbox.deliver(make_email("Вопрос"))
     await poll_inbox(cluster)
     assert not await is_written_to(cluster)
@@ -180,7 +181,7 @@ async def test_reply_reaches_the_organisers_and_is_answered_by_email(
 async def test_link_tokens_do_not_reach_the_inbox(
     cluster: EmailWorld, inbox: ImapInbox, form: str
 ) -> None:
-    link = PUBLIC_URL + email_links(last_email(cluster))["Буду очно"]
+    link = PUBLIC_URL + email_links(last_email(cluster))[ru("rsvp-coming")]
     text = {
         "plain": link,
         "scanned": f"https://scanner.example/?url={quote(link, safe='')}",
@@ -224,8 +225,10 @@ async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbo
     async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
         await add_voters(world, 2, 3)
         await link_email(world, 502, is_only_channel=False)
-        await send_vote(world, fields={"Способ": "Тайно"})
-        [code] = TRACKING_CODE.findall(await world.presses(502, "Проголосовать", "Против", CONFIRM))
+        await send_vote(world, fields={ru("label-ballot_procedure"): "Тайно"})
+        [code] = TRACKING_CODE.findall(
+            await world.presses(502, ru("ballot-go-vote"), ru("ballot-choice-against"), CONFIRM)
+        )
         await inbox.deliver(make_email(f"Мой код {code} не находится", subject=f"Код {code}"))
         await poll_inbox(world)
         assert "Мой код … не находится" in await let_staff_hear(world)

@@ -12,6 +12,7 @@ from structlog.testing import capture_logs
 
 from bot.app.server.health import can_serve, list_problems
 from tests.support.bot_process import free_port
+from tests.support.labels import ru
 from tests.support.problems import by_code
 from tests.support.smtp_server import SENDER, serve_smtp
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebClient, WebSite, find_emailed_code
@@ -79,7 +80,7 @@ async def test_spellings_of_a_mailbox_share_its_limit(world: World, site: WebSit
 
 @pytest.mark.parametrize("name", ["vera", "vera+{}", "other{}"])
 async def test_attacker_cannot_lock_a_member_out(world: World, site: WebSite, name: str) -> None:
-    await (await site.new_client().logs_in(VERA)).presses("Согласен(на)")
+    await (await site.new_client().logs_in(VERA)).presses(ru("consent-agree"))
     world.clock.tick(minutes=2)
     for number in range(70):
         await request_login_email(site.new_client(), f"{name.format(number)}@ministry.example")
@@ -130,7 +131,7 @@ async def test_login_page_points_to_telegram_when_email_is_disabled(tmp_path: Pa
 
 async def test_sign_out_clears_the_session_cookie(site: WebSite) -> None:
     vera = await site.new_client().logs_in(VERA)
-    form = vera.button("Выйти")
+    form = vera.button(ru("page-logout"))
     response = await vera.client.post(form.action, data=form.fields, follow_redirects=False)
     cookie = response.headers["set-cookie"]
     assert cookie.startswith("__Host-visitor=; Max-Age=0;")
@@ -139,7 +140,7 @@ async def test_sign_out_clears_the_session_cookie(site: WebSite) -> None:
 
 @pytest.mark.parametrize("page", ["/p/no:1", "/c/start/a-B_1", "/meetings/3/attendance?q=a&page=2"])
 async def test_target_page_survives_every_failed_attempt(site: WebSite, page: str) -> None:
-    await (await site.new_client().logs_in(VERA)).presses("Согласен(на)")
+    await (await site.new_client().logs_in(VERA)).presses(ru("consent-agree"))
     vera = site.new_client()
     await vera.opens(page)
     for email in ("vera", "wrong@ministry.example", "wrong@ministry.example", VERA):

@@ -9,6 +9,7 @@ import pytest
 
 from bot.features.assembly.operations.integrity import find_mismatches
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.concurrent_votes import (
@@ -63,8 +64,8 @@ async def test_concurrent_votes_from_two_channels_leave_one_current_vote(
 
 async def test_erasure_and_sign_out_are_confirmed_on_the_page(anna: WebClient) -> None:
     await anna.opens("/c/forget")
-    assert "данные стёрты" in await anna.presses("Да, стереть")
+    assert "данные стёрты" in await anna.presses(ru("erase-yes"))
     assert "Коротко о согласии" in await anna.opens("/c/start")
-    await anna.presses("Согласен(на)")
-    await anna.presses("Настройки", "Учётная запись")
-    assert "Получить код" in await anna.presses("Выйти на всех устройствах")
+    await anna.presses(ru("consent-agree"))
+    await anna.presses(ru("menu-preferences"), ru("menu-account"))
+    assert "Получить код" in await anna.presses(ru("account-sign-out"))

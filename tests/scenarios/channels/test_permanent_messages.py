@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.application_form import chat_transcript
 from tests.support.steps.people import register_organisers, submit_application
@@ -14,7 +15,7 @@ from tests.support.world import World
 
 MAKER = VOTER_BASE + 2
 OLGA = users.ORGANISER
-TO_BALLOT = "К голосованию"
+TO_BALLOT = ru("ballot-to-card")
 
 
 @pytest.fixture
@@ -22,7 +23,7 @@ async def vote_receipt(world: World) -> str:
     """Cast one organisation's vote in a new ballot and return the receipt text."""
     await add_voters(world, 2, 3)
     await send_vote(world)
-    return await world.presses(MAKER, "За")
+    return await world.presses(MAKER, ru("ballot-choice-for"))
 
 
 async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt: str) -> None:
@@ -31,7 +32,7 @@ async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt:
     restarted = await world.restart()
     try:
         before = len(restarted.messages(MAKER))
-        await restarted.presses(MAKER, "Назад", "Назад", "Меню")
+        await restarted.presses(MAKER, ru("form-back"), ru("form-back"), ru("menu-button"))
         assert len(restarted.messages(MAKER)) == before, "navigation edits one message"
         assert vote_receipt in chat_transcript(restarted, MAKER)
     finally:
@@ -41,17 +42,18 @@ async def test_vote_receipt_remains_after_navigation(world: World, vote_receipt:
 async def test_tracking_code_appears_in_the_ballot_card(world: World, vote_receipt: str) -> None:
     [code] = TRACKING_CODE.findall(vote_receipt)
     await world.says(MAKER, "/ballots")
-    assert code in await world.presses(MAKER, QUESTION[:15], "К вопросу")
+    assert code in await world.presses(MAKER, QUESTION[:15], ru("absentee-to-question"))
 
 
 @pytest.mark.parametrize(
-    ("procedure", "labels"), [("Открыто", ["За"]), ("Тайно", ["Проголосовать", "За", CONFIRM])]
+    ("procedure", "labels"),
+    [("Открыто", ["За"]), ("Тайно", [ru("ballot-go-vote"), ru("ballot-choice-for"), CONFIRM])],
 )
 async def test_double_tap_on_a_vote_leaves_one_receipt(
     world: World, procedure: str, labels: list[str]
 ) -> None:
     await add_voters(world, 2, 3)
-    await send_vote(world, fields={"Способ": procedure})
+    await send_vote(world, fields={ru("label-ballot_procedure"): procedure})
     await world.presses(MAKER, *labels[:-1])
     message_id = world.messages(MAKER)[-1]["message_id"]
     for _ in range(2):
@@ -80,9 +82,9 @@ async def test_double_tap_on_a_permanent_message_gets_one_reply(
 async def test_welcome_notice_remains_after_opening_the_menu(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    await world.presses(OLGA, "Принять")
+    await world.presses(OLGA, ru("application-accept"))
     welcome = world.screen(users.APPLICANT)
-    await world.presses(users.APPLICANT, "Меню")
+    await world.presses(users.APPLICANT, ru("menu-button"))
     assert welcome in chat_transcript(world)
 
 
@@ -90,12 +92,12 @@ async def test_prompt_does_not_overwrite_the_message_it_refers_to(world: World) 
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     card = world.screen(OLGA)
-    await world.presses(OLGA, "Написать заявителю")
+    await world.presses(OLGA, ru("application-write"))
     assert card in chat_transcript(world, OLGA)
     await world.says(OLGA, "Где ваш участок?")
-    await world.presses(OLGA, "Отправить")
+    await world.presses(OLGA, ru("form-send-application_message"))
     question = world.screen(users.APPLICANT)
-    await world.presses(users.APPLICANT, "Написать организаторам")
+    await world.presses(users.APPLICANT, ru("inbox-write"))
     assert "Где ваш участок?" in question
     assert question in chat_transcript(world)
 
@@ -105,20 +107,20 @@ async def test_card_shows_a_colleagues_decision_after_a_late_refresh(
 ) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    assert "Принять" in world.labels(OLGA)
-    await world.presses(users.SECOND_ORGANISER, "Принять")
+    assert ru("application-accept") in world.labels(OLGA)
+    await world.presses(users.SECOND_ORGANISER, ru("application-accept"))
     world.clock.tick(hours=3)
     await world.settle()
     [card] = [m for m in world.messages(OLGA) if "Заявка № 1" in m["text"]]
     assert "Состояние: принята" in card["text"]
-    assert "Написать заявителю" not in str(card["buttons"])
+    assert ru("application-write") not in str(card["buttons"])
 
 
 async def test_decided_application_card_is_edited_in_place(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     before = len(world.messages(OLGA))
-    assert "принята" in await world.presses(OLGA, "Принять")
+    assert "принята" in await world.presses(OLGA, ru("application-accept"))
     assert len(world.messages(OLGA)) == before
-    await world.presses(OLGA, "Карточка организации")
+    await world.presses(OLGA, ru("application-organisation"))
     assert "Состояние: принята" in chat_transcript(world, OLGA)

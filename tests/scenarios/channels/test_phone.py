@@ -13,6 +13,7 @@ from bot.features.people.callbacks import ShowOrganisation
 from bot.framework.i18n import Language
 from bot.framework.screen import Deadline, Text, screen
 from bot.sandbox.telegram.models import Json
+from tests.support.labels import ru
 from tests.support.steps.absentee import compose_vote, open_vote_card, send_vote
 from tests.support.steps.callbacks import press
 from tests.support.steps.counting import CountedChat
@@ -51,7 +52,12 @@ async def test_menu_shows_the_four_jobs_at_once(world: World, person: int) -> No
 
     await world.says(person, "/menu")
 
-    assert {"Собрания", "Голосования", "Дорожная карта", "Объявления"} <= {*world.labels(person)}
+    assert {
+        ru("menu-meetings"),
+        ru("menu-ballots"),
+        ru("menu-roadmap"),
+        ru("menu-announcements"),
+    } <= {*world.labels(person)}
     assert len(keyboard(world, person)) <= 6
 
 
@@ -59,7 +65,7 @@ async def send_ballot(world: World, options: Sequence[str]) -> str:
     """Return the ballot's card as a voter sees it."""
     await add_voters(world, 1, 2, 3)
     vote = await send_vote(
-        world, QUESTION, {"Вид": "Выбор варианта", "Варианты": "\n".join(options)}
+        world, QUESTION, {ru("label-ballot_kind"): "Выбор варианта", "Варианты": "\n".join(options)}
     )
     return await press(world, MEMBER, ShowBallot(vote.ballots[0].id))
 
@@ -71,7 +77,7 @@ async def test_question_stands_right_above_many_options(world: World) -> None:
     assert card.endswith(QUESTION)
     assert [button["text"] for row in options for button in row][:-2] == LEGAL_FORMS
     assert len(options) <= 6
-    assert [button["text"] for button in last_row] == ["Ещё…", "Назад"]
+    assert [button["text"] for button in last_row] == [ru("more-button"), ru("form-back")]
 
 
 async def test_long_options_are_listed_in_full_and_their_buttons_differ(world: World) -> None:
@@ -102,21 +108,21 @@ async def test_form_counts_its_steps_until_the_review(world: World) -> None:
     assert (await world.says(ORGANISER, "/poll")).startswith("Шаг 1 из 2\n")
     assert (await world.says(ORGANISER, "Где встречаемся?")).startswith("Шаг 2 из 2\n")
     assert "Шаг" not in await world.says(ORGANISER, "В Томске\nВ Омске")
-    assert "Шаг" not in await world.presses(ORGANISER, "Вопрос")
+    assert "Шаг" not in await world.presses(ORGANISER, ru("label-poll_question"))
 
 
 async def test_choices_under_more_answer_the_question(world: World) -> None:
     await add_voters(world, 1, 2)
     await world.says(MEMBER, "/cooperation")
-    await world.presses(MEMBER, "Указать связь")
+    await world.presses(MEMBER, ru("link-new"))
     await world.presses(MEMBER, world.labels(MEMBER)[0])
     await world.presses(MEMBER, world.labels(MEMBER)[1])
     await world.says(MEMBER, "Корпуса")
     first_choices = world.labels(MEMBER)
 
-    await CountedChat(world, MEMBER).presses("Ещё…", "Назад")
+    await CountedChat(world, MEMBER).presses(ru("more-button"), ru("form-back"))
     assert world.labels(MEMBER) == first_choices
-    await world.presses(MEMBER, "Ещё…")
+    await world.presses(MEMBER, ru("more-button"))
     hidden_choice = world.labels(MEMBER)[0]
 
     assert hidden_choice not in first_choices
@@ -128,7 +134,7 @@ async def test_primary_and_destructive_buttons_are_coloured(world: World) -> Non
     await compose_vote(world)
     assert styles(world, ORGANISER) == {"Отправить": "primary"}
     await world.says(ORGANISER, "/menu")
-    await world.presses(ORGANISER, "Удалить черновик")
+    await world.presses(ORGANISER, ru("form-delete"))
     assert list(styles(world, ORGANISER).values()) == ["danger"]
 
 

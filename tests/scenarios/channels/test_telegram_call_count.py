@@ -8,6 +8,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
+from tests.support.labels import en, ru
 from tests.support.steps.application_form import fill_application
 from tests.support.steps.people import (
     add_colleague,
@@ -66,14 +67,16 @@ async def counting(world: World) -> AsyncIterator[CallCountingWorld]:
 async def test_application_with_buttons(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await start_and_consent(counting, APPLICANT)
-    await counting.presses(APPLICANT, "Подать заявку")
+    await counting.presses(APPLICANT, ru("menu-apply"))
     await counting.says(APPLICANT, requisites_text(users.participant(2)))
-    await counting.presses(APPLICANT, "Поставщик")
+    await counting.presses(APPLICANT, ru("cluster-role-supplier"))
     await counting.says(APPLICANT, "Борис Заречный, директор")
     await counting.says(APPLICANT, "+7 383 000-00-02")
-    await counting.presses(APPLICANT, "Отправить заявку", "Открыть заявку", "Меню")
+    await counting.presses(
+        APPLICANT, ru("form-send-application"), ru("application-open"), ru("menu-button")
+    )
     await counting.says(users.ORGANISER, "/applications")
-    await counting.presses(users.ORGANISER, "Имплант", "Принять")
+    await counting.presses(users.ORGANISER, "Имплант", ru("application-accept"))
 
 
 async def test_changing_the_people_of_an_organisation(counting: CallCountingWorld) -> None:
@@ -81,62 +84,64 @@ async def test_changing_the_people_of_an_organisation(counting: CallCountingWorl
     await register_organisers(counting)
     await admit_organisation(counting, participant)
     await add_colleague(counting, participant)
-    await open_organisation(counting, participant.short_name, "Напарник", "Сделать основным")
-    await open_organisation(counting, participant.short_name, "Добавить человека")
+    await open_organisation(counting, participant.short_name, "Напарник", ru("listing-make-main"))
+    await open_organisation(counting, participant.short_name, ru("listing-add"))
     await counting.says(users.ORGANISER, "Ким Олег, kim@example.org")
-    await counting.presses(users.ORGANISER, "Добавить", "Приглашение")
+    await counting.presses(users.ORGANISER, ru("form-send-listing"), ru("invitation-button"))
 
 
 async def test_invalid_answers_going_back_and_cancelling(counting: CallCountingWorld) -> None:
     await fill_application(counting)
-    await counting.presses(APPLICANT, "Телефон")
+    await counting.presses(APPLICANT, ru("label-applicant_phone"))
     await counting.says(APPLICANT, "+7 383 OOO-OO-O2", "Назад")
-    await counting.presses(APPLICANT, "Телефон")
+    await counting.presses(APPLICANT, ru("label-applicant_phone"))
     await counting.says(APPLICANT, "/menu")
-    await counting.presses(APPLICANT, "Продолжить")
+    await counting.presses(APPLICANT, ru("form-resume"))
     await counting.says(APPLICANT, "отмена", "/start")
-    await counting.presses(APPLICANT, "Подать заявку", "Продолжить")
+    await counting.presses(APPLICANT, ru("menu-apply"), ru("form-resume"))
     await counting.says(APPLICANT, "+7 383 000-00-02")
-    await counting.presses(APPLICANT, "ИНН")
+    await counting.presses(APPLICANT, ru("label-applicant_inn"))
     await counting.says(APPLICANT, "5499OOOO25")
-    await counting.presses(APPLICANT, "Да, 5499000025")
+    await counting.presses(APPLICANT, ru("form-accept-suggestion", value="5499000025"))
     await counting.says(APPLICANT, "ещё что-нибудь", "/cancel", "вне анкеты", "/nonsense")
 
 
 async def test_application_question_refusal_and_withdrawal(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await submit_application(counting, users.participant(2))
-    await counting.presses(users.ORGANISER, "Написать заявителю")
+    await counting.presses(users.ORGANISER, ru("application-write"))
     await counting.says(users.ORGANISER, "Где ваш участок?")
-    await counting.presses(users.ORGANISER, "Отклонить")
+    await counting.presses(users.ORGANISER, ru("application-refuse"))
     await counting.says(users.ORGANISER, "Нет адреса")
-    await counting.presses(users.ORGANISER, "Отклонить заявку")
-    await counting.presses(APPLICANT, "Исправить заявку", "Адрес")
+    await counting.presses(users.ORGANISER, ru("form-send-application_refusal"))
+    await counting.presses(APPLICANT, ru("application-edit"), ru("label-applicant_address"))
     await counting.says(APPLICANT, "630001, г. Новосибирск")
-    await counting.presses(APPLICANT, "Отправить заявку", "Открыть заявку", "Отозвать заявку")
-    await counting.presses(users.ORGANISER, "Принять")
+    await counting.presses(
+        APPLICANT, ru("form-send-application"), ru("application-open"), ru("application-withdraw")
+    )
+    await counting.presses(users.ORGANISER, ru("application-accept"))
 
 
 async def test_organisers_languages_and_personal_data(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await counting.says(users.ORGANISER, "/organisers", "/participants", "/help", "/language")
-    await counting.presses(users.ORGANISER, "English")
+    await counting.presses(users.ORGANISER, en("language-en"))
     await counting.says(users.ORGANISER, "/mydata", "/organisers")
-    await counting.presses(users.ORGANISER, "Step down")
+    await counting.presses(users.ORGANISER, en("staff-step-down"))
     await start_and_consent(counting, users.STRANGER)
     await counting.says(users.STRANGER, "/mydata", "/forget")
-    await counting.presses(users.STRANGER, "Да, стереть")
+    await counting.presses(users.STRANGER, ru("erase-yes"))
 
 
 async def test_longest_application_card_needs_no_extra_call(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     name = "Яков" * 18 + ", председатель правления"
     await fill_application(counting, organisation="Щука" * 25, name=name)
-    await counting.presses(APPLICANT, "Адрес")
+    await counting.presses(APPLICANT, ru("label-applicant_address"))
     await counting.says(APPLICANT, "Эхом" * 75)
-    await counting.presses(APPLICANT, "Отправить заявку")
-    await counting.presses(users.ORGANISER, "Отклонить")
+    await counting.presses(APPLICANT, ru("form-send-application"))
+    await counting.presses(users.ORGANISER, ru("application-refuse"))
     await counting.says(users.ORGANISER, "Нет" * 333)
-    card = await counting.presses(users.ORGANISER, "Отклонить заявку")
+    card = await counting.presses(users.ORGANISER, ru("form-send-application_refusal"))
     assert "Эхом" * 75 in card
     assert "Нет" * 333 in card

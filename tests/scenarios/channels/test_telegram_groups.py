@@ -7,6 +7,7 @@ import asyncio
 import pytest
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
@@ -64,7 +65,7 @@ async def test_group_command_gets_a_link_to_the_private_chat(
     replies = await send_to_group(world, group, users.ORGANISER, command)
     assert replies == [GREETING]
     button = world.telegram.history(users.ORGANISER, group)[-1]["buttons"][0][0]
-    assert button == {"text": "Открыть личный чат", "url": "https://t.me/veche_sandbox_bot"}
+    assert button == {"text": ru("group-open-private"), "url": "https://t.me/veche_sandbox_bot"}
     assert await dump_tables(world) == before
 
 
@@ -95,7 +96,7 @@ async def test_reply_waiting_for_a_busy_group_does_not_delay_the_private_chat(
 
 
 async def test_group_messages_do_not_answer_open_forms(world: World, group: int) -> None:
-    await world.presses(users.ORGANISER, "Отклонить")
+    await world.presses(users.ORGANISER, ru("application-refuse"))
     await fill_application_until(
         world, "inn", person=users.STRANGER, participant=users.participant(3)
     )
@@ -111,7 +112,7 @@ async def test_group_callbacks_change_nothing(world: World, group: int) -> None:
     message_id = world.telegram.history(users.ORGANISER, group)[-1]["message_id"]
     before = await dump_tables(world)
     card = world.messages(users.ORGANISER)[-1]
-    assert "Принять" in world.labels(users.ORGANISER)
+    assert ru("application-accept") in world.labels(users.ORGANISER)
     decisions = [button["data"] for row in card["buttons"] for button in row]
     for data in (*decisions, "fd:0:0:application", "ea:ru:"):
         world.telegram.press(users.ORGANISER, message_id, data, chat_id=group)

@@ -15,6 +15,7 @@ from bot.framework.screen import Text
 from bot.lib.reports import render_process
 from storage.database import DatabaseUnavailableError
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import announcements, assembly, meetings, minutes
 from tests.support.steps.cooperation import create_project
 from tests.support.steps.people import (
@@ -47,7 +48,7 @@ async def world(tmp_path: Path) -> AsyncIterator[World]:
 
 async def sign_in_and_consent(world: World, email: str = VERA) -> WebClient:
     browser = await WebSite(world).new_client().logs_in(email)
-    await browser.presses("Согласен(на)")
+    await browser.presses(ru("consent-agree"))
     return browser
 
 
@@ -81,7 +82,7 @@ async def test_menu_highlights_the_section_of_the_page(world: World) -> None:
 async def test_sign_out_reports_a_busy_database(world: World) -> None:
     vera = await sign_in_and_consent(world)
     with patch.object(world.app.database, "transaction", side_effect=DatabaseUnavailableError):
-        page = await vera.presses("Выйти")
+        page = await vera.presses(ru("page-logout"))
     assert world.app.context.in_default_language(Text("page-busy")) in page
 
 
@@ -89,7 +90,7 @@ async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
     vera = await WebSite(world).new_client().logs_in(VERA)
     assert "Коротко о согласии" in vera.text
     assert await world.rows("SELECT COUNT(*) FROM identities WHERE channel = 'email'") == [(0,)]
-    await vera.presses("Согласен(на)")
+    await vera.presses(ru("consent-agree"))
     assert "Подать заявку" in vera.text
     assert await world.rows("SELECT address FROM identities WHERE channel = 'email'") == [(VERA,)]
 
@@ -97,9 +98,9 @@ async def test_new_user_signs_in_by_email_and_consents(world: World) -> None:
 async def test_attached_file_can_be_downloaded(world: World) -> None:
     vera = await organiser_browser(world)
     await vera.opens("/announcements")
-    await vera.presses("Новое объявление")
+    await vera.presses(ru("announcement-new"))
     await vera.attaches("Повестка.pdf", content=b"%PDF-1.7 agenda", announcement_text="К собранию")
-    assert "К собранию" in await vera.presses("Отправить")
+    assert "К собранию" in await vera.presses(ru("form-send-announcement"))
     response = await vera.client.get(vera.button("Повестка.pdf").action)
     assert response.content == b"%PDF-1.7 agenda"
     assert "attachment" in response.headers["content-disposition"]
@@ -108,11 +109,11 @@ async def test_attached_file_can_be_downloaded(world: World) -> None:
 async def test_form_with_an_error_keeps_the_attached_files(world: World) -> None:
     vera = await organiser_browser(world)
     await vera.opens("/announcements")
-    await vera.presses("Новое объявление")
+    await vera.presses(ru("announcement-new"))
     await vera.attaches("Схема.pdf", "Договор.pdf")
     assert vera.errors.keys() == {"announcement_text"}
     await vera.attaches("Смета.pdf", announcement_text="Субботник в 10:00")
-    card = await vera.presses("Отправить")
+    card = await vera.presses(ru("form-send-announcement"))
     for text in ("Субботник в 10:00", "Схема.pdf", "Договор.pdf", "Смета.pdf"):
         assert text in card
 
@@ -123,20 +124,22 @@ async def test_chat_message_does_not_answer_a_web_form(world: World) -> None:
     await admit_organisation(world, participant, person=ANNA)
     anna = await telegram_user_browser(world, ANNA)
     await anna.opens("/c/help")
-    await anna.presses("Написать организаторам")
+    await anna.presses(ru("inbox-write"))
     assert "никому не отправлено" in await world.says(ANNA, "Петя, я обедаю")
     assert await world.rows("SELECT COUNT(*) FROM inbox_items WHERE state = 'open'") == [(0,)]
 
 
 async def test_action_link_from_an_email_needs_confirmation(world: World) -> None:
     await announcements.set_up_audience(world)
-    await announcements.send_announcement(world, announcements.ANNOUNCEMENT_TEXT, "С отметкой")
+    await announcements.send_announcement(
+        world, announcements.ANNOUNCEMENT_TEXT, ru("label-announcement_confirm")
+    )
     anna = await telegram_user_browser(world, ANNA)
     page_text = await anna.opens("/p/nk:1:0:n")
     assert announcements.ANNOUNCEMENT_TEXT in page_text
     assert "Чтобы продолжить, нажмите «Прочитано»" in page_text
     assert await world.rows("SELECT COUNT(answered_at) FROM responses") == [(0,)]
-    assert "Прочтение отмечено" in await anna.presses("Прочитано")
+    assert "Прочтение отмечено" in await anna.presses(ru("announcement-acknowledge"))
 
 
 async def test_photos_are_shown_inline_and_files_are_linked_by_name(world: World) -> None:
@@ -144,10 +147,10 @@ async def test_photos_are_shown_inline_and_files_are_linked_by_name(world: World
     meeting = await assembly.add_meeting(world)
     await assembly.check_in(world, meeting)
     await minutes.issue_minutes(world, meeting)
-    await world.presses(ORGANISER, "Загрузить скан")
+    await world.presses(ORGANISER, ru("minutes-add-scan"))
     for name, content in {"Схема.jpg": b"\xff\xd8\xff\xe0", "Смета.pdf": b"%PDF-1.7"}.items():
         await world.sends_file(ORGANISER, name, content, mime="application/octet-stream")
-    await world.presses(ORGANISER, "Разослать скан")
+    await world.presses(ORGANISER, ru("form-send-minutes_scan"))
     await world.app.file_fetcher.download_pending()
     anna = await telegram_user_browser(world, ANNA)
     await anna.opens(f"/p/{world.app.context.renderer.codec.encode(GetMinutesScan(meeting.id, 1))}")

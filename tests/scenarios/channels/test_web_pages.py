@@ -19,6 +19,7 @@ from bot.framework.callbacks import Callback, CallbackCodec
 from bot.framework.request import Request
 from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.outbox import APP_CONTEXT
 from tests.support.steps import absentee, meetings
 from tests.support.steps.emails import link_email
@@ -82,7 +83,7 @@ async def test_link_to_a_meeting_survives_sign_in_and_shows_the_members_sections
 async def test_receipt_is_shown_once_on_the_page_where_it_was_pressed(world: World) -> None:
     anna = await telegram_user_browser(world, users.APPLICANT)
     await anna.opens("/meetings/1")
-    assert "Ответ записан" in await anna.presses("Буду онлайн")
+    assert "Ответ записан" in await anna.presses(ru("rsvp-online"))
     assert anna.url == "/meetings/1"
     assert "Ответ записан" not in await anna.reloads()
 
@@ -144,7 +145,7 @@ async def test_long_table_is_paged(world: World) -> None:
 
     with replace_directory(world, directory):
         assert rows(await anna.opens("/participants")) == names[:50]
-        assert rows(await anna.presses("Следующие")) == names[50:100]
+        assert rows(await anna.presses(ru("page-later"))) == names[50:100]
 
 
 async def test_each_section_is_authorised_separately(world: World) -> None:
@@ -161,8 +162,8 @@ async def test_meeting_marks_the_chosen_rsvp_and_shows_badges_and_a_bar(world: W
     anna = await telegram_user_browser(world, users.APPLICANT)
     await anna.opens("/meetings/1")
     assert "aria-pressed" not in anna.html
-    await anna.presses("Буду онлайн")
-    assert re.findall(r'aria-pressed="true"[^>]*>([^<]+)', anna.html) == ["Буду онлайн"]
+    await anna.presses(ru("rsvp-online"))
+    assert re.findall(r'aria-pressed="true"[^>]*>([^<]+)', anna.html) == [ru("rsvp-online")]
     assert '<span class="badge active">Будут онлайн</span>' in anna.html
     assert '<progress value="1"' in anna.html
 
@@ -171,9 +172,11 @@ async def test_ballot_marks_the_vote_in_force(world: World) -> None:
     await absentee.send_vote(world)
     anna = await telegram_user_browser(world, users.APPLICANT)
     await anna.opens("/ballots/1")
-    await anna.presses("Против")
+    await anna.presses(ru("ballot-choice-against"))
     await anna.opens("/ballots/1")
-    assert re.findall(r'aria-(?:pressed|current)="true"[^>]*>([^<]+)', anna.html) == ["Против"]
+    assert re.findall(r'aria-(?:pressed|current)="true"[^>]*>([^<]+)', anna.html) == [
+        ru("ballot-choice-against")
+    ]
 
 
 async def test_organisers_menu_does_not_offer_to_ask_the_organisers(world: World) -> None:

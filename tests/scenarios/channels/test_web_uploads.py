@@ -12,6 +12,7 @@ from bot.channels.web.limits import MAX_UPLOAD_BYTES
 from bot.channels.web.sessions import MAX_FORM_BYTES
 from bot.runtime import file_quota
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.emails import link_email
 from tests.support.steps.people import admit_organisation, open_organisation, register_organisers
 from tests.support.steps.records import announce
@@ -40,7 +41,7 @@ async def anna(world: World) -> WebClient:
     await link_email(world, ANNA, "anna@x.example", is_only_channel=False)
     anna = await WebSite(world).new_client().logs_in("anna@x.example")
     await anna.opens("/people/1")
-    await anna.presses("Изменить")
+    await anna.presses(ru("record-edit"))
     anna.input_form.fields.update(listing_power="yes", listing_power_date="2026-01-12")
     return anna
 
@@ -49,7 +50,7 @@ async def test_scan_is_deleted_when_its_sender_is_erased(world: World, anna: Web
     await anna.attaches("Доверенность.pdf", content=b"%PDF-1.7 secret")
     assert await world.rows(FILE_NAMES_QUERY) == [("Доверенность.pdf",)]
     await world.says(ANNA, "/forget")
-    await world.presses(ANNA, "Да, стереть")
+    await world.presses(ANNA, ru("erase-yes"))
     assert await world.rows(FILE_NAMES_QUERY) == []
     await world.app.file_store.delete_unreferenced()
     assert world.app.file_store.contents.list_digests() == []
@@ -77,7 +78,7 @@ async def test_executable_named_as_a_pdf_is_rejected(world: World, anna: WebClie
 
 async def test_unexpected_upload_is_not_stored(world: World) -> None:
     vera = await WebSite(world).new_client().logs_in("vera@ministry.example")
-    await vera.presses("Согласен(на)")
+    await vera.presses(ru("consent-agree"))
     body = {"data": vera.forms[0].fields, "files": {"scan-file": ("a.bin", b"0" * 1000)}}
     response = await vera.client.post("/forms/application", **body)
     assert "форма уже закрыта" in response.text
@@ -100,7 +101,7 @@ async def test_channels_share_a_quota_that_lasts_a_day(
     await anna.attaches("wrong.bin", content=SCAN)
     assert OVER_QUOTA in await anna.attaches("page.pdf", content=SCAN)
     await open_organisation(world, "Имплант", users.participant(2).name, person=ANNA)
-    await world.presses(ANNA, "Изменить", "Продолжить")
+    await world.presses(ANNA, ru("record-edit"), ru("form-resume"))
     send_scan = partial(world.sends_file, ANNA, "chat.pdf", SCAN + b"2", mime="application/pdf")
     assert OVER_QUOTA in await send_scan()
     world.clock.tick(days=1, minutes=1)

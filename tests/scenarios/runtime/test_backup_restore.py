@@ -9,6 +9,7 @@ import pytest
 from bot.config.data_dir import WEB_SECRET_FILE
 from bot.features.people.callbacks import Invite
 from bot.sandbox.telegram.faults import Fault
+from tests.support.labels import ru
 from tests.support.steps import absentee
 from tests.support.steps.accounts import request_code
 from tests.support.steps.announcements import (
@@ -64,11 +65,11 @@ async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: 
         assert "База восстановлена из копии" in world.screen(organiser)
         assert "Объявление: 2" in world.screen(organiser)
 
-    assert "Решено не отправлять" in await world.presses(ORGANISER, "Не отправлять")
+    assert "Решено не отправлять" in await world.presses(ORGANISER, ru("restored-drop"))
     world.clock.tick(hours=1)
     await world.settle()
     assert first_lines(world, ANNA) == first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT]
-    await world.presses(SECOND_ORGANISER, "Отправить")
+    await world.presses(SECOND_ORGANISER, ru("restored-send"))
     assert "уже решено" in world.alert(SECOND_ORGANISER)
     assert first_lines(world, ANNA) == [ANNOUNCEMENT_TEXT]
     await world.app.close()
@@ -76,7 +77,7 @@ async def test_overdue_announcement_is_held_for_an_organisers_decision(cluster: 
 
 async def test_released_messages_are_marked_as_repeats(cluster: World) -> None:
     world = await restore_to_before_announcement(cluster)
-    assert "Решено отправить" in await world.presses(SECOND_ORGANISER, "Отправить")
+    assert "Решено отправить" in await world.presses(SECOND_ORGANISER, ru("restored-send"))
     assert first_lines(world, ANNA) == [ANNOUNCEMENT_TEXT, REPEAT_MARK]
     await world.app.close()
 
@@ -92,9 +93,9 @@ async def test_messages_queued_in_the_backup_are_held(cluster: World) -> None:
     assert first_lines(cluster, BORIS) == [ANNOUNCEMENT_TEXT]
     world = await restart_from_backup(cluster, backup)
     await world.says(ORGANISER, "/desk")
-    assert "Объявление: 1" in await world.presses(ORGANISER, "Сообщения из копии базы")
+    assert "Объявление: 1" in await world.presses(ORGANISER, ru("task-restored-open"))
     assert first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT]
-    await world.presses(ORGANISER, "Отправить")
+    await world.presses(ORGANISER, ru("restored-send"))
     assert first_lines(world, BORIS) == [ANNOUNCEMENT_TEXT, REPEAT_MARK]
     assert first_lines(world, ANNA) == [ANNOUNCEMENT_TEXT], "delivered before the backup"
     await world.app.close()
@@ -121,10 +122,10 @@ async def test_button_of_a_lost_ballot_cannot_vote_in_one_reusing_its_id(
     world = await restart_from_backup(cluster, backup, is_database_lost=True)
     await absentee.send_vote(world)
     assert await world.rows("SELECT max(id) FROM ballots") == [(1,)]
-    world.telegram.press_label(ANNA, stale_message_id, "За")
+    world.telegram.press_label(ANNA, stale_message_id, ru("ballot-choice-for"))
     await world.settle()
     assert "устарела" in world.alert(ANNA)
-    await world.presses(ANNA, "За")
+    await world.presses(ANNA, ru("ballot-choice-for"))
     assert await world.rows("SELECT count(*) FROM votes") == [(1,)]
     await world.app.close()
 
@@ -137,10 +138,10 @@ async def test_person_erased_after_the_backup_stays_erased(cluster: World) -> No
     )
     backup = take_backup(cluster)
     await cluster.says(ANNA, "/forget")
-    await cluster.presses(ANNA, "Да, стереть")
+    await cluster.presses(ANNA, ru("erase-yes"))
     world = await restart_from_backup(cluster, backup)
     assert await world.rows(f"SELECT * FROM identities WHERE address = '{ANNA}'") == []
-    assert "Меню" not in world.labels(ANNA)
+    assert ru("menu-button") not in world.labels(ANNA)
     assert (name,) not in await world.rows("SELECT name FROM people")
     assert (phone,) not in await world.rows("SELECT phone FROM listings")
     await world.app.close()
@@ -153,7 +154,7 @@ async def test_no_decision_is_requested_when_nothing_is_held(
 ) -> None:
     world = await restart_from_backup(cluster, take_backup(cluster))
     assert "Ничего не ждёт отправки" in world.screen(ORGANISER)
-    assert "Отправить" not in world.labels(ORGANISER)
+    assert ru("form-send-absentee_vote") not in world.labels(ORGANISER)
     assert "копии базы" not in await world.says(ORGANISER, "/desk")
     assert "копии" not in world.screen(ANNA)
     await world.app.close()

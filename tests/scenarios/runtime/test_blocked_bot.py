@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     BORIS,
     ORGANISER,
@@ -55,11 +56,11 @@ async def test_unreachable_applicant_sees_the_decision_on_return(
     await submit_application(world, users.participant(2))
     world.telegram.block(APPLICANT)
     await world.settle()
-    assert "Состояние: принята" in await world.presses(users.ORGANISER, "Принять")
+    assert "Состояние: принята" in await world.presses(users.ORGANISER, ru("application-accept"))
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(1,)]
     assert "Заявка принята" not in world.screen(APPLICANT)
     await world.says(APPLICANT, "/menu")
-    assert "Обь-Имплант" in await world.presses(APPLICANT, "Моя организация")
+    assert "Обь-Имплант" in await world.presses(APPLICANT, ru("menu-organisation"))
 
 
 async def test_403_marks_the_recipient_unreachable(
@@ -68,7 +69,7 @@ async def test_403_marks_the_recipient_unreachable(
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     world.telegram.faults.add(Fault("403", method="sendMessage", chat_id=APPLICANT))
-    await world.presses(users.ORGANISER, "Принять")
+    await world.presses(users.ORGANISER, ru("application-accept"))
     assert await unreachable_accounts(world) == [APPLICANT]
     assert await world.rows("SELECT state FROM outbox WHERE state <> 'sent'") == [("failed",)]
 
@@ -94,7 +95,7 @@ async def test_deleted_account_is_marked_unreachable(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
     world.telegram.deactivate(APPLICANT)
-    assert "Состояние: принята" in await world.presses(users.ORGANISER, "Принять")
+    assert "Состояние: принята" in await world.presses(users.ORGANISER, ru("application-accept"))
     assert await unreachable_accounts(world) == [APPLICANT]
 
 
@@ -104,7 +105,7 @@ async def test_expired_callback_query_still_shows_its_screen(world: World) -> No
         "Bad Request: query is too old and response timeout expired or query ID is invalid"
     )
     world.telegram.faults.add(Fault("400", method="answerCallbackQuery", description=description))
-    assert "Как здесь всё устроено" in await world.presses(APPLICANT, "Помощь")
+    assert "Как здесь всё устроено" in await world.presses(APPLICANT, ru("menu-help"))
 
 
 async def test_recall_lists_recipients_who_blocked_the_bot(world: World) -> None:
@@ -112,7 +113,7 @@ async def test_recall_lists_recipients_who_blocked_the_bot(world: World) -> None
     await send_announcement(world)
     world.telegram.block(BORIS)
     await world.settle()
-    await world.presses(ORGANISER, "Удалить", "Да, удалить")
+    await world.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     world.clock.tick(seconds=10)
     await world.settle()
     assert "Убрано из чатов: 1 из 2" in world.screen(ORGANISER)

@@ -10,6 +10,7 @@ import pytest
 from bot.runtime.clock import SteadyClock
 from bot.runtime.workers.watchdog import ClockMonitor
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings, roadmap
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, schedule_announcement
@@ -27,12 +28,12 @@ async def cluster(world: World) -> World:
     """A Thursday meeting, a ballot until Friday, two milestones, a Tuesday announcement."""
     await meetings.set_up_members(world)
     await meetings.call_meeting(world, when="05.03.2026 10:00")
-    await world.presses(ANNA, "Буду очно")
-    await absentee.send_vote(world, fields={"Срок": "6 марта 18:00"})
-    await world.presses(ANNA, "За")
+    await world.presses(ANNA, ru("rsvp-coming"))
+    await absentee.send_vote(world, fields={ru("label-absentee_open_until"): "6 марта 18:00"})
+    await world.presses(ANNA, ru("ballot-choice-for"))
     for title, due in (("Каталог", "04.03.2026"), ("Сайт", "06.03.2026")):
         await roadmap.add_item(
-            world, title, users.participant(MANUFACTURER).short_name, due, "Инициирование"
+            world, title, users.participant(MANUFACTURER).short_name, due, ru("phase-initiation")
         )
     await schedule_announcement(world, "03.03.2026 10:00")
     return world
@@ -90,7 +91,7 @@ async def test_announcement_delayed_by_hours_of_downtime_is_sent_once(
 
 
 async def test_clock_set_back_repeats_nothing_and_reopens_no_ballot(cluster: World) -> None:
-    vote_button = await cluster._find_button(VERA, "Против")
+    vote_button = await cluster._find_button(VERA, ru("ballot-choice-against"))
     cluster.clock.tick(days=4, hours=8, minutes=5)  # Friday, 18:05
     await cluster.settle()
     assert "Итог голосования № 1" in str(texts(cluster, VERA))
@@ -151,7 +152,9 @@ async def test_brief_jump_is_ignored_and_reported_but_a_lasting_one_is_accepted(
     await world.settle()
     assert "Часы сервера сдвинулись на 360 мин" in world.screen(ORGANISER)
     assert await world.rows("SELECT closed_at FROM ballots") == [(None,)]
-    assert "Голос принят: ООО «Приобская биокерамика» — За" in await world.presses(VERA, "За")
+    assert "Голос принят: ООО «Приобская биокерамика» — За" in await world.presses(
+        VERA, ru("ballot-choice-for")
+    )
 
     error = timedelta()
     real.tick(hours=1)

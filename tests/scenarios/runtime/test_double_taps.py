@@ -7,6 +7,7 @@ import pytest
 from bot.features.assembly.callbacks import IssueMinutes
 from bot.features.assembly.models import Meeting
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, agenda, assembly, meetings, minutes
 from tests.support.steps.callbacks import press
@@ -29,7 +30,11 @@ async def cluster(world: World) -> World:
     """A cluster with a milestone of Anna's organisation."""
     await meetings.set_up_members(world)
     await add_item(
-        world, "Каталог", users.participant(MANUFACTURER).short_name, "01.08.2026", "Инициирование"
+        world,
+        "Каталог",
+        users.participant(MANUFACTURER).short_name,
+        "01.08.2026",
+        ru("phase-initiation"),
     )
     return world
 
@@ -45,7 +50,7 @@ async def double_tap(world: World, label: str, *people: int) -> None:
 
 async def fill_in_report(world: World) -> None:
     await open_item(world, ANNA, "Каталог")
-    await world.presses(ANNA, "Сообщить о выполнении")
+    await world.presses(ANNA, ru("report-new"))
     await world.says(ANNA, "Издан")
 
 
@@ -59,14 +64,14 @@ def count_messages(world: World, person: int, fragment: str) -> int:
 
 async def test_report_is_saved_once(cluster: World) -> None:
     await fill_in_report(cluster)
-    await double_tap(cluster, "Отправить", ANNA)
+    await double_tap(cluster, ru("form-send-report"), ANNA)
     assert await cluster.rows("SELECT html FROM reports") == [("Издан",)]
 
 
 async def test_milestone_closed_by_two_organisers_is_told_once(cluster: World) -> None:
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await open_item(cluster, organiser, "Каталог")
-    await double_tap(cluster, "Отметить выполнение", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("action-done"), ORGANISER, SECOND_ORGANISER)
     await wait(cluster, days=1)
     assert await count_journal_entries(cluster, "action_item done") == 1
     assert count_messages(cluster, VERA, "Веха выполнена") == 1
@@ -84,21 +89,21 @@ async def start_meeting(world: World) -> Meeting:
 async def call_answered_meeting(world: World) -> None:
     """Call a meeting that can no longer be deleted."""
     await meetings.call_meeting(world)
-    await world.presses(ANNA, "Буду очно")
+    await world.presses(ANNA, ru("rsvp-coming"))
 
 
 async def test_meeting_is_called_once(cluster: World) -> None:
     await meetings.fill_meeting_form(cluster)
-    await double_tap(cluster, "Созвать собрание", ORGANISER)
+    await double_tap(cluster, ru("form-send-meeting"), ORGANISER)
     assert await cluster.rows("SELECT count(*) FROM meetings") == [(1,)]
     assert count_messages(cluster, ANNA, meetings.TITLE) == 1
 
 
 async def test_change_of_a_meeting_is_saved_and_told_once(cluster: World) -> None:
     await meetings.call_meeting(cluster)
-    await cluster.presses(ORGANISER, "Изменить", "Место")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-meeting_place"))
     await cluster.says(ORGANISER, "Академгородок")
-    await double_tap(cluster, "Сохранить", ORGANISER)
+    await double_tap(cluster, ru("record-save"), ORGANISER)
     await wait(cluster, minutes=11)
     assert await count_journal_entries(cluster, "meeting edited") == 1
     assert count_messages(cluster, ANNA, "Стало: Академгородок") == 1
@@ -108,7 +113,7 @@ async def test_meeting_moves_on_by_one_item(cluster: World) -> None:
     meeting = await start_meeting(cluster)
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await agenda.open_item(cluster, meeting, account=organiser)
-    await double_tap(cluster, "Следующий пункт", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("item-next"), ORGANISER, SECOND_ORGANISER)
     assert await cluster.rows("SELECT current_item_id FROM meetings") == [(2,)]
 
 
@@ -116,8 +121,8 @@ async def test_meeting_finished_by_two_organisers_is_closed_once(cluster: World)
     meeting = await start_meeting(cluster)
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await agenda.open_item(cluster, meeting, account=organiser)
-        await cluster.presses(organiser, "Завершить собрание")
-    await double_tap(cluster, "Да, завершить", ORGANISER, SECOND_ORGANISER)
+        await cluster.presses(organiser, ru("item-finish"))
+    await double_tap(cluster, ru("item-finish-yes"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "meeting closed") == 1
     assert count_messages(cluster, VERA, "ротокол") == 0, "a draft is not sent"
     assert "не идёт" in cluster.alert(SECOND_ORGANISER) + cluster.alert(ORGANISER)
@@ -125,11 +130,11 @@ async def test_meeting_finished_by_two_organisers_is_closed_once(cluster: World)
 
 async def test_reason_sent_twice_cancels_the_meeting_once(cluster: World) -> None:
     await call_answered_meeting(cluster)
-    await meetings.open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await meetings.open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
     for _ in range(2):
         cluster.telegram.say(ORGANISER, "Зал занят")
     await cluster.settle()
-    await double_tap(cluster, "Да, отменить", ORGANISER)
+    await double_tap(cluster, ru("meeting-cancel-yes"), ORGANISER)
     assert await count_journal_entries(cluster, "meeting cancelled") == 1
     for person in (ANNA, VERA):
         assert count_messages(cluster, person, f"Собрание отменено: {meetings.TITLE}") == 1
@@ -139,31 +144,33 @@ async def test_reason_sent_twice_cancels_the_meeting_once(cluster: World) -> Non
 async def test_second_organiser_sees_that_the_meeting_is_already_cancelled(cluster: World) -> None:
     await call_answered_meeting(cluster)
     for organiser in (ORGANISER, SECOND_ORGANISER):
-        await meetings.open_meeting(cluster, organiser, "Отменить собрание")
+        await meetings.open_meeting(cluster, organiser, ru("meeting-cancel"))
     await cluster.all_say({ORGANISER: "Зал занят", SECOND_ORGANISER: "Нет докладчика"})
-    await double_tap(cluster, "Да, отменить", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("meeting-cancel-yes"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "meeting cancelled") == 1
     assert count_messages(cluster, ANNA, f"Собрание отменено: {meetings.TITLE}") == 1
     assert "отменено" in cluster.screen(SECOND_ORGANISER) + cluster.alert(SECOND_ORGANISER)
-    assert "Да, отменить" not in cluster.labels(SECOND_ORGANISER)
+    assert ru("meeting-cancel-yes") not in cluster.labels(SECOND_ORGANISER)
 
 
 async def test_absentee_vote_is_sent_once_by_two_organisers(cluster: World) -> None:
-    vote = await absentee.send_vote(cluster, fields={"Рассылка": "3 марта 10:00"})
+    vote = await absentee.send_vote(
+        cluster, fields={ru("label-absentee_opens_at"): "3 марта 10:00"}
+    )
     await absentee.open_vote_card(cluster, vote, SECOND_ORGANISER)
-    await double_tap(cluster, "Разослать сейчас", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("absentee-send-now"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
     assert count_messages(cluster, ANNA, "Заочное голосование № 1") == 1
 
 
 async def test_absentee_vote_is_closed_once_by_two_organisers(cluster: World) -> None:
     vote = await absentee.send_vote(cluster)
-    await double_tap(cluster, "За", ANNA, VERA)
+    await double_tap(cluster, ru("ballot-choice-for"), ANNA, VERA)
     assert await cluster.rows("SELECT choice FROM votes") == [("for",), ("for",)]
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await absentee.open_vote_card(cluster, vote, organiser)
-        await cluster.presses(organiser, "Подвести итог")
-    await double_tap(cluster, "Да, закрыть", ORGANISER, SECOND_ORGANISER)
+        await cluster.presses(organiser, ru("absentee-close"))
+    await double_tap(cluster, ru("absentee-close-yes"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot counted") == 1
     assert count_messages(cluster, VERA, "Итог голосования № 1") == 1
     assert "только пока оно идёт" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
@@ -175,14 +182,14 @@ async def test_ballot_in_the_hall_is_opened_and_closed_once_by_two_organisers(
     ballot = await assembly.add_ballot(cluster, await start_meeting(cluster), is_open=False)
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await agenda.open_hands(cluster, ballot, account=organiser)
-    await double_tap(cluster, "Голосовать", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("hall-vote"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot opened") == 1
     assert count_messages(cluster, VERA, "Голосование № 1") == 1
 
-    await cluster.all_press({ANNA: "За", VERA: "За"})
+    await cluster.all_press({ANNA: ru("ballot-choice-for"), VERA: ru("ballot-choice-for")})
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await agenda.open_hands(cluster, ballot, account=organiser)
-    await double_tap(cluster, "Подсчитать", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("hall-close"), ORGANISER, SECOND_ORGANISER)
     assert await count_journal_entries(cluster, "ballot counted") == 1
     assert "не идёт" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
 
@@ -191,14 +198,14 @@ async def test_minutes_are_issued_and_signed_once(cluster: World) -> None:
     meeting = await start_meeting(cluster)
     await agenda.open_item(cluster, meeting)
     await agenda.move(cluster, "Утвердить план")
-    await double_tap(cluster, "Единогласно", ORGANISER)
+    await double_tap(cluster, ru("hall-unanimously"), ORGANISER)
     for organiser in (ORGANISER, SECOND_ORGANISER):
         await press(cluster, organiser, IssueMinutes(meeting.id))
-    await double_tap(cluster, "Оформить", ORGANISER, SECOND_ORGANISER)
+    await double_tap(cluster, ru("form-send-minutes_issue"), ORGANISER, SECOND_ORGANISER)
     assert await cluster.rows("SELECT number, edition FROM minutes") == [(1, 1)]
     assert count_messages(cluster, VERA, "Протокол № 1") == 1
 
     await minutes.open_minutes(cluster, meeting, VERA)
-    await double_tap(cluster, "Подписать", ANNA, VERA)
+    await double_tap(cluster, ru("minutes-sign"), ANNA, VERA)
     assert await count_journal_entries(cluster, "minutes signed") == 1
     assert await cluster.rows("SELECT number FROM decisions") == [(1,)]

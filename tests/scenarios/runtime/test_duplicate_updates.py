@@ -9,6 +9,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.application_form import (
     chat_transcript,
     fill_application,
@@ -120,7 +121,7 @@ async def test_every_registration_step_is_idempotent(
     for step in steps:
         await _assert_redelivery_has_no_effect(world, step)
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, "Подать заявку", "Удалить черновик", "Да")
+    await world.presses(APPLICANT, ru("menu-apply"), ru("form-delete"), ru("form-yes-delete"))
     await world.says(APPLICANT, "/menu")
     await fill_application(world)
     world.clock.tick(minutes=1)  # stay within the limit of actions per minute
@@ -187,7 +188,7 @@ async def test_twenty_taps_on_a_decision_apply_it_once(
     queue_callback(world, users.ORGANISER, label, times=20)
     await world.settle()
     assert expected in world.screen(users.ORGANISER)
-    times = int(label == "Принять")
+    times = int(label == ru("application-accept"))
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(times,)]
     assert await world.rows("SELECT COUNT(*) FROM listings") == [(times,)]
     assert chat_transcript(world).count("Заявка принята") == times
@@ -198,7 +199,7 @@ async def test_double_tap_on_consent_is_applied_once(world: World, label: str) -
     await world.starts(APPLICANT)
     queue_callback(world, APPLICANT, label, times=2)
     await world.settle()
-    agreed = label == "Согласен(на)"
+    agreed = label == ru("consent-agree")
     assert await world.rows("SELECT COUNT(*) FROM consents") == [(int(agreed),)]
     assert ("пока без организации" in world.screen(APPLICANT)) == agreed
 
@@ -221,7 +222,9 @@ async def test_double_taps_on_a_new_role_and_on_erasure_are_applied_once(
     await admit_organisation(world, users.participant(2))
     await add_colleague(world, users.participant(2))
     await world.says(APPLICANT, "/organisation")
-    await world.presses(APPLICANT, "Напарник", "Изменить", "Роль", "Основной")
+    await world.presses(
+        APPLICANT, "Напарник", ru("record-edit"), ru("label-listing_role"), ru("listing-role-main")
+    )
     queue_callback(world, APPLICANT, "Сохранить", times=2)
     await world.settle()
     roles = await world.rows("SELECT role FROM current_listings ORDER BY id")
@@ -249,7 +252,9 @@ async def test_organisation_added_during_the_form_is_shown_to_staff(world: World
     await register_organisers(world)
     await fill_application(world, person=users.COLLEAGUE)
     await admit_organisation(world, users.participant(2))
-    assert "Заявка у организаторов" in await world.presses(users.COLLEAGUE, "Отправить")
+    assert "Заявка у организаторов" in await world.presses(
+        users.COLLEAGUE, ru("form-send-application")
+    )
     assert "Эта организация уже есть" in world.screen(users.ORGANISER)
 
 

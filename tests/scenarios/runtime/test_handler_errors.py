@@ -24,6 +24,7 @@ from bot.lib.address import Address, telegram_address
 from bot.sandbox.demo.cluster import start_and_consent
 from storage.people.people import PersonRepository
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import TOKEN, World
 
@@ -65,7 +66,7 @@ async def test_callback_error_rolls_back_and_is_reported(world: World, log: io.S
     await submit_application(world, users.participant(2))
     card = world.screen(users.ORGANISER)
     break_route(world, AcceptApplication)
-    await world.presses(users.ORGANISER, "Принять")
+    await world.presses(users.ORGANISER, ru("application-accept"))
     error_text = world.alert(users.ORGANISER)
     assert "Не получилось: у нас ошибка. Ничего не изменилось и не потеряно" in error_text
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(0,)]
@@ -114,8 +115,8 @@ def error_notices(world: World) -> list[str]:
 async def test_failed_update_is_not_retried(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     break_route(world, StartApplication)
-    message = world.find_message_with_button(APPLICANT, "Подать заявку")
-    world.telegram.press_label(APPLICANT, message, "Подать заявку")
+    message = world.find_message_with_button(APPLICANT, ru("menu-apply"))
+    world.telegram.press_label(APPLICANT, message, ru("menu-apply"))
     [update] = await world.fetch_updates()
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM handled_updates WHERE error_code <> ''") == [(1,)]

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
@@ -26,9 +27,12 @@ async def offline_world(world: World) -> World:
     """
     await meetings.set_up_members(world)
     await meetings.call_meeting(world, when="05.03.2026 16:00")
-    await world.presses(ANNA, "Буду очно")
-    await absentee.send_vote(world, fields={"Срок": "11 марта 17:30"})
-    times = {"Рассылка": "2 марта 14:00", "Срок": "4 марта 15:00"}
+    await world.presses(ANNA, ru("rsvp-coming"))
+    await absentee.send_vote(world, fields={ru("label-absentee_open_until"): "11 марта 17:30"})
+    times = {
+        ru("label-absentee_opens_at"): "2 марта 14:00",
+        ru("label-absentee_open_until"): "4 марта 15:00",
+    }
     await absentee.send_vote(world, "Принять устав", times)
     world.clock.tick(hours=3, minutes=59)
     await world.settle()
@@ -69,7 +73,7 @@ async def test_outdated_notices_are_dropped_after_an_outage(offline_world: World
     assert "Итог голосования № 2" in received
     assert f"Напоминание: {absentee.QUESTION}" in received
     assert "11 марта 2026 г., среда, 17:30" in received
-    assert "Голос принят" in await offline_world.presses(ANNA, "За")
+    assert "Голос принят" in await offline_world.presses(ANNA, ru("ballot-choice-for"))
 
 
 async def test_outdated_notices_are_dropped_despite_a_restart(offline_world: World) -> None:
@@ -106,7 +110,7 @@ async def test_unconfirmed_reminder_is_resent_as_a_repeat(
 async def test_delayed_vote_reminder_is_dropped_after_the_vote(world: World) -> None:
     """Telegram rejects new messages to the chat for a while, but its buttons still work."""
     await meetings.set_up_members(world)
-    await absentee.send_vote(world, fields={"Срок": "4 марта 14:00"})
+    await absentee.send_vote(world, fields={ru("label-absentee_open_until"): "4 марта 14:00"})
     await pass_days(world, 1)
     world.clock.tick(hours=22)
     await world.settle()
@@ -116,7 +120,7 @@ async def test_delayed_vote_reminder_is_dropped_after_the_vote(world: World) -> 
     await world.settle()
     assert len(world.messages(ANNA)) == before
     assert texts(world, VERA, "Напоминание")
-    await world.presses(ANNA, "За")
+    await world.presses(ANNA, ru("ballot-choice-for"))
     world.clock.tick(minutes=15)
     await world.settle()
     assert "Напоминание" not in texts_since(world, ANNA, before)
@@ -124,11 +128,15 @@ async def test_delayed_vote_reminder_is_dropped_after_the_vote(world: World) -> 
 
 async def test_questions_of_one_vote_share_one_reminder(world: World) -> None:
     await meetings.set_up_members(world)
-    await absentee.send_vote(world, "1. Принять устав\n2. Ввести взносы", {"Срок": "4 марта 18:00"})
-    await world.presses(VERA, "Проголосовать", "За")
+    await absentee.send_vote(
+        world,
+        "1. Принять устав\n2. Ввести взносы",
+        {ru("label-absentee_open_until"): "4 марта 18:00"},
+    )
+    await world.presses(VERA, ru("ballot-go-vote"), ru("ballot-choice-for"))
     before = {person: len(world.messages(person)) for person in (ANNA, VERA)}
     await pass_days(world, 2)
     for person, next_question in ((ANNA, "Принять устав"), (VERA, "Ввести взносы")):
         [reminder] = texts(world, person)[before[person] :]
         assert reminder.startswith("Напоминание")
-        assert next_question in await world.presses(person, "Проголосовать")
+        assert next_question in await world.presses(person, ru("ballot-go-vote"))

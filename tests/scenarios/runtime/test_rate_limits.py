@@ -18,6 +18,7 @@ from storage.database import Database
 from storage.outbox import Priority
 from storage.store import Store
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.virtual_time import VirtualTime
 from tests.support.world import Clock, World, make_settings
 
@@ -130,7 +131,9 @@ async def test_callback_is_answered_immediately_during_a_broadcast(
     sending = asyncio.create_task(world.app.telegram_outbox.deliver_due())
     await simulation.virtual_time.run_until_complete(simulation.virtual_time.sleep(2))
     pressed_at = world.clock.now()
-    world.telegram.press_label(VERA, world.find_message_with_button(VERA, "Помощь"), "Помощь")
+    world.telegram.press_label(
+        VERA, world.find_message_with_button(VERA, ru("menu-help")), ru("menu-help")
+    )
     await simulation.settle()
     assert "Как здесь всё устроено" in world.screen(VERA)
     assert simulation.last_call_at("answerCallbackQuery") == pressed_at

@@ -9,6 +9,7 @@ import pytest
 from telegram import Update
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT
 from tests.support.steps.meetings import CERAMICS, MANUFACTURER, REPRESENTATIVES
@@ -35,67 +36,69 @@ async def _start_action_item(world: World) -> None:
 
 
 async def _finish_action_item(world: World) -> None:
-    await world.presses(ORGANISER, "Без этапа", "Записать")
+    await world.presses(ORGANISER, "Без этапа", ru("form-send-action_item"))
 
 
 async def _start_announcement(world: World) -> None:
     await world.says(ORGANISER, "/announce", ANNOUNCEMENT_TEXT)
-    await world.presses(ORGANISER, "Кому")
+    await world.presses(ORGANISER, ru("label-announcement_audience"))
 
 
 async def _finish_announcement(world: World) -> None:
-    await world.presses(ORGANISER, "Всем участникам", "Отправить")
+    await world.presses(
+        ORGANISER, ru("announcement-audience-everybody"), ru("form-send-announcement")
+    )
 
 
 async def _start_meeting_change(world: World) -> None:
     await meetings.call_meeting(world)
-    await world.presses(ORGANISER, "Изменить", "Место")
+    await world.presses(ORGANISER, ru("record-edit"), ru("label-meeting_place"))
 
 
 async def _finish_meeting_change(world: World) -> None:
     await world.says(ORGANISER, "Академгородок")
-    await world.presses(ORGANISER, "Сохранить")
+    await world.presses(ORGANISER, ru("record-save"))
     await wait(world, minutes=11)
 
 
 async def _start_cancellation(world: World) -> None:
     await meetings.call_meeting(world)
-    await world.presses(ANNA, "Буду очно")
-    await meetings.open_meeting(world, ORGANISER, "Отменить собрание")
+    await world.presses(ANNA, ru("rsvp-coming"))
+    await meetings.open_meeting(world, ORGANISER, ru("meeting-cancel"))
 
 
 async def _finish_cancellation(world: World) -> None:
     await world.says(ORGANISER, "Зал занят")
-    await world.presses(ORGANISER, "Да, отменить")
+    await world.presses(ORGANISER, ru("meeting-cancel-yes"))
 
 
 async def _start_ballot(world: World) -> None:
     await absentee.compose_vote(world)
-    await world.presses(ORGANISER, "Срок")
+    await world.presses(ORGANISER, ru("label-absentee_open_until"))
 
 
 async def _finish_ballot(world: World) -> None:
     await world.says(ORGANISER, "6 марта 18:00")
-    await world.presses(ORGANISER, "Отправить")
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
 
 
 async def _start_vote(world: World) -> None:
-    await absentee.send_vote(world, fields={"Способ": "Тайно"})
-    await world.presses(ANNA, "Проголосовать", "За")
+    await absentee.send_vote(world, fields={ru("label-ballot_procedure"): "Тайно"})
+    await world.presses(ANNA, ru("ballot-go-vote"), ru("ballot-choice-for"))
 
 
 async def _finish_vote(world: World) -> None:
-    await world.presses(ANNA, "Подтвердить голос")
+    await world.presses(ANNA, ru("ballot-confirm"))
 
 
 async def _start_report(world: World) -> None:
     await add_item(world, "Каталог", users.participant(MANUFACTURER).short_name, "01.08.2026")
-    await world.presses(ANNA, "Открыть", "Сообщить о выполнении")
+    await world.presses(ANNA, ru("record-open"), ru("report-new"))
 
 
 async def _finish_report(world: World) -> None:
     await world.says(ANNA, "Издан")
-    await world.presses(ANNA, "Отправить отчёт")
+    await world.presses(ANNA, ru("form-send-report"))
     await wait(world, minutes=10)
 
 

@@ -21,6 +21,7 @@ from bot.sandbox.demo.driver import button_label
 from bot.sandbox.demo.hints import UNDECIDED_VOTER, list_hints, open_hint
 from storage.sql import from_micros
 from tests.support.demo import open_demo
+from tests.support.labels import ru
 from tests.support.paths import ROOT
 from tests.support.samples.calendar import CALENDAR
 from tests.support.steps.bodies import open_body
@@ -70,7 +71,7 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     never_signed_in = ("votes", "main", True)
     assert {never_signed_in, ("votes", "contact", False), ("observes", "main", False)} < {*roles}
     assert "Заявка у организаторов" in world.screen(2011)
-    assert "Добавить почту" in world.labels(2011)
+    assert ru("application-add-email") in world.labels(2011)
     assert prepared_ballot_items == [(3,)]
     assert from_micros(ballot_ends).date().isoformat() == ballot_due, (
         "the milestone matches the ballot"
@@ -92,7 +93,9 @@ async def test_demo_state_matches_its_data_and_old_messages_are_read(tmp_path: P
     assert {person: count for person, count in unread.items() if count > 1} == expected
     assert world.clock.now() == START_TIME
     for organiser in demo.ORGANISERS:
-        undecided = [m for m in world.messages(organiser) if "Отклонить" in str(m["buttons"])]
+        undecided = [
+            m for m in world.messages(organiser) if ru("application-refuse") in str(m["buttons"])
+        ]
         assert len(undecided) == len(pending), "decided cards have no review buttons"
 
 
@@ -124,7 +127,9 @@ async def test_group_holds_the_current_cards_which_answer_a_director_but_no_outs
         assert world.telegram.dialogs(demo.OUTSIDER)[1]["unread"] == 0
         coming = button_label(world, "rsvp-coming")
         assert coming in await press_in_group(world, group, UNDECIDED_VOTER, coming)
-        assert "правовую форму" in await press_in_group(world, group, UNDECIDED_VOTER, "Голосовать")
+        assert "правовую форму" in await press_in_group(
+            world, group, UNDECIDED_VOTER, ru("group-vote")
+        )
         assert content.meeting_title not in await press_in_group(
             world, group, demo.OUTSIDER, coming
         )

@@ -7,6 +7,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.people.listings.services import end_listing
 from bot.features.people.models import OrganisationStatus
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, announcements, assembly, meetings, minutes
 from tests.support.steps.callbacks import OUTDATED_ALERT, dispatch_callbacks
@@ -91,8 +92,8 @@ async def test_a_former_member_gets_no_new_text(cluster: World, ending: str) -> 
     await remove_anna(cluster, ending)
     cluster.clock.tick(hours=11)
     await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, "Объявления", "Старый пароль")
-    await announcements.correct_announcement(cluster, "Секрет новый", "Уведомить")
+    await cluster.presses(ORGANISER, ru("menu-announcements"), "Старый пароль")
+    await announcements.correct_announcement(cluster, "Секрет новый", ru("label-record_tell"))
     cluster.clock.tick(minutes=11)
     replies = await dispatch_callbacks(cluster, ANNA, ["no:1", "no:2"])
     await cluster.settle()
@@ -125,8 +126,8 @@ async def test_a_second_listing_gives_no_power_over_a_former_participant(cluster
 async def test_a_removed_colleague_cannot_vote(cluster: World) -> None:
     await add_colleague(cluster, PARTICIPANT)
     await absentee.send_vote(cluster)
-    await cluster.presses(ANNA, "За")
+    await cluster.presses(ANNA, ru("ballot-choice-for"))
     await as_organiser(cluster, lambda request: end_listing(request, request.store.listings.get(3)))
-    await cluster.presses(COLLEAGUE, "Против")
+    await cluster.presses(COLLEAGUE, ru("ballot-choice-against"))
     assert cluster.alert(COLLEAGUE) == OUTDATED_ALERT
     assert await cluster.rows("SELECT choice FROM votes") == [("for",)]

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import documents
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.callbacks import dispatch_callbacks
@@ -32,7 +33,7 @@ async def announce_with_file(world: World) -> None:
     await world.says(ORGANISER, "/announce")
     await world.sends_file(ORGANISER, "Смета.docx", SECRET, mime=documents.DOCX_MIME)
     await world.says(ORGANISER, ANNOUNCEMENT_TEXT)
-    await world.presses(ORGANISER, "Отправить")
+    await world.presses(ORGANISER, ru("form-send-announcement"))
     await world.app.file_fetcher.download_pending()
 
 
@@ -82,7 +83,7 @@ async def test_a_deleted_announcement_offers_no_file(world: World) -> None:
     await anna.opens("/announcements/1")
     first = anna.button("Смета.docx").action
     assert (await anna.client.get(first)).content == SECRET
-    await world.presses(ORGANISER, "Удалить", "Да, удалить")
+    await world.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     world.clock.tick(minutes=3)
     await world.settle()
     await anna.opens("/announcements/1", status=404)

@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import absentee, meetings
 from tests.support.steps.meetings import MANUFACTURER, set_up_members
@@ -82,7 +83,7 @@ class FormCase:
 FORM_CASES = (
     FormCase(
         "a meeting",
-        ("/meetings", "Созвать собрание"),
+        ("/meetings", ru("meeting-new")),
         (
             ("text or files", meetings.TITLE),
             ("text or files", meetings.WHEN),
@@ -93,19 +94,19 @@ FORM_CASES = (
     ),
     FormCase(
         "a ballot",
-        ("/ballots", "Новое голосование"),
+        ("/ballots", ru("absentee-new")),
         (("text or files", "Провести собрание в Бердске"),),
         "Провести собрание в Бердске",
     ),
     FormCase(
         "a milestone",
-        ("/roadmap", "Новая веха"),
+        ("/roadmap", ru("roadmap-new")),
         (("text", "Выставка кластера"), ("choice", "Организаторы"), ("text", "15.08.2026")),
         "К какому этапу",
     ),
     FormCase(
         "a report",
-        ("/roadmap", "Каталог", "Сообщить о выполнении"),
+        ("/roadmap", "Каталог", ru("report-new")),
         (("formatted", "Каталог издан"),),
         "Каталог издан",
         MEMBER,
@@ -119,8 +120,8 @@ async def cluster(world: World) -> World:
     """A cluster with a scheduled meeting and one milestone."""
     await set_up_members(world)
     await meetings.call_meeting(world)
-    await world.presses(MEMBER, "Буду очно")
-    await add_item(world, "Каталог", ORGANISATION_NAME, "01.08.2026", "Инициирование")
+    await world.presses(MEMBER, ru("rsvp-coming"))
+    await add_item(world, "Каталог", ORGANISATION_NAME, "01.08.2026", ru("phase-initiation"))
     return world
 
 
@@ -146,8 +147,8 @@ async def test_form_survives_hostile_input_at_every_question(
             assert _without_files(reply).endswith(question), "it is repeated below the error"
         cluster.clock.tick(seconds=10)
         prompt = await cluster.says(form.person, answer)
-    if "Пропустить" in cluster.labels(form.person):
-        prompt = await cluster.presses(form.person, "Пропустить")
+    if ru("form-skip") in cluster.labels(form.person):
+        prompt = await cluster.presses(form.person, ru("form-skip"))
     assert form.review_line in prompt
 
 
@@ -155,7 +156,7 @@ SHORT_FORMS = {
     "meeting cancellation": (
         "text",
         ORGANISER,
-        ("/meetings", meetings.TITLE, "Отменить"),
+        ("/meetings", meetings.TITLE, ru("meeting-cancel")),
     ),
     "an announcement": ("formatted", ORGANISER, ("/announce",)),
 }
@@ -183,7 +184,7 @@ async def _snapshot(world: World) -> list[tuple[object, ...]]:
 
 
 async def test_report_accepts_a_photo_and_rejects_bad_files(cluster: World) -> None:
-    await _navigate(cluster, MEMBER, "/roadmap", "Каталог", "Сообщить о выполнении")
+    await _navigate(cluster, MEMBER, "/roadmap", "Каталог", ru("report-new"))
     await cluster.says(MEMBER, "Каталог издан")
     for name, error in (("a.exe", "не принят"), ("a.pdf", "Файл пуст")):
         content = b"" if "пуст" in error else b"text"
@@ -193,11 +194,11 @@ async def test_report_accepts_a_photo_and_rejects_bad_files(cluster: World) -> N
 
 
 async def test_button_of_one_form_does_not_answer_another(cluster: World) -> None:
-    await _navigate(cluster, ORGANISER, "/roadmap", "Новая веха")
+    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-new"))
     prompt = await cluster.says(ORGANISER, "Выставка")
-    old_button = await cluster._find_button(ORGANISER, "Организаторы")
+    old_button = await cluster._find_button(ORGANISER, ru("action-for-staff"))
     cluster.clock.tick(seconds=1)
-    await _navigate(cluster, ORGANISER, "/ballots", "Новое голосование")
+    await _navigate(cluster, ORGANISER, "/ballots", ru("absentee-new"))
     cluster.telegram.press(ORGANISER, *old_button)
     await cluster.settle()
     next_prompt = cluster.screen(ORGANISER)
@@ -209,5 +210,5 @@ async def test_button_of_one_form_does_not_answer_another(cluster: World) -> Non
     review = await absentee.compose_vote(cluster)
     assert absentee.QUESTION in review
     assert prompt not in review
-    await _navigate(cluster, ORGANISER, "/roadmap", "Новая веха", "Продолжить")
+    await _navigate(cluster, ORGANISER, "/roadmap", ru("roadmap-new"), ru("form-resume"))
     assert cluster.screen(ORGANISER).endswith(next_prompt.rpartition("\n\n")[2])

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import World
 
@@ -27,8 +28,8 @@ async def test_links_in_an_applicants_name_are_not_clickable(
 async def test_links_in_an_organisers_question_stay_clickable(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    await world.presses(users.ORGANISER, "Написать заявителю")
+    await world.presses(users.ORGANISER, ru("application-write"))
     await world.says(users.ORGANISER, "Заполнили https://example.org/form?")
-    await world.presses(users.ORGANISER, "Отправить")
+    await world.presses(users.ORGANISER, ru("form-send-application_message"))
     question = world.messages(users.APPLICANT)[-1]
     assert "url" in {entity["type"] for entity in question["entities"]}

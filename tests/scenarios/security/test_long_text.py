@@ -11,6 +11,7 @@ from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import FileMessage, IncomingUpdate, TextMessage
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.concurrent_votes import open_two_channel_world
 from tests.support.steps.people import register_organisers
 from tests.support.steps.spreadsheets import make_xlsx, upload_spreadsheet
@@ -27,7 +28,7 @@ async def test_the_page_refuses_long_text_in_any_field_and_the_form_continues(
     world = await open_two_channel_world(tmp_path)
     try:
         browser = await WebSite(world).new_client().logs_in("vera@ministry.example")
-        await browser.presses("Согласен(на)", "Подать заявку")
+        await browser.presses(ru("consent-agree"), ru("menu-apply"))
         for text in ("a" * 1_000_000, "я" * 1_000_000):
             fields = browser.input_form.fields | {"applicant_inn": text}
             assert TOO_LONG in (await browser.client.post("/forms/application", data=fields)).text

@@ -9,6 +9,7 @@ import pytest
 
 from bot.features.people.models import OrganisationStatus
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import absentee, meetings
 from tests.support.steps.announcements import (
     ANNOUNCEMENT_TEXT,
@@ -40,7 +41,7 @@ class FormCase:
 
 async def _start_meeting_edit(world: World) -> None:
     await meetings.call_meeting(world)
-    await world.presses(ORGANISER, "Изменить", "Место")
+    await world.presses(ORGANISER, ru("record-edit"), ru("label-meeting_place"))
 
 
 async def _fill_meeting_edit(world: World) -> None:
@@ -50,21 +51,21 @@ async def _fill_meeting_edit(world: World) -> None:
 
 async def _fill_cancellation(world: World) -> None:
     await meetings.call_meeting(world)
-    await world.presses(ANNA, "Буду очно")
-    await meetings.open_meeting(world, ORGANISER, "Отменить собрание")
+    await world.presses(ANNA, ru("rsvp-coming"))
+    await meetings.open_meeting(world, ORGANISER, ru("meeting-cancel"))
     await world.says(ORGANISER, "Зал занят")
 
 
 async def _start_ballot(world: World) -> None:
     await world.says(ORGANISER, "/ballots")
-    await world.presses(ORGANISER, "Новое голосование")
+    await world.presses(ORGANISER, ru("absentee-new"))
 
 
 async def _fill_milestone(world: World) -> None:
     await start_item(
         world, "Каталог участников", users.participant(MANUFACTURER).short_name, "01.08.2026"
     )
-    await world.presses(ORGANISER, "Инициирование")
+    await world.presses(ORGANISER, ru("phase-initiation"))
 
 
 async def _start_announcement(world: World) -> None:
@@ -73,35 +74,44 @@ async def _start_announcement(world: World) -> None:
 
 async def _start_announcement_edit(world: World) -> None:
     await send_announcement(world)
-    await world.presses(ORGANISER, "Изменить", "С отметкой")
+    await world.presses(ORGANISER, ru("record-edit"), ru("label-announcement_confirm"))
 
 
 async def _fill_status(world: World) -> None:
     await world.says(ORGANISER, "/participants")
-    await world.presses(ORGANISER, users.participant(CERAMICS).short_name, "Статус", "Выбыла")
+    await world.presses(
+        ORGANISER,
+        users.participant(CERAMICS).short_name,
+        ru("organisation-change-status"),
+        ru("organisation-status-former"),
+    )
     await world.says(ORGANISER, "Нет денег")
 
 
 async def _fill_rejection(world: World) -> None:
     await submit_application(world, users.participant(6), person=users.COLLEAGUE)
-    await world.presses(ORGANISER, "Отклонить")
+    await world.presses(ORGANISER, ru("application-refuse"))
     await world.says(ORGANISER, "Не подходит")
 
 
 ORGANISER_FORMS = {
-    "scheduling a meeting": FormCase(meetings.fill_meeting_form, button="Созвать собрание"),
+    "scheduling a meeting": FormCase(meetings.fill_meeting_form, button=ru("form-send-meeting")),
     "changing a meeting": FormCase(_start_meeting_edit, text="Академгородок"),
-    "sending a change": FormCase(_fill_meeting_edit, button="Сохранить"),
-    "cancelling a meeting": FormCase(_fill_cancellation, button="Да, отменить"),
+    "sending a change": FormCase(_fill_meeting_edit, button=ru("record-save")),
+    "cancelling a meeting": FormCase(_fill_cancellation, button=ru("meeting-cancel-yes")),
     "writing a ballot": FormCase(_start_ballot, text=absentee.QUESTION),
-    "choosing the kind of a ballot": FormCase(absentee.compose_vote, button="Вид"),
-    "sending a ballot": FormCase(absentee.compose_vote, button="Отправить"),
-    "planning a milestone": FormCase(_fill_milestone, button="Записать"),
+    "choosing the kind of a ballot": FormCase(
+        absentee.compose_vote, button=ru("label-ballot_kind")
+    ),
+    "sending a ballot": FormCase(absentee.compose_vote, button=ru("form-send-absentee_vote")),
+    "planning a milestone": FormCase(_fill_milestone, button=ru("form-send-action_item")),
     "writing an announcement": FormCase(_start_announcement, text=ANNOUNCEMENT_TEXT),
-    "sending an announcement": FormCase(compose_announcement, button="Отправить"),
-    "editing an announcement": FormCase(_start_announcement_edit, button="Сохранить"),
-    "changing a status": FormCase(_fill_status, button="Сохранить"),
-    "refusing an application": FormCase(_fill_rejection, button="Отклонить заявку"),
+    "sending an announcement": FormCase(compose_announcement, button=ru("form-send-announcement")),
+    "editing an announcement": FormCase(_start_announcement_edit, button=ru("record-save")),
+    "changing a status": FormCase(_fill_status, button=ru("form-send-status")),
+    "refusing an application": FormCase(
+        _fill_rejection, button=ru("form-send-application_refusal")
+    ),
 }
 
 
@@ -137,14 +147,14 @@ async def test_removed_organiser_cannot_continue_a_form(world: World, form: Form
     assert "пока без организации" in transcript, "the menu replaces the form"
     assert "устарел" in world.alert(ORGANISER) or form.text
     menu = await world.says(ORGANISER, "/menu")
-    assert "Продолжить" not in world.labels(ORGANISER), menu
+    assert ru("form-resume") not in world.labels(ORGANISER), menu
 
 
 async def _start_report(world: World) -> None:
     await _fill_milestone(world)
-    await world.presses(ORGANISER, "Записать")
+    await world.presses(ORGANISER, ru("form-send-action_item"))
     await open_item(world, ANNA, "Каталог")
-    await world.presses(ANNA, "Сообщить о выполнении")
+    await world.presses(ANNA, ru("report-new"))
 
 
 async def _fill_report(world: World) -> None:
@@ -159,7 +169,7 @@ async def _make_former(world: World) -> None:
 
 MEMBER_FORMS = {
     "reporting a milestone": FormCase(_start_report, text="Издан"),
-    "sending the report": FormCase(_fill_report, button="Отправить"),
+    "sending the report": FormCase(_fill_report, button=ru("form-send-report")),
 }
 
 
@@ -174,18 +184,18 @@ async def test_former_member_cannot_continue_a_form(world: World, form: FormCase
     assert "Выбыла" in "\n".join(texts(world, ANNA)), "the menu replaces the form"
     assert "устарел" in world.alert(ANNA) or form.text
     await world.says(ANNA, "/menu")
-    assert "Продолжить" not in world.labels(ANNA)
+    assert ru("form-resume") not in world.labels(ANNA)
 
 
 async def test_reinstated_organiser_can_resume_the_draft(world: World) -> None:
     await meetings.set_up_members(world)
     await _fill_milestone(world)
     await remove_organiser(world, ORGANISER)
-    await world.presses(ORGANISER, "Записать")
+    await world.presses(ORGANISER, ru("form-send-action_item"))
     await add_organiser(world, ORGANISER)
     await world.says(ORGANISER, "/menu")
-    assert "Каталог участников" in await world.presses(ORGANISER, "Продолжить")
-    await world.presses(ORGANISER, "Записать")
+    assert "Каталог участников" in await world.presses(ORGANISER, ru("form-resume"))
+    await world.presses(ORGANISER, ru("form-send-action_item"))
     assert await world.rows("SELECT COUNT(*) FROM action_items") == [(1,)]
 
 
@@ -201,7 +211,7 @@ async def test_representative_role_does_not_unlock_organiser_forms(
     await _continue_form(world, ORGANISER, form)
     assert await _snapshot(world) == before
     await world.says(ORGANISER, "/menu")
-    assert "Дорожная карта" in world.labels(ORGANISER), "representative permissions remain"
+    assert ru("menu-roadmap") in world.labels(ORGANISER), "representative permissions remain"
 
 
 @pytest.mark.parametrize("form", MEMBER_FORMS.values(), ids=MEMBER_FORMS)

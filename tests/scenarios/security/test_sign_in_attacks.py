@@ -15,6 +15,7 @@ from bot.features.people.accounts import services
 from bot.lib.address import email_address
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.accounts import (
     emailed_code,
     mailbox,
@@ -72,7 +73,7 @@ async def test_code_for_one_address_does_not_prove_another(world: World) -> None
     mallory = await ask_on_the_site(world, "mallory@evil.example")
     await mallory.asks_for_code(EMAIL)
     await mallory.enters_code("mallory@evil.example")
-    await mallory.presses("Согласен(на)")
+    await mallory.presses(ru("consent-agree"))
     assert NAME not in await mallory.opens("/account")
 
 
@@ -183,8 +184,8 @@ async def test_chat_link_survives_a_preview_and_works_once(world: World) -> None
     await preview.opens(link)
     assert not preview.client.cookies
     await vera.opens(link)
-    assert "Мои задачи" in await vera.presses("Войти")
-    assert "уже использована" in await preview.presses("Войти")
+    assert "Мои задачи" in await vera.presses(ru("page-login"))
+    assert "уже использована" in await preview.presses(ru("page-login"))
 
 
 async def test_chat_link_expires_and_is_not_a_session_key(world: World) -> None:
@@ -218,7 +219,7 @@ async def test_signing_out_everywhere_ends_sessions_and_unused_links(world: Worl
         await website_link(world, VERA),
     )
     await world.says(VERA, "/menu")
-    await world.presses(VERA, "Настройки", "Учётная запись", "Выйти на всех устройствах")
+    await world.presses(VERA, ru("menu-preferences"), ru("menu-account"), ru("account-sign-out"))
     assert "Вы вышли с сайта" in world.screen(VERA)
     for client in (before_consent, browser):
         assert SIGNED_OUT in await client.opens("/account")

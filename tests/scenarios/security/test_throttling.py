@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.runtime.inbound.events import IncomingUpdate
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.application_form import chat_transcript, fill_application
 from tests.support.steps.people import register_organisers, submit_applications
 from tests.support.world import World
@@ -56,27 +57,31 @@ async def test_burst_of_commands_gets_one_warning(world: World) -> None:
 async def test_valid_form_answers_are_not_throttled(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await world.presses(users.APPLICANT, "Адрес")
+    await world.presses(users.APPLICANT, ru("label-applicant_address"))
     await world.says(users.APPLICANT, "Бердск")
-    assert "Заявка у организаторов" in await world.presses(users.APPLICANT, "Отправить заявку")
+    assert "Заявка у организаторов" in await world.presses(
+        users.APPLICANT, ru("form-send-application")
+    )
     assert WARNING not in chat_transcript(world)
 
 
 async def test_form_can_be_answered_with_an_empty_bucket(world: World) -> None:
     await start_and_consent(world, USER)
-    await world.presses(USER, "Подать заявку")
+    await world.presses(USER, ru("menu-apply"))
     prompt = await world.says(USER, users.participant(2).inn)
     for _ in range(25):
         await world.says(USER, "/help")
     world.clock.tick(seconds=4)
     await world.says(USER, "/menu")
-    assert await world.presses(USER, "Продолжить") == prompt, "the first callback from a new screen"
+    assert await world.presses(USER, ru("form-resume")) == prompt, (
+        "the first callback from a new screen"
+    )
     assert "Роль организации" in await world.says(USER, users.participant(2).short_name)
 
 
 async def test_repeated_invalid_answers_are_throttled(world: World) -> None:
     await start_and_consent(world, USER)
-    await world.presses(USER, "Подать заявку")
+    await world.presses(USER, ru("menu-apply"))
     before = len(world.messages(USER))
     for _ in range(60):
         await world.says(USER, "5499000019")
@@ -100,7 +105,7 @@ async def test_repeated_stale_callbacks_get_one_warning_alert(world: World) -> N
 async def test_menu_navigation_is_not_throttled(world: World) -> None:
     await start_and_consent(world, USER)
     for _ in range(25):
-        await world.presses(USER, "Помощь", "Меню")
+        await world.presses(USER, ru("menu-help"), ru("menu-button"))
     assert WARNING not in chat_transcript(world, USER) + world.alert(USER)
 
 
@@ -120,7 +125,7 @@ async def test_nothing_is_stored_about_strangers(world: World) -> None:
         await world.says(USER, text)
     world.telegram.send_sticker(USER)
     await world.settle()
-    await world.presses(USER, "Не согласен(на)")
+    await world.presses(USER, ru("consent-refuse"))
     assert [await world.rows(f"SELECT * FROM {table}") for table in tables] == before
     handled = await world.rows("SELECT * FROM handled_updates")
     assert str(USER) not in str([row[2:] for row in handled])
@@ -135,7 +140,9 @@ async def test_organiser_can_accept_many_applications_quickly(world: World) -> N
     await world.says(users.ORGANISER, *["/help"] * 15)
     for message in world.messages(users.ORGANISER):
         if "Заявка №" in message["text"]:
-            world.telegram.press_label(users.ORGANISER, message["message_id"], "Принять")
+            world.telegram.press_label(
+                users.ORGANISER, message["message_id"], ru("application-accept")
+            )
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM organisations") == [(12,)]
     assert WARNING not in chat_transcript(world, users.ORGANISER)

@@ -8,6 +8,7 @@ from bot.framework.forms.callbacks import SubmitForm
 from bot.framework.forms.subjects import pack_ids
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.absentee import QUESTION, reach_deadline, send_vote
 from tests.support.steps.announcements import (
     ANNA,
@@ -46,7 +47,13 @@ async def response(world: World, person: int, data: str) -> str:
 async def test_a_stranger_reads_neither_a_result_nor_its_dissents(world: World) -> None:
     await add_voters(world, 2, 3, 4)
     vote = await send_vote(world)
-    await world.all_press({MEMBER: "За", VOTER_BASE + 3: "За", VOTER_BASE + 4: "Против"})
+    await world.all_press(
+        {
+            MEMBER: ru("ballot-choice-for"),
+            VOTER_BASE + 3: ru("ballot-choice-for"),
+            VOTER_BASE + 4: ru("ballot-choice-against"),
+        }
+    )
     await reach_deadline(world, vote)
     await response(world, VOTER_BASE + 4, encode(world, callbacks.AddDissent(1, 3)))
     opinion = "Считаем срок нереальным"
@@ -66,7 +73,7 @@ async def test_a_stranger_reads_neither_a_result_nor_its_dissents(world: World) 
 
 async def test_a_member_does_not_see_a_vote_before_it_is_sent(world: World) -> None:
     await add_voters(world, 2, 3)
-    await send_vote(world, fields={"Рассылка": "3 марта 10:00"})
+    await send_vote(world, fields={ru("label-absentee_opens_at"): "3 марта 10:00"})
     others = (
         callbacks.ShowBallots(),
         callbacks.ShowMeeting(1),
@@ -85,7 +92,9 @@ async def test_a_member_does_not_see_a_vote_before_it_is_sent(world: World) -> N
 async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -> None:
     await add_voters(world, 2, 3, 4)
     await send_vote(world)
-    await world.all_press({MEMBER: "Против", VOTER_BASE + 3: "Против"})
+    await world.all_press(
+        {MEMBER: ru("ballot-choice-against"), VOTER_BASE + 3: ru("ballot-choice-against")}
+    )
     others = (callbacks.ShowHands(1), callbacks.EnterVote(1, 1), callbacks.ShowMinutes(1))
 
     async def read_everything() -> list[str]:
@@ -100,8 +109,13 @@ async def test_staff_do_not_see_who_is_against_in_an_open_ballot(world: World) -
 
 async def test_an_announcement_is_shown_only_to_its_audience(world: World) -> None:
     await set_up_audience(world)
-    audience = ("Кому", "Выбранным", users.participant(2).short_name, "Готово")
-    await send_announcement(world, ANNOUNCEMENT_TEXT, "С отметкой", *audience)
+    audience = (
+        ru("label-announcement_audience"),
+        ru("announcement-audience-ticked"),
+        users.participant(2).short_name,
+        ru("form-complete"),
+    )
+    await send_announcement(world, ANNOUNCEMENT_TEXT, ru("label-announcement_confirm"), *audience)
     opening_words = ANNOUNCEMENT_TEXT[:20]
     general = [f"{tag}:1:announcement" for tag in ("edit", "del", "hist", "call")]
     for data in ("nl", "no:1", "nk:1:0:c", "qn:announcement:1", *general):

@@ -10,6 +10,7 @@ import pytest
 
 from bot.features.assembly.callbacks import CastVote
 from bot.framework.callbacks import CallbackCodec
+from tests.support.labels import ru
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.accounts import emailed_code
 from tests.support.steps.concurrent_votes import (
@@ -62,8 +63,8 @@ async def test_forwarded_email_does_not_allow_voting(
         assert "Получить код" in await stranger.opens("/ballots/1")
     await stranger.client.post("/press", data={"data": VOTE_FOR_CALLBACK, "page": "1.1"})
     vera = await anna.site.new_client().logs_in(VERA_EMAIL)
-    await vera.presses("Согласен(на)")
-    form = vera.button("Подать заявку")
+    await vera.presses(ru("consent-agree"))
+    form = vera.button(ru("menu-apply"))
     form.fields["data"] = VOTE_FOR_CALLBACK
     await vera.submits(form)
     assert await world.rows("SELECT * FROM votes") == []
@@ -88,7 +89,7 @@ async def test_csrf_attempts_are_rejected(world: World, anna: WebClient, ballot_
     assert QUESTION in ballot_email
     vera = await anna.site.new_client().logs_in(VERA_EMAIL)
     await anna.opens("/c/help")
-    form = anna.button("Написать организаторам")
+    form = anna.button(ru("inbox-write"))
     own_token, form.fields["data"] = form.fields["page"], VOTE_FOR_CALLBACK
     for token in ("1.forged", vera.forms[0].fields["page"]):
         form.fields["page"] = token
@@ -121,12 +122,14 @@ async def test_ended_session_invalidates_a_stolen_cookie(
     assert PARTICIPANT.short_name in await stolen.opens("/participants")
     if method == "everywhere":
         await world.says(ANNA, "/menu")
-        await world.presses(ANNA, "Настройки", "Учётная запись", "Выйти на всех устройствах")
+        await world.presses(
+            ANNA, ru("menu-preferences"), ru("menu-account"), ru("account-sign-out")
+        )
     elif method == "forgotten":
         await world.says(ANNA, "/forget")
-        await world.presses(ANNA, "Да, стереть")
+        await world.presses(ANNA, ru("erase-yes"))
     else:
-        await anna.presses("Выйти")
+        await anna.presses(ru("page-logout"))
     assert "Получить код" in await stolen.opens("/participants")
 
 
@@ -134,5 +137,5 @@ async def test_sign_out_before_consent_invalidates_the_cookie(world: World) -> N
     vera = await WebSite(world).new_client().logs_in(VERA_EMAIL)
     stolen = vera.site.new_client()
     stolen.client.cookies.update(vera.client.cookies)
-    await vera.presses("Выйти")
+    await vera.presses(ru("page-logout"))
     assert "Получить код" in await stolen.opens("/")

@@ -9,6 +9,7 @@ from typing import Any
 from zoneinfo import ZoneInfo
 
 from bot.sandbox.demo.cluster import DemoParticipant, load_participants
+from tests.support.labels import ru
 from tests.support.paths import FIXTURES
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
@@ -31,16 +32,23 @@ ABSENT = DECLINED | NON_RESPONDERS
 LAST_NUMBER = 25
 """Demo organisations with higher numbers are not in the records of 2016."""
 BALLOTS_FILE = FIXTURES / "ballots_of_2016.json"
-RSVP_LABELS = {"in_person": "Буду очно", "online": "Буду онлайн", "declined": "Не смогу"}
-THRESHOLD_LABELS = {"participating": "По правилам", "eligible": "⅔ от всех"}
+RSVP_LABELS = {
+    "in_person": ru("rsvp-coming"),
+    "online": ru("rsvp-online"),
+    "declined": ru("rsvp-not_coming"),
+}
+THRESHOLD_LABELS = {
+    "participating": ru("ballot-majority-body"),
+    "eligible": ru("ballot-majority-two_thirds_of_all"),
+}
 CHOICE_LABELS = {
-    "for": "За",
-    "against": "Против",
-    "abstain": "Воздержаться",
-    "association": "Ассоциация",
-    "ano": "АНО",
-    "ooo": "ООО",
-    "existing_organisation": "Действующая организация",
+    "for": ru("ballot-choice-for"),
+    "against": ru("ballot-choice-against"),
+    "abstain": ru("ballot-choice-abstain"),
+    "association": ru("guide-option-association"),
+    "ano": ru("guide-option-ano"),
+    "ooo": ru("guide-option-ooo"),
+    "existing_organisation": ru("guide-option-existing_organisation"),
 }
 
 

@@ -7,6 +7,7 @@ from datetime import date
 
 from babel.dates import format_date
 
+from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import (
     AGENDA,
     MEETING_BALLOTS,
@@ -25,7 +26,7 @@ async def enter_reference_notes(world: World, number: int) -> None:
     if text and not votes:
         await world.says(ORGANISER, f"Решили: {text}")
     if number == len(AGENDA.splitlines()):
-        await world.presses(ORGANISER, "Поручения")
+        await world.presses(ORGANISER, ru("item-actions"))
         lines = [" — ".join(action_item) for action_item in reference_action_items()]
         assert "Поручения записаны: 6" in await world.says(ORGANISER, "\n".join(lines))
 

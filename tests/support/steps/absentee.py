@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from bot.features.assembly.absentee import services
 from bot.features.assembly.callbacks import ShowAbsenteeVote
 from bot.features.assembly.models import CLOSING_GRACE, AbsenteeVote
+from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
 from tests.support.users import ORGANISER
@@ -18,7 +19,7 @@ QUESTION = "Утвердить смету на 2026 год"
 async def compose_vote(world: World, text: str = QUESTION, *, person: int = ORGANISER) -> str:
     """Open the form, type the question and return the review."""
     await world.says(person, "/ballots")
-    await world.presses(person, "Новое голосование")
+    await world.presses(person, ru("absentee-new"))
     return await world.says(person, text)
 
 
@@ -35,7 +36,7 @@ async def send_vote(
     await compose_vote(world, text)
     for field, value in (fields or {}).items():
         await (world.says(ORGANISER, value) if field == "Варианты" else answer(world, field, value))
-    await world.presses(ORGANISER, "Отправить")
+    await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     return await latest_vote(world)
 
 

@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from pathlib import Path
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.web_client import PUBLIC_URL, FakeMailer, find_emailed_code
 from tests.support.world import World, make_settings
 
@@ -37,9 +38,11 @@ async def request_code(world: World, account: int, email: str) -> str:
     """Ask in Telegram, after consent, to add an address; return the code that it got, or ""."""
     sent_count = len(mailbox(world, email))
     await world.says(account, "/menu")
-    await world.presses(account, "Настройки", "Учётная запись")
-    has_email = "Сменить почту" in world.labels(account)
-    await world.presses(account, "Сменить почту" if has_email else "Добавить почту")
+    await world.presses(account, ru("menu-preferences"), ru("menu-account"))
+    has_email = ru("account-change-email") in world.labels(account)
+    await world.presses(
+        account, ru("account-change-email") if has_email else ru("account-add-email")
+    )
     await world.says(account, email)
     return emailed_code(world, email) if len(mailbox(world, email)) > sent_count else ""
 
@@ -53,5 +56,5 @@ async def website_link(world: World, account: int) -> str:
     """Press "Open the website" in the chat's menu and return the link."""
     await world.settle()
     await world.says(account, "/menu")
-    await world.presses(account, "Открыть сайт")
+    await world.presses(account, ru("menu-website"))
     return str(world.messages(account)[-1]["buttons"][0][0]["url"])

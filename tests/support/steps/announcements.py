@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.world import World
@@ -38,19 +39,19 @@ async def send_announcement(
 ) -> str:
     """Write an announcement, press `labels` in its review, send it and return the card."""
     await compose_announcement(world, text, person)
-    return await world.presses(person, *labels, "Отправить")
+    return await world.presses(person, *labels, ru("form-send-announcement"))
 
 
 async def schedule_announcement(world: World, when: str, text: str = ANNOUNCEMENT_TEXT) -> str:
     """Write an announcement to be sent at the typed time, and return the card."""
     await compose_announcement(world, text)
-    await world.presses(ORGANISER, "Когда")
+    await world.presses(ORGANISER, ru("label-announcement_send_at"))
     await world.says(ORGANISER, when)
-    return await world.presses(ORGANISER, "Отправить")
+    return await world.presses(ORGANISER, ru("form-send-announcement"))
 
 
 async def correct_announcement(world: World, text: str, *labels: str) -> str:
     """From its card, replace an announcement's text, press `labels`, save and return the card."""
-    await world.presses(ORGANISER, "Изменить", "Текст")
+    await world.presses(ORGANISER, ru("record-edit"), ru("label-announcement_text"))
     await world.says(ORGANISER, text)
-    return await world.presses(ORGANISER, *labels, "Сохранить")
+    return await world.presses(ORGANISER, *labels, ru("record-save"))

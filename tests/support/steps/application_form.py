@@ -6,6 +6,7 @@ from bot.lib.address import telegram_address
 from bot.sandbox.demo.cluster import DemoParticipant, start_and_consent
 from storage.store import Store
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.world import World
 
@@ -36,7 +37,7 @@ async def fill_application_until(
     } | overrides
     if not world.messages(person):
         await start_and_consent(world, person)
-    await world.presses(person, "Подать заявку")
+    await world.presses(person, ru("menu-apply"))
     while (current := await current_question(world, person)) != question:
         assert current != REVIEW, f"the form never asked for {question}"
         reply = await world.says(person, answers[current])

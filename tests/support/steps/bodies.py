@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from tests.support.labels import ru
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
 
 async def open_bodies(world: World, person: int = ORGANISER) -> str:
     await world.says(person, "/menu")
-    return await world.presses(person, "Настройки", "Органы и правила")
+    return await world.presses(person, ru("menu-preferences"), ru("bodies"))
 
 
 async def open_body(world: World, name: str, person: int = ORGANISER) -> str:
@@ -19,6 +20,8 @@ async def open_body(world: World, name: str, person: int = ORGANISER) -> str:
 async def create_body(world: World, name: str, *members: str) -> str:
     """Create a body of the organisations with these names, and return its card."""
     await open_bodies(world)
-    await world.presses(ORGANISER, "Новый орган")
+    await world.presses(ORGANISER, ru("body-new"))
     await world.says(ORGANISER, name, *members)
-    return await world.presses(ORGANISER, "Готово" if members else "Не нужно", "Создать")
+    return await world.presses(
+        ORGANISER, ru("form-complete") if members else ru("pick-none"), ru("form-send-body")
+    )

@@ -3,26 +3,32 @@
 from __future__ import annotations
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.world import World
 
 
 async def state_link(
-    world: World, person: int, supplier: str, customer: str, subject: str, kind: str = "Поставка"
+    world: World,
+    person: int,
+    supplier: str,
+    customer: str,
+    subject: str,
+    kind: str = ru("link-kind-supply"),
 ) -> str:
     """State a link between two organisations, given parts of their names; return its card."""
     await world.says(person, "/cooperation")
-    await world.presses(person, "Указать связь")
+    await world.presses(person, ru("link-new"))
     await world.says(person, supplier, customer, subject)
-    return await world.presses(person, kind, "Указать связь")
+    return await world.presses(person, kind, ru("form-send-link"))
 
 
 async def edit_fields(world: World, person: int, answers: dict[str, str]) -> str:
     """Change {field label: answer} of the record whose card the person saw last."""
-    await world.presses(person, "Изменить")
+    await world.presses(person, ru("record-edit"))
     for label, answer in answers.items():
         await world.presses(person, label)
         await world.says(person, answer)
-    return await world.presses(person, "Сохранить")
+    return await world.presses(person, ru("record-save"))
 
 
 async def open_section(world: World, person: int, *labels: str) -> str:
@@ -31,38 +37,38 @@ async def open_section(world: World, person: int, *labels: str) -> str:
 
 
 async def show_connectedness(world: World, person: int = users.ORGANISER) -> str:
-    return await open_section(world, person, "Связанность кластера")
+    return await open_section(world, person, ru("connectedness-title"))
 
 
 async def start_link_survey(world: World, due: str) -> str:
     """Ask everybody for their links by a date such as "19.08.2016"; return the item's card."""
-    await open_section(world, users.ORGANISER, "Связанность кластера", "Запросить связи у всех")
+    await open_section(world, users.ORGANISER, ru("connectedness-title"), ru("link-survey"))
     await world.says(users.ORGANISER, due)
     return await world.presses_keys(users.ORGANISER, "form-send-action_item")
 
 
 async def open_projects(world: World, person: int) -> str:
-    return await open_section(world, person, "Совместные проекты")
+    return await open_section(world, person, ru("projects"))
 
 
 async def open_project(world: World, person: int, title: str) -> str:
-    return await open_section(world, person, "Совместные проекты", title)
+    return await open_section(world, person, ru("projects"), title)
 
 
 async def create_project(world: World, person: int, title: str, *participants: str) -> str:
     """Create a project led by the person's only organisation and return its card."""
-    await open_section(world, person, "Совместные проекты", "Новый проект")
+    await open_section(world, person, ru("projects"), ru("project-new"))
     await world.says(person, title, "Заместить импорт")
     if participants:
-        await world.presses(person, "Участники")
+        await world.presses(person, ru("label-project_participants"))
         await world.says(person, "\n".join(participants))
         await world.presses_keys(person, "form-complete")
-    return await world.presses(person, "Создать проект")
+    return await world.presses(person, ru("form-send-project"))
 
 
 async def add_milestone(world: World, project: str, text: str, due: str) -> str:
     """Give the lead of a project a milestone as the organiser, and return its card."""
     await open_project(world, users.ORGANISER, project)
-    await world.presses(users.ORGANISER, "Добавить веху")
+    await world.presses(users.ORGANISER, ru("project-add-milestone"))
     await world.says(users.ORGANISER, text, due)
     return await world.presses_keys(users.ORGANISER, "form-send-project_milestone")

@@ -8,6 +8,7 @@ from io import BytesIO
 from zipfile import ZipFile
 
 from bot.framework.callbacks import Callback
+from tests.support.labels import ru
 from tests.support.samples.word import Heading, word_file
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.users import ORGANISER
@@ -39,11 +40,13 @@ async def add_document(
 ) -> str:
     """Add a document as the organiser, titled after its file, and return its card."""
     await world.says(ORGANISER, "/documents")
-    await world.presses(ORGANISER, "Добавить документ")
+    await world.presses(ORGANISER, ru("document-new"))
     await world.says(ORGANISER, name.rpartition(".")[0])
     await world.sends_file(ORGANISER, name, content, mime=DOCX_MIME)
     return await world.presses(
-        ORGANISER, *(["Разработчик", drafter] if drafter else []), "Добавить"
+        ORGANISER,
+        *([ru("label-document_drafter"), drafter] if drafter else []),
+        ru("form-send-document"),
     )
 
 
@@ -68,40 +71,40 @@ async def add_version(
 ) -> str:
     """Upload the next version as a draft and return its card."""
     await open_document(world, person, title)
-    await world.presses(person, "Загрузить редакцию")
+    await world.presses(person, ru("version-new"))
     await world.sends_file(person, name or f"{title}.docx", content, mime=DOCX_MIME)
     await world.says(person, note)
-    return await world.presses(person, "Сохранить")
+    return await world.presses(person, ru("form-send-document_version"))
 
 
 async def open_review(world: World, due: str = "13.03.2026", *, title: str = STRATEGY_TITLE) -> str:
     """Send the latest version for review as the organiser and return the review's card."""
     await open_document(world, ORGANISER, title)
-    await world.presses(ORGANISER, "Разослать на обсуждение", "Срок")
+    await world.presses(ORGANISER, ru("review-new"), ru("label-review_due"))
     await world.says(ORGANISER, due)
-    return await world.presses(ORGANISER, "Разослать")
+    return await world.presses(ORGANISER, ru("form-send-review"))
 
 
 async def show_review(world: World, person: int = ORGANISER, title: str = STRATEGY_TITLE) -> str:
     """Open the latest review of a document."""
     await open_document(world, person, title)
-    return await world.presses(person, "Замечания")
+    return await world.presses(person, ru("review-show"))
 
 
 async def write_comment(world: World, person: int, text: str) -> str:
     """Comment from the review's notice and return the comment's card."""
-    await world.presses(person, "Дать замечания")
+    await world.presses(person, ru("comment-new"))
     await world.says(person, text)
-    return await world.presses(person, "Отправить")
+    return await world.presses(person, ru("form-send-comment"))
 
 
 async def return_file(
     world: World, person: int, content: bytes, name: str = "Замечания.docx"
 ) -> str:
     """Send a file as a comment from the review's notice, and return the comment's card."""
-    await world.presses(person, "Дать замечания")
+    await world.presses(person, ru("comment-new"))
     await world.sends_file(person, name, content, mime=DOCX_MIME)
-    return await world.presses(person, "Отправить")
+    return await world.presses(person, ru("form-send-comment"))
 
 
 async def answer_comments(
@@ -112,7 +115,7 @@ async def answer_comments(
 ) -> str:
     """Answer the open comments in order, each with a label or with (label, explanation)."""
     await show_review(world, person, title)
-    await world.presses(person, "Ответить на замечания")
+    await world.presses(person, ru("review-answer"))
     for answer in answers:
         label, *explanation = (answer,) if isinstance(answer, str) else answer
         await world.presses(person, label)
@@ -123,7 +126,7 @@ async def answer_comments(
 async def draft_adoption(world: World, title: str = STRATEGY_TITLE) -> str:
     """Open the form of the ballot on the latest version as the organiser; return its review."""
     await open_document(world, ORGANISER, title)
-    return await world.presses(ORGANISER, "Вынести на голосование")
+    return await world.presses(ORGANISER, ru("version-to-ballot"))
 
 
 async def press_old(world: World, person: int, callback: Callback) -> str:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from io import BytesIO
 from zipfile import ZipFile
 
+from tests.support.labels import ru
 from tests.support.steps.documents import last_file
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
@@ -40,10 +41,10 @@ async def download_dossier(world: World, account: int = ORGANISER) -> Archive:
 async def download_report(world: World, first: str = "", last: str = "") -> Archive:
     """Leave a day empty to accept the default. `last` must not precede the default period."""
     await open_dossier(world)
-    await world.presses(ORGANISER, "Годовой отчёт")
-    for label, day in (("Конец периода", last), ("Начало периода", first)):
+    await world.presses(ORGANISER, ru("dossier-report-new"))
+    for label, day in ((ru("label-report_last_day"), last), (ru("label-report_first_day"), first)):
         if day:
             await world.presses(ORGANISER, label)
             await world.says(ORGANISER, day)
-    await world.presses(ORGANISER, "Составить отчёт")
+    await world.presses(ORGANISER, ru("form-send-report_period"))
     return Archive(last_file(world, ORGANISER))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.sandbox.demo.cooperation import seed_links, seed_projects
+from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import members, novosibirsk_time
 from tests.support.samples.word import Heading, pdf_file, with_change, with_comment, word_file
 from tests.support.steps import documents
@@ -30,7 +31,7 @@ async def _move_to(world: World, time: str) -> None:
 
 async def _open_and_vote(world: World, *labels: str) -> None:
     """Open the previewed ballot, have everybody press the labels, and pass its deadline."""
-    await world.presses(ORGANISER, "Поставить на голосование")
+    await world.presses(ORGANISER, ru("form-send-proposal"))
     for label in labels:
         await world.all_press(dict.fromkeys(_voters(), label))
     await reach_deadline(world, await latest_vote(world))
@@ -46,7 +47,7 @@ async def collect_links_and_projects(world: World) -> None:
         assert expected in figures
     (supplier_id, supplier), (customer_id, customer) = accounts["org-06"], accounts["org-17"]
     await state_link(world, supplier_id, supplier, customer, "Рентген-аппараты")
-    await world.presses(customer_id, "Это неверно")
+    await world.presses(customer_id, ru("link-dispute"))
 
     await _move_to(world, "2016-08-15 11:00")
     await seed_projects(world, ORGANISER, accounts, year=2016)
@@ -61,11 +62,14 @@ async def review_and_adopt_strategy(world: World) -> None:
     returned = with_change(with_comment(draft, "удваивает", "От какого года?"), "100", "50")
     await documents.return_file(world, first, returned)
     await documents.write_comment(world, second, "Добавить раздел о кадрах")
-    await world.presses(third, "Замечаний нет")
+    await world.presses(third, ru("review-no-comments"))
 
     await _move_to(world, "2016-10-03 11:00")
     await documents.answer_comments(
-        world, ("Отклонено", "Войдёт в программу"), "Принято", "Принято"
+        world,
+        (ru("comment-conclusion-rejected"), "Войдёт в программу"),
+        ru("comment-conclusion-accepted"),
+        ru("comment-conclusion-accepted"),
     )
     await documents.add_version(world, documents.strategy_file(fee=50))
     await world.app.file_fetcher.download_pending()
@@ -75,15 +79,15 @@ async def review_and_adopt_strategy(world: World) -> None:
 
 async def _adopt(world: World, title: str, milestone: str) -> None:
     await documents.draft_adoption(world, title)
-    await world.presses(ORGANISER, "Веха", milestone)
-    await _open_and_vote(world, "За")
+    await world.presses(ORGANISER, ru("label-ballot_milestone"), milestone)
+    await _open_and_vote(world, ru("ballot-choice-for"))
 
 
 async def adopt_founding_documents(world: World) -> None:
     charter = word_file(Heading("1. Общие положения"), f"{ASSOCIATION} объединяет участников.")
     for title, extension, content, milestone in (
         ("Устав ассоциации", ".docx", charter, "Устав и пакет"),
-        ("Соглашение участников", ".pdf", pdf_file(), "Соглашение об участии"),
+        (ru("phase-agreement"), ".pdf", pdf_file(), ru("template-agreement")),
     ):
         await documents.add_document(world, content, name=title + extension)
         await world.app.file_fetcher.download_pending()
@@ -95,13 +99,19 @@ async def elect_council_and_fill_in_profile(world: World) -> None:
     await _move_to(world, "2016-12-01 11:00")
     await complete_milestone(world, HEAD, 12)
     await create_body(world, "Совет кластера")
-    await world.presses(ORGANISER, "Избрать состав")
+    await world.presses(ORGANISER, ru("body-elect"))
     await world.says(ORGANISER, "\n".join((*COUNCIL, "ООО «НейроШаг»")))
-    await world.presses(ORGANISER, "Готово", "3", "Способ", "Тайно")
-    await _open_and_vote(world, "Проголосовать", *COUNCIL, CONFIRM)
+    await world.presses(
+        ORGANISER,
+        ru("form-complete"),
+        "3",
+        ru("label-ballot_procedure"),
+        ru("ballot-procedure-secret"),
+    )
+    await _open_and_vote(world, ru("ballot-go-vote"), *COUNCIL, CONFIRM)
     await complete_milestone(world, OFFICIAL, 13)
 
     assert "Не указаны тип и специализация" in await open_dossier(world)
-    await world.presses(ORGANISER, "Сведения о кластере", "Промышленный")
+    await world.presses(ORGANISER, ru("dossier-edit-profile"), ru("cluster-type-industrial"))
     await world.says(ORGANISER, "Медицинские изделия и технологии", ASSOCIATION, "1165499000017")
-    assert "Чего не хватает" not in await world.presses(ORGANISER, "Сохранить")
+    assert "Чего не хватает" not in await world.presses(ORGANISER, ru("form-send-cluster_profile"))

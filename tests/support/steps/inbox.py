@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from tests.support.labels import ru
 from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-WRITE, SEND = "Написать организаторам", "Отправить организаторам"
+WRITE, SEND = ru("inbox-write"), "Отправить организаторам"
 
 
 async def let_staff_hear(world: World, organiser: int = ORGANISER) -> str:
@@ -30,11 +31,11 @@ async def write_to_organisers(world: World, person: int, text: str) -> str:
 
 async def answer_item(world: World, text: str, organiser: int = ORGANISER) -> str:
     """Answer the item that the organiser has in view."""
-    await world.presses(organiser, "Ответить")
+    await world.presses(organiser, ru("inbox-answer"))
     await world.says(organiser, text)
-    return await world.presses(organiser, "Отправить")
+    return await world.presses(organiser, ru("form-send-inbox_answer"))
 
 
 async def open_inbox(world: World, *labels: str) -> str:
     await world.says(ORGANISER, "/menu")
-    return await world.presses(ORGANISER, "Входящие", *labels)
+    return await world.presses(ORGANISER, ru("menu-inbox"), *labels)

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-TITLE = "Общее собрание участников"
+TITLE = ru("minutes-doc-assembly")
 PLACE = "Медицинский технопарк, конференц-зал"
 LINK = "https://meet.example.org/assembly"
 AGENDA = "Открытие собрания — Генеральный директор — 15\n2. О создании кластера - ЦКР\nРазное"
@@ -41,12 +42,12 @@ async def fill_meeting_form(
 ) -> str:
     """Fill in the form as the organiser and return the review. `body` is a name."""
     await world.says(ORGANISER, "/meetings")
-    await world.presses(ORGANISER, "Созвать собрание")
+    await world.presses(ORGANISER, ru("meeting-new"))
     await world.says(ORGANISER, title, when, where, agenda)
     if body:
-        await world.presses(ORGANISER, "Орган", body)
+        await world.presses(ORGANISER, ru("label-body"), body)
     if guests:
-        await world.presses(ORGANISER, "Гости")
+        await world.presses(ORGANISER, ru("label-meeting_guests"))
         await world.says(ORGANISER, guests)
     return world.screen(ORGANISER)
 
@@ -54,7 +55,9 @@ async def fill_meeting_form(
 async def call_meeting(world: World, **answers: str) -> str:
     """Submit the result of `fill_meeting_form` and return the organiser's card."""
     is_past = "дата уже прошла" in await fill_meeting_form(world, **answers)
-    return await world.presses(ORGANISER, "Внести собрание" if is_past else "Созвать собрание")
+    return await world.presses(
+        ORGANISER, ru("meeting-record-past") if is_past else ru("form-send-meeting")
+    )
 
 
 async def open_meeting(
@@ -67,13 +70,13 @@ async def open_meeting(
 
 async def edit_meeting(world: World, field: str, *texts: str, title: str = TITLE) -> str:
     """Type these texts for the field with this label, save, and return the screen."""
-    await open_meeting(world, ORGANISER, "Изменить", field, title=title)
+    await open_meeting(world, ORGANISER, ru("record-edit"), field, title=title)
     await world.says(ORGANISER, *texts)
-    return await world.presses(ORGANISER, "Сохранить")
+    return await world.presses(ORGANISER, ru("record-save"))
 
 
 async def cancel_meeting(world: World, person: int = ORGANISER) -> str:
     """Cancel a meeting to which somebody has replied, with the reason «Зал занят»."""
-    await open_meeting(world, person, "Отменить собрание")
+    await open_meeting(world, person, ru("meeting-cancel"))
     await world.says(person, "Зал занят")
-    return await world.presses(person, "Да, отменить")
+    return await world.presses(person, ru("meeting-cancel-yes"))

@@ -30,6 +30,7 @@ from bot.sandbox.demo.cluster import (
 )
 from storage.store import Store
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.world import World
 
@@ -48,7 +49,7 @@ async def submit_application(
     world: World, participant: DemoParticipant, *, person: int = users.APPLICANT
 ) -> str:
     """Submit an organisation's application as `person` and return their screen."""
-    if "Подать заявку" not in str([m["buttons"] for m in world.messages(person)]):
+    if ru("menu-apply") not in str([m["buttons"] for m in world.messages(person)]):
         await start_and_consent(world, person)
     await apply_for(world, participant, user_id=person)
     return world.screen(person)

@@ -7,6 +7,7 @@ from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
 from bot.lib.address import telegram_address
 from bot.sandbox.telegram.models import Upload
+from tests.support.labels import ru
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, ORGANISER
 from tests.support.steps.people import as_organiser
 from tests.support.world import World
@@ -15,7 +16,12 @@ ANNAS_ORGANISATION, BORISS_ORGANISATION = "ООО «Обь-Имплант»", "�
 """Those of `set_up_audience`."""
 NOTICE = f"{ANNOUNCEMENT_TEXT}\n\nОбъявление № 1"
 RECALLED = "Объявление: сообщение отозвано."
-ONLY_ANNA = ("Кому", "Выбранным", ANNAS_ORGANISATION, "Готово")
+ONLY_ANNA = (
+    ru("label-announcement_audience"),
+    ru("announcement-audience-ticked"),
+    ANNAS_ORGANISATION,
+    ru("form-complete"),
+)
 """The presses in a review that narrow the audience."""
 
 
@@ -51,7 +57,7 @@ async def announce(
     await world.says(ORGANISER, "/announce", text)
     if files:
         await attach(world, *files)
-    await world.presses(ORGANISER, *labels, "Отправить")
+    await world.presses(ORGANISER, *labels, ru("form-send-announcement"))
     await wait(world)
 
 
@@ -65,18 +71,18 @@ async def open_card(world: World, *labels: str, person: int = ORGANISER) -> str:
 
 async def edit(world: World, *labels: str, text: str = "", person: int = ORGANISER) -> str:
     """Edit announcement 1: replace its text if given, press `labels`, save; return the reply."""
-    await open_card(world, "Изменить", person=person)
+    await open_card(world, ru("record-edit"), person=person)
     if text:
-        await world.presses(person, "Текст")
+        await world.presses(person, ru("label-announcement_text"))
         await world.says(person, text)
-    reply = await world.presses(person, *labels, "Сохранить")
+    reply = await world.presses(person, *labels, ru("record-save"))
     await wait(world)
     return reply
 
 
 async def delete(world: World) -> str:
     """Delete announcement 1, let the recall finish and return what its history then shows."""
-    await open_card(world, "Удалить", "Да, удалить")
+    await open_card(world, ru("record-delete"), ru("record-delete-yes"))
     await wait(world)
     return world.screen(ORGANISER)
 

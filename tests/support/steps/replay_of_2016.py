@@ -8,6 +8,7 @@ from pathlib import Path
 
 from bot.sandbox.demo.cluster import apply_for, start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import (
     ABSENT,
     AGENDA,
@@ -58,7 +59,11 @@ async def create_cluster(folder: Path) -> World:
         world.telegram.add_person(member.name, person_id=member.person)
         await start_and_consent(world, member.person)
         await apply_for(world, member, user_id=member.person)
-        decision = ("Принять",) if member.voting else ("Принять как", "Наблюдателем")
+        decision = (
+            (ru("application-accept"),)
+            if member.voting
+            else (ru("application-accept-as"), ru("application-as-observer"))
+        )
         await world.presses(users.ORGANISER, *decision)
         world.clock.tick(hours=1)
     return world
@@ -94,7 +99,9 @@ async def send_notice(world: World) -> None:
     await fill_meeting_form(
         world, title=TITLE, when="05.07.2016 10:00", where=f"{PLACE}, {LINK}", agenda=AGENDA
     )
-    await world.presses(users.ORGANISER, "Председатель", members()[0].name, "Созвать собрание")
+    await world.presses(
+        users.ORGANISER, ru("label-meeting_chair"), members()[0].name, ru("form-send-meeting")
+    )
     received = world.screen(members()[0].person)
     assert TITLE in received
     assert "5 июля 2016 г., вторник, 10:00 (НСК)" in received
@@ -114,10 +121,12 @@ async def submit_rsvps(world: World) -> None:
 
 async def prepare_item_ballot(world: World, ballot: ReferenceBallot) -> None:
     title = AGENDA.splitlines()[ballot.item - 1][:20]
-    await open_meeting(world, users.ORGANISER, "Повестка", title, title=SHORT_TITLE)
-    await world.presses(users.ORGANISER, "Выборы, тайное голосование")
+    await open_meeting(world, users.ORGANISER, ru("label-meeting_agenda"), title, title=SHORT_TITLE)
+    await world.presses(users.ORGANISER, ru("item-other-ballot"))
     await world.says(users.ORGANISER, ballot.question)
-    saved = await world.presses(users.ORGANISER, "Большинство", ballot.threshold_label, "Готово")
+    saved = await world.presses(
+        users.ORGANISER, ru("label-ballot_majority"), ballot.threshold_label, ru("form-send-ballot")
+    )
     assert "Проект сохранён" in saved
 
 
@@ -126,7 +135,11 @@ async def check_in_attendees(world: World) -> None:
     await world.settle()
     for member in members():
         if member.number not in ABSENT:
-            button = "Я на связи" if member.number in ONLINE else "Я на месте"
+            button = (
+                ru("attendance-here-online")
+                if member.number in ONLINE
+                else ru("attendance-here-in_person")
+            )
             await open_meeting(world, member.person, button, title=SHORT_TITLE)
             world.clock.tick(minutes=1)
     card = await open_meeting(world, title=SHORT_TITLE)
@@ -135,10 +148,10 @@ async def check_in_attendees(world: World) -> None:
 
 async def go_through_agenda(world: World) -> None:
     ballots = {ballot.item: ballot for ballot in MEETING_BALLOTS}
-    await open_meeting(world, users.ORGANISER, "Вести собрание", title=SHORT_TITLE)
+    await open_meeting(world, users.ORGANISER, ru("item-run"), title=SHORT_TITLE)
     for number in range(1, len(AGENDA.splitlines()) + 1):
         if number > 1:
-            await world.presses(users.ORGANISER, "Следующий пункт")
+            await world.presses(users.ORGANISER, ru("item-next"))
         if ballot := ballots.get(number):
             world.clock.current_time = ballot.opens_at
             result = await vote_on_item(world, ballot)
@@ -149,9 +162,9 @@ async def go_through_agenda(world: World) -> None:
 
 async def vote_on_item(world: World, ballot: ReferenceBallot) -> str:
     """Send the current item's prepared ballot to the hall, and return the screen of its count."""
-    await world.presses(users.ORGANISER, "Поставить на голосование", "Голосовать")
+    await world.presses(users.ORGANISER, ru("item-put"), ru("hall-vote"))
     await _cast_votes(world, ballot.votes())
-    return await world.presses(users.ORGANISER, "Подсчитать")
+    return await world.presses(users.ORGANISER, ru("hall-close"))
 
 
 def check_numbers(result: str, ballot: ReferenceBallot) -> None:
@@ -172,10 +185,10 @@ async def _cast_votes(world: World, choices: dict[int, str]) -> None:
 async def issue_and_sign_minutes(world: World) -> list[str]:
     """Return the paragraphs of the signed minutes. Only the signature registers the decisions."""
     world.clock.current_time = novosibirsk_time("2016-07-05 12:30")
-    await open_meeting(world, users.ORGANISER, "Вести собрание", title=SHORT_TITLE)
-    await world.presses(users.ORGANISER, "Оформить протокол", "Оформить")
+    await open_meeting(world, users.ORGANISER, ru("item-run"), title=SHORT_TITLE)
+    await world.presses(users.ORGANISER, ru("item-issue"), ru("form-send-minutes_issue"))
     assert await world.rows("SELECT id FROM decisions") == []
-    await world.presses(members()[0].person, "Подписать")
+    await world.presses(members()[0].person, ru("minutes-sign"))
     minutes = await download_minutes(world)
     assert_docx_matches_reference(minutes)
     return text_lines(minutes)
@@ -183,29 +196,33 @@ async def issue_and_sign_minutes(world: World) -> list[str]:
 
 async def download_minutes(world: World) -> bytes:
     person = members()[1].person
-    await open_meeting(world, person, "Скачать протокол", title=SHORT_TITLE)
+    await open_meeting(world, person, ru("minutes-get-file"), title=SHORT_TITLE)
     return last_file(world, person)
 
 
 async def create_assembly_roadmap(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-05 13:00")
     await fill_roadmap_template(world)
-    roadmap = await world.presses(users.ORGANISER, "Составить")
+    roadmap = await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
     assert "Сроки 3 вех уже прошли" in roadmap
     assert "30 декабря 2016 г." in await open_milestone(world, HEAD, 14)
     for number, day in ((1, "09.12.2014"), (2, "17.06.2016"), (3, "01.07.2016")):
         await open_milestone(world, users.ORGANISER, number)
-        await world.presses(users.ORGANISER, "Отметить выполнение")
-        await edit_fields(world, users.ORGANISER, {"Срок": day, "Выполнено": day})
+        await world.presses(users.ORGANISER, ru("action-done"))
+        await edit_fields(
+            world, users.ORGANISER, {ru("label-action_due"): day, ru("label-action_done_on"): day}
+        )
     await complete_milestone(world, HEAD, 4)
 
 
 async def hold_first_round(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-11 09:00")
     await world.says(users.ORGANISER, "/ballots")
-    await world.presses(users.ORGANISER, "Правовые формы", "Поставить на голосование", "Срок")
+    await world.presses(
+        users.ORGANISER, ru("guide"), ru("guide-put-to-vote"), ru("label-absentee_open_until")
+    )
     await world.says(users.ORGANISER, "22.07.2016 18:00")
-    await world.presses(users.ORGANISER, "Поставить на голосование")
+    await world.presses(users.ORGANISER, ru("form-send-proposal"))
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes())
     world.clock.current_time = novosibirsk_time("2016-07-20 11:00")
     await world.settle()
@@ -233,9 +250,13 @@ async def hold_run_off(world: World) -> None:
     world.clock.current_time = novosibirsk_time("2016-07-25 09:00")
     assert world.clock.current_time.utcoffset() != novosibirsk_time("2016-07-22 18:00").utcoffset()
     await world.settle()
-    await world.presses(users.ORGANISER, "Следующий тур", "Срок")
+    await world.presses(
+        users.ORGANISER,
+        ru("absentee-next-round", number=1, count=1),
+        ru("label-absentee_open_until"),
+    )
     await world.says(users.ORGANISER, "29.07.2016 18:00")
-    await world.presses(users.ORGANISER, "Поставить на голосование")
+    await world.presses(users.ORGANISER, ru("form-send-proposal"))
     assert "29 июля 2016 г., пятница, 18:00 (НСК)" in world.screen(members()[0].person)
     await _cast_votes(world, LEGAL_FORM_BALLOT.votes(2))
     world.clock.current_time = novosibirsk_time("2016-07-29 18:01")
@@ -245,7 +266,7 @@ async def hold_run_off(world: World) -> None:
     for line in ("Ассоциация: 11", "АНО: 7", "Воздержались: 1"):
         assert line in result
     await world.says(head, "/ballots")
-    register = await world.presses(head, "Решения")
+    register = await world.presses(head, ru("ballots-decisions"))
     assert "Ассоциация.\n№ 4 от 29 июля 2016 г." in register
     for number, ballot in enumerate(MEETING_BALLOTS, 1):
         assert f"{ballot.question.rstrip('?')}.\n№ {number} от 5 июля 2016 г." in register

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 from bot.features.roadmap.rules import TEMPLATE
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.steps.records import wait
@@ -15,7 +16,7 @@ from tests.support.world import World
 HOST, CENTRE, AUTHORITY = 1, 23, 25
 HEAD, METHODIST, OFFICIAL = 2001, 2023, 2025
 ASSEMBLY_TIME = datetime(2016, 7, 5, 5, 0, tzinfo=UTC)  # 11:00 in Novosibirsk
-EVERYBODY, STAFF = "Все участники", "Организаторы"
+EVERYBODY, STAFF = ru("action-for-everybody"), ru("action-for-staff")
 OWNER, OWNER_NAME = VOTER_BASE + 2, "Обь-Имплант"
 OTHER, OTHER_NAME = VOTER_BASE + 3, users.participant(3).short_name
 """After `add_voters(world, 2, 3)`."""
@@ -34,7 +35,7 @@ async def add_responsible_organisations(world: World) -> None:
 async def fill_roadmap_template(world: World, *, day: str = "05.07.2016") -> str:
     """Fill in the template as the organiser and return its review, which ends in «Составить»."""
     await world.says(users.ORGANISER, "/roadmap")
-    await world.presses(users.ORGANISER, "Составить по образцу")
+    await world.presses(users.ORGANISER, ru("roadmap-template"))
     return await world.says(users.ORGANISER, day, *RESPONSIBLE_NAMES)
 
 
@@ -42,7 +43,7 @@ async def create_roadmap(world: World) -> str:
     """Add the organisations, create the 2016 roadmap and return the organiser's screen."""
     await add_responsible_organisations(world)
     await fill_roadmap_template(world)
-    return await world.presses(users.ORGANISER, "Составить")
+    return await world.presses(users.ORGANISER, ru("form-send-roadmap_template"))
 
 
 async def start_item(world: World, text: str, owner: str, due: str) -> str:
@@ -51,12 +52,12 @@ async def start_item(world: World, text: str, owner: str, due: str) -> str:
     `owner` is a part of an organisation's name, EVERYBODY or STAFF.
     """
     await world.says(users.ORGANISER, "/roadmap")
-    await world.presses(users.ORGANISER, "Новая веха или поручение")
+    await world.presses(users.ORGANISER, ru("roadmap-new"))
     await world.says(users.ORGANISER, text)
     if owner in {EVERYBODY, STAFF}:
         await world.presses(users.ORGANISER, owner)
     else:
-        await world.presses(users.ORGANISER, "Организация")
+        await world.presses(users.ORGANISER, ru("action-for-organisation"))
         await world.says(users.ORGANISER, owner)
     return await world.says(users.ORGANISER, due)
 
@@ -64,7 +65,7 @@ async def start_item(world: World, text: str, owner: str, due: str) -> str:
 async def add_item(world: World, text: str, owner: str, due: str, phase: str = "Без этапа") -> str:
     """Add an action item or, with a phase, a milestone, and return its card."""
     await start_item(world, text, owner, due)
-    return await world.presses(users.ORGANISER, phase, "Записать")
+    return await world.presses(users.ORGANISER, phase, ru("form-send-action_item"))
 
 
 async def open_item(world: World, person: int, title: str) -> str:
@@ -75,9 +76,9 @@ async def open_item(world: World, person: int, title: str) -> str:
 
 async def send_report(world: World, person: int, text: str = "Сделано, протокол подписан") -> str:
     """Report on the item whose card the person saw last, and return the report's card."""
-    await world.presses(person, "Сообщить о выполнении")
+    await world.presses(person, ru("report-new"))
     await world.says(person, text)
-    return await world.presses(person, "Отправить отчёт")
+    return await world.presses(person, ru("form-send-report"))
 
 
 async def open_milestone(world: World, person: int, number: int) -> str:
@@ -92,7 +93,7 @@ async def complete_milestone(world: World, person: int, number: int) -> str:
     await open_milestone(world, person, number)
     await send_report(world, person)
     await open_milestone(world, users.ORGANISER, number)
-    return await world.presses(users.ORGANISER, "Отметить выполнение")
+    return await world.presses(users.ORGANISER, ru("action-done"))
 
 
 async def list_messages_of_days(world: World, days: int, *people: int) -> list[list[str]]:

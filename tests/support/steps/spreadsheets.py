@@ -10,6 +10,7 @@ from xlsxwriter import Workbook
 
 from bot.sandbox.demo.cluster import DemoParticipant
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.world import START_TIME, World
 
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -71,7 +72,7 @@ async def upload_spreadsheet(world: World, content: bytes, *, person: int = user
 async def paste_list(world: World, text: str, *, person: int = users.ORGANISER) -> str:
     """Paste a list into the import form and return the preview."""
     await world.says(person, "/participants")
-    await world.presses(person, "Загрузить список")
+    await world.presses(person, ru("directory-import"))
     return await world.says(person, text)
 
 
@@ -81,7 +82,7 @@ async def import_list(world: World, content: bytes | str, *, person: int = users
         await upload_spreadsheet(world, content, person=person)
     else:
         await paste_list(world, content, person=person)
-    return await world.presses(person, "Загрузить")
+    return await world.presses(person, ru("import-confirm"))
 
 
 def read_xlsx(content: bytes) -> list[list[Any]]:

@@ -7,13 +7,14 @@ from typing import Any
 
 from bot.features.assembly.callbacks import ShowBallot, ShowBallotDetails
 from bot.features.assembly.models import Ballot
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
 TRACKING_CODE = re.compile(r"\b[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}\b")
-CONFIRM = "Подтвердить голос"
+CONFIRM = ru("ballot-confirm")
 
 
 async def open_remote_ballot(
@@ -43,4 +44,4 @@ async def vote(world: World, account: int, ballot: Ballot, *labels: str) -> str:
 
 async def enter_vote(world: World, ballot: Ballot, organisation: str, *labels: str) -> str:
     """Enter a phoned vote as the organiser, for the organisation with this in its name."""
-    return await vote(world, ORGANISER, ballot, "Внести голос", organisation, *labels)
+    return await vote(world, ORGANISER, ballot, ru("ballot-enter-vote"), organisation, *labels)

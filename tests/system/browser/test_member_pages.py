@@ -18,6 +18,7 @@ from playwright.async_api import Browser, BrowserContext, Page, expect
 from bot.sandbox.demo.cluster import requisites_text
 from tests.support import users
 from tests.support.http_server import serve_asgi
+from tests.support.labels import ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.steps import absentee, meetings
 from tests.support.steps.assembly import cast_vote, load_ballot
@@ -117,7 +118,7 @@ async def test_an_organisation_votes(
 ) -> None:
     page = await open_page(VOTER_BASE + number, width=width, scripts=scripts)
     await page.goto(f"{page.url}ballots/1")
-    await button(page, "За").first.click()
+    await button(page, ru("ballot-choice-for")).first.click()
     await expect(page.get_by_role("status")).to_contain_text("Голос принят")
     assert await page.evaluate("document.documentElement.scrollWidth") == width
     name = users.participant(number).short_name
@@ -151,11 +152,11 @@ async def test_newcomer_registers_by_email_and_web_only(
     open_page: OpenPage, cluster: World
 ) -> None:
     page, participant = await open_page(None), users.participant(6)
-    await page.get_by_label("Электронная почта").fill("вера")
+    await page.get_by_label(ru("page-email")).fill("вера")
     await button(page, "Получить код").click()
     await expect(page.get_by_role("alert")).to_contain_text("нет знака «@»")
-    await expect(page.get_by_label("Электронная почта")).to_have_value("вера")
-    await page.get_by_label("Электронная почта").fill(VERA)
+    await expect(page.get_by_label(ru("page-email"))).to_have_value("вера")
+    await page.get_by_label(ru("page-email")).fill(VERA)
     await button(page, "Получить код").click()
     await expect(page.locator("main")).to_contain_text(VERA)
     mail = cluster.app.mailer
@@ -163,19 +164,19 @@ async def test_newcomer_registers_by_email_and_web_only(
     await page.locator("[name=code]").fill(find_emailed_code(mail.emails[VERA][-1].text))
     for label in ("Войти", "Согласен(на)"):
         await button(page, label).click()
-    await page.locator("main").get_by_role("button", name="Подать заявку").click()
+    await page.locator("main").get_by_role("button", name=ru("menu-apply")).click()
     await page.locator("#applicant_organisation").fill(requisites_text(participant))
     await page.get_by_label("Поставщик").check()
     await page.locator("#applicant_name").fill("Вера Полевая, директор")
     await page.locator("#applicant_phone").fill("123")
-    await button(page, "Отправить заявку").click()
+    await button(page, ru("form-send-application")).click()
     await expect(page.get_by_role("alert")).to_be_focused()
     await expect(page.locator("#applicant_phone")).to_have_accessible_description(
         re.compile("короткий")
     )
     await expect(page.locator("#applicant_phone")).to_have_value("123")
     await page.locator("#applicant_phone").fill("+7 913 000-00-01")
-    await button(page, "Отправить заявку").click()
+    await button(page, ru("form-send-application")).click()
     await expect(page.locator("main")).to_contain_text("Заявка у организаторов")
     await expect(page.locator("main")).to_contain_text(participant.short_name)
 
@@ -184,12 +185,12 @@ async def test_invitee_sends_an_rsvp(open_page: OpenPage, site_url: str) -> None
     page = await open_page(INVITEE)
     await page.clock.install()
     await page.goto(f"{site_url}/meetings/1")
-    await button(page, "Буду онлайн").click()
+    await button(page, ru("rsvp-online")).click()
     await expect(page.get_by_role("status")).to_contain_text("Ответ записан")
     async with page.expect_request_finished():
         await page.clock.run_for(POLL_WAIT_MS)
     await expect(page.get_by_role("status")).to_contain_text("Ответ записан")
-    await page.get_by_role("link", name="Меню").click()
+    await page.get_by_role("link", name=ru("menu-button")).click()
     await page.get_by_role("navigation").get_by_role("link", name="Собрания").click()
     await expect(page).to_have_url(f"{site_url}/meetings")
     await page.go_back()
@@ -225,15 +226,15 @@ async def test_main_pages_are_accessible_small_and_fit_the_screen(
 async def test_milestone_can_be_reported_with_the_keyboard_only(open_page: OpenPage) -> None:
     page = await open_page(MILESTONE_OWNER, width=DESKTOP_WIDTH)
     await page.keyboard.press("Tab")
-    await expect(page.get_by_role("link", name="К содержанию")).to_be_focused()
+    await expect(page.get_by_role("link", name=ru("page-skip"))).to_be_focused()
     await page.keyboard.press("Enter")
-    await page.get_by_role("navigation").get_by_role("link", name="Дорожная карта").press("Enter")
+    await page.get_by_role("navigation").get_by_role("link", name=ru("menu-roadmap")).press("Enter")
     await page.locator("main").get_by_role("link", name="Каталог").press("Enter")
-    await button(page, "Сообщить о выполнении").press("Enter")
+    await button(page, ru("report-new")).press("Enter")
     await expect(page.locator("h1")).to_be_focused()
     await page.keyboard.press("Tab")
     await page.keyboard.type("Каталог готов")
-    await page.get_by_role("button", name="Отправить отчёт").press("Enter")
+    await page.get_by_role("button", name=ru("form-send-report")).press("Enter")
     await expect(page.locator("main")).to_contain_text("Каталог готов")
 
 
@@ -243,7 +244,7 @@ async def test_organiser_attaches_a_file_to_an_announcement(
     page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
     menu = page.get_by_role("navigation")
     await menu.get_by_role("link", name="Объявления").click()
-    await button(page, "Новое объявление").click()
+    await button(page, ru("announcement-new")).click()
     await page.locator("#announcement_text").fill("Повестка в приложении")
     agenda = {"name": "Повестка.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 agenda"}
     await page.locator("[type=file]").set_input_files([agenda])
@@ -263,7 +264,7 @@ async def test_refused_text_stays_in_its_field(
         await context.add_cookies([await create_session_cookie(cluster, INVITEE, site_url)])
         page, text = await context.new_page(), "слово " * 10_000
         await page.goto(f"{site_url}/c/help")
-        await button(page, "Написать организаторам").first.click()
+        await button(page, ru("inbox-write")).first.click()
         await page.locator("#inbox_text").fill(text)
         await page.locator("#inbox_text").press("Control+Enter")
         await expect(page.locator("main > p.alert")).to_contain_text("Сократите текст")

@@ -17,6 +17,7 @@ from bot.sandbox.demo.cluster import NEWCOMER, ORGANISERS
 from bot.sandbox.demo.content import load_content
 from tests.support import fork_server
 from tests.support.bot_process import free_port, wait_for_exit
+from tests.support.labels import en, ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button, send_text
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
@@ -72,7 +73,7 @@ async def test_english_demo_opens_with_four_things_to_try(
         assert re.findall("[А-я]+", await page.inner_text("body")) == []
         await page.go_back()
     await page.go_forward()
-    await expect(button(page, "Apply to join")).to_be_visible()
+    await expect(button(page, en("menu-apply"))).to_be_visible()
     await expect(page.locator("#messages")).not_to_contain_text("INN")
 
 
@@ -91,7 +92,7 @@ async def test_english_browser_is_offered_the_english_demo_and_the_russian_one_i
     await page.go_back()
     await button(page, "Open the Russian demo").click()
     await page.get_by_role("link", name="Нина Новичкова").click()
-    await expect(button(page, "Подать заявку")).to_be_visible()
+    await expect(button(page, ru("menu-apply"))).to_be_visible()
 
 
 @pytest.mark.parametrize("options", [["--empty"]])
@@ -103,7 +104,7 @@ async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context:
     await _describe_organisation(newcomer)
     await _enter_contact_details(newcomer)
     await expect(newcomer.get_by_text("Проверьте ответы")).to_be_visible()
-    await _click_latest_button(newcomer, "Отправить заявку")
+    await _click_latest_button(newcomer, ru("form-send-application"))
     await expect(newcomer.get_by_text("Заявка у организаторов")).to_be_visible()
 
     await expect(organiser.get_by_text("Заявка № 1: ООО «Ромашка»")).to_be_visible()
@@ -128,7 +129,7 @@ async def _open_chat_and_consent(context: BrowserContext, address: str, person: 
     for label in ("Начать", "Согласен(на)"):
         await button(page, label).click()
     await expect(
-        button(page, "Подать заявку").or_(button(page, "Мои задачи")).first
+        button(page, ru("menu-apply")).or_(button(page, ru("menu-tasks"))).first
     ).to_be_visible()
     return page
 

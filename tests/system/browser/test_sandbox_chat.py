@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from playwright.async_api import expect
 
+from tests.support.labels import ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button, send_text, start_chat
 from tests.support.scripted_bot import ANNA, IVAN, MARIA, inline_keyboard, make_png
 
@@ -20,7 +21,7 @@ async def test_button_press_edits_the_message_in_place(visit, demo):
     await button(page, "Голосовать").click()
     await expect(page.locator("#toast")).to_have_text("Принято")
     await expect(page.get_by_text("Открыт опрос")).to_be_visible()
-    await button(page, "За").click()
+    await button(page, ru("ballot-choice-for")).click()
     await expect(page.get_by_text("Ваш голос «за» принят")).to_be_visible()
     await expect(page.locator("#messages > li.theirs")).to_have_count(1)
     await expect(page.locator(".rows")).to_have_count(0)
@@ -28,7 +29,7 @@ async def test_button_press_edits_the_message_in_place(visit, demo):
 
 async def test_alert_needs_dismissing_and_unanswered_button_stays_busy(visit):
     page = await start_chat(visit)
-    await button(page, "Помощь").click()
+    await button(page, ru("menu-help")).click()
     dialog = page.get_by_role("dialog", name="Вече")
     await expect(dialog).to_contain_text("Обратитесь к организатору.")
     await dialog.get_by_role("button", name="Хорошо").click()
@@ -79,7 +80,7 @@ async def test_photos_and_documents_can_be_sent_and_received(visit, tmp_path: Pa
         async with page.expect_file_chooser() as chooser:
             await page.get_by_role("menuitem", name=kind).click()
         await (await chooser.value).set_files(tmp_path / name)
-        await page.get_by_role("dialog").get_by_label("Подпись").fill(f"вот {name}")
+        await page.get_by_role("dialog").get_by_label(ru("sign-in-signature")).fill(f"вот {name}")
         await page.keyboard.press("Enter")
         await expect(page.get_by_text(f"вот {name}")).to_be_visible()
         await expect(page.get_by_text(f"Эхо: получено: {answer}")).to_be_visible()
@@ -125,9 +126,9 @@ async def test_deep_link_opens_the_chat_with_its_payload(visit, demo, link):
         "sendMessage",
         chat_id=IVAN,
         text="Вход",
-        reply_markup=inline_keyboard([[("Открыть", link)]]),
+        reply_markup=inline_keyboard([[(ru("record-open"), link)]]),
     )
-    await page.get_by_role("link", name="Открыть").click()
+    await page.get_by_role("link", name=ru("record-open")).click()
     await button(page, "Начать по ссылке").click()
     await expect(page.get_by_text("Пароль: org42")).to_be_visible()
     await expect(page.get_by_role("textbox", name="Сообщение")).to_be_focused()
@@ -149,7 +150,11 @@ async def test_user_can_edit_and_reply_to_messages(visit):
     own_message = page.locator(".own", has_text="привет")
     await expect(own_message).to_contain_text("изменено")
     await page.get_by_text("Эхо: превет").hover()
-    await page.locator(".theirs", has_text="Эхо").get_by_role("button", name="Ответить").click()
+    await (
+        page.locator(".theirs", has_text="Эхо")
+        .get_by_role("button", name=ru("inbox-answer"))
+        .click()
+    )
     await send_text(page, "понял")
     await expect(page.locator(".own", has_text="понял").locator(".quote")).to_contain_text("Эхо")
 

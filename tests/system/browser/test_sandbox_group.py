@@ -6,6 +6,7 @@ import pytest
 from playwright.async_api import expect
 
 from bot.sandbox.demo.hints import Hint
+from tests.support.labels import ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button, start_chat
 from tests.support.scripted_bot import ANNA, IVAN, SandboxHarness, inline_keyboard
 
@@ -31,7 +32,7 @@ async def test_card_shows_a_pop_up_or_opens_the_private_chat(visit, demo, label)
     await page.get_by_role("button", name="Ответить прямо в группе").click()
     await expect(page.get_by_role("heading", name="Правление")).to_be_visible()
     await expect(button(page, "Прикрепить")).to_be_hidden()
-    await button(page, "Помощь").click()
+    await button(page, ru("menu-help")).click()
     await expect(page.get_by_role("dialog")).to_contain_text("Обратитесь к организатору.")
     await button(page, "Хорошо").click()
     await page.get_by_text(label).click()
@@ -52,6 +53,6 @@ async def test_link_adds_the_bot_to_a_chosen_or_a_new_group(visit, demo, title):
     await button(page, "Добавить").click()
     if title == "Совет":
         await dialog.get_by_label("Название").fill(title)
-        await button(page, "Создать").click()
+        await button(page, ru("form-send-body")).click()
     await expect(page.get_by_role("heading", name=title)).to_be_visible()
     await expect(page.locator(".own")).to_contain_text("/start@veche_sandbox_bot code")

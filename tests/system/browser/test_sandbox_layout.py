@@ -8,6 +8,7 @@ from pathlib import Path
 from playwright.async_api import expect
 
 from bot.sandbox.event_stream import EventStreams
+from tests.support.labels import ru
 from tests.support.sandbox_page import (
     FIND_UNLABELLED_JS,
     USES_BROWSER_LOOP,
@@ -48,7 +49,7 @@ async def test_new_group_is_listed_for_its_members(visit):
     dialog = page.get_by_role("dialog", name="Новая группа")
     await dialog.get_by_label("Название").fill("Правление")
     await dialog.get_by_label("Мария Ким").check()
-    await dialog.get_by_role("button", name="Создать").click()
+    await dialog.get_by_role("button", name=ru("form-send-body")).click()
     await expect(page.get_by_role("heading", name="Правление")).to_be_visible()
     await expect(page.locator("#status")).to_have_text(
         "вы — Иван Ким · участники: Иван Ким, Мария Ким, Вече"
@@ -63,7 +64,7 @@ async def test_new_person_can_be_added_and_searched_for(visit):
     page = await visit()
     await button(page, "Новый человек").click()
     dialog = page.get_by_role("dialog", name="Новый человек")
-    await dialog.get_by_label("Имя", exact=True).fill("Фёдор")
+    await dialog.get_by_label(ru("label-listing_name"), exact=True).fill("Фёдор")
     await page.keyboard.press("Enter")
     await expect(page.get_by_text("вы — Фёдор")).to_be_visible()
     await page.get_by_role("searchbox", name="Поиск").fill("федор")
@@ -102,11 +103,11 @@ async def test_drawer_injects_failures_lists_calls_and_resets(visit, demo):
     await expect(drawer.get_by_text("Сбоев нет")).to_be_visible()
     await expect(drawer.locator("#calls li").first).to_contain_text("sendMessage 429")
     await expect(page.get_by_text("Эхо: слышно?")).to_be_hidden()
-    await drawer.get_by_role("button", name="Начать заново").click()
-    await page.get_by_role("dialog").get_by_role("button", name="Отмена").click()
+    await drawer.get_by_role("button", name=ru("form-start-over")).click()
+    await page.get_by_role("dialog").get_by_role("button", name=ru("form-cancel")).click()
     assert demo.reset_count == 0
-    await drawer.get_by_role("button", name="Начать заново").click()
-    await page.get_by_role("dialog").get_by_role("button", name="Начать заново").click()
+    await drawer.get_by_role("button", name=ru("form-start-over")).click()
+    await page.get_by_role("dialog").get_by_role("button", name=ru("form-start-over")).click()
     await expect(page.locator("#messages > li")).to_have_count(0)
     await expect(drawer.get_by_text("Вызовов ещё не было")).to_be_visible()
     await expect(button(page, "Начать")).to_be_visible()
@@ -126,7 +127,7 @@ async def test_page_works_with_the_keyboard_only(visit):
     await expect(page.get_by_role("textbox", name="Сообщение")).to_be_focused()
     await button(page, "Голосовать").focus()
     await page.keyboard.press("Space")
-    await expect(button(page, "За")).to_be_focused()
+    await expect(button(page, ru("ballot-choice-for"))).to_be_focused()
     await button(page, "Прикрепить").press("Enter")
     await page.keyboard.press("ArrowUp")
     await expect(page.get_by_role("menuitem", name="Место на карте")).to_be_focused()

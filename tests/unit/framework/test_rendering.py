@@ -29,6 +29,7 @@ from bot.framework.screen import (
     screen,
 )
 from tests.support.button_checks import find_misfits
+from tests.support.labels import en
 
 
 class Open(Callback, tag="o"):
@@ -86,10 +87,10 @@ def test_every_button_is_either_visible_or_under_more(extra: str) -> None:
     card = screen(Heading("Card"), buttons=[*special, *map(button, "abcde")], source=Open(0))
     shown = render(card.prepend_buttons(*map(button, extra)))
     order = extra + "abcde"
-    assert labels(shown) == ["Go", *order[:3], "More…", "Up"]
-    [more] = [each.data for row in shown.buttons for each in row if each.label == "More…"]
+    assert labels(shown) == ["Go", *order[:3], en("more-button"), "Up"]
+    [more] = [each.data for row in shown.buttons for each in row if each.label == en("more-button")]
     hidden = render(card, more_count=RENDERER.codec.decode(more).count)
-    assert labels(hidden) == [*order[3:], "Delete", "Back"]
+    assert labels(hidden) == [*order[3:], "Delete", en("form-back")]
 
 
 def visit_all_parts(shown: Screen) -> list[RenderedScreen]:
@@ -133,7 +134,7 @@ def test_a_ballot_shows_all_its_options_and_one_more_row() -> None:
     options = [button(title).as_ballot_option() for title in titles]
     others = [button("Details"), button("Remind the others"), button("Up").as_back()]
     rendered = render(screen(Heading("Who?"), buttons=[*options, *others], source=Open(0)))
-    assert labels(rendered) == [*titles, "More…", "Up"]
+    assert labels(rendered) == [*titles, en("more-button"), "Up"]
     assert len(rendered.buttons) == len(options) + 1
 
 

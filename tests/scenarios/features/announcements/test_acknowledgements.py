@@ -6,6 +6,7 @@ import pytest
 
 from bot.features.people.models import ListingRole
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import ru, ticked
 from tests.support.steps.announcements import (
     ANNA,
     BORIS,
@@ -43,21 +44,21 @@ ENTERED = "Организаторы внесли ответ за вашу орг
 @pytest.fixture
 async def asked(cluster: World) -> World:
     """An announcement of Monday 10:00 that both organisations must acknowledge by Thursday."""
-    await announce(cluster, "С отметкой")
+    await announce(cluster, ru("label-announcement_confirm"))
     return cluster
 
 
 async def enter_for_anna(world: World) -> str:
     """Hers is the first organisation in the call list."""
-    return await open_card(world, "Кому позвонить", "Прочитано")
+    return await open_card(world, ru("call-list-button"), ru("announcement-acknowledge"))
 
 
 async def test_one_press_ticks_the_notice_and_ends_the_task(asked: World) -> None:
     before = texts(asked, ANNA)
     assert before[-1].endswith("Срок: 5 марта 2026 г., четверг, 18:00 (НСК)")
-    await asked.presses(ANNA, "Прочитано", "Прочитано")
+    await asked.presses(ANNA, ru("announcement-acknowledge"), ru("announcement-acknowledge"))
     assert texts(asked, ANNA) == before
-    assert asked.labels(ANNA)[0] == "✓ Прочитано"
+    assert asked.labels(ANNA)[0] == ticked(ru("announcement-acknowledge"))
     await wait(asked)
     assert "Ответили: 1 из 2" in asked.screen(ORGANISER)
     assert "Ждём вашего ответа" not in await asked.says(ANNA, "/desk")
@@ -66,28 +67,30 @@ async def test_one_press_ticks_the_notice_and_ends_the_task(asked: World) -> Non
 
 
 async def test_a_notice_with_a_file_is_ticked_in_place(cluster: World) -> None:
-    await announce(cluster, "С отметкой", files=("agenda.pdf",))
-    await cluster.presses(ANNA, "Прочитано")
+    await announce(cluster, ru("label-announcement_confirm"), files=("agenda.pdf",))
+    await cluster.presses(ANNA, ru("announcement-acknowledge"))
     assert cluster.messages(ANNA)[-1]["kind"] == "document"
-    assert cluster.labels(ANNA)[0] == "✓ Прочитано"
+    assert cluster.labels(ANNA)[0] == ticked(ru("announcement-acknowledge"))
 
 
 async def test_a_contact_may_acknowledge(cluster: World) -> None:
     await start_and_consent(cluster, STRANGER)
     await list_person(cluster, STRANGER, ANNAS_ORGANISATION, ListingRole.CONTACT)
-    await announce(cluster, "С отметкой")
-    await cluster.presses(STRANGER, "Прочитано")
-    assert ANNAS_ORGANISATION not in await open_card(cluster, "Кому позвонить")
+    await announce(cluster, ru("label-announcement_confirm"))
+    await cluster.presses(STRANGER, ru("announcement-acknowledge"))
+    assert ANNAS_ORGANISATION not in await open_card(cluster, ru("call-list-button"))
 
 
 async def test_a_person_of_two_organisations_is_asked_for_which(asked: World) -> None:
     await list_person(asked, ANNA, BORISS_ORGANISATION)
     notice_id = asked.messages(ANNA)[-1]["message_id"]
-    assert (await asked.presses(ANNA, "Прочитано")).startswith("За какую организацию?")
+    assert (await asked.presses(ANNA, ru("announcement-acknowledge"))).startswith(
+        "За какую организацию?"
+    )
     assert ANNAS_ORGANISATION not in await asked.says(ANNA, "стери")
     card = await asked.presses(ANNA, BORISS_ORGANISATION)
     assert card.startswith(f"Прочтение отмечено: {BORISS_ORGANISATION}")
-    asked.telegram.press_label(ANNA, notice_id, "Прочитано")
+    asked.telegram.press_label(ANNA, notice_id, ru("announcement-acknowledge"))
     await asked.settle()
     card = await asked.presses(ANNA, ANNAS_ORGANISATION)
     assert card.startswith(f"Прочтение отмечено: {ANNAS_ORGANISATION}")
@@ -104,96 +107,98 @@ async def test_an_entry_is_told_to_the_organisation_and_can_be_undone(asked: Wor
     calls = await enter_for_anna(asked)
     assert ANNAS_ORGANISATION in calls.partition("Внесено организаторами")[2]
     assert asked.screen(ANNA).startswith(ENTERED)
-    assert "Внесено" not in await asked.presses(ORGANISER, "Снять отметку")
-    assert "Ответили: 0 из 2" in await asked.presses(ORGANISER, "Назад")
-    assert "Удалить" in await asked.all_labels(ORGANISER)
+    assert "Внесено" not in await asked.presses(ORGANISER, ru("announcement-undo"))
+    assert "Ответили: 0 из 2" in await asked.presses(ORGANISER, ru("form-back"))
+    assert ru("record-delete") in await asked.all_labels(ORGANISER)
 
 
 async def test_an_entry_that_is_undone_the_same_night_is_not_told(asked: World) -> None:
     asked.clock.tick(hours=13)
     await enter_for_anna(asked)
-    await asked.presses(ORGANISER, "Снять отметку")
+    await asked.presses(ORGANISER, ru("announcement-undo"))
     await wait(asked, hours=11)
     assert not texts(asked, ANNA, ENTERED)
 
 
 async def test_an_own_answer_replaces_an_entry_and_cannot_be_undone(asked: World) -> None:
     await enter_for_anna(asked)
-    await asked.presses(ANNA, "Прочитано")
-    assert ANNAS_ORGANISATION not in await asked.presses(ORGANISER, "Снять отметку")
-    assert "Ответили: 1 из 2" in await asked.presses(ORGANISER, "Назад")
+    await asked.presses(ANNA, ru("announcement-acknowledge"))
+    assert ANNAS_ORGANISATION not in await asked.presses(ORGANISER, ru("announcement-undo"))
+    assert "Ответили: 1 из 2" in await asked.presses(ORGANISER, ru("form-back"))
 
 
 async def test_an_entry_never_replaces_an_own_answer(asked: World) -> None:
-    await open_card(asked, "Кому позвонить")
-    await asked.presses(ANNA, "Прочитано")
-    assert "Внесено" not in await asked.presses(ORGANISER, "Прочитано")
+    await open_card(asked, ru("call-list-button"))
+    await asked.presses(ANNA, ru("announcement-acknowledge"))
+    assert "Внесено" not in await asked.presses(ORGANISER, ru("announcement-acknowledge"))
     assert not texts(asked, ANNA, ENTERED)
 
 
 async def test_the_silent_are_reminded_and_then_become_a_task_for_staff(asked: World) -> None:
-    await asked.presses(ANNA, "Прочитано")
+    await asked.presses(ANNA, ru("announcement-acknowledge"))
     await wait(asked, days=2, hours=22)
     assert not texts(asked, BORIS, "Напоминание")
     await wait(asked, hours=1)
     assert asked.screen(BORIS).startswith("Напоминание")
-    assert asked.labels(BORIS) == ["Прочитано", "Открыть"]
+    assert asked.labels(BORIS) == [ru("announcement-acknowledge"), ru("record-open")]
     assert "срок прошёл" not in await asked.says(ORGANISER, "/desk")
 
     await wait(asked, days=7)
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 1]
     assert "срок прошёл, не ответили: 1" in await asked.says(ORGANISER, "/desk")
-    assert "+7 383 000-00-07" in await asked.presses(ORGANISER, "Кому позвонить")
-    await asked.presses(BORIS, "Прочитано")
+    assert "+7 383 000-00-07" in await asked.presses(ORGANISER, ru("call-list-button"))
+    await asked.presses(BORIS, ru("announcement-acknowledge"))
     assert "срок прошёл" not in await asked.says(ORGANISER, "/desk")
 
 
 async def test_staff_remind_by_hand_once_a_day(asked: World) -> None:
-    await asked.presses(ANNA, "Прочитано")
-    await open_card(asked, "Кому позвонить", person=SECOND_ORGANISER)
-    assert "Напоминание отправлено" in await open_card(asked, "Кому позвонить", "Напомнить")
-    assert "Напомнить" not in await asked.all_labels(ORGANISER)
-    await asked.presses(SECOND_ORGANISER, "Напомнить")
+    await asked.presses(ANNA, ru("announcement-acknowledge"))
+    await open_card(asked, ru("call-list-button"), person=SECOND_ORGANISER)
+    assert "Напоминание отправлено" in await open_card(
+        asked, ru("call-list-button"), ru("reminder-button")
+    )
+    assert ru("reminder-button") not in await asked.all_labels(ORGANISER)
+    await asked.presses(SECOND_ORGANISER, ru("reminder-button"))
     assert "раз в день" in asked.alert(SECOND_ORGANISER)
 
     asked.clock.tick(days=1)
-    await open_card(asked, "Кому позвонить", "Напомнить")
+    await open_card(asked, ru("call-list-button"), ru("reminder-button"))
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 2]
 
 
 async def test_a_reminder_at_night_is_that_of_the_next_day(asked: World) -> None:
     asked.clock.tick(hours=13)
-    assert "уйдёт 3 марта" in await open_card(asked, "Кому позвонить", "Напомнить")
-    await asked.presses(ANNA, "Прочитано")
+    assert "уйдёт 3 марта" in await open_card(asked, ru("call-list-button"), ru("reminder-button"))
+    await asked.presses(ANNA, ru("announcement-acknowledge"))
     await wait(asked, hours=11)
     assert [len(texts(asked, person, "Напоминание")) for person in (ANNA, BORIS)] == [0, 1]
-    await open_card(asked, "Кому позвонить")
-    assert "Напомнить" not in await asked.all_labels(ORGANISER)
+    await open_card(asked, ru("call-list-button"))
+    assert ru("reminder-button") not in await asked.all_labels(ORGANISER)
 
 
 async def test_the_request_can_be_added_and_dropped_by_editing(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, "С отметкой")
-    assert cluster.labels(ANNA)[0] == "Прочитано"
-    await edit(cluster, "С отметкой")
+    await edit(cluster, ru("label-announcement_confirm"))
+    assert cluster.labels(ANNA)[0] == ru("announcement-acknowledge")
+    await edit(cluster, ru("label-announcement_confirm"))
     await wait(cluster, days=3)
     assert cluster.screen(ANNA) == NOTICE
-    assert "Прочитано" not in cluster.labels(ANNA)
+    assert ru("announcement-acknowledge") not in cluster.labels(ANNA)
 
 
 async def test_an_organisation_that_is_taken_off_is_no_longer_counted(asked: World) -> None:
-    await asked.presses(BORIS, "Прочитано")
+    await asked.presses(BORIS, ru("announcement-acknowledge"))
     assert "Ответили: 0 из 1" in await edit(asked, *ONLY_ANNA)
 
 
 async def test_a_correction_keeps_the_tick(asked: World) -> None:
-    await asked.presses(ANNA, "Прочитано")
+    await asked.presses(ANNA, ru("announcement-acknowledge"))
     await edit(asked, text="Собрание в субботу")
-    assert asked.labels(ANNA)[0] == "✓ Прочитано"
-    assert asked.labels(BORIS)[0] == "Прочитано"
+    assert asked.labels(ANNA)[0] == ticked(ru("announcement-acknowledge"))
+    assert asked.labels(BORIS)[0] == ru("announcement-acknowledge")
 
 
 async def test_an_organisation_that_heard_of_an_entry_hears_of_its_undoing(asked: World) -> None:
     await enter_for_anna(asked)
-    await asked.presses(ORGANISER, "Снять отметку")
+    await asked.presses(ORGANISER, ru("announcement-undo"))
     assert asked.screen(ANNA).startswith("Организаторы отменили ответ")

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -48,7 +49,7 @@ async def test_the_author_gets_no_echo_but_counts_as_reached(cluster: World) -> 
     assert NOTICE not in texts(cluster, ORGANISER)
     assert not texts(cluster, SECOND_ORGANISER, ANNOUNCEMENT_TEXT), "staff are no audience"
     assert "Доставлено: 3 из 3" in cluster.screen(ORGANISER)
-    assert "Кому позвонить" not in await cluster.all_labels(ORGANISER)
+    assert ru("call-list-button") not in await cluster.all_labels(ORGANISER)
 
 
 async def test_the_author_gets_no_echo_of_a_scheduled_one(cluster: World) -> None:
@@ -74,15 +75,15 @@ async def test_a_former_organisation_gets_nothing(cluster: World) -> None:
 
 
 async def test_a_later_member_reads_only_what_was_for_everybody(cluster: World) -> None:
-    await announce(cluster, "С отметкой", text="Для всех")
+    await announce(cluster, ru("label-announcement_confirm"), text="Для всех")
     await announce(cluster, *ONLY_ANNA, text="Для одной")
     await start_and_consent(cluster, STRANGER)
     await add_organisations(cluster, "Новичок")
     await list_person(cluster, STRANGER, "Новичок")
     await cluster.says(STRANGER, "/menu")
-    assert "Для одной" not in await cluster.presses(STRANGER, "Объявления")
+    assert "Для одной" not in await cluster.presses(STRANGER, ru("menu-announcements"))
     assert "Объявление № 1" in await cluster.presses(STRANGER, "Для всех")
-    assert "Прочитано" not in cluster.labels(STRANGER)
+    assert ru("announcement-acknowledge") not in cluster.labels(STRANGER)
 
 
 async def test_those_who_were_not_reached_are_on_the_call_list(cluster: World) -> None:
@@ -92,11 +93,11 @@ async def test_those_who_were_not_reached_are_on_the_call_list(cluster: World) -
     review = await compose_announcement(cluster)
     assert BORISS_ORGANISATION in review
     assert "Завод" in review
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     assert "Доставлено: 1 из 3" in cluster.screen(ORGANISER)
 
-    calls = await cluster.presses(ORGANISER, "Кому позвонить")
+    calls = await cluster.presses(ORGANISER, ru("call-list-button"))
     assert "Не доставлено\n• Завод · нет ни представителя, ни телефона" in calls
     assert BORISS_ORGANISATION in calls
     assert "+7 383 000-00-07" in calls
@@ -104,7 +105,7 @@ async def test_those_who_were_not_reached_are_on_the_call_list(cluster: World) -
 
 
 async def test_a_member_cannot_open_the_call_list_or_remind(cluster: World) -> None:
-    await announce(cluster, "С отметкой")
+    await announce(cluster, ru("label-announcement_confirm"))
     replies = await dispatch_callbacks(
         cluster, ANNA, ["call:1:announcement", "nudge:1:announcement"]
     )
@@ -116,9 +117,9 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
     await announce(cluster)
     assert "Доставлено: 1 из 2" in cluster.screen(ORGANISER)
-    calls = await cluster.presses(ORGANISER, "Кому позвонить")
+    calls = await cluster.presses(ORGANISER, ru("call-list-button"))
     assert f"Ещё отправляется\n• {BORISS_ORGANISATION}" in calls
-    await cluster.presses(ORGANISER, "Назад")
+    await cluster.presses(ORGANISER, ru("form-back"))
 
     restarted = await cluster.restart()
     await wait(restarted, minutes=2)
@@ -130,10 +131,14 @@ async def test_the_card_follows_a_delivery_that_a_restart_interrupts(cluster: Wo
 async def test_progress_does_not_close_the_buttons_behind_more(cluster: World) -> None:
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=60))
     await call_meeting(cluster)  # an announcement's card has too few buttons
-    await cluster.presses(ORGANISER, "Ещё…")
+    await cluster.presses(ORGANISER, ru("more-button"))
     await wait(cluster, minutes=2)
-    assert cluster.labels(ORGANISER)[-3:] == ["История", "Удалить", "Назад"]
-    assert "Доставлено: 2 из 2" in await cluster.presses(ORGANISER, "Назад")
+    assert cluster.labels(ORGANISER)[-3:] == [
+        ru("record-history"),
+        ru("record-delete"),
+        ru("form-back"),
+    ]
+    assert "Доставлено: 2 из 2" in await cluster.presses(ORGANISER, ru("form-back"))
 
 
 @pytest.mark.parametrize("position", [-1, -2], ids=["text", "file without buttons"])

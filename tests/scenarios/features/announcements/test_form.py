@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.telegram.api_objects import attachment_fields
 from bot.sandbox.telegram.models import Upload
+from tests.support.labels import en, ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -48,36 +49,36 @@ async def test_a_text_and_one_press_send_it_to_everybody_now(cluster: World) -> 
         f"Проверьте объявление для 2 организаций.\n\nТекст: {ANNOUNCEMENT_TEXT}\n"
         "Кому: Всем участникам\nКогда: Сейчас\nС отметкой: нет"
     )
-    assert "В группу" not in cluster.labels(ORGANISER), "no group is linked"
+    assert ru("label-announcement_groups") not in cluster.labels(ORGANISER), "no group is linked"
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
 
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert cluster.screen(ANNA) == cluster.screen(BORIS) == NOTICE
-    assert cluster.labels(ANNA) == ["Написать организаторам"]
+    assert cluster.labels(ANNA) == [ru("inbox-write")]
 
 
 async def test_double_press_after_a_restart_sends_it_once(cluster: World) -> None:
     await compose_announcement(cluster)
     restarted = await cluster.restart()
-    review_id = restarted.find_message_with_button(ORGANISER, "Отправить")
+    review_id = restarted.find_message_with_button(ORGANISER, ru("form-send-announcement"))
     for _ in range(2):
-        restarted.telegram.press_label(ORGANISER, review_id, "Отправить")
+        restarted.telegram.press_label(ORGANISER, review_id, ru("form-send-announcement"))
     await wait(restarted)
     assert texts(restarted, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
 
 
 async def test_a_member_cannot_announce(cluster: World) -> None:
     assert "недоступна" in await cluster.says(ANNA, "/announce")
-    await cluster.presses(ANNA, "Объявления")
-    assert await cluster.all_labels(ANNA) == ["Меню"]
+    await cluster.presses(ANNA, ru("menu-announcements"))
+    assert await cluster.all_labels(ANNA) == [ru("menu-button")]
 
 
 async def test_everybody_reads_it_in_their_own_language(cluster: World) -> None:
     for person in (ORGANISER, BORIS):
         await cluster.says(person, "/language")
-        await cluster.presses(person, "English")
+        await cluster.presses(person, en("language-en"))
     await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, "Send")
+    await cluster.presses(ORGANISER, en("form-send-announcement"))
     assert cluster.screen(ANNA) == NOTICE
     assert cluster.screen(BORIS) == f"{ANNOUNCEMENT_TEXT}\n\nAnnouncement No. 1"
 
@@ -88,7 +89,7 @@ async def test_everybody_reads_it_in_their_own_language(cluster: World) -> None:
 async def test_formatting_is_kept_and_typed_tags_are_text(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce")
     await send_formatted(cluster, "Важно: <b>срок</b> до 5 июля", bold="Важно", italic="5 июля")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert cluster.screen(ANNA).startswith("Важно: <b>срок</b> до 5 июля")
     assert formatting(cluster, ANNA)[:2] == [("bold", "Важно"), ("italic", "5 июля")]
 
@@ -98,11 +99,11 @@ async def test_the_longest_text_passes_every_screen(cluster: World) -> None:
     await wait(cluster)  # or it would be the rest of the same paste
     await cluster.says(ORGANISER, "ж" * 3800)
     await attach(cluster, *(f"{'приложение ' * 5}{n}.pdf" for n in range(10)))
-    await cluster.presses(ORGANISER, "С отметкой", "Отправить")
+    await cluster.presses(ORGANISER, ru("label-announcement_confirm"), ru("form-send-announcement"))
     await wait(cluster, minutes=1)
     assert cluster.screen(ANNA).startswith("ж" * 3800)
 
-    await edit(cluster, "Уведомить", text="щ" * 3800)
+    await edit(cluster, ru("label-record_tell"), text="щ" * 3800)
     await wait(cluster, minutes=10)
     assert len(texts(cluster, ANNA, "щ" * 3800)) == 2, "the notice and the correction"
 
@@ -126,9 +127,9 @@ async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: Wor
     await cluster.says(ORGANISER, "/menu")
     cluster.clock.tick(days=7)
     await cluster.says(ORGANISER, "/announce")
-    assert "Текст: Субботник\nФайлы: old.pdf" in await cluster.presses(ORGANISER, "Продолжить")
+    assert "Текст: Субботник\nФайлы: old.pdf" in await cluster.presses(ORGANISER, ru("form-resume"))
     await cluster.says(ORGANISER, "/announce")
-    await cluster.presses(ORGANISER, "Начать заново", "Да, начать заново")
+    await cluster.presses(ORGANISER, ru("form-start-over"), ru("form-yes-start-over"))
     assert "old.pdf" not in await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
 
 
@@ -138,7 +139,7 @@ async def test_a_left_draft_is_offered_and_not_mixed_with_a_new_one(cluster: Wor
 async def test_one_file_carries_the_text_as_its_caption(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce")
     await attach(cluster, "agenda.pdf", caption=ANNOUNCEMENT_TEXT)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     notice = cluster.messages(ANNA)[-1]
     assert (notice["document"]["file_name"], notice["text"]) == ("agenda.pdf", NOTICE)
 
@@ -157,7 +158,7 @@ async def test_files_sent_first_wait_for_the_text(cluster: World) -> None:
     assert prompt.endswith("Файлы: 1.pdf, 2.pdf")
     await cluster.sends_file(ORGANISER, "3.jpg", b"x", mime="image/jpeg", as_photo=True)
     await cluster.says(ORGANISER, ANNOUNCEMENT_TEXT)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster)
     kinds = [message["kind"] for message in cluster.messages(ANNA)[-4:]]
     assert kinds == ["photo", "document", "document", "text"]
@@ -171,7 +172,7 @@ async def test_an_album_gets_one_reply_and_arrives_as_an_album(cluster: World) -
     await cluster.settle()
     assert len(cluster.messages(ORGANISER)) == before + 1
 
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     *album, notice = cluster.messages(ANNA)[-4:]
     assert [(m["kind"], m["text"]) for m in album] == [("photo", "")] * 3
     assert len({m["media_group_id"] for m in album}) == 1
@@ -193,7 +194,7 @@ async def test_an_album_survives_any_order_repeats_and_a_restart(cluster: World)
     for part in (second, third, first, second):
         telegram.notify_bot(chat, part, kind="message")
     await restarted.settle()
-    await restarted.presses(ORGANISER, "Отправить")
+    await restarted.presses(ORGANISER, ru("form-send-announcement"))
     assert sorted(file_names(restarted, ANNA)) == ["1.pdf", "2.pdf", "3.pdf"]
     assert restarted.screen(ANNA) == NOTICE
 
@@ -204,7 +205,12 @@ async def test_the_eleventh_file_is_refused_and_a_wrong_one_taken_out(cluster: W
     await attach(cluster, *names)
     cluster.clock.tick(minutes=1)
     assert "не больше 10 файлов" in await attach(cluster, "extra.pdf")
-    await cluster.presses(ORGANISER, "Убрать: 0.pdf", "Готово", "Отправить")
+    await cluster.presses(
+        ORGANISER,
+        ru("files-remove", name="0.pdf"),
+        ru("form-complete"),
+        ru("form-send-announcement"),
+    )
     await wait(cluster)
     assert file_names(cluster, ANNA) == names[1:]
 
@@ -214,63 +220,84 @@ async def test_the_eleventh_file_is_refused_and_a_wrong_one_taken_out(cluster: W
 
 async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) -> None:
     await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, "Кому", "Выбранным", BORISS_ORGANISATION)
+    await cluster.presses(
+        ORGANISER,
+        ru("label-announcement_audience"),
+        ru("announcement-audience-ticked"),
+        BORISS_ORGANISATION,
+    )
     assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
-    assert "Готово" not in cluster.labels(ORGANISER)
-    assert "для 1 организации" in await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Готово")
-    await cluster.presses(ORGANISER, "Отправить")
+    assert ru("form-complete") not in cluster.labels(ORGANISER)
+    assert "для 1 организации" in await cluster.presses(
+        ORGANISER, ANNAS_ORGANISATION, ru("form-complete")
+    )
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
 
     assert cluster.screen(ANNA) == NOTICE
     await open_card(cluster, person=BORIS)
     assert cluster.alert(BORIS) == "Это объявление адресовано не вам."
-    assert "Объявлений пока нет" in await cluster.presses(BORIS, "Объявления")
+    assert "Объявлений пока нет" in await cluster.presses(BORIS, ru("menu-announcements"))
     assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
 
 
 async def test_ticks_are_kept_across_pages(cluster: World) -> None:
     await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 6)))
     await compose_announcement(cluster)
-    assert "Всего вариантов: 7" in await cluster.presses(ORGANISER, "Кому", "Выбранным")
+    assert "Всего вариантов: 7" in await cluster.presses(
+        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-ticked")
+    )
     assert BORISS_ORGANISATION not in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, "Завод 2")
     await cluster.presses_keys(ORGANISER, "page-later")
     await cluster.presses(ORGANISER, BORISS_ORGANISATION)
     assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER), "the page stays"
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
-    review = await cluster.presses(ORGANISER, "Готово")
+    review = await cluster.presses(ORGANISER, ru("form-complete"))
     assert f"Организации: {BORISS_ORGANISATION}, Завод 2\n" in review
 
 
 async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World) -> None:
     await add_organisations(cluster, "Завод Альфа", "Завод Бета", "Бета")
     await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, "Кому", "Выбранным")
+    await cluster.presses(
+        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-ticked")
+    )
     assert "«гамма» нет в списке" in await cluster.says(ORGANISER, "имплант, гамма")
 
     picker = await cluster.says(ORGANISER, "имплант, стериупак\nбета")
     assert f"Выбрано: {ANNAS_ORGANISATION}, {BORISS_ORGANISATION}, Бета\n" in picker
     assert "Подходит вариантов: 2" in await cluster.says(ORGANISER, "завод")
     assert cluster.labels(ORGANISER)[:2] == ["Завод Альфа", "Завод Бета"]
-    assert "для 4 организаций" in await cluster.presses(ORGANISER, "Завод Альфа", "Готово")
+    assert "для 4 организаций" in await cluster.presses(
+        ORGANISER, "Завод Альфа", ru("form-complete")
+    )
 
 
 async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
     await make_former(cluster, BORISS_ORGANISATION)
     await compose_announcement(cluster)
-    review = await cluster.presses(ORGANISER, "Кому", "Выбранным")
+    review = await cluster.presses(
+        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-ticked")
+    )
     assert f"Организации: {ANNAS_ORGANISATION}\n" in review
 
 
 async def test_an_organisation_that_left_before_submission_is_asked_about(cluster: World) -> None:
     await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, *ONLY_ANNA, "Организации", BORISS_ORGANISATION, "Готово")
+    await cluster.presses(
+        ORGANISER,
+        *ONLY_ANNA,
+        ru("label-announcement_recipients"),
+        BORISS_ORGANISATION,
+        ru("form-complete"),
+    )
     await make_former(cluster, BORISS_ORGANISATION)
-    picker = await cluster.presses(ORGANISER, "Отправить")
+    picker = await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert "Одного из выбранных вариантов больше нет" in picker
     assert picker.endswith(f"Выбрано: {ANNAS_ORGANISATION}")
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
-    await cluster.presses(ORGANISER, "Готово", "Отправить")
+    await cluster.presses(ORGANISER, ru("form-complete"), ru("form-send-announcement"))
     assert cluster.screen(ANNA) == NOTICE
 
 
@@ -279,15 +306,15 @@ async def test_an_organisation_that_left_before_submission_is_asked_about(cluste
 
 async def schedule(world: World, when: str) -> str:
     await compose_announcement(world)
-    await world.presses(ORGANISER, "Когда")
+    await world.presses(ORGANISER, ru("label-announcement_send_at"))
     await world.says(ORGANISER, when)
-    return await world.presses(ORGANISER, "Отправить")
+    return await world.presses(ORGANISER, ru("form-send-announcement"))
 
 
 async def test_in_quiet_hours_it_waits_for_the_morning(cluster: World) -> None:
     cluster.clock.tick(hours=13)
     assert "Когда: 3 марта 2026 г., вторник, 09:00" in await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await wait(cluster, hours=9, minutes=59)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
     await wait(cluster, minutes=1)
@@ -296,7 +323,7 @@ async def test_in_quiet_hours_it_waits_for_the_morning(cluster: World) -> None:
 
 async def test_now_ignores_quiet_hours(cluster: World) -> None:
     cluster.clock.tick(hours=13)
-    await announce(cluster, "Когда", "Сейчас")
+    await announce(cluster, ru("label-announcement_send_at"), ru("send-time-now"))
     assert cluster.screen(ANNA) == NOTICE
 
 
@@ -306,7 +333,7 @@ async def test_a_scheduled_one_is_hidden_until_it_goes_after_a_restart(cluster: 
     restarted = await cluster.restart()
     await wait(restarted, hours=23, minutes=59)
     await open_card(restarted, person=ANNA)
-    assert "Объявлений пока нет" in await restarted.presses(ANNA, "Объявления")
+    assert "Объявлений пока нет" in await restarted.presses(ANNA, ru("menu-announcements"))
     assert not texts(restarted, ANNA, ANNOUNCEMENT_TEXT)
     await wait(restarted, minutes=1)
     assert restarted.screen(ANNA) == NOTICE
@@ -314,12 +341,12 @@ async def test_a_scheduled_one_is_hidden_until_it_goes_after_a_restart(cluster: 
 
 async def test_a_scheduled_one_can_be_moved_and_then_sent_at_once(cluster: World) -> None:
     await schedule(cluster, "03.03.2026 10:00")
-    await cluster.presses(ORGANISER, "Изменить", "Когда")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-announcement_send_at"))
     await cluster.says(ORGANISER, "04.03.2026 10:00")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, days=1, hours=1)
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
-    await edit(cluster, "Когда", "Сейчас")
+    await edit(cluster, ru("label-announcement_send_at"), ru("send-time-now"))
     assert cluster.screen(ANNA) == NOTICE
     await wait(cluster, days=2)
     assert texts(cluster, ANNA, ANNOUNCEMENT_TEXT) == [NOTICE]
@@ -335,10 +362,10 @@ async def test_nobody_hears_of_a_scheduled_one_that_is_deleted(cluster: World) -
 
 async def test_a_time_that_passes_in_the_review_is_asked_again(cluster: World) -> None:
     await compose_announcement(cluster)
-    await cluster.presses(ORGANISER, "Когда")
+    await cluster.presses(ORGANISER, ru("label-announcement_send_at"))
     await cluster.says(ORGANISER, "02.03.2026 11:00")
     cluster.clock.tick(hours=2)
-    assert "Когда отправить?" in await cluster.presses(ORGANISER, "Отправить")
+    assert "Когда отправить?" in await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert not texts(cluster, ANNA, ANNOUNCEMENT_TEXT)
 
 
@@ -346,7 +373,7 @@ async def test_a_message_or_caption_at_the_review_continues_the_text(cluster: Wo
     await compose_announcement(cluster, "Первый абзац")
     await cluster.says(ORGANISER, "Второй абзац")
     await attach(cluster, "agenda.pdf", caption="Третий абзац")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert cluster.screen(ANNA).startswith("Первый абзац\n\nВторой абзац\n\nТретий абзац\n")
     assert file_names(cluster, ANNA) == ["agenda.pdf"]
 
@@ -354,8 +381,11 @@ async def test_a_message_or_caption_at_the_review_continues_the_text(cluster: Wo
 async def test_files_of_one_name_are_told_apart(cluster: World) -> None:
     await compose_announcement(cluster)
     await attach(cluster, "scan.pdf", "scan.pdf")
-    await cluster.presses(ORGANISER, "Файлы")
-    assert cluster.labels(ORGANISER)[:2] == ["Убрать: 1. scan.pdf", "Убрать: 2. scan.pdf"]
+    await cluster.presses(ORGANISER, ru("label-announcement_files"))
+    assert cluster.labels(ORGANISER)[:2] == [
+        ru("files-remove", name="1. scan.pdf"),
+        ru("files-remove", name="2. scan.pdf"),
+    ]
 
 
 async def test_files_outlast_the_erasure_of_their_sender(cluster: World) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import httpx
 import pytest
 
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -41,12 +42,12 @@ async def page(cluster: World) -> WebClient:
 
 async def open_form(page: WebClient) -> None:
     await page.opens("/announcements")
-    await page.presses("Новое объявление")
+    await page.presses(ru("announcement-new"))
 
 
 async def open_editor(page: WebClient) -> None:
     await page.opens("/announcements/1")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
 
 
 async def test_defaults_send_it_to_everybody_after_a_review(
@@ -54,7 +55,7 @@ async def test_defaults_send_it_to_everybody_after_a_review(
 ) -> None:
     await open_form(page)
     assert "для 2 организаций" in await page.attaches("a.pdf", announcement_text=ANNOUNCEMENT_TEXT)
-    await page.presses("Отправить")
+    await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert (cluster.screen(ANNA), file_names(cluster, ANNA)) == (NOTICE, ["a.pdf"])
     assert "Доставлено: 2 из 2" in await page.opens("/announcements/1")
@@ -65,7 +66,7 @@ async def test_in_quiet_hours_the_morning_is_proposed(cluster: World, page: WebC
     await open_form(page)
     assert page.input_form.fields["announcement_send_at"] == "2026-03-03T09:00"
     await page.fills(announcement_text=ANNOUNCEMENT_TEXT, announcement_send_at="now")
-    await page.presses("Отправить")
+    await page.presses(ru("form-send-announcement"))
     await wait(cluster)
     assert cluster.screen(ANNA) == NOTICE
 
@@ -96,19 +97,21 @@ async def test_ticks_are_checked_again_at_submission(cluster: World, page: WebCl
     )
     assert f"{ANNAS_ORGANISATION}, Завод" in review
     await make_former(cluster, "Завод")
-    assert "Одного из выбранных вариантов больше нет" in await page.presses("Отправить")
+    assert "Одного из выбранных вариантов больше нет" in await page.presses(
+        ru("form-send-announcement")
+    )
 
     assert "для 1 организации" in await page.fills()
-    await page.presses("Отправить")
+    await page.presses(ru("form-send-announcement"))
     await wait(cluster)
-    assert cluster.labels(ANNA)[0] == "Прочитано"
+    assert cluster.labels(ANNA)[0] == ru("announcement-acknowledge")
     assert not texts(cluster, BORIS, ANNOUNCEMENT_TEXT)
 
 
 async def test_fixing_a_typo_keeps_the_formatting(cluster: World, page: WebClient) -> None:
     await cluster.says(ORGANISER, "/announce")
     await send_formatted(cluster, "Собрание в пятнецу в зале", bold="в пятнецу")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     await open_editor(page)
     assert "Вы ничего не изменили" in await page.fills()
     await open_editor(page)
@@ -127,11 +130,13 @@ async def test_a_wrong_file_is_replaced_in_one_post(cluster: World, page: WebCli
 
 
 async def test_a_member_acknowledges_on_the_page(cluster: World, page: WebClient) -> None:
-    await announce(cluster, "С отметкой")
+    await announce(cluster, ru("label-announcement_confirm"))
     annas_page = await telegram_user_browser(cluster, ANNA)
     card = await annas_page.opens("/announcements/1")
     assert not any(word in card for word in ("Изменить", "История", "Доставлено", "Кому"))
-    assert f"Прочтение отмечено: {ANNAS_ORGANISATION}" in await annas_page.presses("Прочитано")
+    assert f"Прочтение отмечено: {ANNAS_ORGANISATION}" in await annas_page.presses(
+        ru("announcement-acknowledge")
+    )
     assert "Ответили: 1 из 2" in await page.opens("/announcements/1")
 
 
@@ -140,18 +145,18 @@ async def test_deleting_closes_the_card(cluster: World, page: WebClient) -> None
     annas_page = await telegram_user_browser(cluster, ANNA)
     assert ANNOUNCEMENT_TEXT in await annas_page.opens("/announcements/1")
     await page.opens("/announcements/1")
-    assert "Удалено" in await page.presses("Удалить", "Да, удалить")
+    assert "Удалено" in await page.presses(ru("record-delete"), ru("record-delete-yes"))
 
     closed = await annas_page.opens("/announcements/1", status=httpx.codes.NOT_FOUND)
     assert ANNOUNCEMENT_TEXT not in closed
 
 
 async def test_cancelling_asks_for_the_reason(cluster: World, page: WebClient) -> None:
-    await announce(cluster, "С отметкой")
-    await cluster.presses(ANNA, "Прочитано")
+    await announce(cluster, ru("label-announcement_confirm"))
+    await cluster.presses(ANNA, ru("announcement-acknowledge"))
     await page.opens("/announcements/1")
-    await page.presses("Отозвать")
+    await page.presses(ru("record-cancel"))
     assert "Причина: Ошиблась датой" in await page.writes("Ошиблась датой")
-    await page.presses("Да, отозвать")
+    await page.presses(ru("record-cancel-yes"))
     await wait(cluster)
     assert cluster.screen(BORIS).endswith("Причина: Ошиблась датой")

@@ -24,6 +24,7 @@ from bot.framework.forms.callbacks import ResumeForm, SubmitForm
 from bot.framework.request import Request
 from bot.runtime.delivery.channel import SendFailure, SendOutcome
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.records.clients import PageClient
 from tests.support.records.samples import Sample
 from tests.support.snapshots import cached_step
@@ -51,7 +52,7 @@ VOTERS = ANNA, BORIS, VERA, GLEB = tuple(VOTER_BASE + number for number in NUMBE
 NAMES = tuple(users.participant(number).short_name for number in NUMBERS)
 NEWCOMER = 777
 FOUR_QUESTIONS = "1. Утвердить смету\n2. Принять устав\n3. Открыть счёт\n4. Нанять бухгалтера"
-CHOICE = {"Вид": "Выбор варианта", "Варианты": "Томск\nОмск\nБарнаул"}
+CHOICE = {ru("label-ballot_kind"): "Выбор варианта", "Варианты": "Томск\nОмск\nБарнаул"}
 
 
 @cached_step
@@ -99,11 +100,11 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
     await cluster.says(ORGANISER, "/ballots")
     staff, member = CountedChat(cluster, ORGANISER), CountedChat(cluster, ANNA)
 
-    await staff.presses("Новое голосование")
+    await staff.presses(ru("absentee-new"))
     review = await staff.says(QUESTION)
-    card = await staff.presses("Отправить")
+    card = await staff.presses(ru("form-send-absentee_vote"))
     notice = cluster.screen(ANNA)
-    receipt = await member.presses("За")
+    receipt = await member.presses(ru("ballot-choice-for"))
 
     assert (staff.actions, member.actions) == (3, 1)
     assert "Голосуют 4 организации, срок: 10 марта 2026 г., вторник, 18:00" in review
@@ -115,7 +116,9 @@ async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: W
 
 async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster: World):
     vote = await send_vote(cluster)
-    await vote_in_notice(cluster, "За", "За", "Против")
+    await vote_in_notice(
+        cluster, ru("ballot-choice-for"), ru("ballot-choice-for"), ru("ballot-choice-against")
+    )
     before = {person: len(cluster.messages(person)) for person in (ANNA, SECOND_ORGANISER)}
 
     await reach_deadline(cluster, vote)
@@ -123,23 +126,28 @@ async def test_own_votes_give_a_final_result_and_minutes_in_one_message(cluster:
     for person, count in before.items():
         [result] = cluster.messages(person)[count:]
         assert "Решение принято" in result["text"]
-        assert "Протокол" in cluster.labels(person)
+        assert ru("ballot-to-minutes") in cluster.labels(person)
     assert await register(cluster) == [QUESTION]
-    assert "За" not in notice_labels(cluster, GLEB)
+    assert ru("ballot-choice-for") not in notice_labels(cluster, GLEB)
     assert "срок прошёл" not in await cluster.says(ORGANISER, "/desk")
 
 
 async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(cluster: World):
     before = len(cluster.messages(GLEB))
     assert "Вопросов: 4" in await compose_vote(cluster, FOUR_QUESTIONS)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     vote = await latest_vote(cluster)
     [notice] = cluster.messages(GLEB)[before:]
     assert "4. Нанять бухгалтера" in notice["text"]
 
     for person in (ANNA, BORIS):
-        await cluster.presses(person, "Проголосовать", *["За", "Следующий вопрос"] * 3, "Против")
-    await cluster.presses(VERA, "Проголосовать", "За")
+        await cluster.presses(
+            person,
+            ru("ballot-go-vote"),
+            *[ru("ballot-choice-for"), ru("ballot-next-question")] * 3,
+            ru("ballot-choice-against"),
+        )
+    await cluster.presses(VERA, ru("ballot-go-vote"), ru("ballot-choice-for"))
     card = await open_vote_card(cluster, vote)
     assert "Ответили: 2 из 4" in card
     assert "".join([card, *cluster.labels(ORGANISER)]).count("Принять устав") == 1
@@ -154,14 +162,20 @@ async def test_four_questions_are_one_notice_one_result_and_one_set_of_minutes(c
 async def test_reminder_goes_to_those_who_have_not_answered_every_question(cluster: World):
     await list_contact(cluster)
     await send_vote(cluster, "1. Утвердить смету\n2. Принять устав")
-    await cluster.presses(ANNA, "Проголосовать", "За")
-    await cluster.presses(BORIS, "Проголосовать", "За", "Следующий вопрос", "За")
+    await cluster.presses(ANNA, ru("ballot-go-vote"), ru("ballot-choice-for"))
+    await cluster.presses(
+        BORIS,
+        ru("ballot-go-vote"),
+        ru("ballot-choice-for"),
+        ru("ballot-next-question"),
+        ru("ballot-choice-for"),
+    )
 
     await wait(cluster, days=2)
 
     assert [bool(texts(cluster, p, "Напоминание")) for p in VOTERS] == [True, False, True, True]
-    assert "Проголосовать" in cluster.labels(ANNA)
-    assert cluster.labels(NEWCOMER) == ["Открыть"]
+    assert ru("ballot-go-vote") in cluster.labels(ANNA)
+    assert cluster.labels(NEWCOMER) == [ru("record-open")]
     await wait(cluster, days=6)
     assert "Последний день голосования, не ответили: 3" in await cluster.says(ORGANISER, "/desk")
 
@@ -173,13 +187,15 @@ async def test_ballots_section_leads_with_what_is_open_and_shows_unsigned_result
     await assembly.enter_hands(cluster, counted, dict.fromkeys((1, 2, 3), "for"))
     await assembly.close_ballot(cluster, counted)
     await send_vote(cluster)
-    await send_vote(cluster, "Пока никому не видно", {"Рассылка": "завтра 10:00"})
+    await send_vote(
+        cluster, "Пока никому не видно", {ru("label-absentee_opens_at"): "завтра 10:00"}
+    )
 
     shown = await cluster.says(ANNA, "/ballots")
 
     assert shown.index(QUESTION) < shown.index("Купить станок") < shown.index("ждёт подписи")
     assert "никому не видно" not in shown
-    assert "Новое голосование" not in cluster.labels(ANNA)
+    assert ru("absentee-new") not in cluster.labels(ANNA)
     assert "никому не видно" in await cluster.says(ORGANISER, "/ballots")
     assert QUESTION in await cluster.says(ANNA, "где проголосовать?")
     assert "Купить станок" in await cluster.says(ANNA, "какие итоги голосования?")
@@ -216,8 +232,8 @@ async def test_prefilled_form_is_sent_unchanged_from_the_website(cluster: World)
 
 async def test_working_group_votes_among_its_own_members(cluster: World):
     await assembly.add_body(cluster, "Рабочая группа", (1, 2))
-    vote = await send_vote(cluster, fields={"Орган": "Рабочая группа"})
-    await vote_in_notice(cluster, "За", "За")
+    vote = await send_vote(cluster, fields={ru("label-absentee_body"): "Рабочая группа"})
+    await vote_in_notice(cluster, ru("ballot-choice-for"), ru("ballot-choice-for"))
     await reach_deadline(cluster, vote)
 
     assert "Решение принято" in cluster.screen(ANNA)
@@ -227,37 +243,37 @@ async def test_working_group_votes_among_its_own_members(cluster: World):
 
 async def test_interested_member_is_left_out_told_why_and_not_counted(cluster: World):
     await compose_vote(cluster, "Заключить договор аренды")
-    await cluster.presses(ORGANISER, "Не все голосуют", NAMES[3], "Готово")
+    await cluster.presses(ORGANISER, ru("label-ballot_leaves_out"), NAMES[3], ru("form-complete"))
     assert "Голосуют 3 организации" in await cluster.says(ORGANISER, "Сторона договора")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     for person in (ANNA, GLEB):
         assert f"Не голосуют: {NAMES[3]}. Причина: Сторона договора" in cluster.screen(person)
-    assert "За" not in cluster.labels(GLEB)
-    await vote_in_notice(cluster, "За", "За")
+    assert ru("ballot-choice-for") not in cluster.labels(GLEB)
+    await vote_in_notice(cluster, ru("ballot-choice-for"), ru("ballot-choice-for"))
     await reach_deadline(cluster, await latest_vote(cluster))
     assert "2 из 3" in cluster.screen(GLEB)
 
 
 async def test_ballot_that_leaves_everybody_out_is_refused_and_the_form_stays(cluster: World):
     await compose_vote(cluster)
-    await cluster.presses(ORGANISER, "Не все голосуют", *NAMES, "Готово")
+    await cluster.presses(ORGANISER, ru("label-ballot_leaves_out"), *NAMES, ru("form-complete"))
     await cluster.says(ORGANISER, "Все заинтересованы")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     assert await cluster.rows("SELECT id FROM meetings") == []
-    await cluster.presses(ORGANISER, "Не все голосуют", "Отправить")
+    await cluster.presses(ORGANISER, ru("label-ballot_leaves_out"), ru("form-send-absentee_vote"))
     assert QUESTION in cluster.screen(ANNA)
 
 
 async def test_contact_has_no_voting_buttons_until_given_the_vote(cluster: World):
     await list_contact(cluster)
     await send_vote(cluster)
-    assert "За" not in notice_labels(cluster, NEWCOMER)
+    assert ru("ballot-choice-for") not in notice_labels(cluster, NEWCOMER)
 
     await change_role(cluster, ListingRole.REPRESENTATIVE)
 
-    assert "За" in notice_labels(cluster, NEWCOMER)
+    assert ru("ballot-choice-for") in notice_labels(cluster, NEWCOMER)
 
 
 async def test_somebody_listed_while_it_is_open_gets_the_notice_once(cluster: World):
@@ -266,7 +282,7 @@ async def test_somebody_listed_while_it_is_open_gets_the_notice_once(cluster: Wo
     await add_representative(cluster, NUMBERS[0], NEWCOMER)
     await add_representative(cluster, 6, VOTER_BASE + 6)
 
-    assert "За" in notice_labels(cluster, NEWCOMER)
+    assert ru("ballot-choice-for") in notice_labels(cluster, NEWCOMER)
     assert len(texts(cluster, ANNA, QUESTION)) == 1
     assert not texts(cluster, VOTER_BASE + 6, QUESTION), "The roll was fixed at the opening."
 
@@ -280,7 +296,7 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
     )
     await send_vote(cluster)
 
-    assert "Голос принят" in await CountedChat(cluster, ORGANISER).presses("За")
+    assert "Голос принят" in await CountedChat(cluster, ORGANISER).presses(ru("ballot-choice-for"))
 
 
 # One organiser cannot decide alone
@@ -290,24 +306,24 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
 async def test_ballot_at_night_still_lasts_two_working_days(cluster: World, deadline: str):
     await wait(cluster, hours=17)  # Tuesday, 03:00
     assert "3 марта 2026 г., вторник, 09:00" in await compose_vote(cluster)
-    await answer(cluster, "Рассылка", "Сейчас")
-    await answer(cluster, "Срок", deadline)
+    await answer(cluster, ru("label-absentee_opens_at"), "Сейчас")
+    await answer(cluster, ru("label-absentee_open_until"), deadline)
 
-    refusal = await cluster.presses(ORGANISER, "Отправить")
+    refusal = await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
 
     assert "самый ранний срок: 5 марта 2026 г., четверг, 09:00" in refusal
     assert not texts(cluster, ANNA, QUESTION)
     await cluster.says(ORGANISER, "5 марта 9:00")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     assert QUESTION in cluster.screen(ANNA)
 
 
 async def test_phoned_votes_neither_close_a_ballot_nor_make_it_final(cluster: World):
     vote = await send_vote(cluster)
     for name in NAMES:
-        await enter_vote(cluster, vote.ballots[0], name, "За")
+        await enter_vote(cluster, vote.ballots[0], name, ru("ballot-choice-for"))
     await open_vote_card(cluster, vote)
-    assert "Подвести итог" not in await cluster.all_labels(ORGANISER)
+    assert ru("absentee-close") not in await cluster.all_labels(ORGANISER)
     await press(cluster, ORGANISER, callbacks.CloseEarly(vote.id))
     assert (await latest_vote(cluster)).closed_at is None
 
@@ -330,7 +346,7 @@ async def test_invented_organisations_are_announced_and_decide_nothing(cluster: 
     notice = cluster.screen(BORIS)
     assert "новых организаций в списке голосующих — 4" in notice
     assert "представителей внесено организаторами — 1" in notice
-    details = await cluster.presses(BORIS, "Подробнее")
+    details = await cluster.presses(BORIS, ru("ballot-details"))
     assert "ООО «Рога»: теперь голосует" in details
     assert f"Человек {NEWCOMER}" in details
     await assembly.enter_hands(cluster, vote.ballots[0], dict.fromkeys((5, 6, 7, 8), "for"))
@@ -340,13 +356,15 @@ async def test_invented_organisations_are_announced_and_decide_nothing(cluster: 
 
 async def test_vote_is_closed_early_only_when_all_have_voted_themselves(cluster: World):
     vote = await send_vote(cluster)
-    await vote_in_notice(cluster, "За", "За", "За")
+    await vote_in_notice(
+        cluster, ru("ballot-choice-for"), ru("ballot-choice-for"), ru("ballot-choice-for")
+    )
     await open_vote_card(cluster, vote)
-    assert "Подвести итог" not in await cluster.all_labels(ORGANISER)
+    assert ru("absentee-close") not in await cluster.all_labels(ORGANISER)
 
-    await cluster.presses(GLEB, "Против")
+    await cluster.presses(GLEB, ru("ballot-choice-against"))
     await open_vote_card(cluster, vote)
-    card = await cluster.presses(ORGANISER, "Подвести итог", "Да, закрыть")
+    card = await cluster.presses(ORGANISER, ru("absentee-close"), ru("absentee-close-yes"))
     await reach_deadline(cluster, vote)
 
     assert "Решение принято" in card
@@ -369,17 +387,17 @@ async def test_recount_is_told_only_if_the_verdict_changes(cluster: World):
 
 
 async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluster: World):
-    mistyped = await send_vote(cluster, "Взнос 500 000", {"Большинство": "Две трети"})
-    await cluster.presses(ANNA, "За")
+    mistyped = await send_vote(cluster, "Взнос 500 000", {ru("label-ballot_majority"): "Две трети"})
+    await cluster.presses(ANNA, ru("ballot-choice-for"))
     await open_vote_card(cluster, mistyped)
     staff = CountedChat(cluster, ORGANISER)
 
-    await staff.presses("Отозвать")
+    await staff.presses(ru("record-cancel"))
     await staff.says("Лишний ноль")
-    await staff.presses("Да, отозвать")
-    assert "Взнос 500 000" in await staff.presses("Отправить исправленное")
+    await staff.presses(ru("record-cancel-yes"))
+    assert "Взнос 500 000" in await staff.presses(ru("ballot-send-corrected"))
     await staff.says("Взнос 50 000")
-    await staff.presses("Поставить на голосование")
+    await staff.presses(ru("form-send-proposal"))
 
     assert staff.actions == 6
     [ballot] = (await latest_vote(cluster)).ballots
@@ -393,44 +411,44 @@ async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluste
 async def test_cancelling_deletes_the_files_which_nobody_could_delete_later(cluster: World):
     await compose_vote(cluster)
     await cluster.sends_file(ORGANISER, "Зарплаты.pdf", b"%PDF-1.7", mime="application/pdf")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
     vote = await latest_vote(cluster)
     assert vote.files
-    await cluster.presses(ANNA, "За")
+    await cluster.presses(ANNA, ru("ballot-choice-for"))
     await open_vote_card(cluster, vote)
-    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel"))
     await cluster.says(ORGANISER, "Не тот файл")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     assert await cluster.rows("SELECT name FROM files") == []
 
 
 async def test_words_are_mended_until_a_vote_is_pressed_and_then_only_annotated(cluster: World):
     vote = await send_vote(cluster, "Утвердить смтеу")
-    await cluster.presses(ORGANISER, "Изменить")
-    await answer(cluster, "Вопрос", "Утвердить смету на гдо")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-edit"))
+    await answer(cluster, ru("label-ballot_question"), "Утвердить смету на гдо")
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert "Утвердить смету на гдо" in cluster.screen(BORIS)
     assert not texts(cluster, BORIS, "смтеу")
 
-    await cluster.presses(ANNA, "За")
+    await cluster.presses(ANNA, ru("ballot-choice-for"))
     await open_card(cluster, ORGANISER, vote.ballots[0])
-    await cluster.presses(ORGANISER, "Изменить")
-    assert "Вопрос" not in await cluster.all_labels(ORGANISER)
-    await answer(cluster, "Поправка", "Утвердить смету на год")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-edit"))
+    assert ru("label-ballot_question") not in await cluster.all_labels(ORGANISER)
+    await answer(cluster, ru("label-ballot_correction"), "Утвердить смету на год")
+    await cluster.presses(ORGANISER, ru("record-save"))
 
     assert "на гдо\nРедакционная поправка: Утвердить смету на год" in cluster.screen(BORIS)
 
 
 async def test_options_of_an_open_ballot_can_be_respelled_but_not_added_to(cluster: World):
     await send_vote(cluster, "Где провести форум?", CHOICE)
-    await cluster.presses(ORGANISER, "Изменить")
-    await answer(cluster, "Варианты", "Томск\nОмск\nБарнаул\nКемерово")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-edit"))
+    await answer(cluster, ru("label-ballot_options"), "Томск\nОмск\nБарнаул\nКемерово")
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert "Кемерово" not in notice_labels(cluster, ANNA)
 
-    await answer(cluster, "Варианты", "Томск\nОмск\nг. Барнаул")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await answer(cluster, ru("label-ballot_options"), "Томск\nОмск\nг. Барнаул")
+    await cluster.presses(ORGANISER, ru("record-save"))
 
     assert "г. Барнаул" in notice_labels(cluster, ANNA)
 
@@ -442,9 +460,9 @@ async def test_one_question_is_withdrawn_and_the_last_takes_the_vote_with_it(clu
 
     async def cancel(ballot: Ballot, reason: str) -> None:
         await open_card(cluster, ORGANISER, ballot)
-        await cluster.presses(ORGANISER, "Отозвать")
+        await cluster.presses(ORGANISER, ru("record-cancel"))
         await cluster.says(ORGANISER, reason)
-        await cluster.presses(ORGANISER, "Да, отозвать")
+        await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
     await cancel(vote.ballots[0], "Лишний ноль")
     assert "1. Вопрос снят. Причина: Лишний ноль" in cluster.screen(VERA)
@@ -460,7 +478,7 @@ async def test_deleting_the_only_question_recalls_the_notice(cluster: World):
     vote = await send_vote(cluster)
     await open_card(cluster, ORGANISER, vote.ballots[0])
 
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
 
     assert not texts(cluster, ANNA, QUESTION)
     assert await cluster.rows("SELECT id FROM meetings") == []
@@ -470,17 +488,17 @@ async def test_deleting_the_only_question_recalls_the_notice(cluster: World):
 
 async def test_deadline_only_moves_later_and_voters_are_told(cluster: World):
     vote = await send_vote(cluster)
-    await cluster.presses(ORGANISER, "Изменить")
-    await answer(cluster, "Срок", "6 марта 18:00")
-    assert "только продлить" in await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-edit"))
+    await answer(cluster, ru("label-absentee_open_until"), "6 марта 18:00")
+    assert "только продлить" in await cluster.presses(ORGANISER, ru("record-save"))
 
     await cluster.says(ORGANISER, "12 марта 18:00")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)
     assert "Стало: 12 марта" in cluster.screen(ANNA)
     await reach_deadline(cluster, vote)
 
-    assert "Голос принят" in await cluster.presses(ANNA, "За")
+    assert "Голос принят" in await cluster.presses(ANNA, ru("ballot-choice-for"))
 
 
 # Sending later
@@ -489,15 +507,20 @@ async def test_deadline_only_moves_later_and_voters_are_told(cluster: World):
 async def test_unsent_vote_takes_questions_of_any_kind_and_can_be_sent_now(cluster: World):
     await compose_vote(cluster)
     await attach(cluster, "Смета.pdf")
-    await answer(cluster, "Рассылка", "завтра 10:00")
-    await cluster.presses(ORGANISER, "Отправить", "Добавить вопрос")
+    await answer(cluster, ru("label-absentee_opens_at"), "завтра 10:00")
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"), ru("absentee-add-question"))
     await cluster.says(ORGANISER, "Где провести форум?")
-    await cluster.presses(ORGANISER, "Вид", "По предпочтению")
+    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
     await cluster.says(ORGANISER, "Томск\nОмск")
-    await cluster.presses(ORGANISER, "Способ", "Тайно", "Добавить")
+    await cluster.presses(
+        ORGANISER,
+        ru("label-ballot_procedure"),
+        ru("ballot-procedure-secret"),
+        ru("form-send-absentee_question"),
+    )
     assert not texts(cluster, ANNA, QUESTION)
 
-    await cluster.presses(ORGANISER, "Разослать сейчас")
+    await cluster.presses(ORGANISER, ru("absentee-send-now"))
     await wait(cluster, days=1)
 
     [notice] = texts(cluster, ANNA, QUESTION)
@@ -507,7 +530,13 @@ async def test_unsent_vote_takes_questions_of_any_kind_and_can_be_sent_now(clust
 
 
 async def test_vote_that_opens_late_keeps_its_minimum_length(cluster: World):
-    await send_vote(cluster, fields={"Рассылка": "завтра 10:00", "Срок": "5 марта 12:00"})
+    await send_vote(
+        cluster,
+        fields={
+            ru("label-absentee_opens_at"): "завтра 10:00",
+            ru("label-absentee_open_until"): "5 марта 12:00",
+        },
+    )
 
     await wait(cluster, days=3)
 
@@ -516,13 +545,16 @@ async def test_vote_that_opens_late_keeps_its_minimum_length(cluster: World):
 
 async def test_staff_are_told_if_a_scheduled_vote_cannot_open(cluster: World):
     body_id = await assembly.add_body(cluster, "Совет", (1, 2))
-    await send_vote(cluster, fields={"Орган": "Совет", "Рассылка": "завтра 10:00"})
+    await send_vote(
+        cluster,
+        fields={ru("label-absentee_body"): "Совет", ru("label-absentee_opens_at"): "завтра 10:00"},
+    )
     await as_organiser(cluster, lambda request: request.store.bodies.replace_members(body_id, ()))
 
     await wait(cluster, days=1)
 
     assert "Голосование не разослано" in cluster.screen(SECOND_ORGANISER)
-    assert "Не отправлено" in await cluster.presses(SECOND_ORGANISER, "Открыть")
+    assert "Не отправлено" in await cluster.presses(SECOND_ORGANISER, ru("record-open"))
 
 
 # Options
@@ -530,13 +562,24 @@ async def test_staff_are_told_if_a_scheduled_vote_cannot_open(cluster: World):
 
 async def test_typed_against_all_becomes_the_built_in_choice_and_elects_nobody(cluster: World):
     await compose_vote(cluster, "Избрать директора")
-    await cluster.presses(ORGANISER, "Вид", "Выбор варианта")
+    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-choice"))
     review = await cluster.says(ORGANISER, "1. Иванов\n2. Петров\n3. Против всех")
     assert "«Против всех» убрано из вариантов" in review
-    await cluster.presses(ORGANISER, "Отправить")
-    assert cluster.labels(ANNA)[:4] == ["Иванов", "Петров", "Против всех", "Воздержаться"]
+    await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
+    assert cluster.labels(ANNA)[:4] == [
+        "Иванов",
+        "Петров",
+        ru("ballot-choice-against_all"),
+        ru("ballot-choice-abstain"),
+    ]
 
-    await vote_in_notice(cluster, "Против всех", "Против всех", "Против всех", "Иванов")
+    await vote_in_notice(
+        cluster,
+        ru("ballot-choice-against_all"),
+        ru("ballot-choice-against_all"),
+        ru("ballot-choice-against_all"),
+        "Иванов",
+    )
     await reach_deadline(cluster, await latest_vote(cluster))
 
     assert "Решение не принято" in cluster.screen(ANNA)
@@ -544,29 +587,37 @@ async def test_typed_against_all_becomes_the_built_in_choice_and_elects_nobody(c
 
 
 async def test_single_candidate_is_voted_for_or_against(cluster: World):
-    await send_vote(cluster, "Избрать директора", {"Вид": "Выбор варианта", "Варианты": "Иванов"})
+    await send_vote(
+        cluster,
+        "Избрать директора",
+        {ru("label-ballot_kind"): "Выбор варианта", "Варианты": "Иванов"},
+    )
 
     assert "Иванов" in cluster.screen(ANNA)
-    assert cluster.labels(ANNA)[:3] == ["За", "Против", "Воздержаться"]
+    assert cluster.labels(ANNA)[:3] == [
+        ru("ballot-choice-for"),
+        ru("ballot-choice-against"),
+        ru("ballot-choice-abstain"),
+    ]
 
 
 async def test_legal_form_ballot_takes_three_actions_and_links_to_the_guide(cluster: World):
     await cluster.says(ORGANISER, "/ballots")
     staff = CountedChat(cluster, ORGANISER)
 
-    await staff.presses("Правовые формы", "Поставить на голосование", "Поставить на голосование")
+    await staff.presses(ru("guide"), ru("guide-put-to-vote"), ru("form-send-proposal"))
 
     assert staff.actions == 3
-    assert cluster.labels(ANNA)[:2] == ["Ассоциация", "АНО"]
-    assert "Учредители" in await cluster.presses(ANNA, "Правовые формы", "Фонд")
-    assert "Поставить на голосование" not in cluster.labels(ANNA)
+    assert cluster.labels(ANNA)[:2] == [ru("guide-option-association"), ru("guide-option-ano")]
+    assert "Учредители" in await cluster.presses(ANNA, ru("guide"), ru("guide-option-fund"))
+    assert ru("form-send-proposal") not in cluster.labels(ANNA)
 
 
 async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
     await press(cluster, ORGANISER, callbacks.NewLegalFormBallot())
-    await cluster.presses(ORGANISER, "Вид", "По предпочтению")
-    await answer(cluster, "Варианты", "АНО\nФонд\nКооператив")
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
+    await answer(cluster, ru("label-ballot_options"), "АНО\nФонд\nКооператив")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
 
     [ballot] = (await latest_vote(cluster)).ballots
     assert [option.key for option in ballot.options] == ["ano", "fund", "1"]
@@ -576,12 +627,14 @@ async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
 async def test_election_fills_a_body(cluster: World):
     body_id = await assembly.add_body(cluster, "Совет", ())
     await press(cluster, ORGANISER, callbacks.NewElection(body_id))
-    await cluster.presses(ORGANISER, *NAMES[:3], "Готово")
+    await cluster.presses(ORGANISER, *NAMES[:3], ru("form-complete"))
     await cluster.says(ORGANISER, "2")
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
 
     for person in VOTERS[:3]:
-        await cluster.presses(person, "Проголосовать", NAMES[0], NAMES[2], "Подтвердить голос")
+        await cluster.presses(
+            person, ru("ballot-go-vote"), NAMES[0], NAMES[2], ru("ballot-confirm")
+        )
     await reach_deadline(cluster, await latest_vote(cluster))
 
     assert await cluster.rows("SELECT organisation_id FROM body_members") == [(1,), (3,)]
@@ -602,7 +655,9 @@ async def test_ballot_on_a_subject_keeps_its_words_and_can_go_to_a_meeting(clust
     await cluster.says(ORGANISER, "/menu")
     await press(cluster, ORGANISER, ResumeForm(0, "proposal"))
 
-    await cluster.presses(ORGANISER, "На собрании", "Выборы совета", "Поставить на голосование")
+    await cluster.presses(
+        ORGANISER, ru("label-absentee_item"), "Выборы совета", ru("form-send-proposal")
+    )
 
     rows = await cluster.rows("SELECT meeting_id, subject_id, opened_at FROM ballots")
     assert rows == [(meeting.id, body_id, None)]
@@ -613,9 +668,16 @@ async def test_ballot_of_any_kind_is_prepared_under_an_item_of_a_meeting(cluster
     await assembly.add_meeting(cluster)
     await press(cluster, ORGANISER, callbacks.NewBallot(1))
     await cluster.says(ORGANISER, "Избрать ревизоров")
-    await cluster.presses(ORGANISER, "Вид", "Выбор варианта")
+    await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-choice"))
     await cluster.says(ORGANISER, "Иванов\nПетров\nСидоров")
-    await cluster.presses(ORGANISER, "Мест", "2", "Способ", "Бюллетенями", "Готово")
+    await cluster.presses(
+        ORGANISER,
+        ru("label-ballot_seats"),
+        "2",
+        ru("label-ballot_procedure"),
+        ru("ballot-procedure-paper"),
+        ru("form-send-ballot"),
+    )
 
     ballot = await assembly.load_ballot(cluster, 1)
     assert (ballot.seats, ballot.max_marks, ballot.procedure) == (2, 2, Procedure.PAPER)
@@ -629,17 +691,17 @@ async def test_run_off_is_a_task_until_its_prefilled_round_is_sent(cluster: Worl
     first = await send_vote(cluster, "Где провести форум?", CHOICE)
     await vote_in_notice(cluster, "Томск", "Томск", "Барнаул", "Барнаул")
     await reach_deadline(cluster, first)
-    assert "Следующий тур" not in cluster.labels(ANNA)
+    assert ru("absentee-next-round", number=1, count=1) not in cluster.labels(ANNA)
     assert "Нужен следующий тур" in await cluster.says(SECOND_ORGANISER, "/desk")
 
     staff = CountedChat(cluster, ORGANISER)
-    await staff.presses("Следующий тур", "Поставить на голосование")
+    await staff.presses(ru("absentee-next-round", number=1, count=1), ru("form-send-proposal"))
 
-    assert cluster.labels(ANNA)[:3] == ["Томск", "Барнаул", "Против всех"]
+    assert cluster.labels(ANNA)[:3] == ["Томск", "Барнаул", ru("ballot-choice-against_all")]
     assert (await latest_vote(cluster)).ballots[0].previous_id == first.ballots[0].id
     assert "Нужен следующий тур" not in await cluster.says(SECOND_ORGANISER, "/desk")
     await press(cluster, SECOND_ORGANISER, callbacks.NextRound(first.ballots[0].id))
-    assert "Поставить на голосование" not in cluster.labels(SECOND_ORGANISER)
+    assert ru("form-send-proposal") not in cluster.labels(SECOND_ORGANISER)
 
 
 async def test_paper_ballot_without_a_quorum_is_repeated_in_secret_by_the_same_body(cluster: World):
@@ -652,7 +714,7 @@ async def test_paper_ballot_without_a_quorum_is_repeated_in_secret_by_the_same_b
     await wait(cluster, days=1)
 
     await open_card(cluster, ORGANISER, ballot)
-    await cluster.presses(ORGANISER, "Назначить следующий тур", "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("ballot-call-next-round"), ru("form-send-proposal"))
 
     vote = await latest_vote(cluster)
     assert (vote.body_id, vote.ballots[0].procedure) == (body_id, Procedure.SECRET)
@@ -694,7 +756,7 @@ async def test_vote_is_extended_once_if_the_bot_was_off_across_the_deadline(clus
 
     world = await stay_off(cluster, days=3, hours=16)  # until Thursday, 10:00
     assert "Новый срок: 13 марта 2026 г., пятница, 10:00" in world.screen(ANNA)
-    assert "Голос принят" in await world.presses(ANNA, "За")
+    assert "Голос принят" in await world.presses(ANNA, ru("ballot-choice-for"))
 
     world = await stay_off(world, days=1, hours=1)
     assert "Итог голосования" in world.screen(ANNA)

@@ -20,6 +20,7 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import ballots
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.paths import FIXTURES
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
@@ -88,7 +89,9 @@ async def test_motion_ends_as_recorded(world: World, name: str):
         world, "Учредители", await find_ids(world, record["eligible"]), terms=terms
     )
 
-    vote = await send_vote(world, record["question"]["ru"], {"Орган": "Учредители"})
+    vote = await send_vote(
+        world, record["question"]["ru"], {ru("label-absentee_body"): "Учредители"}
+    )
 
     await hold(world, vote, record["rounds"][0])
 
@@ -97,10 +100,12 @@ async def test_legal_form_is_chosen_in_a_run_off(world: World):
     await set_up(world)
     first, second = RECORDS["ballot-03"]["rounds"]
     await press(world, ORGANISER, NewLegalFormBallot())
-    await world.presses(ORGANISER, "Поставить на голосование")
+    await world.presses(ORGANISER, ru("form-send-proposal"))
     await hold(world, await latest_vote(world), first)
 
-    await world.presses(ORGANISER, "Следующий тур", "Поставить на голосование")
+    await world.presses(
+        ORGANISER, ru("absentee-next-round", number=1, count=1), ru("form-send-proposal")
+    )
     run_off = await latest_vote(world)
     assert [option.title for option in run_off.ballots[0].options] == ["Ассоциация", "АНО"]
     await hold(world, run_off, second)
@@ -112,7 +117,9 @@ async def test_log_of_changed_repeated_refused_and_last_second_votes(world: Worl
     await set_up(world)
     await add_representative(world, number(WITH_COLLEAGUE), users.COLLEAGUE)
     await world.starts(users.STRANGER)
-    vote = await send_vote(world, LOG["question"]["ru"], {"Срок": "6 марта 18:00"})
+    vote = await send_vote(
+        world, LOG["question"]["ru"], {ru("label-absentee_open_until"): "6 марта 18:00"}
+    )
     [ballot] = vote.ballots
     shift = vote.ends_at - datetime.fromisoformat(LOG["closes_at"])
 

@@ -9,6 +9,7 @@ from bot.features.roadmap import lifecycle, news
 from bot.features.roadmap.callbacks import Place, SetDone, ShowActionItem, ShowActionItems
 from bot.framework.i18n import Language
 from bot.framework.request import Request
+from tests.support.labels import ru
 from tests.support.steps.assembly import add_body, add_meeting
 from tests.support.steps.callbacks import press
 from tests.support.steps.minutes import issue_minutes
@@ -66,7 +67,7 @@ async def test_items_are_hidden_until_the_minutes_and_then_tracked(cluster: Worl
     await send_report(cluster, HEAD)
     await wait(cluster, minutes=10)
     assert "Поручение выполнено" in cluster.screen(SECOND_ORGANISER)
-    await cluster.presses(SECOND_ORGANISER, "Открыть", "Вернуть в работу")
+    await cluster.presses(SECOND_ORGANISER, ru("record-open"), ru("action-reopen"))
     await wait(cluster, minutes=10)
     assert "Поручение возвращено в работу" in cluster.screen(HEAD)
 
@@ -87,9 +88,9 @@ async def test_an_organiser_without_an_organisation_can_be_an_assignee(cluster: 
     assert "разослать протокол" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert "разослать протокол" not in await cluster.says(ORGANISER, "/desk")
     await open_item(cluster, SECOND_ORGANISER, "разослать протокол")
-    await cluster.presses(SECOND_ORGANISER, "Отметить выполнение")
+    await cluster.presses(SECOND_ORGANISER, ru("action-done"))
     await cluster.says(SECOND_ORGANISER, "/forget")
-    await cluster.presses(SECOND_ORGANISER, "Да, стереть")
+    await cluster.presses(SECOND_ORGANISER, ru("erase-yes"))
     shown = await press(cluster, ORGANISER, ShowActionItems(1))
     assert "выполнено · Организаторы" in shown
 
@@ -130,8 +131,14 @@ async def test_items_added_after_the_minutes_are_told_at_once_in_one_message(
     assert "получат сообщения" in await paste(cluster, LINES)
     assert len(cluster.messages(HEAD)) == before + 1
     assert "Вам даны поручения" in cluster.screen(HEAD)
-    await cluster.presses(ORGANISER, "подготовить справку", "Изменить", "Этап", "Инициирование")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(
+        ORGANISER,
+        "подготовить справку",
+        ru("record-edit"),
+        ru("label-action_phase"),
+        ru("phase-initiation"),
+    )
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert "Выполнено вех: 0 из 1" in await cluster.says(OTHER, "/roadmap")
 
 
@@ -147,9 +154,9 @@ async def test_others_cannot_assign_or_complete_items(cluster: World) -> None:
 async def test_cancelling_a_published_item_tells_the_assignees_why(cluster: World) -> None:
     await paste(cluster, "все участники — прислать данные — 25.03.2026")
     await publish(cluster)
-    await cluster.presses(ORGANISER, "прислать данные", "Отозвать")
+    await cluster.presses(ORGANISER, "прислать данные", ru("record-cancel"))
     await cluster.says(ORGANISER, "Данные уже собраны")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await wait(cluster, minutes=10)
     for account in (HEAD, OTHER):
         assert texts(cluster, account, "Поручение отменено")

@@ -8,6 +8,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import list_items, move, open_item
@@ -37,8 +38,8 @@ async def list_spoken(world: World, meeting: Meeting) -> list[str]:
 
 async def test_the_current_item_is_shared_and_a_stale_press_does_not_move_it(world, meeting):
     await open_item(world, meeting, account=SECOND_ORGANISER)
-    assert (await world.presses(ORGANISER, "Следующий пункт")).startswith("Пункт 2 из 3")
-    assert (await world.presses(SECOND_ORGANISER, "Следующий пункт")).startswith("Пункт 2 из 3")
+    assert (await world.presses(ORGANISER, ru("item-next"))).startswith("Пункт 2 из 3")
+    assert (await world.presses(SECOND_ORGANISER, ru("item-next"))).startswith("Пункт 2 из 3")
     assert "уже перешло" in world.alert(SECOND_ORGANISER)
     assert "Сейчас: Пункт 2 из 3" in await open_item(await world.restart(), meeting, account=MEMBER)
 
@@ -47,10 +48,10 @@ async def test_an_item_that_was_never_reached_is_not_considered(world, meeting):
     await world.says(ORGANISER, "Открыла Орлова")
     await open_item(world, meeting, 2)  # reading an item does not take it up
     await open_item(world, meeting, 3)
-    await world.presses(ORGANISER, "Перейти к этому пункту")
-    assert "Оформить протокол" in world.labels(ORGANISER)
-    assert "Пункт № 2 не рассмотрен." in await world.presses(ORGANISER, "Завершить собрание")
-    assert "Собрание завершено" in await world.presses(ORGANISER, "Да, завершить")
+    await world.presses(ORGANISER, ru("item-go-here"))
+    assert ru("item-issue") in world.labels(ORGANISER)
+    assert "Пункт № 2 не рассмотрен." in await world.presses(ORGANISER, ru("item-finish"))
+    assert "Собрание завершено" in await world.presses(ORGANISER, ru("item-finish-yes"))
     assert [item.is_reached for item in await list_items(world, meeting)] == [True, False, True]
     assert "Не рассматривался" in await open_item(world, meeting, 2, account=MEMBER)
 
@@ -60,10 +61,10 @@ async def test_typed_text_becomes_notes_that_can_be_undone_and_mended(world, mee
     shown = await world.says(ORGANISER, "Не туда")
     assert "Записано в пункт 1" in shown
     assert "Слушали: Орлову о плане\n\nВыступили: Иванов возрожал\nНе туда" in shown
-    assert "Не туда" not in await world.presses(ORGANISER, "Отменить запись")
-    assert "возрожал" in await world.presses(ORGANISER, "Изменить", "Выступили")
+    assert "Не туда" not in await world.presses(ORGANISER, ru("item-note-undo"))
+    assert "возрожал" in await world.presses(ORGANISER, ru("record-edit"), ru("label-item_spoke"))
     await world.says(ORGANISER, "Иванов возражал")
-    await world.presses(ORGANISER, "Сохранить")
+    await world.presses(ORGANISER, ru("record-save"))
     await world.says(ORGANISER, "Ким согласился")
     assert await list_spoken(world, meeting) == ["Иванов возражал\nКим согласился", "", ""]
 
@@ -79,7 +80,7 @@ async def test_a_text_that_telegram_split_is_noted_whole(world, meeting):
 async def test_a_member_only_reads_and_sees_no_notes(world, meeting):
     await world.says(ORGANISER, "Черновая запись")
     assert "Черновая" not in await open_item(world, meeting, account=MEMBER)
-    assert await world.all_labels(MEMBER) == ["Следующий пункт", "Назад"]
+    assert await world.all_labels(MEMBER) == [ru("item-next"), ru("form-back")]
     await world.says(MEMBER, "Не слышно докладчика")
     first, second, _ = await list_items(world, meeting)
     for forged in (callbacks.GoToItem(second.id, 1), callbacks.NewMotion(first.id)):
@@ -92,7 +93,9 @@ async def test_a_member_only_reads_and_sees_no_notes(world, meeting):
 async def test_the_meeting_card_leads_a_member_to_the_open_ballot(world, meeting):
     await assembly.add_ballot(world, meeting)
     await send_callback(world, MEMBER, callbacks.ShowMeeting(meeting.id))
-    assert "Голос принят" in await world.presses(MEMBER, "К голосованию", "За")
+    assert "Голос принят" in await world.presses(
+        MEMBER, ru("item-to-vote"), ru("ballot-choice-for")
+    )
 
 
 async def test_a_chair_who_is_not_staff_runs_only_their_meeting(world, meeting):
@@ -101,9 +104,9 @@ async def test_a_chair_who_is_not_staff_runs_only_their_meeting(world, meeting):
     await assembly.check_in(world, own)
     await open_item(world, own, account=MEMBER)
     await move(world, "Утвердить план", account=MEMBER)
-    assert "принято" in await world.presses(MEMBER, "Единогласно")
+    assert "принято" in await world.presses(MEMBER, ru("hall-unanimously"))
     await open_item(world, meeting, account=MEMBER)
-    assert "Предложение" not in await world.all_labels(MEMBER)
+    assert ru("item-motion") not in await world.all_labels(MEMBER)
 
 
 async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened(world, meeting):
@@ -118,7 +121,7 @@ async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened
 
 
 async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
-    await world.presses(ORGANISER, "Предложение")
+    await world.presses(ORGANISER, ru("item-motion"))
     await send_callback(world, ORGANISER, callbacks.GoToItem(2, 1))
     await world.says(ORGANISER, "Петров просит перерыв")
     assert await world.rows("SELECT id FROM ballots") == []
@@ -128,12 +131,14 @@ async def test_an_abandoned_motion_does_not_take_the_next_note(world, meeting):
 async def test_on_the_web_any_button_saves_the_note_under_the_item_of_its_page(world, meeting):
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/agenda/1")
-    assert "Выступили: Первая" in await page.submits(page.button("Записать"), typed="Первая")
-    stale = page.button("Следующий пункт")
+    assert "Выступили: Первая" in await page.submits(
+        page.button(ru("item-note-save")), typed="Первая"
+    )
+    stale = page.button(ru("item-next"))
     assert "Пункт 2 из 3" in await page.submits(stale, typed="Вторая")
     assert "уже перешло" in await page.submits(stale, typed="Третья")
     assert await list_spoken(world, meeting) == ["Первая\nВторая\nТретья", "", ""]
-    await page.submits(page.button("Следующий пункт"), typed="Решили:")
+    await page.submits(page.button(ru("item-next")), typed="Решили:")
     assert "Пункт 2 из 3" in page.text
     assert "Решили:</textarea>" in page.html
 
@@ -141,7 +146,7 @@ async def test_on_the_web_any_button_saves_the_note_under_the_item_of_its_page(w
 async def test_before_the_meeting_a_motion_is_only_drafted(world, meeting):
     later = await assembly.add_meeting(world, starts_at=world.clock.now() + timedelta(days=3))
     await open_item(world, later)
-    await world.presses(ORGANISER, "Проект решения")
+    await world.presses(ORGANISER, ru("item-draft"))
     assert "Проект сохранён" in await world.says(ORGANISER, "Утвердить смету")
     assert not {"Голосовать", "Единогласно"} & set(world.labels(ORGANISER))
     await send_callback(world, ORGANISER, callbacks.PutToVote(1))
@@ -149,14 +154,14 @@ async def test_before_the_meeting_a_motion_is_only_drafted(world, meeting):
     world.clock.tick(days=3)
     await assembly.check_in(world, later)
     assert "Утвердить смету" in await open_item(world, later)
-    assert "принято" in await world.presses(ORGANISER, "Поставить на голосование", "Единогласно")
+    assert "принято" in await world.presses(ORGANISER, ru("item-put"), ru("hall-unanimously"))
 
 
 async def test_a_deleted_item_takes_its_drafts_and_leaves_no_gap(world, meeting):
     await assembly.add_ballot(world, meeting, item=2, is_open=False)
     await assembly.add_ballot(world, meeting, item=3)
     await open_item(world, meeting, 2)
-    await world.presses(ORGANISER, "Удалить", "Да, удалить")
+    await world.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert "Пункт 2 из 2. Разное" in await open_item(world, meeting, 2)
-    assert "Удалить" not in await world.all_labels(ORGANISER)
+    assert ru("record-delete") not in await world.all_labels(ORGANISER)
     assert await world.rows("SELECT id FROM ballots") == [(2,)]

@@ -15,6 +15,7 @@ from python_calamine import CalamineWorkbook
 from bot.app.admin.checks import verify_journal
 from bot.app.admin.exports import export_dossier
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.samples.assembly_of_2016 import (
     TIED_BALLOT,
     members,
@@ -128,7 +129,7 @@ async def test_equal_votes_in_the_hall_adopt_nothing(cluster: World) -> None:
     await send_notice(cluster)
     await prepare_item_ballot(cluster, TIED_BALLOT)
     await check_in_attendees(cluster)
-    await open_meeting(cluster, users.ORGANISER, "Вести собрание", title=SHORT_TITLE)
+    await open_meeting(cluster, users.ORGANISER, ru("item-run"), title=SHORT_TITLE)
     result = await vote_on_item(cluster, TIED_BALLOT)
     assert "Решение не принято" in result
     check_numbers(result, TIED_BALLOT)

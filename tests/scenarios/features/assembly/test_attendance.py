@@ -16,6 +16,7 @@ from bot.features.people.models import ListingRole
 from bot.framework.records.callbacks import GetGeneratedFile
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.attendance import (
@@ -49,8 +50,8 @@ async def meeting(world: World) -> Meeting:
 @pytest.fixture
 async def running(world: World, meeting: Meeting) -> Meeting:
     """Two organisations have promised, and it has begun."""
-    await world.presses(PARK, "Буду очно")
-    await world.presses(IMPLANT, "Буду онлайн")
+    await world.presses(PARK, ru("rsvp-coming"))
+    await world.presses(IMPLANT, ru("rsvp-online"))
     world.clock.tick(hours=2)
     await world.settle()
     return meeting
@@ -75,14 +76,14 @@ async def test_check_in_opens_by_itself_an_hour_ahead(world: World, meeting: Mee
     world.clock.tick(minutes=59)
     assert "откроется за час" in await scan_qr_code(world, meeting, IMPLANT)
     await open_card(world, meeting, IMPLANT)
-    assert "Я на месте" not in world.labels(IMPLANT)
+    assert ru("attendance-here-in_person") not in world.labels(IMPLANT)
 
     world.clock.tick(minutes=1)
     await open_card(world, meeting, IMPLANT)
-    card = await world.presses(IMPLANT, "Я на месте")
+    card = await world.presses(IMPLANT, ru("attendance-here-in_person"))
     assert "Вы отмечены" in card
     assert "1 из 4 с правом голоса. Кворума нет, не хватает 1." in card
-    assert "Я на месте" not in world.labels(IMPLANT)
+    assert ru("attendance-here-in_person") not in world.labels(IMPLANT)
     assert "Кворум есть" in await scan_qr_code(world, meeting, CERAMICS)
     assert await list_present(world, meeting) == [2, 3]
 
@@ -116,7 +117,7 @@ async def test_nobody_checks_themselves_in_afterwards(world: World, running: Mee
 async def test_latecomer_is_shown_the_open_ballot(world: World, running: Meeting) -> None:
     await assembly.add_ballot(world, running)
     assert "Утвердить план работы" in await scan_qr_code(world, running, CARDIO)
-    await world.presses(CARDIO, "Против")
+    await world.presses(CARDIO, ru("ballot-choice-against"))
     assert await world.rows("SELECT organisation_id, choice FROM votes") == [(4, "against")]
 
 
@@ -128,7 +129,7 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
     await press(world, ORGANISER, callbacks.PutToVote(ballot.id))
     await open_list(world, running)
     await world.says(ORGANISER, "кардио")
-    await world.presses(ORGANISER, "Пришли очно")
+    await world.presses(ORGANISER, ru("attendance-set-in_person"))
     assert "Утвердить план работы" in world.screen(CARDIO)
     assert "Утвердить план работы" not in world.screen(CERAMICS)
 
@@ -136,9 +137,12 @@ async def test_latecomer_whom_staff_check_in_gets_the_ballot(
 @pytest.mark.parametrize(
     ("labels", "present"),
     [
-        (["Кто пришёл?", "Все, кто обещал: 2"], [1, 2]),
-        (["Кто пришёл?", "Все организации: 4"], [1, 2, 3, 4]),
-        (["Кто пришёл?", "Отметить", "Готово"], [1, 2]),
+        ([ru("attendance-who-came-question"), ru("attendance-all-promised", count=2)], [1, 2]),
+        (
+            [ru("attendance-who-came-question"), ru("attendance-all-everybody", count=4)],
+            [1, 2, 3, 4],
+        ),
+        ([ru("attendance-who-came-question"), ru("attendance-tick"), ru("form-complete")], [1, 2]),
     ],
 )
 async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
@@ -156,14 +160,16 @@ async def test_who_came_takes_two_actions_or_three_with_ticks_and_sends_nothing(
     assert "Обь-Имплант» · ✓ онлайн · Человек 502" in await open_list(world, running)
 
 
-@pytest.mark.parametrize("who", ["Все, кто обещал", "Все организации"])
+@pytest.mark.parametrize(
+    "who", [ru("attendance-all-promised", count=2), ru("attendance-all-everybody", count=4)]
+)
 async def test_director_who_sends_a_colleague_is_never_recorded(
     world: World, meeting: Meeting, who: str
 ) -> None:
     await add_colleague(world, users.participant(3))
     await open_card(world, meeting, COLLEAGUE)
-    await world.presses(COLLEAGUE, "Буду очно")
-    await world.presses(IMPLANT, "Придёт коллега")
+    await world.presses(COLLEAGUE, ru("rsvp-coming"))
+    await world.presses(IMPLANT, ru("rsvp-colleague"))
     world.clock.tick(hours=2)
     await open_list(world, meeting)
     assert "Не указано, кто пришёл: ООО «Обь-Имплант»." in await world.presses(ORGANISER, who)
@@ -176,20 +182,22 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
     await add_colleague(world, users.participant(2))
     await assembly.check_in(world, running, [1, 2])
     await open_list(world, running)
-    await world.presses(ORGANISER, "Исправить", "Обь-Имплант", "Указать, кто пришёл")
+    await world.presses(
+        ORGANISER, ru("attendance-correct"), "Обь-Имплант", ru("attendance-set-person")
+    )
     assert "одного человека" in await world.says(ORGANISER, "Ким Олег\nОрлова Вера")
     assert "✓ очно · Ким Олег" in await world.says(ORGANISER, "Ким Олег, юрист")
     assert (await load_seats(world, running))[2].attendee_position == "юрист"
 
     await world.says(ORGANISER, "имплант")
-    await world.presses(ORGANISER, "Указать, кто пришёл", "Игорь Напарник")
+    await world.presses(ORGANISER, ru("attendance-set-person"), "Игорь Напарник")
     seat = (await load_seats(world, running))[2]
     assert (seat.attendee_id, seat.attendee_name) == (await person_id(world, COLLEAGUE), None)
 
     for label, expected in (
-        ("Ушли раньше", "Кворума нет"),
-        ("Подключились", "✓ онлайн · Игорь Напарник"),
-        ("Снять отметку", "1 из 4"),
+        (ru("attendance-set-left"), "Кворума нет"),
+        (ru("attendance-set-online"), "✓ онлайн · Игорь Напарник"),
+        (ru("attendance-set-absent"), "1 из 4"),
     ):
         await world.says(ORGANISER, "имплант")
         assert expected in await world.presses(ORGANISER, label)
@@ -198,17 +206,19 @@ async def test_row_is_corrected(world: World, running: Meeting) -> None:
 async def test_ticks_keep_those_who_checked_in_meanwhile(world: World, running: Meeting) -> None:
     await assembly.check_in(world, running, [1, 2])
     await open_list(world, running)
-    await world.presses(ORGANISER, "Отметить", "Обь-Имплант")
+    await world.presses(ORGANISER, ru("attendance-tick"), "Обь-Имплант")
     await scan_qr_code(world, running, CARDIO)
     await world.says(ORGANISER, "биокерамика")
-    await world.presses(ORGANISER, "Готово")
+    await world.presses(ORGANISER, ru("form-complete"))
     assert await list_present(world, running) == [1, 3, 4]
 
 
 async def test_whoever_pressed_a_vote_cannot_be_unticked(world: World, running: Meeting) -> None:
     await assembly.cast_vote(world, await assembly.add_ballot(world, running), IMPLANT, "for")
     await open_list(world, running)
-    assert "сам проголосовал" in await world.presses(ORGANISER, "Отметить", "Обь-Имплант", "Готово")
+    assert "сам проголосовал" in await world.presses(
+        ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
+    )
     assert await list_present(world, running) == [2]
 
 
@@ -217,7 +227,9 @@ async def test_correction_after_the_meeting_recounts(world: World, running: Meet
     await assembly.enter_hands(world, ballot, {1: "for", 2: "for"})
     await as_organiser(world, lambda request: close_meeting(request, running))
     await open_list(world, running)
-    shown = await world.presses(ORGANISER, "Отметить", "Обь-Имплант", "Готово")
+    shown = await world.presses(
+        ORGANISER, ru("attendance-tick"), "Обь-Имплант", ru("form-complete")
+    )
     assert "Обь-Имплант» · не было" in shown
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.NO_QUORUM
 
@@ -230,7 +242,7 @@ async def test_past_meeting_is_ticked_on_one_page_with_its_guest(world: World) -
     await add_guest(world, meeting)
     browser = await telegram_user_browser(world, ORGANISER)
     await browser.opens(f"/meetings/{meeting.id}/attendance")
-    assert "Степан Прохожий (гость)" in await browser.presses("Отметить")
+    assert "Степан Прохожий (гость)" in await browser.presses(ru("attendance-tick"))
     ticks = re.findall(r'type="checkbox" name="attendance_ticks" value="(\d+)"', browser.html)
     assert "О плане работы" in await browser.fills(attendance_ticks=ticks[1:])
     assert await list_present(world, meeting) == [2, 3, 4]
@@ -252,15 +264,17 @@ async def test_chair_enters_attendance_and_other_members_cannot(
     await press(world, IMPLANT, callbacks.CheckInAll(running.id, callbacks.Arrivals.EVERYBODY))
     assert await list_present(world, running) == []
     await open_card(world, running, PARK)
-    await world.presses(PARK, "Кто пришёл?", "Все, кто обещал")
+    await world.presses(
+        PARK, ru("attendance-who-came-question"), ru("attendance-all-promised", count=2)
+    )
     assert await list_present(world, running) == [1, 2]
 
 
 async def test_sign_in_sheet_names_the_expected_people(world: World, meeting: Meeting) -> None:
     await add_guest(world, meeting)
-    await world.presses(IMPLANT, "Придёт коллега")
+    await world.presses(IMPLANT, ru("rsvp-colleague"))
     await open_list(world, meeting)
-    await world.presses(ORGANISER, "Лист регистрации")
+    await world.presses(ORGANISER, ru("sign-in-sheet"))
     voters, others = docx.Document(BytesIO(last_file(world, ORGANISER))).tables
     rows = {row.cells[1].text: [cell.text for cell in row.cells[2:]] for row in voters.rows}
     assert rows["ООО «Обь-Имплант»"] == ["", "", ""]

@@ -19,6 +19,7 @@ from bot.features.assembly.models import (
 from bot.features.assembly.operations import ballots
 from bot.features.people.models import OrganisationStatus
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.announcements import ANNOUNCEMENT_TEXT, send_announcement
 from tests.support.steps.bodies import create_body, open_bodies, open_body
@@ -64,7 +65,7 @@ async def test_working_group_needs_a_name_and_members_and_tells_each_once(cluste
     assert told == [1, 1, 1, 0]
 
     assert NAMES[0] in await open_body(cluster, "Рабочая группа", PEOPLE[-1])
-    assert await cluster.all_labels(PEOPLE[-1]) == ["Назад"]
+    assert await cluster.all_labels(PEOPLE[-1]) == [ru("form-back")]
     assert f"Рабочая группа: в состав внесена организация {NAMES[0]}" in await read_log(cluster)
 
 
@@ -76,19 +77,19 @@ async def test_three_votes_decide_in_a_working_group_of_three(cluster: World):
         await assembly.cast_vote(cluster, ballot, person, "for")
     assert (await assembly.close_ballot(cluster, ballot)).verdict is Verdict.ADOPTED
     await open_body(cluster, "Рабочая группа", PEOPLE[-1])
-    assert "заочное голосование" in await cluster.presses(PEOPLE[-1], "Собрания и протоколы")
+    assert "заочное голосование" in await cluster.presses(PEOPLE[-1], ru("body-meetings"))
 
 
 async def test_meeting_called_from_the_card_invites_only_the_members(cluster: World):
     await create_body(cluster, "Рабочая группа", *NAMES[:3])
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("body-call-meeting"))
     await cluster.says(ORGANISER, "Об уставе", "20 марта 10:00", "Зал 2", "Разное")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert [count_messages(cluster, each, "Об уставе") for each in PEOPLE[:4]] == [1, 1, 1, 0]
 
     await open_body(cluster, "Рабочая группа")
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
-    await cluster.presses(ORGANISER, "Как в прошлый раз")
+    await cluster.presses(ORGANISER, ru("body-repeat-meeting"))
     review = await cluster.says(ORGANISER, "20 апреля 10:00", "О взносах")
     assert "Рабочая группа" in review
     assert "Зал 2" in review
@@ -97,11 +98,11 @@ async def test_meeting_called_from_the_card_invites_only_the_members(cluster: Wo
 async def test_change_of_list_is_told_only_to_those_concerned(cluster: World):
     await create_body(cluster, "Совет", *NAMES[:2])
     before = len(cluster.messages(PEOPLE[1]))
-    await cluster.presses(ORGANISER, "Изменить", "Состав")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-body_members"))
     await cluster.says(ORGANISER, NAMES[0])
     await cluster.presses(ORGANISER, NAMES[0])
     await cluster.says(ORGANISER, NAMES[2])
-    await cluster.presses(ORGANISER, "Готово", "Сохранить")
+    await cluster.presses(ORGANISER, ru("form-complete"), ru("record-save"))
     await advance_time(cluster, minutes=11)
     assert "больше не входит" in cluster.screen(PEOPLE[0])
     assert len(cluster.messages(PEOPLE[1])) == before
@@ -110,15 +111,20 @@ async def test_change_of_list_is_told_only_to_those_concerned(cluster: World):
 
 
 async def test_assembly_has_editable_rules_and_cannot_be_removed(cluster: World):
-    card = await open_body(cluster, "Общее собрание")
+    card = await open_body(cluster, ru("body-assembly"))
     assert "все участники кластера: 7, из них с правом голоса 7" in card
     assert not {"Удалить", "Распустить", "Избрать состав"} & {*await cluster.all_labels(ORGANISER)}
-    await cluster.presses(ORGANISER, "Изменить")
+    await cluster.presses(ORGANISER, ru("record-edit"))
     assert not {"Название", "Состав"} & {*await cluster.all_labels(ORGANISER)}
-    await cluster.presses(ORGANISER, "Кворум", "Две трети", "Дней на созыв")
+    await cluster.presses(
+        ORGANISER,
+        ru("label-body_quorum"),
+        ru("body-quorum-two_thirds"),
+        ru("label-body_notice_days"),
+    )
     assert "от 0 до 90" in await cluster.says(ORGANISER, "2 недели")
     await cluster.says(ORGANISER, "21 день")
-    card = await cluster.presses(ORGANISER, "Сохранить")
+    card = await cluster.presses(ORGANISER, ru("record-save"))
     assert "две трети голосующих: 5 из 7" in card
     assert "за 21 день" in card
 
@@ -133,37 +139,43 @@ async def test_body_that_has_met_is_dissolved_and_leaves_the_pickers(cluster: Wo
     await create_body(cluster, "Совет", *NAMES[:2])
     await assembly.add_meeting(cluster, body_id=COUNCIL_ID)
     await open_body(cluster, "Совет")
-    assert "Удалить" not in await cluster.all_labels(ORGANISER)
-    assert "Почему орган распускается" in await cluster.presses(ORGANISER, "Распустить")
+    assert ru("record-delete") not in await cluster.all_labels(ORGANISER)
+    assert "Почему орган распускается" in await cluster.presses(ORGANISER, ru("body-cancel"))
     await cluster.says(ORGANISER, "Задача выполнена")
-    assert "Орган распущен" in await cluster.presses(ORGANISER, "Да, распустить")
+    assert "Орган распущен" in await cluster.presses(ORGANISER, ru("body-cancel-yes"))
 
     assert count_messages(cluster, PEOPLE[0], "распущен. Причина: Задача выполнена") == 1
     await open_body(cluster, "Совет")
-    assert await cluster.all_labels(ORGANISER) == ["Собрания и протоколы", "История", "Назад"]
+    assert await cluster.all_labels(ORGANISER) == [
+        ru("body-meetings"),
+        ru("record-history"),
+        ru("form-back"),
+    ]
     log = await read_log(cluster)
     assert "Совет: орган распущен" in log
     assert "Задача выполнена" not in log
     await cluster.says(ORGANISER, "/poll Где?\nТут\nТам")
-    assert "Орган" not in cluster.labels(ORGANISER)
+    assert ru("label-body") not in cluster.labels(ORGANISER)
 
 
 async def test_deleting_a_body_takes_back_its_messages(cluster: World):
     await create_body(cluster, "Совте", NAMES[0])
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert count_messages(cluster, PEOPLE[0], "Совте") == 0
     assert "удалили орган" in cluster.screen(PEOPLE[0])
 
 
 async def test_membership_follows_a_merge(cluster: World):
     await create_body(cluster, "Совет", NAMES[0])
-    await open_organisation(cluster, NAMES[0], "Это дубль", NAMES[1], "Да, объединить")
+    await open_organisation(cluster, NAMES[0], ru("merge-button"), NAMES[1], ru("merge-yes"))
     assert await list_member_ids(cluster) == (2,)
 
 
 async def test_announcement_to_a_body_reaches_only_its_members(cluster: World):
     await create_body(cluster, "Совет", *NAMES[:2])
-    assert "Кому: Совет" in await send_announcement(cluster, ANNOUNCEMENT_TEXT, "Кому", "Совет")
+    assert "Кому: Совет" in await send_announcement(
+        cluster, ANNOUNCEMENT_TEXT, ru("label-announcement_audience"), "Совет"
+    )
     assert [count_messages(cluster, each, ANNOUNCEMENT_TEXT) for each in PEOPLE[:3]] == [1, 1, 0]
 
 
@@ -204,14 +216,18 @@ async def test_election_fills_the_body_only_once_it_is_final(cluster: World):
     await assembly.finalise(cluster, ballot)
     assert await list_member_ids(cluster) == (3, 5)
     assert "Состав избран 2 марта 2026" in await open_body(cluster, "Совет")
-    assert "Итоги выборов" in await cluster.all_labels(ORGANISER)
+    assert ru("body-election") in await cluster.all_labels(ORGANISER)
     assert f"Совет: в состав избрана организация {NAMES[2]}" in await read_log(cluster)
 
-    await cluster.presses(ORGANISER, "Изменить", "Кворум", "Две трети")
-    assert "Состав избран" in await cluster.presses(ORGANISER, "Сохранить")
-    await cluster.presses(ORGANISER, "Изменить", "Состав")
+    await cluster.presses(
+        ORGANISER, ru("record-edit"), ru("label-body_quorum"), ru("body-quorum-two_thirds")
+    )
+    assert "Состав избран" in await cluster.presses(ORGANISER, ru("record-save"))
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-body_members"))
     await cluster.says(ORGANISER, NAMES[0])
-    assert "Состав внесли организаторы" in await cluster.presses(ORGANISER, "Готово", "Сохранить")
+    assert "Состав внесли организаторы" in await cluster.presses(
+        ORGANISER, ru("form-complete"), ru("record-save")
+    )
 
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])
@@ -231,7 +247,7 @@ async def test_vacant_seat_is_filled_by_a_next_round_and_the_elected_stay(cluste
     await create_body(cluster, "Совет")
     first = await hold_election(cluster, [3, 4, 5], ["A"] * 4)
     await press(cluster, ORGANISER, ShowHands(first.id))
-    await cluster.presses(ORGANISER, "Следующий тур")
+    await cluster.presses(ORGANISER, ru("hall-next-round"))
     await assembly.finalise(cluster, first)
 
     second = await as_organiser(

@@ -11,6 +11,7 @@ from bot.features.assembly.models import ASSEMBLY_ID, Threshold, Verdict, Voting
 from bot.features.people.callbacks import MergeOrganisations
 from bot.features.people.models import OrganisationStatus
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.agenda import move, open_item
 from tests.support.steps.callbacks import press
@@ -46,7 +47,9 @@ async def test_entered_vote_is_corrected_after_its_organisation_has_gone(world: 
     else:
         await change_status(world, FIRST_NAME, OrganisationStatus.FORMER)
 
-    await vote(world, ORGANISER, ballot, "Исправить", FIRST_NAME, "За")
+    await vote(
+        world, ORGANISER, ballot, ru("ballot-correct-entry"), FIRST_NAME, ru("ballot-choice-for")
+    )
 
     assert (await assembly.load_ballot(world, ballot.id)).verdict is Verdict.ADOPTED
 
@@ -92,15 +95,15 @@ async def test_prepared_motion_takes_the_rules_that_hold_when_it_opens(world: Wo
 
 async def test_question_of_a_cancelled_absentee_vote_cannot_be_edited(world: World):
     ballot = await open_remote_ballot(world)
-    await enter_vote(world, ballot, FIRST_NAME, "За")
+    await enter_vote(world, ballot, FIRST_NAME, ru("ballot-choice-for"))
     await press(world, ORGANISER, RemoveRecord(ballot.meeting_id, "absentee_vote"))
     await world.says(ORGANISER, "Ошибка в тексте")
-    await world.presses(ORGANISER, "Да, ")
+    await world.presses(ORGANISER, ru("record-cancel-yes"))
 
     await press(world, ORGANISER, callbacks.ShowBallot(ballot.id))
-    assert "Изменить" not in await world.all_labels(ORGANISER)
+    assert ru("record-edit") not in await world.all_labels(ORGANISER)
     await press(world, ORGANISER, EditRecord.of(ballot))
-    assert "Сохранить" not in world.labels(ORGANISER)
+    assert ru("record-save") not in world.labels(ORGANISER)
 
 
 async def test_organisation_stays_left_out_after_its_merge(world: World):

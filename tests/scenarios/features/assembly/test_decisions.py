@@ -7,6 +7,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import FOR, Ballot, BallotKind
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import add_representative, add_voters
@@ -34,7 +35,7 @@ async def adopt(
 
 async def dissent(world: World, account: int, ballot: Ballot, text: str = REASON) -> str:
     await open_card(world, account, ballot)
-    await world.presses(account, "Особое мнение")
+    await world.presses(account, ru("dissent-button"))
     return await world.says(account, text)
 
 
@@ -58,16 +59,16 @@ async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_ass
     await adopt(cluster, "Утвердить взнос")
     await adopt(cluster, "Решение группы", body_id=group_id)
     await press(cluster, users.ORGANISER, callbacks.ShowDecision(2))
-    assert "Отметить отменённым" not in await cluster.all_labels(users.ORGANISER)
+    assert ru("decision-repeal") not in await cluster.all_labels(users.ORGANISER)
     await adopt(cluster, "Отменить взнос")
 
     await press(cluster, users.ORGANISER, callbacks.ShowDecision(2))
-    assert "Отменить взнос" in await cluster.presses(users.ORGANISER, "Отметить отменённым")
-    shown = await cluster.presses(users.ORGANISER, "Отметить отменённым")
+    assert "Отменить взнос" in await cluster.presses(users.ORGANISER, ru("decision-repeal"))
+    shown = await cluster.presses(users.ORGANISER, ru("form-send-repeal"))
 
     assert "Отменено решением: № 4" in shown
     assert "отменено" in await press(cluster, 503, callbacks.ShowDecisions())
-    assert "Отменено" not in await cluster.presses(users.ORGANISER, "Снять отметку")
+    assert "Отменено" not in await cluster.presses(users.ORGANISER, ru("decision-undo-repeal"))
 
 
 async def test_a_dissent_from_a_final_decision_stands_beside_it_and_reaches_staff(cluster):
@@ -118,4 +119,4 @@ async def test_an_organisation_off_the_roll_is_offered_no_dissent(cluster):
 
     await open_card(cluster, 503, ballot)
 
-    assert "Особое мнение" not in await cluster.all_labels(503)
+    assert ru("dissent-button") not in await cluster.all_labels(503)

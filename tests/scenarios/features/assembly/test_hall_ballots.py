@@ -9,6 +9,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
@@ -64,8 +65,8 @@ def all_for() -> dict[int, str]:
 
 async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_item(world, meeting):
     before = count_messages(world)
-    await world.presses(ORGANISER, "Предложение", "Взять тему пункта")
-    shown = await world.presses(ORGANISER, "Единогласно")
+    await world.presses(ORGANISER, ru("item-motion"), ru("hall-use-title"))
+    shown = await world.presses(ORGANISER, ru("hall-unanimously"))
     assert "Пункт 1 из 2" in shown
     ballot = await assembly.load_ballot(world, 1)
     assert (ballot.question, ballot.verdict) == ("Утвердить план", Verdict.ADOPTED)
@@ -75,14 +76,18 @@ async def test_unanimously_counts_those_present_sends_nothing_and_stays_on_the_i
 
 
 async def test_a_subject_that_is_no_resolution_is_not_offered_as_the_motion(world, meeting):
-    assert "О взносах" in await world.presses(ORGANISER, "Следующий пункт", "Предложение")
-    assert "Взять тему пункта" not in world.labels(ORGANISER)
+    assert "О взносах" in await world.presses(ORGANISER, ru("item-next"), ru("item-motion"))
+    assert ru("hall-use-title") not in world.labels(ORGANISER)
 
 
 async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
     before = count_messages(world)
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}", "Остальные (5): За")
+    await world.presses(
+        ORGANISER,
+        f"Против: {NAMES[FIRST]}",
+        ru("hall-others", count=5, choice=ru("ballot-choice-for")),
+    )
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
     assert count_messages(world) == before
@@ -94,35 +99,37 @@ async def test_a_vote_reaches_those_present_at_night_and_a_latecomer_but_no_resu
     await assembly.check_in(world, late, PRESENT)
     await open_item(world, late)
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, "Голосовать")
+    await world.presses(ORGANISER, ru("hall-vote"))
     assert await list_informed(world) == [*PRESENT]
     await send_callback(world, ORGANISER, callbacks.ShowAttendance(late.id))
-    await world.presses(ORGANISER, "Все организации")
+    await world.presses(ORGANISER, ru("attendance-all-everybody", count=7))
     assert await list_informed(world) == [*NUMBERS]
     before = count_messages(world)
     await open_item(world, late)
-    await world.presses(ORGANISER, "К голосованию", "Остальные (7)")
+    await world.presses(
+        ORGANISER, ru("item-to-vote"), ru("hall-others", count=7, choice=ru("ballot-choice-for"))
+    )
     assert count_messages(world) == before
 
 
 async def test_an_own_vote_is_hidden_until_the_count_and_never_replaced(world, meeting):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, "Голосовать")
-    await world.presses(MEMBER, "Против")
+    await world.presses(ORGANISER, ru("hall-vote"))
+    await world.presses(MEMBER, ru("ballot-choice-against"))
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 1, 1, "for"))
     assert "проголосовала сама" in world.alert(ORGANISER)
     assert f"{NAMES[1]} · проголосовала сама" in await world.says(ORGANISER, NAMES[1])
-    await world.presses(ORGANISER, "Остальные (5)")
+    await world.presses(ORGANISER, ru("hall-others", count=5, choice=ru("ballot-choice-for")))
     assert await read_votes(world) == all_for() | {1: AGAINST}
 
 
 async def test_the_others_are_not_entered_if_somebody_came_meanwhile(world, meeting):
     await move(world, "Ввести взносы")
     await assembly.check_in(world, meeting, [7])
-    await world.presses(ORGANISER, "Единогласно")
+    await world.presses(ORGANISER, ru("hall-unanimously"))
     assert "Список присутствующих изменился" in world.alert(ORGANISER)
     assert await read_votes(world) == {}
-    await world.presses(ORGANISER, "Единогласно")
+    await world.presses(ORGANISER, ru("hall-unanimously"))
     assert len(await read_votes(world)) == 7
 
 
@@ -131,15 +138,17 @@ async def test_without_a_quorum_the_wording_is_kept_and_nothing_is_unanimous(wor
     await assembly.check_in(world, small, [1, 2])
     await open_item(world, small)
     assert "Кворума нет" in await move(world, "Ввести взносы")
-    assert "Единогласно" not in world.labels(ORGANISER)
-    assert "Ввести взносы" in await world.presses(ORGANISER, "К пункту")
+    assert ru("hall-unanimously") not in world.labels(ORGANISER)
+    assert "Ввести взносы" in await world.presses(ORGANISER, ru("hall-to-item"))
 
 
 async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     before = count_messages(world)
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, "Голосовать", "Остальные")
+    await world.presses(
+        ORGANISER, ru("hall-vote"), ru("hall-others", count=6, choice=ru("ballot-choice-for"))
+    )
     assert await read_votes(world) == all_for()
     assert count_messages(world) == before
 
@@ -149,19 +158,23 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
     [
         ([f"Снять «Против»: {NAMES[FIRST]}"], {}),
         ([f"Снять «Против»: {NAMES[FIRST]}", f"Против: {NAMES[SECOND]}"], {SECOND: AGAINST}),
-        (["За", f"За: {NAMES[FIRST]}"], {}),
-        (["Воздержаться", f"Воздержаться: {NAMES[FIRST]}"], {FIRST: "abstain"}),
-        (["Не было в зале", f"Не было в зале: {NAMES[FIRST]}"], {FIRST: None}),
+        ([ru("ballot-choice-for"), f"За: {NAMES[FIRST]}"], {}),
+        ([ru("ballot-choice-abstain"), f"Воздержаться: {NAMES[FIRST]}"], {FIRST: "abstain"}),
+        ([ru("hall-absent"), f"Не было в зале: {NAMES[FIRST]}"], {FIRST: None}),
         ([None, f"Против: {NAMES[LAST]}"], {FIRST: AGAINST, LAST: AGAINST}),
-        ([None, "Не было в зале"], {FIRST: AGAINST, LAST: None}),
+        ([None, ru("hall-absent")], {FIRST: AGAINST, LAST: None}),
     ],
 )
 async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, steps, changes):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}", "Остальные")
+    await world.presses(
+        ORGANISER,
+        f"Против: {NAMES[FIRST]}",
+        ru("hall-others", count=5, choice=ru("ballot-choice-for")),
+    )
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
     chat = CountedChat(world, ORGANISER)
-    await chat.presses("Исправить")
+    await chat.presses(ru("ballot-correct-count"))
     for label in steps:
         await (chat.presses(label) if label else chat.says(NAMES[LAST].lower()))
     expected = {number: choice for number, choice in (all_for() | changes).items() if choice}
@@ -183,38 +196,40 @@ async def test_a_correction_recounts_until_the_result_is_final(world, meeting):
 
 async def test_a_typo_in_a_decision_by_hands_is_mended(world, meeting):
     await adopt_unanimously(world, "Взнос 500 000")
-    await world.presses(ORGANISER, "Взнос 500 000", "Изменить")
+    await world.presses(ORGANISER, "Взнос 500 000", ru("record-edit"))
     await world.presses_keys(ORGANISER, "label-ballot_question")
     await world.says(ORGANISER, "Взнос 50 000")
-    await world.presses(ORGANISER, "Сохранить")
+    await world.presses(ORGANISER, ru("record-save"))
     ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
     assert (ballot.question, ballot.verdict) == ("Взнос 50 000", Verdict.ADOPTED)
 
 
 async def test_a_sent_ballot_follows_its_corrected_words(world, meeting):
     await move(world, "Взнос 500 000")
-    await world.presses(ORGANISER, "Голосовать")
+    await world.presses(ORGANISER, ru("hall-vote"))
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
     await world.presses_keys(ORGANISER, "record-edit", "label-ballot_question")
     await world.says(ORGANISER, "Взнос 50 000")
-    await world.presses(ORGANISER, "Сохранить")
+    await world.presses(ORGANISER, ru("record-save"))
     assert "Взнос 50 000" in world.screen(MEMBER)
     assert await list_informed(world) == [*PRESENT]
 
 
 async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(world, meeting):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, "Внести поправку")
+    await world.presses(ORGANISER, ru("hall-amend"))
     assert "только в протокол" in await world.says(ORGANISER, "Снизить взнос вдвое")
-    assert "Внести поправку" not in world.labels(ORGANISER)
+    assert ru("hall-amend") not in world.labels(ORGANISER)
     assert "только в протокол" in await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}")
-    counted = await world.presses(ORGANISER, "Остальные")
+    counted = await world.presses(
+        ORGANISER, ru("hall-others", count=5, choice=ru("ballot-choice-for"))
+    )
     assert "вдвое (поправка или порядок ведения) — Предложение принято" in counted
     assert "Решение принято" not in counted
-    motion = await world.presses(ORGANISER, "Поставить на голосование")
+    motion = await world.presses(ORGANISER, ru("item-put"))
     assert "Ввести взносы" in motion
     assert "только в протокол" not in motion
-    await world.presses(ORGANISER, "Единогласно")
+    await world.presses(ORGANISER, ru("hall-unanimously"))
     for ballot_id in (1, 2):
         await assembly.finalise(world, await assembly.load_ballot(world, ballot_id))
     assert await world.rows("SELECT agenda_item_id FROM ballots") == [(1,), (1,)]
@@ -223,8 +238,8 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
 
 async def test_a_ballot_left_open_is_shown_under_a_later_item(world, meeting):
     await move(world, "Ввести взносы")
-    await world.presses(ORGANISER, "Голосовать", "К пункту")
-    assert "Ещё не закрыто" in await world.presses(ORGANISER, "Следующий пункт")
+    await world.presses(ORGANISER, ru("hall-vote"), ru("hall-to-item"))
+    assert "Ещё не закрыто" in await world.presses(ORGANISER, ru("item-next"))
     await world.presses(ORGANISER, "Ввести взносы")
     await world.presses_keys(ORGANISER, "ballot-hold", "hall-close")
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
@@ -235,11 +250,11 @@ async def test_an_election_by_hands_goes_to_a_run_off_under_its_item(world, meet
     ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
     await assembly.enter_hands(world, ballot, {1: "A", 2: "A", 3: "A", 4: "C"})
     await open_hands(world, ballot)
-    await world.presses(ORGANISER, "Ким", "Остальные (2): Ким")
-    shown = await world.presses(ORGANISER, "Следующий тур")
+    await world.presses(ORGANISER, "Ким", ru("hall-others", count=2, choice="Ким"))
+    shown = await world.presses(ORGANISER, ru("hall-next-round"))
     assert "Ким" in shown
     assert "Петров" not in shown
-    await world.presses(ORGANISER, "Голосовать", "Остальные (6): Орлова")
+    await world.presses(ORGANISER, ru("hall-vote"), ru("hall-others", count=6, choice="Орлова"))
     assert await world.rows("SELECT agenda_item_id, verdict FROM ballots ORDER BY id") == [
         (1, "run_off"),
         (1, "adopted"),
@@ -252,23 +267,25 @@ async def test_several_seats_are_filled_by_hands_candidate_by_candidate(world, m
         world, meeting, kind=BallotKind.CHOICE, options=names, seats=2, max_marks=2
     )
     await open_hands(world, ballot)
-    await world.presses(ORGANISER, "Остальные (6): Орлова", "Петров", "Петров: ", "Ким")
-    await world.presses(ORGANISER, "Остальные (5): Ким", "Подсчитать")
+    await world.presses(
+        ORGANISER, ru("hall-others", count=6, choice="Орлова"), "Петров", "Петров: ", "Ким"
+    )
+    await world.presses(ORGANISER, ru("hall-others", count=5, choice="Ким"), ru("hall-close"))
     assert await read_votes(world) == dict.fromkeys(PRESENT, "AB") | {FIRST: "AC"}
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.ADOPTED
 
 
 async def test_a_mistyped_ballot_is_cancelled_from_its_item(world, meeting):
     await move(world, "Взнос 500 000")
-    await world.presses(ORGANISER, "Голосовать")
-    await world.presses(MEMBER, "За")
-    await world.presses(ORGANISER, "К пункту", "Взнос 500 000")
+    await world.presses(ORGANISER, ru("hall-vote"))
+    await world.presses(MEMBER, ru("ballot-choice-for"))
+    await world.presses(ORGANISER, ru("hall-to-item"), "Взнос 500 000")
     await world.presses_keys(ORGANISER, "record-cancel")
     await world.says(ORGANISER, "Опечатка в сумме")
     await world.presses_keys(ORGANISER, "record-cancel-yes")
     assert (await assembly.load_ballot(world, 1)).cancel_reason == "Опечатка в сумме"
     await open_item(world, meeting)
-    assert world.labels(ORGANISER)[0] == "Следующий пункт"
+    assert world.labels(ORGANISER)[0] == ru("item-next")
 
 
 async def test_an_election_closed_after_one_vote_waits_for_a_signature(world, meeting):
@@ -276,7 +293,7 @@ async def test_an_election_closed_after_one_vote_waits_for_a_signature(world, me
     ballot = await assembly.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=names)
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     await open_hands(world, ballot)
-    await world.presses(ORGANISER, "Остальные (5): Орлова")
+    await world.presses(ORGANISER, ru("hall-others", count=5, choice="Орлова"))
     world.clock.tick(days=60)
     await world.settle()
     ballot = await assembly.load_ballot(world, 1)
@@ -291,9 +308,9 @@ async def test_a_secret_election_has_no_hands_and_closed_early_decides_nothing(w
     )
     await assembly.cast_vote(world, ballot, MEMBER, "A")
     await send_callback(world, ORGANISER, callbacks.EnterHand(1, 2, 1, "A"))
-    assert world.labels(ORGANISER) == ["Подсчитать", "К пункту"]
-    assert "ещё не все" in await world.presses(ORGANISER, "Подсчитать")
-    shown = await world.presses(ORGANISER, "Подсчитать")
+    assert world.labels(ORGANISER) == [ru("hall-close"), ru("hall-to-item")]
+    assert "ещё не все" in await world.presses(ORGANISER, ru("hall-close"))
+    shown = await world.presses(ORGANISER, ru("hall-close"))
     assert "Кворума нет, голосование не состоялось." in shown
     assert "подпи" not in shown
     assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NO_QUORUM
@@ -304,7 +321,7 @@ async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
     assert page.html.count('class="more choice"') == 7
-    await page.presses("Против")
+    await page.presses(ru("ballot-choice-against"))
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
 
 
@@ -316,7 +333,13 @@ async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, me
         return sum(not row[0]["text"].startswith(choices) for row in rows)
 
     await move(world, "Ввести взносы")
-    for label in ("Голосовать", "Остальные", "Ввести взносы", "Исправить", "К пункту"):
+    for label in (
+        ru("hall-vote"),
+        ru("hall-others", count=6, choice=ru("ballot-choice-for")),
+        "Ввести взносы",
+        ru("ballot-correct-count"),
+        ru("hall-to-item"),
+    ):
         assert count_rows() <= 6
         await world.presses(ORGANISER, label)
 
@@ -327,22 +350,22 @@ async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, me
 async def put_on_paper(world: World, meeting: Meeting) -> None:
     ballot = await assembly.add_ballot(world, meeting, is_open=False, procedure=Procedure.PAPER)
     await open_hands(world, ballot)
-    assert "Единогласно" not in world.labels(ORGANISER)
-    await world.presses(ORGANISER, "Голосовать")
+    assert ru("hall-unanimously") not in world.labels(ORGANISER)
+    await world.presses(ORGANISER, ru("hall-vote"))
 
 
 async def test_paper_totals_are_checked_and_wait_for_a_signature(world, meeting):
     await put_on_paper(world, meeting)
     assert await list_informed(world) == []
-    assert "Подсчитать" not in world.labels(ORGANISER)
-    await world.presses(ORGANISER, "Внести подсчёт")
+    assert ru("hall-close") not in world.labels(ORGANISER)
+    await world.presses(ORGANISER, ru("paper-enter"))
     assert "с правом голоса: 6" in await world.says(ORGANISER, "7")
     assert "чем выдано: 6" in await world.says(ORGANISER, "6", "7")
     assert "2. Против" in await world.says(ORGANISER, "1")
     assert "3, а у вас 2" in await world.says(ORGANISER, "1 0")
     assert "действительных бюллетеней только 5" in await world.says(ORGANISER, "5 1 0")
     assert "не учтено: 1" in await world.says(ORGANISER, "4 0 0")
-    await world.presses(ORGANISER, "Сохранить подсчёт")
+    await world.presses(ORGANISER, ru("form-send-paper_count"))
     world.clock.tick(days=60)
     await world.settle()
     ballot = await assembly.load_ballot(world, 1)
@@ -354,16 +377,16 @@ async def test_paper_totals_are_corrected_until_they_are_final(world, meeting):
     await put_on_paper(world, meeting)
     page = await telegram_user_browser(world, ORGANISER)
     await page.opens("/ballots/1/hands")
-    assert "2. Против" in await page.presses("Внести подсчёт")
+    assert "2. Против" in await page.presses(ru("paper-enter"))
     refused = await page.fills(paper_issued="6", paper_invalid="0", paper_totals="6 1 0")
     assert "Голосов получается 7" in refused
     await page.fills(paper_totals="1 5 0")
-    await page.presses("Сохранить подсчёт")
+    await page.presses(ru("form-send-paper_count"))
 
     await open_hands(world, await assembly.load_ballot(world, 1))
-    assert "1 5 0" in await world.presses(ORGANISER, "Исправить подсчёт", "Голоса")
+    assert "1 5 0" in await world.presses(ORGANISER, ru("paper-correct"), ru("label-paper_totals"))
     await world.says(ORGANISER, "5 1 0")
-    await world.presses(ORGANISER, "Сохранить подсчёт")
+    await world.presses(ORGANISER, ru("form-send-paper_count"))
     ballot = await assembly.finalise(world, await assembly.load_ballot(world, 1))
     assert ballot.verdict is Verdict.ADOPTED
     await send_callback(world, ORGANISER, callbacks.EnterPaperCount(1))
@@ -384,12 +407,23 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
     await send_callback(world, ORGANISER, callbacks.ShowMeeting(meeting.id))
     before, chat = count_messages(world), CountedChat(world, ORGANISER)
 
-    await chat.presses("Кто пришёл?", "Все организации", "Следующий пункт", "Предложение")
+    await chat.presses(
+        ru("attendance-who-came-question"),
+        ru("attendance-all-everybody", count=7),
+        ru("item-next"),
+        ru("item-motion"),
+    )
     await chat.says("Утвердить план работы")
-    await chat.presses("Единогласно", "Следующий пункт", "Предложение")
+    await chat.presses(ru("hall-unanimously"), ru("item-next"), ru("item-motion"))
     await chat.says("Ввести взносы")
-    await chat.presses(*(["Против: ", "Остальные"] if is_one_against else ["Единогласно"]))
-    await chat.presses(*["Следующий пункт"] * 3, "Оформить протокол", "Оформить")
+    await chat.presses(
+        *(
+            ["Против: ", ru("hall-others", count=6, choice=ru("ballot-choice-for"))]
+            if is_one_against
+            else [ru("hall-unanimously")]
+        )
+    )
+    await chat.presses(*[ru("item-next")] * 3, ru("item-issue"), ru("form-send-minutes_issue"))
 
     assert chat.actions <= 16
     assert await world.app.database.read(lambda store: store.minutes.find_latest(meeting.id))

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.emails import (
     EmailWorld,
@@ -41,10 +42,10 @@ async def test_guest_gets_the_notice_of_that_meeting_only(cluster: EmailWorld) -
     [notice] = cluster.mail.emails_to(GUEST_EMAIL)
     for fact in (meetings.TITLE, "16 марта 2026", meetings.PLACE, "О создании кластера"):
         assert fact in email_text(notice).replace("\xa0", " ")
-    assert "Буду очно" not in email_links(notice)
+    assert ru("rsvp-coming") not in email_links(notice)
     assert b"METHOD:REQUEST" in email_attachments(notice)["meeting.ics"]
 
-    browser, link = WebSite(cluster).new_client(), email_links(notice)["О собрании"]
+    browser, link = WebSite(cluster).new_client(), email_links(notice)[ru("meeting-open")]
     assert "О создании кластера" in await browser.opens(link)
     assert OTHER_ITEM not in await browser.opens(link.replace("/meetings/1", "/meetings/2"))
 
@@ -59,14 +60,14 @@ async def test_guest_is_reminded_the_day_before(cluster: EmailWorld) -> None:
 
 async def test_guest_who_signs_in_reads_that_meeting_only(cluster: EmailWorld) -> None:
     browser = await WebSite(cluster).new_client().logs_in(GUEST_EMAIL)
-    await browser.presses("Согласен(на)")
+    await browser.presses(ru("consent-agree"))
     assert "О создании кластера" in await browser.opens("/meetings/1")
     assert "16 марта" in await browser.opens("/meetings")
     assert "30 марта" not in browser.text
     assert OTHER_ITEM not in await browser.opens("/meetings/2", status=404)
     assert "Обь-Имплант" not in await browser.opens("/participants", status=403)
 
-    await meetings.edit_meeting(cluster, "Гости", "Борис Ким")
+    await meetings.edit_meeting(cluster, ru("label-meeting_guests"), "Борис Ким")
     assert meetings.PLACE not in await browser.opens("/meetings/1", status=403)
 
 
@@ -76,37 +77,41 @@ async def test_members_see_the_names_of_guests_but_no_addresses(cluster: EmailWo
 
 
 async def test_guest_hears_of_a_new_date_and_of_the_cancellation(cluster: EmailWorld) -> None:
-    await meetings.edit_meeting(cluster, "Начало", "17 марта 10:00")
+    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "17 марта 10:00")
     await wait(cluster, minutes=10)
     correction = cluster.mail.emails_to(GUEST_EMAIL)[-1]
     assert b"DTSTART:20260317" in email_attachments(correction)["meeting.ics"]
-    assert "Буду очно" not in email_links(correction)
+    assert ru("rsvp-coming") not in email_links(correction)
 
-    await meetings.open_meeting(cluster, MEMBER, "Буду очно")
-    await meetings.open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await meetings.open_meeting(cluster, MEMBER, ru("rsvp-coming"))
+    await meetings.open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
     await cluster.says(ORGANISER, "Зал занят")
-    await cluster.presses(ORGANISER, "Да, отменить")
+    await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
     cancellation = cluster.mail.emails_to(GUEST_EMAIL)[-1]
     assert "Зал занят" in email_text(cancellation)
     assert b"METHOD:CANCEL" in email_attachments(cancellation)["meeting.ics"]
 
 
 async def test_guest_hears_that_the_meeting_was_deleted(cluster: EmailWorld) -> None:
-    await meetings.open_meeting(cluster, ORGANISER, "Удалить", "Да, удалить")
+    await meetings.open_meeting(cluster, ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert "отозвано" in email_text(cluster.mail.emails_to(GUEST_EMAIL)[-1])
 
 
 async def test_a_name_is_mended_but_never_overwritten_from_elsewhere(cluster: EmailWorld) -> None:
     assert "Анна Орлина" in await meetings.edit_meeting(
-        cluster, "Гости", f"Анна Орлина, {GUEST_EMAIL}"
+        cluster, ru("label-meeting_guests"), f"Анна Орлина, {GUEST_EMAIL}"
     )
     assert len(cluster.mail.emails_to(GUEST_EMAIL)) == 1
-    shown = await meetings.edit_meeting(cluster, "Гости", f"Пётр, {GUEST_EMAIL}", title=OTHER_TITLE)
+    shown = await meetings.edit_meeting(
+        cluster, ru("label-meeting_guests"), f"Пётр, {GUEST_EMAIL}", title=OTHER_TITLE
+    )
     assert "кто-то другой, Анна Орлина" in shown + cluster.alert(ORGANISER)
 
 
 async def test_guest_who_is_to_chair_another_meeting_is_invited(cluster: EmailWorld) -> None:
-    await meetings.open_meeting(cluster, ORGANISER, "Изменить", title=OTHER_TITLE)
-    card = await cluster.presses(ORGANISER, "Председатель", "Анна Орлова", "Сохранить")
+    await meetings.open_meeting(cluster, ORGANISER, ru("record-edit"), title=OTHER_TITLE)
+    card = await cluster.presses(
+        ORGANISER, ru("label-meeting_chair"), "Анна Орлова", ru("record-save")
+    )
     assert "Председатель: Анна Орлова" in card
     assert OTHER_ITEM in email_text(cluster.mail.emails_to(GUEST_EMAIL)[-1])

@@ -8,6 +8,7 @@ import pytest
 
 from bot.features.assembly.models import Meeting
 from bot.framework.records.callbacks import EditRecord
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -44,7 +45,7 @@ async def load(world: World, meeting_id: int = 1) -> Meeting:
     return await world.app.database.read(lambda store: store.meetings.get(meeting_id))
 
 
-async def calendar_lines(world: World, label: str = "В календарь") -> set[str]:
+async def calendar_lines(world: World, label: str = ru("meeting-calendar")) -> set[str]:
     await wait(world)  # or it would be a double tap
     await world.presses(FIRST, label)
     stored = world.telegram.find_file(world.messages(FIRST)[-1]["document"]["file_id"])
@@ -59,22 +60,27 @@ async def test_notice_has_the_plan_the_agenda_and_rsvp_buttons(cluster: World) -
     assert "Приглашаются 3 организации" in review
     assert "По правилам" not in review
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
-    card = await cluster.presses(ORGANISER, "Созвать собрание")
+    card = await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert "Секретарь: Ольга Секретарёва" in card
     notice = cluster.screen(FIRST)
     for fact in (TITLE, "16 марта 2026", "10:00", f"Место: {PLACE}\n", LINK, "О создании кластера"):
         assert fact in notice.replace("\xa0", " ")
-    assert {"Буду очно", "Буду онлайн", "Не смогу", "В календарь"} <= set(cluster.labels(FIRST))
+    assert {
+        ru("rsvp-coming"),
+        ru("rsvp-online"),
+        ru("rsvp-not_coming"),
+        ru("meeting-calendar"),
+    } <= set(cluster.labels(FIRST))
     assert not texts(cluster, ORGANISER, INVITATION)
     assert TITLE in await cluster.says(FIRST, "/desk")
 
 
 async def test_only_the_members_of_a_body_are_invited_but_all_can_read(cluster: World) -> None:
     assert "Приглашаются 2 организации" in await fill_meeting_form(cluster, body=COUNCIL)
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert [len(texts(cluster, each, INVITATION)) for each in (FIRST, SECOND, THIRD)] == [1, 1, 0]
     assert PLACE in await open_meeting(cluster, THIRD)
-    assert "Буду очно" not in await cluster.all_labels(THIRD)
+    assert ru("rsvp-coming") not in await cluster.all_labels(THIRD)
     assert TITLE not in await cluster.says(THIRD, "/desk")
 
 
@@ -94,14 +100,14 @@ async def test_calendar_file_has_the_typed_times(
 
 async def test_a_caption_answers_no_question_unless_it_is_an_agenda(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("meeting-new"))
     assert "Как называется" in await attach(cluster, "Устав.pdf", caption="Проект устава")
     await cluster.says(ORGANISER, TITLE, "16 марта 10:00", LINK)
     assert "Каждый вопрос" in await attach(cluster, "Смета.pdf", caption="Смета на год")
     review = await attach(cluster, "План.pdf", caption="1. Об уставе\n2. О плане")
     assert f"Название: {TITLE}" in review
     assert "2. О плане" in review
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)
     assert file_names(cluster, FIRST) == ["Устав.pdf", "Смета.pdf", "План.pdf"]
 
@@ -112,30 +118,30 @@ async def test_pasted_notice_is_shown_and_corrected_item_by_item(cluster: World)
     review = await fill_meeting_form(cluster, agenda=notice)
     assert "1. Отчёт — докладчик: ревизор\n2. Смета\n3. Сайт\n" in review
     assert left_out in review
-    await cluster.presses(ORGANISER, "Повестка")
+    await cluster.presses(ORGANISER, ru("label-meeting_agenda"))
     assert "Напишите номер от 1 до 3" in await cluster.says(ORGANISER, "убрать 4")
     assert "Повестка осталась прежней" in await cluster.says(ORGANISER, "второй не нужен")
     await cluster.says(ORGANISER, "+ Устав")
     for text in ("+ Разное", "убрать пункты 4, 5", "3. Взнос – 5000 руб.", "Убрать 2", "+ Выборы"):
-        await cluster.presses(ORGANISER, "Повестка")
+        await cluster.presses(ORGANISER, ru("label-meeting_agenda"))
         review = await cluster.says(ORGANISER, text)
     assert "ревизор\n2. Взнос – 5000 руб.\n3. Выборы\n" in review
     assert left_out in review
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert "Взнос – 5000 руб." in cluster.screen(FIRST)
     assert "Смета" not in cluster.screen(FIRST)
 
 
 async def test_invalid_answers_are_refused_with_guidance(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("meeting-new"))
     assert "одну строку" in await cluster.says(ORGANISER, "Отчёт\nСмета")
     assert "без времени" in await cluster.says(ORGANISER, TITLE, "16 марта")
     await cluster.says(ORGANISER, "16 марта 10:00", PLACE, "Отчёт")
-    await cluster.presses(ORGANISER, "Окончание")
+    await cluster.presses(ORGANISER, ru("label-meeting_until"))
     assert "позже начала" in await cluster.says(ORGANISER, "9:30")
     assert "до 13:00" in await cluster.says(ORGANISER, "до 13:00")
-    await cluster.presses(ORGANISER, "Ссылка")
+    await cluster.presses(ORGANISER, ru("label-meeting_link"))
     assert "не похоже на ссылку" in await cluster.says(ORGANISER, "в зуме")
     assert "https://zoom.us/j/1" in await cluster.says(ORGANISER, "zoom.us/j/1")
 
@@ -144,37 +150,37 @@ async def test_short_notice_is_said_and_does_not_wait_for_the_morning(cluster: W
     cluster.clock.tick(hours=13)
     review = await fill_meeting_form(cluster, when="завтра в 9:00")
     assert "извещают за 14 дн., а до него осталось 1 дн." in review
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     assert texts(cluster, FIRST, INVITATION)
 
 
 async def test_a_past_meeting_is_closed_at_once_and_sends_nothing(cluster: World) -> None:
     before = texts(cluster, FIRST)
     assert "дата уже прошла" in await fill_meeting_form(cluster, when="20 февраля 10:00")
-    await cluster.presses(ORGANISER, "Внести собрание")
+    await cluster.presses(ORGANISER, ru("meeting-record-past"))
     assert (await load(cluster)).closed_at
-    await edit_meeting(cluster, "Место", "Зал 2")
+    await edit_meeting(cluster, ru("label-meeting_place"), "Зал 2")
     await wait(cluster, days=1)
     assert texts(cluster, FIRST) == before
 
 
 async def test_a_date_that_was_past_by_mistake_can_be_mended(cluster: World) -> None:
     await call_meeting(cluster, when="20 февраля 10:00")
-    await edit_meeting(cluster, "Начало", "20 марта 10:00")
+    await edit_meeting(cluster, ru("label-meeting_start"), "20 марта 10:00")
     await wait(cluster, minutes=11)
     assert cluster.screen(FIRST).startswith(f"{INVITATION} 20 марта")
-    assert "Буду очно" in await cluster.presses(FIRST, "Буду очно")
+    assert "Буду очно" in await cluster.presses(FIRST, ru("rsvp-coming"))
 
 
 async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: World) -> None:
     await call_meeting(cluster, title="Заседание", body=COUNCIL, when="20 февраля с 10:00 до 13:00")
     await open_meeting(cluster, title="Заседание")
-    assert "Созвать такое же" in cluster.labels(ORGANISER)
-    await cluster.presses(ORGANISER, "Созвать такое же")
+    assert ru("meeting-copy") in cluster.labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("meeting-copy"))
     await cluster.says(ORGANISER, "20 марта 15:00")
-    await cluster.presses(ORGANISER, "Повестка")
+    await cluster.presses(ORGANISER, ru("label-meeting_agenda"))
     await cluster.says(ORGANISER, "1. Об итогах\n2. О смете")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     for fact in ("Заседание", COUNCIL, PLACE, "15:00", "до 17:00", "2. О смете"):
         assert fact in cluster.screen(FIRST)
     assert not texts(cluster, THIRD, INVITATION)
@@ -182,7 +188,7 @@ async def test_a_council_meeting_like_the_last_one_takes_five_actions(cluster: W
 
 async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
     await cluster.says(ORGANISER, "/meetings")
-    await cluster.presses(ORGANISER, "Органы", COUNCIL, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("bodies"), COUNCIL, ru("body-call-meeting"))
     assert f"Орган: {COUNCIL}" in await cluster.says(
         ORGANISER, TITLE, "20 марта 15:00", PLACE, "Смета"
     )
@@ -191,15 +197,15 @@ async def test_the_card_of_a_body_opens_the_form_for_it(cluster: World) -> None:
 async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None:
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/meetings")
-    await page.presses("Созвать собрание")
+    await page.presses(ru("meeting-new"))
     await page.fills(
         meeting_title=TITLE,
         meeting_start="2026-03-17T10:00",
         meeting_until="2026-03-17T16:00",
         meeting_agenda="Отчёт\nСмета",
     )
-    assert "Смета" in await page.presses("Созвать собрание")
-    await page.presses("Изменить")
+    assert "Смета" in await page.presses(ru("form-send-meeting"))
+    await page.presses(ru("record-edit"))
     await page.fills(meeting_start="2026-03-19T10:00")
     assert "19 марта, 10:00, до 16:00" in await page.fills()
 
@@ -209,8 +215,8 @@ async def test_a_meeting_is_called_and_moved_on_the_page(cluster: World) -> None
 
 async def test_a_typo_in_the_title_is_mended_quietly_at_any_stage(cluster: World) -> None:
     await call_meeting(cluster, title="Общее сорбание")
-    await cluster.presses(FIRST, "Буду очно")
-    await edit_meeting(cluster, "Название", "Общее собрине", title="сорбание")
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_title"), "Общее собрине", title="сорбание")
     await wait(cluster, minutes=11)
     assert texts(cluster, SECOND, "Общее") == texts(cluster, SECOND, "собрине") != []
 
@@ -221,20 +227,20 @@ async def test_a_typo_in_the_title_is_mended_quietly_at_any_stage(cluster: World
     await assembly.enter_hands(cluster, ballot, dict.fromkeys([1, 2, 3], "for"))
     await assembly.finalise(cluster, await assembly.close_ballot(cluster, ballot))
     await wait(cluster, days=1)
-    assert TITLE in await edit_meeting(cluster, "Название", TITLE, title="собрине")
+    assert TITLE in await edit_meeting(cluster, ru("label-meeting_title"), TITLE, title="собрине")
     assert not {"Удалить", "Отменить собрание"} & set(await cluster.all_labels(ORGANISER))
-    assert "перенести его нельзя" in await edit_meeting(cluster, "Начало", "1 апреля 10:00") + (
-        cluster.alert(ORGANISER)
-    )
+    assert "перенести его нельзя" in await edit_meeting(
+        cluster, ru("label-meeting_start"), "1 апреля 10:00"
+    ) + (cluster.alert(ORGANISER))
 
 
 async def test_a_new_date_is_told_and_asks_for_rsvps_again(cluster: World) -> None:
     await call_meeting(cluster, when="16 марта с 10:00 до 16:00")
-    await cluster.presses(FIRST, "Буду очно")
-    await edit_meeting(cluster, "Начало", "18 марта 11:00")
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_start"), "18 марта 11:00")
     await wait(cluster, minutes=10)
     assert "прежние ответы об участии больше не действуют" in cluster.screen(FIRST)
-    assert "Буду очно" in cluster.labels(FIRST)
+    assert ru("rsvp-coming") in cluster.labels(FIRST)
     assert "DTEND:20260318T090000Z" in await calendar_lines(cluster)
     assert TITLE in await cluster.says(FIRST, "/desk")
     assert await cluster.rows("SELECT rsvp FROM seats") == [(None,)]
@@ -245,10 +251,10 @@ async def test_a_mistyped_day_that_is_mended_at_once_keeps_rsvps(
     cluster: World, mended: str
 ) -> None:
     await call_meeting(cluster, when="16 марта 10:00")
-    await cluster.presses(FIRST, "Буду очно")
-    await edit_meeting(cluster, "Начало", "16 апреля 10:00")
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_start"), "16 апреля 10:00")
     await wait(cluster, minutes=9)
-    await edit_meeting(cluster, "Начало", mended)
+    await edit_meeting(cluster, ru("label-meeting_start"), mended)
     await wait(cluster, minutes=11)
     assert not texts(cluster, FIRST, "не действуют")
     assert TITLE not in await cluster.says(FIRST, "/desk")
@@ -257,20 +263,20 @@ async def test_a_mistyped_day_that_is_mended_at_once_keeps_rsvps(
 
 async def test_an_rsvp_for_the_new_day_outlasts_the_correction(cluster: World) -> None:
     await call_meeting(cluster, when="16 марта 10:00")
-    await cluster.presses(FIRST, "Буду очно")
-    await edit_meeting(cluster, "Начало", "18 марта 10:00")
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_start"), "18 марта 10:00")
     await wait(cluster, minutes=1)
-    await cluster.presses(SECOND, "Буду очно")
-    await edit_meeting(cluster, "Начало", "18 марта 11:00")
+    await cluster.presses(SECOND, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_start"), "18 марта 11:00")
     await wait(cluster, minutes=10)
     assert await cluster.rows("SELECT organisation_id FROM seats WHERE rsvp IS NOT NULL") == [(2,)]
 
 
 async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> None:
     await call_meeting(cluster)
-    await cluster.presses(FIRST, "Буду очно")
-    await edit_meeting(cluster, "Место", "Зал 2")
-    await edit_meeting(cluster, "Начало", "16 марта 11:00")
+    await cluster.presses(FIRST, ru("rsvp-coming"))
+    await edit_meeting(cluster, ru("label-meeting_place"), "Зал 2")
+    await edit_meeting(cluster, ru("label-meeting_start"), "16 марта 11:00")
     await wait(cluster, minutes=10)
     [message] = texts(cluster, FIRST, "Исправлено")
     assert "Стало: Зал 2" in message
@@ -282,14 +288,16 @@ async def test_a_new_place_or_hour_is_told_and_keeps_rsvps(cluster: World) -> No
 async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: World) -> None:
     await call_meeting(cluster)
     ballot = await assembly.add_ballot(cluster, await load(cluster), item=2, is_open=False)
-    await edit_meeting(cluster, "Повестка", "1. Устав\n2. Разное\n3. О создании Кластера — Ким Б.")
+    await edit_meeting(
+        cluster, ru("label-meeting_agenda"), "1. Устав\n2. Разное\n3. О создании Кластера — Ким Б."
+    )
     await wait(cluster)
     [notice] = texts(cluster, FIRST, INVITATION)
     assert "1. Устав (включено после извещения)\n2. Разное\n3. О создании Кластера —" in notice
     sql = f"SELECT number FROM agenda_items WHERE id = {ballot.agenda_item_id}"
     assert await cluster.rows(sql) == [(3,)]
 
-    shown = await edit_meeting(cluster, "Повестка", "убрать 3")
+    shown = await edit_meeting(cluster, ru("label-meeting_agenda"), "убрать 3")
     assert "убрать его здесь нельзя" in shown + cluster.alert(ORGANISER)
     assert await cluster.rows(sql) == [(3,)]
 
@@ -297,7 +305,7 @@ async def test_editing_the_agenda_keeps_ballots_and_marks_late_items(cluster: Wo
 async def test_a_new_date_reaches_somebody_who_had_blocked_the_bot(cluster: World) -> None:
     await call_meeting(cluster)
     cluster.telegram.block(FIRST)
-    await edit_meeting(cluster, "Начало", "19.03.2026 11:00")
+    await edit_meeting(cluster, ru("label-meeting_start"), "19.03.2026 11:00")
     await wait(cluster, minutes=11)
     cluster.telegram.unblock(FIRST)
     await wait(cluster)
@@ -309,25 +317,33 @@ async def test_a_new_date_reaches_somebody_who_had_blocked_the_bot(cluster: Worl
 async def test_a_file_of_the_same_name_replaces_and_recalls_the_old_one(cluster: World) -> None:
     await fill_meeting_form(cluster)
     await attach(cluster, "Смета.pdf")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)
-    await open_meeting(cluster, ORGANISER, "Изменить")
+    await open_meeting(cluster, ORGANISER, ru("record-edit"))
     await cluster.sends_file(ORGANISER, "смета.pdf", b"%PDF-1.7 new", mime="application/pdf")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster)
     assert file_names(cluster, FIRST) == ["смета.pdf"]
     assert await cluster.rows("SELECT name FROM files") == [("смета.pdf",)]
-    assert "смета.pdf" in await open_meeting(cluster, FIRST, "Повестка, файлы")
+    assert "смета.pdf" in await open_meeting(cluster, FIRST, ru("meeting-agenda-and-files"))
 
 
 async def test_a_deleted_material_is_recalled_and_people_are_told(cluster: World) -> None:
     await fill_meeting_form(cluster)
     assert "Зарплаты.pdf" in await attach(cluster, "Зарплаты.pdf")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster)
     assert file_names(cluster, FIRST) == ["Зарплаты.pdf"]
 
-    await open_meeting(cluster, ORGANISER, "Изменить", "Файлы", "Убрать", "Готово", "Сохранить")
+    await open_meeting(
+        cluster,
+        ORGANISER,
+        ru("record-edit"),
+        ru("label-meeting_files"),
+        ru("files-remove", name="Зарплаты.pdf"),
+        ru("form-complete"),
+        ru("record-save"),
+    )
     await wait(cluster, minutes=11)
 
     assert file_names(cluster, FIRST) == []
@@ -339,13 +355,13 @@ async def test_a_deleted_material_is_recalled_and_people_are_told(cluster: World
 async def test_a_new_date_is_told_although_a_new_file_resends_the_notice(cluster: World) -> None:
     await fill_meeting_form(cluster)
     await attach(cluster, "Смета.pdf")
-    await cluster.presses(ORGANISER, "Созвать собрание")
+    await cluster.presses(ORGANISER, ru("form-send-meeting"))
     await wait(cluster, minutes=30)
-    await open_meeting(cluster, ORGANISER, "Изменить")
+    await open_meeting(cluster, ORGANISER, ru("record-edit"))
     await cluster.sends_file(ORGANISER, "смета.pdf", b"%PDF-1.7 new", mime="application/pdf")
-    await cluster.presses(ORGANISER, "Начало")
+    await cluster.presses(ORGANISER, ru("label-meeting_start"))
     await cluster.says(ORGANISER, "18 марта 10:00")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=10)
     [message] = texts(cluster, FIRST, "Исправлено")
     assert "Было: 16 марта" in message
@@ -356,11 +372,11 @@ async def test_a_form_on_the_page_leaves_the_chat_card_its_buttons(cluster: Worl
     page = await telegram_user_browser(cluster, ORGANISER)
     await call_meeting(cluster)
     await page.opens("/meetings/1")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     await page.fills(meeting_place="Зал 2")
     await wait(cluster)
     assert "Зал 2" in cluster.screen(ORGANISER)
-    assert "Изменить" in cluster.labels(ORGANISER)
+    assert ru("record-edit") in cluster.labels(ORGANISER)
 
 
 # Removing
@@ -368,17 +384,17 @@ async def test_a_form_on_the_page_leaves_the_chat_card_its_buttons(cluster: Worl
 
 async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(cluster: World) -> None:
     await call_meeting(cluster)
-    assert "Удалить" in await cluster.all_labels(ORGANISER)
+    assert ru("record-delete") in await cluster.all_labels(ORGANISER)
     ballot = await assembly.add_ballot(cluster, await load(cluster), is_open=False)
     calendars = [await calendar_lines(cluster)]
-    await edit_meeting(cluster, "Начало", "17.03.2026 11:00")
+    await edit_meeting(cluster, ru("label-meeting_start"), "17.03.2026 11:00")
     calendars.append(await calendar_lines(cluster))
-    await cluster.presses(SECOND, "Буду очно")
-    await open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await cluster.presses(SECOND, ru("rsvp-coming"))
+    await open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
     await cluster.says(ORGANISER, "Зал занят")
-    await cluster.presses(ORGANISER, "Да, отменить")
+    await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
     await wait(cluster)
-    calendars.append(await calendar_lines(cluster, "Убрать из календаря"))
+    calendars.append(await calendar_lines(cluster, ru("meeting-calendar-remove")))
 
     assert len({line for lines in calendars for line in lines if line.startswith("UID:")}) == 1
     versions = [line for lines in calendars for line in lines if line.startswith("SEQUENCE:")]
@@ -392,15 +408,15 @@ async def test_after_an_rsvp_it_is_cancelled_with_its_ballots_and_its_event(clus
 
 async def test_cancelling_deletes_the_files_of_its_items(cluster: World) -> None:
     await call_meeting(cluster)
-    await cluster.presses(SECOND, "Буду очно")
+    await cluster.presses(SECOND, ru("rsvp-coming"))
     [(item_id,)] = await cluster.rows("SELECT min(id) FROM agenda_items")
     await press(cluster, ORGANISER, EditRecord(item_id, "agenda_item"))
     await attach(cluster, "Зарплаты.pdf")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert await cluster.rows("SELECT name FROM files") == [("Зарплаты.pdf",)]
-    await open_meeting(cluster, ORGANISER, "Отменить собрание")
+    await open_meeting(cluster, ORGANISER, ru("meeting-cancel"))
     await cluster.says(ORGANISER, "Зал занят")
-    await cluster.presses(ORGANISER, "Да, отменить")
+    await cluster.presses(ORGANISER, ru("meeting-cancel-yes"))
     assert await cluster.rows("SELECT name FROM files") == []
 
 
@@ -409,7 +425,7 @@ async def test_cancelling_deletes_the_files_of_its_items(cluster: World) -> None
 
 async def test_those_coming_get_one_reminder_and_the_meeting_closes_itself(cluster: World) -> None:
     await call_meeting(cluster, when="18 марта 10:00")
-    await cluster.all_press({FIRST: "Буду онлайн", SECOND: "Не смогу"})
+    await cluster.all_press({FIRST: ru("rsvp-online"), SECOND: ru("rsvp-not_coming")})
     for _ in range(16 * 4 - 1):
         cluster.clock.tick(hours=6)
         await cluster.settle()
@@ -451,14 +467,16 @@ async def test_card_fits_six_rows_for_every_role_at_every_stage(cluster: World) 
     await add_representative(cluster, 3, SECOND_ORGANISER)
     await fill_meeting_form(cluster, body=COUNCIL)
     await attach(cluster, "1.pdf", "2.pdf", "3.pdf")
-    await cluster.presses(ORGANISER, "Председатель", f"Человек {FIRST}", "Созвать собрание")
+    await cluster.presses(
+        ORGANISER, ru("label-meeting_chair"), f"Человек {FIRST}", ru("form-send-meeting")
+    )
     for delta in ({}, {"days": 14, "minutes": 30}, {"days": 1}):
         await wait(cluster, **delta)
         for person in (ORGANISER, SECOND_ORGANISER, FIRST, SECOND, THIRD):
             await open_meeting(cluster, person)
             assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
-            if "Ещё…" in cluster.labels(person):
-                await cluster.presses(person, "Ещё…")
+            if ru("more-button") in cluster.labels(person):
+                await cluster.presses(person, ru("more-button"))
                 assert len(cluster.messages(person)[-1]["buttons"]) <= 6, cluster.labels(person)
 
 
@@ -489,13 +507,13 @@ async def test_everyday_phrases_are_answered(cluster: World, answer: str) -> Non
 
 async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster: World) -> None:
     assert "пока не назначено" in await cluster.says(FIRST, "когда собрание?")
-    assert "Созвать собрание" not in cluster.labels(FIRST)
+    assert ru("form-send-meeting") not in cluster.labels(FIRST)
     await call_meeting(cluster)
     await call_meeting(cluster, title="Заседание", body=COUNCIL, when="10 марта 10:00")
     assert "Заседание" in await cluster.says(FIRST, "когда собрание?")
     assert TITLE in await cluster.says(FIRST, "когда общее собрание?")
     assert TITLE in await cluster.says(THIRD, "когда собрание?")
-    await cluster.presses(THIRD, "Буду очно")
+    await cluster.presses(THIRD, ru("rsvp-coming"))
     assert "Буду очно" in await cluster.says(THIRD, "когда собрание?")
-    assert "Не смогу" not in cluster.labels(THIRD)
+    assert ru("rsvp-not_coming") not in cluster.labels(THIRD)
     assert TITLE in await (await telegram_user_browser(cluster, THIRD)).opens("/")

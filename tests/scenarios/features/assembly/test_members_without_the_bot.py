@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.labels import ru
 from tests.support.steps import absentee, meetings, polls
 from tests.support.steps.emails import (
     ANNA_EMAIL,
@@ -36,14 +37,14 @@ async def cluster(tmp_path: Path) -> AsyncIterator[EmailWorld]:
 async def test_staff_see_whom_to_call_about_a_moved_or_removed_meeting(cluster):
     await meetings.call_meeting(cluster)
     assert WHOM_TO_CALL not in await meetings.edit_meeting(
-        cluster, "Название", f"{meetings.TITLE}!"
+        cluster, ru("label-meeting_title"), f"{meetings.TITLE}!"
     )
-    await meetings.edit_meeting(cluster, "Начало", "18 марта 10:00")
+    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "18 марта 10:00")
     await wait(cluster)
     assert WHOM_TO_CALL in cluster.screen(ORGANISER)
-    assert WHOM_TO_CALL in await meetings.open_meeting(cluster, ORGANISER, "Удалить")
+    assert WHOM_TO_CALL in await meetings.open_meeting(cluster, ORGANISER, ru("record-delete"))
 
-    await cluster.presses(VOTER_BASE + 2, "Буду очно")
+    await cluster.presses(VOTER_BASE + 2, ru("rsvp-coming"))
     await meetings.cancel_meeting(cluster)
     await wait(cluster)
     assert WHOM_TO_CALL in cluster.screen(ORGANISER)
@@ -51,25 +52,27 @@ async def test_staff_see_whom_to_call_about_a_moved_or_removed_meeting(cluster):
 
 async def test_staff_see_whom_to_call_about_a_new_date_in_a_poll(cluster):
     await polls.send_poll(cluster, polls.DATES)
-    assert WHOM_TO_CALL in await polls.edit_poll(cluster, "Варианты", "10 марта 15:00\n12.03")
+    assert WHOM_TO_CALL in await polls.edit_poll(
+        cluster, ru("label-poll_options"), "10 марта 15:00\n12.03"
+    )
 
 
 @pytest.mark.parametrize("is_from_question", [False, True])
 async def test_staff_see_whom_to_call_about_a_withdrawn_ballot(cluster, is_from_question):
     vote = await absentee.send_vote(cluster)
-    await enter_vote(cluster, vote.ballots[0], "Дельта", "За")
+    await enter_vote(cluster, vote.ballots[0], "Дельта", ru("ballot-choice-for"))
     if is_from_question:
         await open_card(cluster, ORGANISER, vote.ballots[0])
     else:
         await absentee.open_vote_card(cluster, vote)
-    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel"))
     await cluster.says(ORGANISER, "Не та смета")
-    assert WHOM_TO_CALL in await cluster.presses(ORGANISER, "Да, отозвать")
+    assert WHOM_TO_CALL in await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
 
 async def test_a_deleted_meeting_is_named_by_its_date_and_leaves_the_calendar(cluster):
     await meetings.call_meeting(cluster)
-    await meetings.open_meeting(cluster, ORGANISER, "Удалить", "Да, удалить")
+    await meetings.open_meeting(cluster, ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
     invitation, recall = cluster.mail.emails_to(ANNA_EMAIL)
     assert "16 марта" in recall["Subject"].replace("\xa0", " ")
@@ -88,7 +91,7 @@ async def test_one_call_about_several_questions_makes_one_email(cluster, answer_
         cluster, "1. Утвердить смету\n2. Принять устав\n3. Открыть счёт"
     )
     for ballot in vote.ballots[:answer_count]:
-        await enter_vote(cluster, ballot, "Лад", "Против")
+        await enter_vote(cluster, ballot, "Лад", ru("ballot-choice-against"))
     if answer_count < len(vote.ballots):
         await wait(cluster, minutes=10)
     _notice, email = cluster.mail.emails_to(ANNA_EMAIL)

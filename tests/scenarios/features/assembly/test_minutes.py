@@ -17,6 +17,7 @@ from bot.features.people.models import ListingRole
 from bot.features.people.privacy.services import erase_person
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.files import file_content
 from tests.support.samples.minutes import CHAIR, hold_meeting, vote_by_hands
@@ -70,21 +71,21 @@ async def dissent(world: World, account: int, text: str) -> None:
 
 
 async def upload_scan(world: World) -> str:
-    await world.presses(ORGANISER, "Загрузить скан")
+    await world.presses(ORGANISER, ru("minutes-add-scan"))
     await world.sends_file(ORGANISER, "скан.pdf", file_content("скан.pdf"), mime="application/pdf")
-    return await world.presses(ORGANISER, "Разослать скан")
+    return await world.presses(ORGANISER, ru("form-send-minutes_scan"))
 
 
 async def test_issue_takes_two_actions_and_the_signature_one(world: World, meeting: Meeting):
     await open_minutes(world, meeting)
     secretary = CountedChat(world, ORGANISER)
-    assert "Кто подпишет: Демидова Анна Павловна" in await secretary.presses("Оформить протокол")
-    assert "Ждёт подписи: Демидова" in await secretary.presses("Оформить")
+    assert "Кто подпишет: Демидова Анна Павловна" in await secretary.presses(ru("minutes-issue"))
+    assert "Ждёт подписи: Демидова" in await secretary.presses(ru("form-send-minutes_issue"))
     assert await world.rows("SELECT id FROM meetings WHERE closed_at IS NULL") == []
     assert await count_decisions(world) == 0
 
     assert "«за» — 6, «против» — 1" in world.screen(CHAIR)
-    assert "Подписан: Демидова" in await CountedChat(world, CHAIR).presses("Подписать")
+    assert "Подписан: Демидова" in await CountedChat(world, CHAIR).presses(ru("minutes-sign"))
     assert await count_decisions(world) == 1
     assert "Подписан: Протокол № 1" in world.screen(ORGANISER)
 
@@ -98,7 +99,7 @@ async def test_member_gets_one_message_with_what_was_entered(world: World, meeti
     assert all(len(world.messages(account)) == count + 1 for account, count in before.items())
     for part in ("присутствие, Лугов", f"{QUESTION} — «против»", "подготовить смету"):
         assert part in world.screen(MEMBER)
-    assert world.labels(MEMBER) == ["Скачать протокол", "Особое мнение", "Открыть"]
+    assert world.labels(MEMBER) == [ru("minutes-get-file"), ru("dissent-button"), ru("record-open")]
     assert "«за» — 6" in world.screen(ABSENTEE)
     assert "внесено" not in world.screen(ABSENTEE)
 
@@ -120,9 +121,9 @@ async def test_numbers_run_per_body_and_year(world: World, meeting: Meeting):
 async def test_open_ballot_must_be_finished_first(world: World, meeting: Meeting):
     await steps.add_ballot(world, meeting, "Утвердить смету")
     assert "подведите итог голосования «Утвердить смету»" in await open_minutes(world, meeting)
-    assert "Оформить протокол" not in world.labels(ORGANISER)
+    assert ru("minutes-issue") not in world.labels(ORGANISER)
     await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
-    assert "Оформить" not in world.labels(ORGANISER)
+    assert ru("form-send-minutes_issue") not in world.labels(ORGANISER)
 
 
 async def test_secretary_issues_but_the_chair_and_members_do_not(world: World, meeting: Meeting):
@@ -130,10 +131,10 @@ async def test_secretary_issues_but_the_chair_and_members_do_not(world: World, m
     await as_organiser(world, lambda request: request.store.meetings.update(changed))
     for account in (CHAIR, ABSENTEE):
         await press(world, account, callbacks.IssueMinutes(meeting.id))
-        assert "Оформить" not in world.labels(account)
+        assert ru("form-send-minutes_issue") not in world.labels(account)
 
     await issue_minutes(world, meeting, MEMBER)
-    assert "Подписать" not in await world.all_labels(MEMBER)
+    assert ru("minutes-sign") not in await world.all_labels(MEMBER)
     assert "не тот, кто его оформил" in await force_signature(world, meeting, MEMBER)
     assert await count_decisions(world) == 0
 
@@ -154,7 +155,7 @@ async def test_only_those_who_took_part_and_were_listed_before_sign(world: World
     await as_organiser(world, lambda request: request.store.meetings.update(changed))
     for account in (ABSENTEE, COLLEAGUE, SECOND_ORGANISER, ORGANISER):
         await open_minutes(world, meeting, account)
-        assert "Подписать" not in await world.all_labels(account)
+        assert ru("minutes-sign") not in await world.all_labels(account)
         await force_signature(world, meeting, account)
     assert await count_decisions(world) == 0
 
@@ -165,7 +166,7 @@ async def test_only_those_who_took_part_and_were_listed_before_sign(world: World
 async def test_contact_neither_signs_nor_is_offered_a_dissent(world: World, meeting: Meeting):
     await add_colleague(world, users.participant(2), role=ListingRole.CONTACT)
     await issue_minutes(world, meeting)
-    assert world.labels(COLLEAGUE) == ["Скачать протокол", "Открыть"]
+    assert world.labels(COLLEAGUE) == [ru("minutes-get-file"), ru("record-open")]
     await force_signature(world, meeting, COLLEAGUE)
     assert await count_decisions(world) == 0
 
@@ -176,9 +177,9 @@ async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, m
     assert "Сроки нереальны" in world.screen(CHAIR)
     await dissent(world, MEMBER, "Наш голос записан неверно")
 
-    assert "Наш голос записан неверно" in await world.presses(CHAIR, "Подписать")
+    assert "Наш голос записан неверно" in await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 0
-    await world.presses(CHAIR, "Подписать")
+    await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 1
     lines = await read_minutes(world, meeting)
     assert f"Особое мнение {samples.name_of(3)}: Сроки нереальны." in lines
@@ -196,10 +197,10 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
     else:
         await vote_by_hands(world, meeting, "Утвердить смету", "+++++++")
 
-    assert "нужно переиздать" in await world.presses(CHAIR, "Подписать")
-    assert "Подписать" not in world.labels(CHAIR)
+    assert "нужно переиздать" in await world.presses(CHAIR, ru("minutes-sign"))
+    assert ru("minutes-sign") not in world.labels(CHAIR)
     assert "переиздать протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, "Переиздать", "Оформить")
+    await world.presses(ORGANISER, "Переиздать", ru("form-send-minutes_issue"))
     assert "Протокол № 1 от 2 марта 2026 г., редакция 2" in world.screen(MEMBER)
     assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
     assert await count_decisions(world) == 0
@@ -209,7 +210,7 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
 async def test_ballot_that_differs_from_the_journal_is_not_signed(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
     await world.execute("UPDATE votes SET salt = 'x' WHERE organisation_id = 2")
-    await world.presses(CHAIR, "Подписать")
+    await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 0
     assert "Ждёт подписи" in await open_minutes(world, meeting)
 
@@ -219,13 +220,15 @@ async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meet
     assert "Подписан на бумаге" in await upload_scan(world)
 
     assert await count_decisions(world) == 1
-    assert not any("Загрузить скан" in label for label in await world.all_labels(ORGANISER))
+    assert not any(
+        ru("task-minutes-scan-button") in label for label in await world.all_labels(ORGANISER)
+    )
     for account in (MEMBER, ABSENTEE):
         assert file_names(world, account) == ["скан.pdf"]
         assert "Ольга Секретарёва" in world.screen(account)
     await issue_minutes(world, meeting)
     await open_minutes(world, meeting, MEMBER)
-    await world.presses(MEMBER, "Выписки и редакции", "Скан редакции 1")
+    await world.presses(MEMBER, ru("minutes-files"), "Скан редакции 1")
     assert file_names(world, MEMBER) == ["скан.pdf"] * 2
 
 
@@ -233,10 +236,10 @@ async def test_scan_that_is_rejected_after_it_was_sent_can_be_sent_anew(
     world: World, meeting: Meeting
 ):
     await issue_minutes(world, meeting)
-    await world.presses(ORGANISER, "Загрузить скан")
+    await world.presses(ORGANISER, ru("minutes-add-scan"))
     world.telegram.faults.add(Fault("unreachable", method="getFile"))
     await world.sends_file(ORGANISER, "фото.pdf", b"not a PDF", mime="application/pdf")
-    await world.presses(ORGANISER, "Разослать скан")
+    await world.presses(ORGANISER, ru("form-send-minutes_scan"))
     await wait(world, seconds=5)
     assert "«фото.pdf» не принят" in world.screen(ORGANISER)
 
@@ -254,11 +257,11 @@ async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meet
     await open_minutes(world, meeting)
 
     secretary, chair = CountedChat(world, ORGANISER), CountedChat(world, CHAIR)
-    await secretary.presses("Исправить опечатку")
+    await secretary.presses(ru("minutes-fix-typo"))
     assert "Годовое собрание" in await secretary.says("сабрание", "собрание")
-    await secretary.presses("Исправить и переиздать")
+    await secretary.presses(ru("form-send-minutes_typo"))
     assert "сабрание → собрание" in world.screen(CHAIR)
-    assert "Подписан: Демидова" in await chair.presses("Подписать")
+    assert "Подписан: Демидова" in await chair.presses(ru("minutes-sign"))
     assert secretary.actions + chair.actions <= 5
 
     assert len(world.messages(MEMBER)) == message_count
@@ -267,7 +270,7 @@ async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meet
         "Годовое собрание",
         "Редакция 2 от 2 марта 2026 г.",
     ]
-    await world.presses(MEMBER, "Выписки и редакции", "Редакция 1")
+    await world.presses(MEMBER, ru("minutes-files"), "Редакция 1")
     assert "Годовое сабрание" in text_lines(last_file(world, MEMBER))
     assert await count_decisions(world) == 1
 
@@ -280,10 +283,10 @@ async def test_typo_in_a_decision_is_mended_or_annotated(
     if is_signed:
         await sign_minutes(world, meeting, CHAIR)
     await open_minutes(world, meeting)
-    await world.presses(ORGANISER, "Исправить опечатку")
+    await world.presses(ORGANISER, ru("minutes-fix-typo"))
     assert "Не нашлось «плат»" in await world.says(ORGANISER, "плат")
     assert ("в примечании" in await world.says(ORGANISER, "плам", "план")) == is_signed
-    await world.presses(ORGANISER, "Исправить и переиздать")
+    await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
     assert "РЕШИЛИ: Утвердить план работы." in lines
@@ -298,9 +301,9 @@ async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeti
     await steps.cast_vote(world, ballot, MEMBER, "for")
     await steps.close_ballot(world, ballot)
     await issue_minutes(world, meeting)
-    await world.presses(ORGANISER, "Исправить опечатку")
+    await world.presses(ORGANISER, ru("minutes-fix-typo"))
     assert "останутся как есть" in await world.says(ORGANISER, "смиту", "смету")
-    await world.presses(ORGANISER, "Исправить и переиздать")
+    await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
     assert "ПРЕДЛОЖЕНО: Утвердить смиту." in lines
@@ -324,7 +327,7 @@ async def test_edition_is_frozen_and_staff_see_that_records_changed(world: World
     await samples.take_notes(world, meeting, 1, heard="Доклад о плане")
 
     assert "записи изменились" in await open_minutes(world, meeting)
-    assert world.labels(ORGANISER)[0] == "Переиздать"
+    assert world.labels(ORGANISER)[0] == ru("minutes-reissue")
     assert "СЛУШАЛИ: Доклад о плане." not in await read_minutes(world, meeting)
     await issue_minutes(world, meeting)
     assert "СЛУШАЛИ: Доклад о плане." in await read_minutes(world, meeting)
@@ -351,7 +354,7 @@ async def test_editions_issued_at_night_make_one_message(world: World, meeting: 
 async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meeting: Meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     assert "оформить протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, "Оформить протокол", "Оформить")
+    await world.presses(ORGANISER, ru("minutes-issue"), ru("form-send-minutes_issue"))
 
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     for _day in range(14):
@@ -361,7 +364,7 @@ async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meetin
     assert "Демидова Анна Павловна, +73830000001" in await world.says(ORGANISER, "/desk")
     assert "протокол" not in await world.says(MEMBER, "/desk")
     await world.says(CHAIR, "/desk")
-    await CountedChat(world, CHAIR).presses("Подписать протокол", "Подписать")
+    await CountedChat(world, CHAIR).presses("Подписать протокол", ru("minutes-sign"))
     for account in (ORGANISER, CHAIR):
         assert "протокол" not in await world.says(account, "/desk")
 
@@ -371,7 +374,7 @@ async def test_reminder_signs_in_one_press_and_is_then_not_repeated(world: World
     world.clock.tick(days=2)
     await world.settle()
     assert "ждёт вашей подписи" in world.screen(CHAIR)
-    await world.presses(CHAIR, "Подписать")
+    await world.presses(CHAIR, ru("minutes-sign"))
     before = len(texts(world, CHAIR, "ждёт вашей подписи"))
     world.clock.tick(days=2)
     await world.settle()
@@ -407,11 +410,11 @@ async def test_phoned_votes_wait_for_signed_minutes(world: World):
     await samples.close(world, vote)
 
     assert "Проект протокола" in await open_minutes(world, vote)
-    await world.presses(ORGANISER, "Оформить протокол", "Кто подпишет")
+    await world.presses(ORGANISER, ru("minutes-issue"), ru("label-minutes_signer"))
     await world.says(ORGANISER, "Лугов")
-    await world.presses(ORGANISER, "Оформить")
+    await world.presses(ORGANISER, ru("form-send-minutes_issue"))
     assert await count_decisions(world) == 0
-    await world.presses(MEMBER, "Подписать")
+    await world.presses(MEMBER, ru("minutes-sign"))
     assert await count_decisions(world) == 1
 
 
@@ -444,11 +447,13 @@ async def test_rejected_motion_is_not_closed_without_minutes(world: World):
 async def test_minutes_are_issued_and_signed_on_the_website(world: World, meeting: Meeting):
     secretary = await telegram_user_browser(world, ORGANISER)
     await secretary.opens(f"/minutes/{meeting.id}")
-    assert "Ждёт подписи: Демидова" in await secretary.presses("Оформить протокол", "Оформить")
+    assert "Ждёт подписи: Демидова" in await secretary.presses(
+        ru("minutes-issue"), ru("form-send-minutes_issue")
+    )
     chair = await telegram_user_browser(world, CHAIR)
     await chair.opens("/minutes")
     assert "Подписан: Демидова" in await chair.presses(
-        "Протокол № 1 от 2 марта 2026 г.", "Подписать"
+        "Протокол № 1 от 2 марта 2026 г.", ru("minutes-sign")
     )
 
 
@@ -463,15 +468,17 @@ async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
         links = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])
 
         browser = WebSite(world).new_client()
-        assert "Протокол № 1 от 2026-03-02.docx" in await browser.opens(links["Скачать протокол"])
-        file = await browser.client.get(f"{links['Скачать протокол']}?file=generated")
+        assert "Протокол № 1 от 2026-03-02.docx" in await browser.opens(
+            links[ru("minutes-get-file")]
+        )
+        file = await browser.client.get(f"{links[ru('minutes-get-file')]}?file=generated")
         assert "ПРОТОКОЛ № 1" in text_lines(file.content)
-        assert "«за» — 7" in await browser.opens(links["Подписать"])
-        await browser.presses("Подписать")
+        assert "«за» — 7" in await browser.opens(links[ru("minutes-sign")])
+        await browser.presses(ru("minutes-sign"))
         assert await count_decisions(world) == 0
 
         await upload_scan(world)
-        scan_page = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])["Скан с подписью"]
+        scan_page = email_links(world.mail.emails_to(ANNA_EMAIL)[-1])[ru("minutes-get-scan")]
         assert "скан.pdf" in await browser.opens(scan_page)
         [scan_link] = re.findall(r'href="([^"]+[?&]file=\d+)"', browser.html)
         assert (await browser.client.get(scan_link)).content == file_content("скан.pdf")
@@ -481,7 +488,7 @@ async def test_decision_leads_to_its_extract(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
     await sign_minutes(world, meeting, CHAIR)
     await press(world, MEMBER, callbacks.ShowDecision(1))
-    await world.presses(MEMBER, "Выписка")
+    await world.presses(MEMBER, ru("decision-extract"))
     assert f"РЕШИЛИ: {QUESTION}." in text_lines(last_file(world, MEMBER))
 
 
@@ -507,7 +514,7 @@ async def test_long_minutes_reach_the_chat_and_can_be_signed(world: World, meeti
     await issue_minutes(world, meeting)
 
     assert "Утвердить 14" in " ".join(texts(world, MEMBER))
-    await world.presses(CHAIR, "Подписать")
+    await world.presses(CHAIR, ru("minutes-sign"))
     assert texts(world, CHAIR, "Подписан: Демидова")
     assert await count_decisions(world) == 16
 

@@ -12,6 +12,7 @@ from bot.features.assembly.operations.ballots import add_next_round, open_ballot
 from bot.features.assembly.operations.votes import enter_paper_count
 from bot.framework.i18n import Language
 from bot.framework.request import Request
+from tests.support.labels import ru
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import CHAIR, hold_meeting, name_of, vote_by_hands
 from tests.support.steps import assembly as steps
@@ -82,7 +83,7 @@ async def test_minutes_and_extract_read_in_english(world: World) -> None:
     meeting = await samples.ordinary_meeting(world)
     await issue_minutes(world, meeting)
     await sign_minutes(world, meeting, CHAIR)
-    await world.presses(CHAIR, "Выписки и редакции", "Протокол на английском")
+    await world.presses(CHAIR, ru("minutes-files"), ru("minutes-in-en"))
     lines = text_lines(last_file(world, CHAIR))
 
     assert file_names(world, CHAIR) == ["Minutes No. 1 of 2026-03-02.docx"]
@@ -99,7 +100,7 @@ async def test_minutes_and_extract_read_in_english(world: World) -> None:
 async def test_extract_has_one_item_under_its_own_number(world: World) -> None:
     meeting = await samples.ordinary_meeting(world)
     await issue_minutes(world, meeting)
-    await world.presses(ORGANISER, "Выписки и редакции", "3. О размере")
+    await world.presses(ORGANISER, ru("minutes-files"), "3. О размере")
     lines = text_lines(last_file(world, ORGANISER))
 
     assert "3. О размере членского взноса" in lines
@@ -115,7 +116,7 @@ async def test_draft_is_marked_and_is_only_for_those_who_run_the_meeting(world: 
 
     member = CHAIR + 1
     assert "«за» — 7" in await open_minutes(world, meeting, member)
-    assert world.labels(member) == ["Назад"]
+    assert world.labels(member) == [ru("form-back")]
     await press(world, member, callbacks.GetMinutesFile(meeting.id, 0, Language.RU))
     assert file_names(world, member) == []
 

@@ -15,6 +15,7 @@ from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -67,7 +68,7 @@ async def take_invitation(world: World, by: int) -> int:
     await world.starts(
         NEWCOMER, extract_invitation_code(await press(world, by, Invite(listing_id)))
     )
-    await world.presses(NEWCOMER, "Да, это я")
+    await world.presses(NEWCOMER, ru("invitation-take"))
     return NEWCOMER
 
 
@@ -97,14 +98,16 @@ NOT_OWN: dict[str, Case] = {
 
 
 async def close_with_second_vote(world: World, ballot: Ballot) -> Ballot:
-    await vote(world, SECOND, ballot, "За")
+    await vote(world, SECOND, ballot, ru("ballot-choice-for"))
     return await assembly.close_ballot(world, ballot)
 
 
 @pytest.mark.parametrize("case", OWN)
 async def test_somebody_whom_a_colleague_brought_in_casts_an_own_vote(cluster, case):
     ballot = await open_remote_ballot(cluster)
-    assert "внесённым" not in await vote(cluster, await OWN[case](cluster), ballot, "За")
+    assert "внесённым" not in await vote(
+        cluster, await OWN[case](cluster), ballot, ru("ballot-choice-for")
+    )
     assert (await close_with_second_vote(cluster, ballot)).final_at
 
 
@@ -112,7 +115,7 @@ async def test_somebody_whom_a_colleague_brought_in_casts_an_own_vote(cluster, c
 @pytest.mark.parametrize("case", NOT_OWN)
 async def test_any_other_vote_counts_as_entered_and_awaits_a_signature(cluster, case, procedure):
     ballot = await open_remote_ballot(cluster, procedure=procedure)
-    receipt = await vote(cluster, await NOT_OWN[case](cluster), ballot, "За")
+    receipt = await vote(cluster, await NOT_OWN[case](cluster), ballot, ru("ballot-choice-for"))
     assert "считается внесённым" in receipt
     assert (await close_with_second_vote(cluster, ballot)).awaits_signature
     assert "когда подпишут протокол" in await open_card(cluster, THIRD, ballot)
@@ -125,9 +128,9 @@ async def test_any_other_vote_counts_as_entered_and_awaits_a_signature(cluster, 
 async def test_it_gives_way_to_an_own_vote_and_never_shows_or_replaces_one(cluster, case):
     ballot = await open_remote_ballot(cluster)
     account = await NOT_OWN[case](cluster)
-    await vote(cluster, account, ballot, "За")
+    await vote(cluster, account, ballot, ru("ballot-choice-for"))
     seen = len(cluster.messages(account))
-    await vote(cluster, DIRECTOR, ballot, "Воздержаться")
+    await vote(cluster, DIRECTOR, ballot, ru("ballot-choice-abstain"))
     assert "заменил другой представитель" in cluster.screen(account)
 
     assert "голос подан" in await open_card(cluster, account, ballot)
@@ -142,9 +145,9 @@ async def test_it_gives_way_to_an_own_vote_and_never_shows_or_replaces_one(clust
 
 async def test_staff_cannot_find_out_a_pressed_vote_by_entering_the_same(cluster):
     ballot = await open_remote_ballot(cluster)
-    await vote(cluster, FORMER_PROXY, ballot, "Против")
+    await vote(cluster, FORMER_PROXY, ballot, ru("ballot-choice-against"))
     assert f"{NAME}: голос подан" in await press(cluster, ORGANISER, Choose(1, 1, ""))
-    await cluster.presses(ORGANISER, "Против")
+    await cluster.presses(ORGANISER, ru("ballot-choice-against"))
     assert "внёс голос" in cluster.screen(FORMER_PROXY)
     assert await cluster.rows("SELECT source FROM votes") == [("entered",)]
 
@@ -153,6 +156,10 @@ async def test_an_organiser_has_an_own_vote_for_one_organisation_only(cluster):
     for number in (2, 3):
         await add_representative(cluster, number, ORGANISER)
     ballot = await open_remote_ballot(cluster)
-    assert "внесённым" not in await vote(cluster, ORGANISER, ballot, f"Голосовать: {NAME}", "За")
-    assert "считается внесённым" in await cluster.presses(ORGANISER, "Голосовать: ", "За")
+    assert "внесённым" not in await vote(
+        cluster, ORGANISER, ballot, f"Голосовать: {NAME}", ru("ballot-choice-for")
+    )
+    assert "считается внесённым" in await cluster.presses(
+        ORGANISER, "Голосовать: ", ru("ballot-choice-for")
+    )
     assert (await assembly.close_ballot(cluster, ballot)).awaits_signature

@@ -9,6 +9,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import load_participants
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import dispatch_callbacks
 from tests.support.steps.emails import ANNA_EMAIL, email_text, link_email, open_email_world
@@ -48,7 +49,7 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
     assert "Опрашиваются 4 организации" in preview
     assert "поимённо" in preview
     assert "Орган" not in cluster.labels(ORGANISER)
-    await cluster.presses(ORGANISER, "Отправить опрос")
+    await cluster.presses(ORGANISER, ru("form-send-poll"))
     assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
     count = len(cluster.messages(FIRST))
 
@@ -64,11 +65,11 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
 
 
 async def test_each_press_toggles_when_several_answers_are_allowed(cluster: World):
-    await send_poll(cluster, PLACES, "Можно несколько")
+    await send_poll(cluster, PLACES, ru("label-poll_several"))
     await cluster.presses(FIRST, "В зале", "В парке")
     assert cluster.labels(FIRST)[:2] == ["✓ В зале", "✓ В парке"]
     assert "ждём ваш ответ" in await cluster.presses(FIRST, "В зале", "В парке")
-    assert f"{SECOND_NAME}\nнет ответа" in await cluster.presses(FIRST, "Кто как ответил")
+    assert f"{SECOND_NAME}\nнет ответа" in await cluster.presses(FIRST, ru("poll-answers"))
     assert await is_awaited(cluster, FIRST)
 
 
@@ -79,7 +80,7 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     card = await cluster.presses(SECOND, "11 марта")
     assert "вт, 10 марта, 15:00 — 2\n" in card
     assert "ср, 11 марта — 2, кворум будет" in card
-    await cluster.presses(ORGANISER, "Закрыть опрос", "Созвать: ср, 11 марта")
+    await cluster.presses(ORGANISER, ru("poll-close"), "Созвать: ср, 11 марта")
     assert "11 марта 2026 г., среда, 10:00" in await cluster.says(
         ORGANISER, "Совет", "Зал", "Разное"
     )
@@ -87,12 +88,12 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
 
 async def test_none_suits_is_an_answer_that_excludes_the_dates(cluster: World):
     await send_poll(cluster, f"{DATES}\nНе смогу ни в один из дней")
-    card = await cluster.presses(FIRST, "10 марта", "Ни одна не подходит")
+    card = await cluster.presses(FIRST, "10 марта", ru("poll-none-suits"))
     assert "15:00 — 0" in card
     assert f"Ни одна не подходит — 1\n{FIRST_NAME}" in card
     assert "Не смогу" not in card
     assert "Ни одна не подходит — 0" in await cluster.presses(FIRST, "11 марта")
-    await cluster.presses(SECOND, "Ни одна не подходит")
+    await cluster.presses(SECOND, ru("poll-none-suits"))
     assert not await is_awaited(cluster, SECOND)
 
 
@@ -117,11 +118,11 @@ async def test_preview_shows_what_was_understood(cluster: World, options: str, e
 async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: World):
     await send_poll(cluster, "Когда?\n3 марта 15:00\n11 марта")
     await cluster.presses(FIRST, "11 марта")
-    await cluster.presses(SECOND, "Ни одна не подходит")
+    await cluster.presses(SECOND, ru("poll-none-suits"))
     await advance_time(cluster, days=2)  # the first date has passed
 
     await cluster.says(ORGANISER, "опрос")
-    card = await edit_poll(cluster, "Варианты", "12 марта в 16:00")
+    card = await edit_poll(cluster, ru("label-poll_options"), "12 марта в 16:00")
     assert f"ср, 11 марта — 1\n{FIRST_NAME}" in card
     assert "чт, 12 марта, 16:00 — 0" in card
     await let_cards_refresh(cluster)
@@ -134,7 +135,7 @@ async def test_running_poll_gets_another_date_and_keeps_its_answers(cluster: Wor
 
 async def test_mistyped_date_does_not_turn_the_poll_into_another_kind(cluster: World):
     await send_poll(cluster, DATES)
-    await cluster.presses(ORGANISER, "Изменить", "Варианты")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-poll_options"))
     assert "«32 марта» не читается" in await cluster.says(ORGANISER, "32 марта")
 
 
@@ -142,7 +143,7 @@ async def test_mended_option_keeps_its_answers_and_a_replaced_one_asks_again(clu
     await send_poll(cluster, "Где встретимся?\nВ зале\nВ праке")
     await cluster.presses(FIRST, "В праке")
     await cluster.presses(SECOND, "В зале")
-    card = await edit_poll(cluster, "Варианты", "В парке\nНа заводе")
+    card = await edit_poll(cluster, ru("label-poll_options"), "В парке\nНа заводе")
     assert f"В парке — 1\n{FIRST_NAME}" in card
     assert "На заводе — 0" in card
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
@@ -154,10 +155,10 @@ async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluste
     await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
     await cluster.all_press({FIRST: "На заводе", SECOND: "На заводе"})
     responses = await cluster.rows("SELECT * FROM responses WHERE organisation_id = 1")
-    await edit_poll(cluster, "Варианты", "В зале\nВ парке")
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
     await cluster.presses(SECOND, "В зале")
 
-    card = await edit_poll(cluster, "Варианты", "В зале\nНа заводе")
+    card = await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
 
     assert f"На заводе — 1\n{FIRST_NAME}" in card
     assert f"В зале — 1\n{SECOND_NAME}" in card
@@ -168,11 +169,11 @@ async def test_option_that_is_removed_by_mistake_returns_with_its_answers(cluste
 async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cluster: World):
     await send_poll(cluster, "Когда?\n10 марта\n11 марта")
     await cluster.presses(FIRST, "10 марта", "11 марта")
-    await cluster.presses(SECOND, "Ни одна не подходит")
-    await edit_poll(cluster, "Варианты", "10 марта\n11 апреля")
+    await cluster.presses(SECOND, ru("poll-none-suits"))
+    await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 апреля")
     assert await is_awaited(cluster, SECOND)
 
-    card = await edit_poll(cluster, "Варианты", "10 марта\n11 марта")
+    card = await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
 
     assert all(f"{day} марта — 1\n{FIRST_NAME}" in card for day in (10, 11))
     assert f"Ни одна не подходит — 1\n{SECOND_NAME}" in card
@@ -181,18 +182,20 @@ async def test_mistyped_date_that_is_mended_returns_the_answers_of_both_kinds(cl
 
 async def test_none_suits_outlasts_a_date_that_is_removed_and_restored(cluster: World):
     await send_poll(cluster, "Когда?\n10 марта\n11 марта\n12 марта")
-    await cluster.presses(FIRST, "Ни одна не подходит")
-    await edit_poll(cluster, "Варианты", "10 марта\n11 марта")
-    assert "Ни одна не подходит — 1" in await edit_poll(cluster, "Варианты", "12 марта")
+    await cluster.presses(FIRST, ru("poll-none-suits"))
+    await edit_poll(cluster, ru("label-poll_options"), "10 марта\n11 марта")
+    assert "Ни одна не подходит — 1" in await edit_poll(
+        cluster, ru("label-poll_options"), "12 марта"
+    )
 
 
 async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(cluster: World):
     await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
     await cluster.presses(FIRST, "На заводе")
-    await cluster.presses(ORGANISER, "Закрыть опрос")
-    await edit_poll(cluster, "Варианты", "В зале\nВ парке")
-    await edit_poll(cluster, "Варианты", "В зале\nНа заводе")
-    assert "На заводе — 1" in await edit_poll(cluster, "Срок", "20.03.2026 18:00")
+    await cluster.presses(ORGANISER, ru("poll-close"))
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nНа заводе")
+    assert "На заводе — 1" in await edit_poll(cluster, ru("label-poll_until"), "20.03.2026 18:00")
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
 
 
@@ -200,29 +203,31 @@ async def test_answer_that_returns_to_a_closed_poll_is_not_asked_for_again(clust
 async def test_answer_returns_with_its_option_after_a_merge(cluster: World, person: int):
     await send_poll(cluster, "Где встретимся?\nВ зале\nНа заводе")
     await cluster.presses(person, "На заводе")
-    await edit_poll(cluster, "Варианты", "В зале\nВ парке")
-    await open_organisation(cluster, FIRST_NAME, "Это дубль", SECOND_NAME, "Да, объединить")
+    await edit_poll(cluster, ru("label-poll_options"), "В зале\nВ парке")
+    await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
     await cluster.says(ORGANISER, "опрос")
     await cluster.presses(ORGANISER, "Где встретимся")
-    assert "На заводе — 1" in await edit_poll(cluster, "Варианты", "В зале\nНа заводе")
+    assert "На заводе — 1" in await edit_poll(
+        cluster, ru("label-poll_options"), "В зале\nНа заводе"
+    )
 
 
 async def test_later_deadline_reopens_a_poll_that_was_closed_by_mistake(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
-    await cluster.presses(ORGANISER, "Закрыть опрос")
+    await cluster.presses(ORGANISER, ru("poll-close"))
     assert not await is_awaited(cluster, SECOND)
     assert "закроется 20 марта 2026 г., пятница, 18:00" in await edit_poll(
-        cluster, "Срок", "20 марта"
+        cluster, ru("label-poll_until"), "20 марта"
     )
     assert [await is_awaited(cluster, each) for each in (FIRST, SECOND)] == [False, True]
     await advance_time(cluster, days=10)
-    assert "В зале — 2" in await cluster.presses(SECOND, "Открыть", "В зале")
+    assert "В зале — 2" in await cluster.presses(SECOND, ru("record-open"), "В зале")
 
 
 async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
     await add_body(cluster, "Совет", [1, 2])
-    await send_poll(cluster, DATES, "Орган", "Совет")
+    await send_poll(cluster, DATES, ru("label-body"), "Совет")
     assert "Какой день" not in cluster.screen(THIRD)
     card = await cluster.presses(FIRST, "11 марта")
     assert "кворум будет" in card
@@ -237,15 +242,17 @@ async def test_poll_of_a_body_asks_and_counts_only_its_members(cluster: World):
 
 async def test_staff_enter_an_answer_but_never_over_an_own_one(cluster: World):
     await send_poll(cluster)
-    await cluster.presses(ORGANISER, "Внести ответ", FIRST_NAME, "В зале")
+    await cluster.presses(ORGANISER, ru("poll-enter"), FIRST_NAME, "В зале")
     assert "Организаторы внесли ответ" in cluster.screen(FIRST)
-    assert "В зале (внесено организаторами)" in await cluster.presses(ORGANISER, "Назад")
+    assert "В зале (внесено организаторами)" in await cluster.presses(ORGANISER, ru("form-back"))
 
-    assert f"В парке — 1\n{FIRST_NAME}" in await cluster.presses(FIRST, "Открыть", "В парке")
+    assert f"В парке — 1\n{FIRST_NAME}" in await cluster.presses(
+        FIRST, ru("record-open"), "В парке"
+    )
     [(alert, _)] = await dispatch_callbacks(cluster, ORGANISER, ["pollans:1:1:1:1"])
     assert "уже ответила сама" in alert
     await cluster.says(ORGANISER, "опрос")
-    assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", "Внести ответ")
+    assert "внесено" not in await cluster.presses(ORGANISER, "Где встретимся", ru("poll-enter"))
     assert FIRST_NAME not in cluster.labels(ORGANISER)
 
 
@@ -256,7 +263,7 @@ async def test_representative_of_two_organisations_chooses_which_answers(cluster
     await cluster.presses(FIRST, SECOND_NAME)
     await let_cards_refresh(cluster)
     assert "✓ В парке" in cluster.labels(FIRST)
-    card = await cluster.presses(FIRST, "Назад", f"За {FIRST_NAME}", "В зале")
+    card = await cluster.presses(FIRST, ru("form-back"), f"За {FIRST_NAME}", "В зале")
     assert f"В зале — 1\n{FIRST_NAME}" in card
     assert f"В парке — 1\n{SECOND_NAME}" in card
 
@@ -264,7 +271,7 @@ async def test_representative_of_two_organisations_chooses_which_answers(cluster
 async def test_answer_follows_a_merge(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
-    await open_organisation(cluster, FIRST_NAME, "Это дубль", SECOND_NAME, "Да, объединить")
+    await open_organisation(cluster, FIRST_NAME, ru("merge-button"), SECOND_NAME, ru("merge-yes"))
     await cluster.says(SECOND, "опрос")
     card = await cluster.presses(SECOND, "Где встретимся")
     assert f"В зале — 1\n{SECOND_NAME}" in card
@@ -288,9 +295,9 @@ async def test_poll_closes_after_a_week_and_leaves_no_formal_trace(cluster: Worl
 async def test_answered_poll_is_withdrawn_with_a_reason(cluster: World):
     await send_poll(cluster)
     await cluster.presses(FIRST, "В зале")
-    await cluster.presses(ORGANISER, "Кому позвонить", "Назад", "Отозвать")
+    await cluster.presses(ORGANISER, ru("call-list-button"), ru("form-back"), ru("record-cancel"))
     await cluster.says(ORGANISER, "Место уже выбрано")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await advance_time(cluster, days=9)
     assert "Место уже выбрано" in cluster.screen(SECOND)
     assert "Где встретимся?" not in str(cluster.messages(SECOND))
@@ -302,9 +309,9 @@ async def test_poll_is_created_on_the_page_and_answered_from_an_email(tmp_path: 
         await link_email(world, FIRST)
         staff = await telegram_user_browser(world, ORGANISER)
         await staff.opens("/polls")
-        await staff.presses("Новый опрос")
+        await staff.presses(ru("poll-new"))
         await staff.fills(poll_question="Где встретимся?", poll_options="В зале\nВ парке")
-        await staff.presses("Отправить опрос")
+        await staff.presses(ru("form-send-poll"))
         await world.settle()
         link = re.search(
             rf"В парке: {PUBLIC_URL}(\S+)", email_text(world.mail.emails_to(ANNA_EMAIL)[-1])

@@ -12,6 +12,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.meetings import cancel_meeting, close_meeting
 from bot.lib.reports.qr import render_qr_svg
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.attendance import get_projector_path, open_card
 from tests.support.steps.callbacks import press
@@ -98,12 +99,12 @@ async def test_link_ends_with_the_meeting(
         cluster.clock.tick(hours=10)
     assert meeting.title not in await hall.opens(hall.url, status=404)
     await open_card(cluster, meeting)
-    assert "Экран для зала" not in await cluster.all_labels(ORGANISER)
+    assert ru("projector") not in await cluster.all_labels(ORGANISER)
 
 
 async def test_only_those_who_run_the_meeting_get_the_link(
     cluster: EmailWorld, meeting: Meeting
 ) -> None:
     await open_card(cluster, meeting)
-    assert "/projector/" in await cluster.presses(ORGANISER, "Экран для зала")
+    assert "/projector/" in await cluster.presses(ORGANISER, ru("projector"))
     assert "/projector/" not in await press(cluster, 501, callbacks.ShowProjectorLink(meeting.id))

@@ -20,6 +20,7 @@ from bot.features.assembly.operations import ballots, votes
 from bot.framework.i18n import Language
 from tests.support import users
 from tests.support.independent_recount import recount
+from tests.support.labels import en, ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
@@ -77,7 +78,7 @@ async def test_a_result_is_the_verdict_bars_and_numbers(cluster, fields, choices
     assert ("Выбор:" in result) == ("Выбор:" in expected[0])
     for account in (MEMBER, ORGANISER):
         await cluster.says(account, "/language")
-        await cluster.presses(account, "English")
+        await cluster.presses(account, en("language-en"))
         assert "Check code" in await open_card(cluster, account, ballot)
         assert "Quorum" in await open_details(cluster, account, ballot)
 
@@ -92,7 +93,7 @@ async def test_the_result_of_a_large_election_fits_one_phone_screen(cluster, acc
     assert sum(len(line) // PHONE_COLUMNS + 1 for line in result.splitlines()) <= PHONE_LINES
     assert len(cluster.messages(account)[-1]["buttons"]) <= 6
     assert ballot.file_sha256 not in result
-    assert names[-1].title in await cluster.presses(account, "Подробнее")
+    assert names[-1].title in await cluster.presses(account, ru("ballot-details"))
 
 
 async def test_the_page_draws_bars_without_a_chart(cluster):
@@ -107,8 +108,8 @@ async def test_the_page_draws_bars_without_a_chart(cluster):
 async def test_the_check_code_the_hash_and_the_file_agree(cluster):
     ballot = await hold(cluster, "CA CB AC", **RANKING)
     result = await open_card(cluster, MEMBER, ballot)
-    details = await cluster.presses(MEMBER, "Подробнее")
-    await cluster.presses(MEMBER, "Файл голосования")
+    details = await cluster.presses(MEMBER, ru("ballot-details"))
+    await cluster.presses(MEMBER, ru("ballot-file"))
     data = last_file(cluster, MEMBER)
     file_hash = sha256(data).hexdigest()
 
@@ -168,6 +169,6 @@ async def test_a_cancelled_ballot_has_numbers_only_if_it_was_counted(cluster, is
 
     card = await open_card(cluster, ACCOUNTS[1], ballot)
     assert "Причина: Опечатка" in card
-    assert "За" not in cluster.labels(ACCOUNTS[1])
+    assert ru("ballot-choice-for") not in cluster.labels(ACCOUNTS[1])
     details = await open_details(cluster, ORGANISER, ballot)
     assert ("Против" in card) == ("Против" in details) == is_counted

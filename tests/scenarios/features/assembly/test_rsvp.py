@@ -11,6 +11,7 @@ from bot.features.home.callbacks import ShowTasks
 from bot.features.people.models import ListingRole
 from bot.framework.i18n import Language
 from tests.support import users
+from tests.support.labels import ru, ticked
 from tests.support.steps.assembly import add_body, check_in
 from tests.support.steps.attendance import (
     LINK,
@@ -41,45 +42,47 @@ async def list_answers(world: World, meeting: Meeting) -> list[Rsvp | None]:
 
 async def test_rsvp_takes_one_press_and_can_be_changed(world: World, meeting: Meeting) -> None:
     assert "Ждём вашего ответа" in await press(world, IMPLANT, ShowTasks())
-    receipt = await world.presses(IMPLANT, "Буду очно")
+    receipt = await world.presses(IMPLANT, ru("rsvp-coming"))
     assert "Ответ записан: ООО «Обь-Имплант» — «Буду очно»" in receipt
     assert len(receipt.splitlines()) == 2
-    assert LINK in await world.presses(IMPLANT, "Буду онлайн")
+    assert LINK in await world.presses(IMPLANT, ru("rsvp-online"))
     assert "ваш ответ — «Буду онлайн»" in await open_card(world, meeting, IMPLANT)
-    assert "✓ Буду онлайн" in world.labels(IMPLANT)
+    assert ticked(ru("rsvp-online")) in world.labels(IMPLANT)
     assert "Ждём вашего ответа" not in await press(world, IMPLANT, ShowTasks())
 
 
 async def test_repeated_rsvp_is_journalled_once(world: World, meeting: Meeting) -> None:
-    await world.presses(IMPLANT, "Буду очно", "Буду очно")
+    await world.presses(IMPLANT, ru("rsvp-coming"), ru("rsvp-coming"))
     assert await world.rows("SELECT COUNT(*) FROM journal WHERE entry LIKE '%rsvp%'") == [(1,)]
 
 
 async def test_list_has_the_forecast_and_members_see_only_who_comes(
     world: World, meeting: Meeting
 ) -> None:
-    await world.presses(IMPLANT, "Придёт коллега")
-    assert "Добавить" in " ".join(world.labels(IMPLANT))
-    await world.presses(CERAMICS, "Не смогу")
+    await world.presses(IMPLANT, ru("rsvp-colleague"))
+    assert ru("form-send-document") in " ".join(world.labels(IMPLANT))
+    await world.presses(CERAMICS, ru("rsvp-not_coming"))
     staff_list = await open_list(world, meeting)
     assert "Обещали быть: 1 из 3 с правом голоса. Для кворума нужно ещё 1." in staff_list
     assert "придёт коллега — 1, не смогут — 1, не ответили — 1" in staff_list
     member_list = await open_list(world, meeting, PARK)
     assert "Обь-Имплант" in member_list
     assert "биокерамика" not in member_list
-    assert world.labels(PARK) == ["Назад"]
+    assert world.labels(PARK) == [ru("form-back")]
 
 
 async def test_contact_may_answer(world: World, meeting: Meeting) -> None:
     await add_colleague(world, users.participant(2), role=ListingRole.CONTACT)
     await open_card(world, meeting, COLLEAGUE)
-    assert "попросите основного представителя" in await world.presses(COLLEAGUE, "Придёт коллега")
+    assert "попросите основного представителя" in await world.presses(
+        COLLEAGUE, ru("rsvp-colleague")
+    )
     assert await list_answers(world, meeting) == [None, Rsvp.COLLEAGUE, None]
 
 
 async def test_representative_of_two_answers_for_each(world: World, meeting: Meeting) -> None:
     await add_representative(world, 3, IMPLANT)
-    assert "За какую организацию?" in await world.presses(IMPLANT, "Не смогу")
+    assert "За какую организацию?" in await world.presses(IMPLANT, ru("rsvp-not_coming"))
     await world.presses(IMPLANT, "биокерамика")
     assert await list_answers(world, meeting) == [None, None, Rsvp.NOT_COMING]
 
@@ -87,7 +90,7 @@ async def test_representative_of_two_answers_for_each(world: World, meeting: Mee
 async def test_only_the_invited_answer(world: World, meeting: Meeting) -> None:
     council = await call_meeting(world, body_id=await add_body(world, "Совет", [1, 2]))
     await open_card(world, council, CERAMICS)
-    assert "Буду очно" not in world.labels(CERAMICS)
+    assert ru("rsvp-coming") not in world.labels(CERAMICS)
     for organisation_id in (0, 1, 3):
         await press(world, CERAMICS, callbacks.RecordRsvp(council.id, Rsvp.COMING, organisation_id))
     assert await world.rows("SELECT 1 FROM seats") == []
@@ -96,22 +99,22 @@ async def test_only_the_invited_answer(world: World, meeting: Meeting) -> None:
 async def test_rsvp_is_taken_until_the_start(world: World, meeting: Meeting) -> None:
     world.clock.current_time = meeting.starts_at
     world.clock.tick(minutes=-1)
-    await world.presses(IMPLANT, "Не смогу")
+    await world.presses(IMPLANT, ru("rsvp-not_coming"))
     world.clock.tick(minutes=1)
-    await world.presses(CERAMICS, "Буду очно")
+    await world.presses(CERAMICS, ru("rsvp-coming"))
     assert "ответы больше не принимаются" in world.alert(CERAMICS)
     assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
 
 
 async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Meeting) -> None:
     await open_card(world, meeting)
-    await world.presses(ORGANISER, "Кому позвонить", "Внести ответ: ООО «Обь-Имплант»")
-    assert "Внесено организаторами" in await world.presses(ORGANISER, "Придут очно")
+    await world.presses(ORGANISER, ru("call-list-button"), "Внести ответ: ООО «Обь-Имплант»")
+    assert "Внесено организаторами" in await world.presses(ORGANISER, ru("rsvp-is-coming"))
     assert "Организаторы внесли ответ" in world.screen(IMPLANT)
-    await world.presses(ORGANISER, "Изменить ответ", "Не смогут")
+    await world.presses(ORGANISER, ru("rsvp-change"), ru("rsvp-is-not_coming"))
     assert "Не смогут (внёс организатор)" in await open_list(world, meeting)
 
-    await world.presses(IMPLANT, "Буду онлайн")
+    await world.presses(IMPLANT, ru("rsvp-online"))
     assert "внёс организатор" not in await open_list(world, meeting)
     assert await list_answers(world, meeting) == [None, Rsvp.ONLINE, None]
 
@@ -119,14 +122,14 @@ async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Me
 async def test_entry_never_replaces_a_later_own_answer(world: World, meeting: Meeting) -> None:
     await open_list(world, meeting)
     await world.says(ORGANISER, "имплант")
-    await world.presses(IMPLANT, "Буду очно")
-    await world.presses(ORGANISER, "Не смогут")
+    await world.presses(IMPLANT, ru("rsvp-coming"))
+    await world.presses(ORGANISER, ru("rsvp-is-not_coming"))
     assert "уже ответила сама" in world.alert(ORGANISER)
     assert await list_answers(world, meeting) == [None, Rsvp.COMING, None]
 
     await open_list(world, meeting)
     assert "Придут очно" in await world.says(ORGANISER, "имплант")
-    await world.presses(ORGANISER, "Не смогут")
+    await world.presses(ORGANISER, ru("rsvp-is-not_coming"))
     assert await list_answers(world, meeting) == [None, Rsvp.NOT_COMING, None]
     assert "Организаторы внесли ответ" in world.screen(IMPLANT)
 
@@ -134,14 +137,14 @@ async def test_entry_never_replaces_a_later_own_answer(world: World, meeting: Me
 async def test_page_marks_the_answer_and_has_the_list(world: World, meeting: Meeting) -> None:
     browser = await telegram_user_browser(world, IMPLANT)
     await browser.opens(f"/meetings/{meeting.id}")
-    assert "Ответ записан" in await browser.presses("Буду онлайн")
+    assert "Ответ записан" in await browser.presses(ru("rsvp-online"))
     assert 'aria-pressed="true">Буду онлайн' in browser.html
     assert '<span class="badge active">Будут онлайн</span>' in browser.html
     assert "<progress" in browser.html
 
 
 async def test_export_has_every_invited_organisation(world: World, meeting: Meeting) -> None:
-    await world.all_press({IMPLANT: "Буду очно", CERAMICS: "Не смогу"})
+    await world.all_press({IMPLANT: ru("rsvp-coming"), CERAMICS: ru("rsvp-not_coming")})
     world.clock.current_time = meeting.starts_at
     await check_in(world, meeting, [2])
     table = await as_organiser(world, lambda request: export_rsvps(request, Language.RU))

@@ -12,6 +12,7 @@ from pydantic import SecretStr
 
 from bot.features.people.privacy.services import erase_person
 from tests.support.imap_server import ImapInbox
+from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.attendance import call_meeting
 from tests.support.steps.emails import (
@@ -82,7 +83,7 @@ async def test_notice_is_answered_in_two_actions_with_no_second_email(
     assert "О создании кластера" in page
     assert await list_rsvps(cluster) == [], "a mail scanner opens every link"
 
-    assert "Ответ записан: Лад — «Буду очно»" in await browser.presses("Буду очно")
+    assert "Ответ записан: Лад — «Буду очно»" in await browser.presses(ru("rsvp-coming"))
     assert await list_rsvps(cluster) == [("coming",)]
     await cluster.settle()
     assert len(cluster.mail.emails_to(ANNA_EMAIL)) == 1
@@ -93,8 +94,8 @@ async def test_person_of_two_organisations_answers_without_a_session(
     cluster: EmailWorld, browser: WebClient
 ) -> None:
     await list_by_email(cluster, "Орлова Вера", ANNA_EMAIL, organisation="Луч")
-    await browser.opens(link(cluster, "Не смогу"))
-    assert "Ответ записан: Луч" in await browser.presses("Не смогу", "Луч")
+    await browser.opens(link(cluster, ru("rsvp-not_coming")))
+    assert "Ответ записан: Луч" in await browser.presses(ru("rsvp-not_coming"), "Луч")
 
 
 @pytest.mark.parametrize("end", ["listing", "address", "erasure"])
@@ -111,7 +112,7 @@ async def test_link_that_has_ended_records_nothing(
         await cluster.execute(f"UPDATE identities SET address = 'a@b.org' WHERE person_id = {id_}")
     else:
         await as_organiser(cluster, lambda r: erase_person(r, r.store.people.get(id_)))
-    assert "Собрание участников" not in await browser.presses("Буду очно")
+    assert "Собрание участников" not in await browser.presses(ru("rsvp-coming"))
     assert await list_rsvps(cluster) == []
 
 
@@ -178,7 +179,7 @@ async def test_accepting_an_outdated_invitation_is_left_to_the_organisers(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await meetings.call_meeting(cluster)
-    await meetings.edit_meeting(cluster, "Начало", "19.03.2026 11:00")
+    await meetings.edit_meeting(cluster, ru("label-meeting_start"), "19.03.2026 11:00")
     await wait(cluster, minutes=11)
     await deliver(cluster, inbox, calendar_reply(cluster, "ACCEPTED", notice=1))
     assert await list_rsvps(cluster) == []
@@ -192,7 +193,7 @@ async def test_a_guests_calendar_reply_reaches_the_organisers(
     cluster: EmailWorld, inbox: ImapInbox
 ) -> None:
     await meetings.call_meeting(cluster)
-    await meetings.edit_meeting(cluster, "Гости", "Ким Олег, kim@example.org")
+    await meetings.edit_meeting(cluster, ru("label-meeting_guests"), "Ким Олег, kim@example.org")
     reply = calendar_reply(cluster, "DECLINED", sender="kim@example.org", notice=1)
     await deliver(cluster, inbox, reply)
     assert "приглашение отклонено" in await let_staff_hear(cluster)

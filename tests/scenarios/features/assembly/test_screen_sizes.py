@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.features.assembly import callbacks
 from bot.framework.callbacks import Callback
 from bot.framework.records.callbacks import ShowCallList
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.agenda import list_items
@@ -77,7 +78,7 @@ async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) ->
 async def test_cancel_is_in_sight_on_the_card_of_a_remote_ballot(world: World) -> None:
     await add_voters(world, 1, 2, 3)
     [ballot] = (await send_vote(world)).ballots
-    await world.presses(MEMBER, "За")
+    await world.presses(MEMBER, ru("ballot-choice-for"))
 
     [rows] = await read_pages(world, ORGANISER, callbacks.ShowBallot(ballot.id))
 

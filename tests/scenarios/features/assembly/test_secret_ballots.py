@@ -23,6 +23,7 @@ from bot.lib.address import telegram_address
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from storage.assembly.ballots import VoteRepository
 from storage.sqlite import SqliteDatabase
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -43,7 +44,13 @@ from tests.support.world import World
 
 VOTER_2, VOTER_3, VOTER_4 = VOTER_BASE + 2, VOTER_BASE + 3, VOTER_BASE + 4
 COLLEAGUE = VOTER_BASE + 92
-CHOICES = dict(zip(range(2, 14), ["За", "Против", "Воздержаться"] * 4, strict=True))
+CHOICES = dict(
+    zip(
+        range(2, 14),
+        [ru("ballot-choice-for"), ru("ballot-choice-against"), ru("ballot-choice-abstain")] * 4,
+        strict=True,
+    )
+)
 NAMED_CHOICE = re.compile(
     rf"\b(За|Против|Воздержаться)\b|\b({Choose.TAG}|{CastVote.TAG}):[\w:]*:(for|against|abstain)"
     r"""|["'](for|against|abstain)["']"""
@@ -164,7 +171,11 @@ async def test_the_search_finds_planted_leaks(
 
 async def test_the_size_of_the_stored_votes_does_not_depend_on_the_choice(cluster: World) -> None:
     sizes = [0]
-    for person, choice in {VOTER_2: "За", VOTER_3: "Против", VOTER_4: "За"}.items():
+    for person, choice in {
+        VOTER_2: ru("ballot-choice-for"),
+        VOTER_3: ru("ballot-choice-against"),
+        VOTER_4: ru("ballot-choice-for"),
+    }.items():
         await cast_secret_vote(cluster, person, choice)
         sizes += (await cluster.rows("SELECT length(choices) FROM secret_votes"))[0]
     assert sizes == [sizes[1] * count for count in range(4)]
@@ -176,7 +187,9 @@ async def test_a_blocked_truncation_is_retried(cluster: World) -> None:
     wal = path.with_name(f"{path.name}-wal")
     with closing(sqlite3.connect(path)) as reader:
         reader.execute("BEGIN").execute("SELECT * FROM ballots").fetchall()
-        [code] = TRACKING_CODE.findall(await cast_secret_vote(cluster, VOTER_2, "За"))
+        [code] = TRACKING_CODE.findall(
+            await cast_secret_vote(cluster, VOTER_2, ru("ballot-choice-for"))
+        )
         assert code.encode() in wal.read_bytes()
     await cluster.app.cleanup._run_once()
     assert code.encode() not in wal.read_bytes()
@@ -187,33 +200,35 @@ async def test_an_error_is_logged_without_the_choice(
 ) -> None:
     monkeypatch.setattr(VoteRepository, "add_secret_choice", lambda *arguments: {}[arguments[-1]])
     with capture_logs() as events:
-        await cast_secret_vote(cluster, VOTER_2, "Против")
+        await cast_secret_vote(cluster, VOTER_2, ru("ballot-choice-against"))
     assert "KeyError" in str(events)
     assert "against" not in str(events)
 
 
 async def test_the_limits_of_secrecy_are_one_press_from_the_card(cluster: World) -> None:
     assert "видно, кто голосовал, но не как" in await open_card(cluster, VOTER_2, BALLOT)
-    limits = await cluster.presses(VOTER_2, "Подробнее")
+    limits = await cluster.presses(VOTER_2, ru("ballot-details"))
     for limit in ("Telegram", "резервных копий", "доказать", "единогласный", "подмену"):
         assert limit in limits
 
 
 async def test_a_secret_vote_asks_once_is_final_and_is_shown_to_nobody(cluster: World) -> None:
     await open_card(cluster, VOTER_2, BALLOT)
-    assert "изменить голос будет нельзя" in await cluster.presses(VOTER_2, "Против")
+    assert "изменить голос будет нельзя" in await cluster.presses(
+        VOTER_2, ru("ballot-choice-against")
+    )
     assert await cluster.rows("SELECT 1 FROM votes") == []
     receipt = await cluster.presses(VOTER_2, CONFIRM)
     assert TRACKING_CODE.search(receipt)
     assert len(receipt.splitlines()) == 2
-    assert "Изменить голос" not in cluster.labels(VOTER_2)
+    assert ru("ballot-change-vote") not in cluster.labels(VOTER_2)
 
     for account in (VOTER_2, COLLEAGUE):
         for choice in ("against", "for"):
             await press(cluster, account, CastVote(1, 1, 0, choice))
             assert "голос уже подан" in cluster.alert(account)
         await open_card(cluster, account, BALLOT)
-        assert "Против" not in await cluster.all_labels(account)
+        assert ru("ballot-choice-against") not in await cluster.all_labels(account)
     texts = str(cluster.messages(VOTER_2) + cluster.messages(COLLEAGUE))
     texts += await download_personal_data(cluster, VOTER_2)
     assert "Против" not in texts
@@ -239,7 +254,7 @@ async def test_a_lost_reply_and_a_redelivered_update_say_that_the_vote_counted(
 async def test_the_page_shows_the_code_once_and_forgets_the_choice(cluster: World) -> None:
     page = await telegram_user_browser(cluster, VOTER_2)
     await page.opens("/ballots/1")
-    await page.presses("Против")
+    await page.presses(ru("ballot-choice-against"))
     confirmation = page.url
     assert TRACKING_CODE.search(await page.presses(CONFIRM))
     assert not TRACKING_CODE.search(await page.reloads())
@@ -262,9 +277,9 @@ async def test_a_typed_choice_is_not_stored(cluster: World, text: str) -> None:
 
 
 async def test_staff_cannot_enter_or_remove_a_secret_vote(cluster: World) -> None:
-    await cast_secret_vote(cluster, VOTER_3, "За")
+    await cast_secret_vote(cluster, VOTER_3, ru("ballot-choice-for"))
     await open_card(cluster, ORGANISER, BALLOT)
-    assert "Внести голос" not in await cluster.all_labels(ORGANISER)
+    assert ru("ballot-enter-vote") not in await cluster.all_labels(ORGANISER)
     for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), TakeBackVote(1, 2)):
         await press(cluster, ORGANISER, callback)
         assert "В тайном голосовании нельзя" in cluster.alert(ORGANISER)
@@ -272,8 +287,8 @@ async def test_staff_cannot_enter_or_remove_a_secret_vote(cluster: World) -> Non
 
 
 async def test_the_result_names_the_voters_but_not_their_choices(cluster: World) -> None:
-    await cast_secret_vote(cluster, VOTER_2, "За")
-    await cast_secret_vote(cluster, VOTER_3, "Против")
+    await cast_secret_vote(cluster, VOTER_2, ru("ballot-choice-for"))
+    await cast_secret_vote(cluster, VOTER_3, ru("ballot-choice-against"))
     await assembly.close_ballot(cluster, BALLOT)
     details = await open_details(cluster, VOTER_4, BALLOT)
     assert details.count("голос подан") == 2
@@ -288,13 +303,15 @@ async def test_too_few_secret_votes_are_published_nowhere(world: World, is_remot
     if not is_remote:
         await assembly.check_in(world, meeting)
     ballot = await assembly.add_ballot(world, meeting, procedure=Procedure.SECRET)
-    [code] = TRACKING_CODE.findall(await cast_secret_vote(world, VOTER_2, "Против"))
-    await cast_secret_vote(world, VOTER_3, "Против")
+    [code] = TRACKING_CODE.findall(
+        await cast_secret_vote(world, VOTER_2, ru("ballot-choice-against"))
+    )
+    await cast_secret_vote(world, VOTER_3, ru("ballot-choice-against"))
     await assembly.close_ballot(world, ballot)
 
     shown = [await open_card(world, ORGANISER, ballot), await world.says(ORGANISER, code)]
     assert all("голоса не публикуются" in text for text in shown)
     shown.append(await open_details(world, ORGANISER, ballot))
-    await world.presses(ORGANISER, "Файл голосования")
+    await world.presses(ORGANISER, ru("ballot-file"))
     shown.append(last_file(world, ORGANISER).decode())
     assert not NAMED_CHOICE.search(" ".join(shown))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.absentee import QUESTION, send_vote
 from tests.support.steps.meetings import call_meeting
@@ -24,14 +25,18 @@ async def cluster(world: World) -> World:
 
 async def test_a_typed_vote_opens_the_ballot_and_does_not_count(cluster: World) -> None:
     await cluster.says(FIRST_MEMBER, "За")
-    assert "Отправить организаторам" in cluster.labels(FIRST_MEMBER)
+    assert ru("inbox-send", count=1) in cluster.labels(FIRST_MEMBER)
     await send_vote(cluster)
     screen_text = await cluster.says(FIRST_MEMBER, "Мы за!")
     assert screen_text.startswith("Голос не принят: голосуют кнопкой")
     assert QUESTION in screen_text
-    assert cluster.labels(FIRST_MEMBER)[:3] == ["За", "Против", "Воздержаться"]
+    assert cluster.labels(FIRST_MEMBER)[:3] == [
+        ru("ballot-choice-for"),
+        ru("ballot-choice-against"),
+        ru("ballot-choice-abstain"),
+    ]
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
-    await cluster.presses(FIRST_MEMBER, "За")
+    await cluster.presses(FIRST_MEMBER, ru("ballot-choice-for"))
     assert "«Обь-Имплант»: За" in await cluster.says(FIRST_MEMBER, "против")
     await send_vote(cluster, "Ещё одно решение")
     await cluster.says(FIRST_MEMBER, "против")

@@ -27,6 +27,7 @@ from storage.readonly import connect_read_only
 from storage.sql import Sql
 from storage.store import Store
 from tests.support import engines
+from tests.support.labels import ru
 from tests.support.problems import by_code
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
@@ -247,7 +248,11 @@ async def test_a_code_can_be_looked_up_on_the_page(rejecting: World) -> None:
     [(code,)] = await rejecting.rows("SELECT tracking_code FROM votes WHERE organisation_id = 1")
     browser = await telegram_user_browser(rejecting, VOTER)
     await browser.opens("/ballots/1/details")
-    find = next(form for form in browser.forms if form.label == "Найти" and "typed" in form.fields)
+    find = next(
+        form
+        for form in browser.forms
+        if form.label == ru("search-submit") and "typed" in form.fields
+    )
     assert "Голос под этим кодом" in await browser.submits(find, typed=str(code))
     assert str(code) not in str(browser.url)
 

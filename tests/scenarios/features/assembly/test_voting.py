@@ -10,6 +10,7 @@ from bot.features.assembly.operations import absentee
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru, ticked
 from tests.support.snapshots import cached_step
 from tests.support.statements import count_rows
 from tests.support.steps import assembly
@@ -52,10 +53,18 @@ async def list_votes(world: World) -> list[tuple[object, ...]]:
 @pytest.mark.parametrize(
     ("fields", "label", "choice"),
     [
-        ({}, "За", "for"),
+        ({}, ru("ballot-choice-for"), "for"),
         ({"kind": BallotKind.CHOICE, "options": PEOPLE}, "Борис", "B"),
-        ({"kind": BallotKind.CHOICE, "options": PEOPLE[:1]}, "Против", "against"),
-        ({"kind": BallotKind.RANKING, "options": PEOPLE, "max_marks": 4}, "всех", "against_all"),
+        (
+            {"kind": BallotKind.CHOICE, "options": PEOPLE[:1]},
+            ru("ballot-choice-against"),
+            "against",
+        ),
+        (
+            {"kind": BallotKind.RANKING, "options": PEOPLE, "max_marks": 4},
+            ru("ballot-choice-against_all"),
+            "against_all",
+        ),
     ],
 )
 async def test_an_open_vote_takes_one_press(cluster, fields, label, choice):
@@ -73,10 +82,10 @@ async def test_an_open_vote_takes_one_press(cluster, fields, label, choice):
 
 async def test_a_vote_is_changed_until_the_close(cluster):
     ballot = await open_remote_ballot(cluster)
-    await vote(cluster, FIRST, ballot, "За")
-    await cluster.presses(FIRST, "Изменить голос")
-    assert "✓ За" in cluster.labels(FIRST)
-    assert "— Против" in await cluster.presses(FIRST, "Против")
+    await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
+    await cluster.presses(FIRST, ru("ballot-change-vote"))
+    assert ticked(ru("ballot-choice-for")) in cluster.labels(FIRST)
+    assert "— Против" in await cluster.presses(FIRST, ru("ballot-choice-against"))
     await assembly.close_ballot(cluster, ballot)
 
     assert "Против: 1" in await press(cluster, FIRST, CastVote(ballot.id, 1, 0, "for"))
@@ -87,7 +96,9 @@ async def test_a_vote_is_changed_until_the_close(cluster):
 async def test_a_double_tap_casts_one_vote(cluster):
     await open_card(cluster, FIRST, await open_remote_ballot(cluster))
     for _ in range(2):
-        cluster.telegram.press_label(FIRST, cluster.messages(FIRST)[-1]["message_id"], "За")
+        cluster.telegram.press_label(
+            FIRST, cluster.messages(FIRST)[-1]["message_id"], ru("ballot-choice-for")
+        )
     await cluster.settle()
     assert TRACKING_CODE.search(cluster.screen(FIRST))
     assert len(await cluster.rows("SELECT 1 FROM journal WHERE entry LIKE '%votes saved%'")) == 1
@@ -96,10 +107,10 @@ async def test_a_double_tap_casts_one_vote(cluster):
 async def test_a_vote_counts_until_the_end_of_the_closing_second(cluster):
     ballot = await open_remote_ballot(cluster)
     cluster.clock.tick(days=7)
-    assert "Голос принят" in await vote(cluster, FIRST, ballot, "За")
+    assert "Голос принят" in await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     await open_card(cluster, SECOND, ballot)
     cluster.clock.tick(seconds=1)
-    await cluster.presses(SECOND, "За")
+    await cluster.presses(SECOND, ru("ballot-choice-for"))
     assert "не идёт" in cluster.alert(SECOND)
     assert await list_votes(cluster) == [(1, "for", "own")]
 
@@ -107,11 +118,11 @@ async def test_a_vote_counts_until_the_end_of_the_closing_second(cluster):
 async def test_only_a_colleague_whose_vote_is_replaced_is_told(cluster):
     ballot = await open_remote_ballot(cluster)
     before = cluster.messages(COLLEAGUE)
-    await vote(cluster, FIRST, ballot, "За")
+    await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     assert cluster.messages(COLLEAGUE) == before
 
     assert f"{FIRST_NAME}: За" in await open_card(cluster, COLLEAGUE, ballot)
-    await cluster.presses(COLLEAGUE, "Против")
+    await cluster.presses(COLLEAGUE, ru("ballot-choice-against"))
     assert "Человек 592" in cluster.screen(FIRST)
     assert "Теперь: Против" in cluster.screen(FIRST)
     assert await list_votes(cluster) == [(1, "against", "own")]
@@ -147,10 +158,12 @@ async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster
     answered = "SELECT organisation_id FROM responses WHERE answered_at IS NOT NULL"
 
     assert "Первый вопрос" in await press(cluster, FIRST, StartVoting(meeting.id, 0))
-    assert "Третий вопрос" in await cluster.presses(FIRST, "За", "Следующий вопрос")
+    assert "Третий вопрос" in await cluster.presses(
+        FIRST, ru("ballot-choice-for"), ru("ballot-next-question")
+    )
     assert await cluster.rows(answered) == []
-    await cluster.presses(FIRST, "Против")
-    assert "Следующий вопрос" not in cluster.labels(FIRST)
+    await cluster.presses(FIRST, ru("ballot-choice-against"))
+    assert ru("ballot-next-question") not in cluster.labels(FIRST)
     assert await cluster.rows(answered) == [(1,)]
     assert "На все вопросы есть ответ" in await press(cluster, FIRST, StartVoting(meeting.id, 0))
     assert f"{FIRST_NAME}: Против" in await cluster.presses(FIRST, "Третий вопрос")
@@ -159,31 +172,31 @@ async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster
 async def test_a_representative_of_two_organisations_votes_for_each(cluster):
     await add_representative(cluster, 3, FIRST)
     ballot = await open_remote_ballot(cluster)
-    await vote(cluster, FIRST, ballot, f"Голосовать: {FIRST_NAME}", "За")
-    await cluster.presses(FIRST, f"Голосовать: {SECOND_NAME}", "Против")
+    await vote(cluster, FIRST, ballot, f"Голосовать: {FIRST_NAME}", ru("ballot-choice-for"))
+    await cluster.presses(FIRST, f"Голосовать: {SECOND_NAME}", ru("ballot-choice-against"))
     assert await list_votes(cluster) == [(1, "for", "own"), (2, "against", "own")]
 
 
 async def test_a_phoned_vote_is_told_at_once_and_can_be_taken_back(cluster):
     ballot = await open_remote_ballot(cluster)
     cluster.clock.tick(hours=14)  # midnight
-    assert "Голос внесён" in await enter_vote(cluster, ballot, FIRST_NAME, "За")
+    assert "Голос внесён" in await enter_vote(cluster, ballot, FIRST_NAME, ru("ballot-choice-for"))
     for account in (FIRST, COLLEAGUE):
         assert f"внёс голос за вашу организацию: {FIRST_NAME}" in cluster.screen(account)
         assert "«Утвердить план» — За" in cluster.screen(account)
-    assert "внесён организатором" in await cluster.presses(FIRST, "К голосованию")
+    assert "внесён организатором" in await cluster.presses(FIRST, ru("ballot-to-card"))
 
-    await cluster.presses(ORGANISER, "Изменить голос", "Убрать внесённый голос")
+    await cluster.presses(ORGANISER, ru("ballot-change-vote"), ru("ballot-take-back"))
     assert "убрал голос" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []
 
 
 async def test_an_own_vote_replaces_an_entry_and_never_the_reverse(cluster):
     ballot = await open_remote_ballot(cluster)
-    await enter_vote(cluster, ballot, FIRST_NAME, "За")
-    await vote(cluster, FIRST, ballot, "Воздержаться")
+    await enter_vote(cluster, ballot, FIRST_NAME, ru("ballot-choice-for"))
+    await vote(cluster, FIRST, ballot, ru("ballot-choice-abstain"))
     await open_card(cluster, ORGANISER, ballot)
-    await cluster.presses(ORGANISER, "Внести голос")
+    await cluster.presses(ORGANISER, ru("ballot-enter-vote"))
     assert {FIRST_NAME, SECOND_NAME} & {*cluster.labels(ORGANISER)} == {SECOND_NAME}
     for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), TakeBackVote(1, 1)):
         assert "Воздержаться" not in await press(cluster, ORGANISER, callback)
@@ -214,7 +227,7 @@ async def test_those_without_a_vote_are_told_why_and_get_no_buttons(cluster):
     }
     for account, reason in reasons.items():
         assert reason in await open_card(cluster, account, ballot)
-        assert "За" not in cluster.labels(account)
+        assert ru("ballot-choice-for") not in cluster.labels(account)
         for organisation_id in range(6):
             await press(cluster, account, CastVote(ballot.id, organisation_id, 0, "for"))
     assert await list_votes(cluster) == []
@@ -237,19 +250,23 @@ async def test_forged_buttons_cast_no_vote(cluster):
 
 async def test_a_latecomer_votes_in_the_hall_with_the_same_press(cluster):
     ballot = await assembly.add_ballot(cluster, await assembly.add_meeting(cluster))
-    assert "Голос принят" in await vote(cluster, FIRST, ballot, "За")
+    assert "Голос принят" in await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
     assert await cluster.rows("SELECT organisation_id FROM ballot_rolls WHERE is_present = 1") == [
         (1,)
     ]
     await open_card(cluster, ORGANISER, ballot)
-    assert "Вести голосование" in cluster.labels(ORGANISER)
+    assert ru("ballot-hold") in cluster.labels(ORGANISER)
 
 
 @pytest.mark.parametrize("text", ["за", "Мы против!", "голосую за", "abstain"])
 async def test_typed_words_show_the_buttons_and_cast_no_vote(cluster, text):
     await open_remote_ballot(cluster)
     assert "Голос не принят" in await cluster.says(FIRST, text)
-    assert cluster.labels(FIRST)[:3] == ["За", "Против", "Воздержаться"]
+    assert cluster.labels(FIRST)[:3] == [
+        ru("ballot-choice-for"),
+        ru("ballot-choice-against"),
+        ru("ballot-choice-abstain"),
+    ]
     assert await list_votes(cluster) == []
 
 
@@ -259,22 +276,24 @@ async def test_a_reply_that_reads_like_a_vote_gets_the_buttons(cluster):
     await cluster.settle()
     assert "Голос не принят" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []
-    assert "Голос принят" in await cluster.presses(FIRST, "За")
+    assert "Голос принят" in await cluster.presses(FIRST, ru("ballot-choice-for"))
 
 
 async def test_an_entry_is_corrected_after_the_count_until_the_result_is_final(cluster):
     ballot = await open_remote_ballot(cluster)
-    await vote(cluster, SECOND, ballot, "За")
-    await enter_vote(cluster, ballot, FIRST_NAME, "Против")
+    await vote(cluster, SECOND, ballot, ru("ballot-choice-for"))
+    await enter_vote(cluster, ballot, FIRST_NAME, ru("ballot-choice-against"))
     await assembly.close_ballot(cluster, ballot)
-    await vote(cluster, ORGANISER, ballot, "Исправить голос", FIRST_NAME, "За")
+    await vote(
+        cluster, ORGANISER, ballot, ru("ballot-correct-entry"), FIRST_NAME, ru("ballot-choice-for")
+    )
     assert "— За" in cluster.screen(FIRST)
     assert "Решение принято. Итог вступит в силу" in await open_card(cluster, FIRST, ballot)
 
     await assembly.finalise(cluster, ballot)
     await press(cluster, ORGANISER, CastVote(ballot.id, 1, 0, "against"))
     assert "уже вступил в силу" in cluster.alert(ORGANISER)
-    assert "Исправить голос" not in await cluster.all_labels(ORGANISER)
+    assert ru("ballot-correct-entry") not in await cluster.all_labels(ORGANISER)
 
 
 async def test_a_member_votes_without_loading_the_roll(cluster):
@@ -282,7 +301,7 @@ async def test_a_member_votes_without_loading_the_roll(cluster):
     ballot = await open_remote_ballot(cluster)
 
     with count_rows() as rows:
-        await vote(cluster, FIRST, ballot, "За")
+        await vote(cluster, FIRST, ballot, ru("ballot-choice-for"))
 
     assert len(await list_votes(cluster)) == 1
     assert rows["list_part_of_ballot_roll"]

@@ -10,6 +10,7 @@ import pytest
 
 from bot.features.assembly.models import Procedure
 from bot.features.people.callbacks import WelcomeEverybody
+from tests.support.labels import ru
 from tests.support.steps import absentee, assembly
 from tests.support.steps.callbacks import press
 from tests.support.steps.emails import (
@@ -26,7 +27,7 @@ from tests.support.steps.voting import CONFIRM, TRACKING_CODE
 from tests.support.users import ORGANISER, STRANGER
 from tests.support.web_client import WebClient, WebSite
 
-SECRET = {"Способ": "Тайно"}
+SECRET = {ru("label-ballot_procedure"): "Тайно"}
 
 
 @pytest.fixture
@@ -48,20 +49,22 @@ def links(world: EmailWorld) -> dict[str, str]:
 
 async def test_a_first_open_vote_takes_five_actions(cluster, browser):
     await absentee.send_vote(cluster)
-    assert absentee.QUESTION in await browser.opens(links(cluster)["За"])  # 1
-    await browser.presses("За")  # 2
+    assert absentee.QUESTION in await browser.opens(links(cluster)[ru("ballot-choice-for")])  # 1
+    await browser.presses(ru("ballot-choice-for"))  # 2
     assert await cluster.rows("SELECT 1 FROM votes") == [], "whoever has the email got this far"
     await browser.enters_code(ANNA_EMAIL)  # 3 and 4
-    assert "Голос принят" in await browser.presses("Согласен(на)")  # 5
+    assert "Голос принят" in await browser.presses(ru("consent-agree"))  # 5
     assert await cluster.rows("SELECT choice, source FROM votes") == [("for", "own")]
 
 
 async def test_a_first_secret_vote_takes_seven_and_no_email_has_a_trace_of_it(cluster, browser):
     await absentee.send_vote(cluster, fields=SECRET)
-    await browser.opens(links(cluster)["Проголосовать"])  # 1
-    await browser.presses("Проголосовать")  # 2
+    await browser.opens(links(cluster)[ru("ballot-go-vote")])  # 1
+    await browser.presses(ru("ballot-go-vote"))  # 2
     await browser.enters_code(ANNA_EMAIL)  # 3 and 4
-    assert TRACKING_CODE.search(await browser.presses("Согласен(на)", "Против", CONFIRM))  # 5 to 7
+    assert TRACKING_CODE.search(
+        await browser.presses(ru("consent-agree"), ru("ballot-choice-against"), CONFIRM)
+    )  # 5 to 7
     cluster.clock.tick(minutes=10)
     await cluster.settle()
 
@@ -73,7 +76,7 @@ async def test_a_first_secret_vote_takes_seven_and_no_email_has_a_trace_of_it(cl
 
 async def test_a_link_shows_no_vote_and_offers_no_secret_choice(cluster, browser):
     vote = await absentee.send_vote(cluster)
-    link = links(cluster)["За"]
+    link = links(cluster)[ru("ballot-choice-for")]
     await assembly.enter_hands(cluster, vote.ballots[0], {2: "against"})
     page = await browser.opens(link)
     assert not TRACKING_CODE.search(page)
@@ -81,9 +84,9 @@ async def test_a_link_shows_no_vote_and_offers_no_secret_choice(cluster, browser
 
     secret = await absentee.send_vote(cluster, fields=SECRET)
     assert secret.ballots[0].procedure is Procedure.SECRET
-    card = links(cluster)["Подробнее"].removesuffix("/details")
+    card = links(cluster)[ru("ballot-details")].removesuffix("/details")
     assert "Против" not in await browser.opens(card)
-    await browser.presses("Проголосовать")
+    await browser.presses(ru("ballot-go-vote"))
     assert browser.url.startswith("/login")
 
 
@@ -105,7 +108,7 @@ async def test_somebody_listed_during_a_ballot_gets_it_on_signing_in(cluster, br
     await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation="Лад")
     await cluster.settle()
     await browser.logs_in("kim@example.org", "/c/menu")
-    await browser.presses("Согласен(на)")
+    await browser.presses(ru("consent-agree"))
     await cluster.settle()
     assert absentee.QUESTION in email_text(cluster.mail.emails_to("kim@example.org")[-1])
 
@@ -114,7 +117,7 @@ async def test_somebody_listed_during_a_ballot_gets_it_on_joining_in_the_chat(cl
     await absentee.send_vote(cluster)
     await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation="Лад")
     await cluster.starts(STRANGER, "email")
-    await cluster.presses(STRANGER, "Согласен(на)")
+    await cluster.presses(STRANGER, ru("consent-agree"))
     await cluster.says(STRANGER, "kim@example.org")
     code = re.search(r"\d{4} ?\d{4}", email_text(cluster.mail.emails_to("kim@example.org")[-1]))
     await cluster.says(STRANGER, code[0])
@@ -125,22 +128,22 @@ async def test_somebody_listed_during_a_ballot_gets_it_on_joining_in_the_chat(cl
 
 async def test_the_page_of_an_emailed_button_offers_it_once(cluster, browser):
     await absentee.send_vote(cluster, fields=SECRET)
-    link = links(cluster)["Проголосовать"]
+    link = links(cluster)[ru("ballot-go-vote")]
     await browser.opens(link)
     assert len(re.findall(r">\s*Проголосовать\s*<", browser.html)) == 1
-    await browser.presses("Проголосовать")
+    await browser.presses(ru("ballot-go-vote"))
     await browser.enters_code(ANNA_EMAIL)
-    await browser.presses("Согласен(на)")
+    await browser.presses(ru("consent-agree"))
 
     await browser.opens(link)
     assert len(re.findall(r">\s*Проголосовать\s*<", browser.html)) == 1
-    await browser.presses("Проголосовать", "Против", CONFIRM)
+    await browser.presses(ru("ballot-go-vote"), ru("ballot-choice-against"), CONFIRM)
 
 
 async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(cluster):
     await list_by_email(cluster, "Ким Олег", None, organisation="Луч", phone="+73830000011")
     await absentee.compose_vote(cluster, absentee.QUESTION)
 
-    await absentee.answer(cluster, "Способ", "Тайно")
+    await absentee.answer(cluster, ru("label-ballot_procedure"), "Тайно")
 
     assert "Не смогут проголосовать: Луч" in cluster.screen(ORGANISER)

@@ -9,6 +9,7 @@ from bot.features.assembly.models import AGAINST, FOR, BallotKind, Option, Proce
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.records.callbacks import EditRecord
+from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.callbacks import press
 from tests.support.steps.people import as_organiser
@@ -31,7 +32,7 @@ async def edit(world: World, ballot, key: str, text: str) -> None:
     await press(world, ORGANISER, EditRecord.of(ballot))
     await world.presses_keys(ORGANISER, f"label-{key}")
     await world.says(ORGANISER, text)
-    await world.presses(ORGANISER, "Сохранить")
+    await world.presses(ORGANISER, ru("record-save"))
 
 
 async def test_a_press_under_earlier_words_shows_the_new_ones_instead_of_voting(cluster):
@@ -39,16 +40,16 @@ async def test_a_press_under_earlier_words_shows_the_new_ones_instead_of_voting(
     await open_card(cluster, 501, ballot)
     await edit(cluster, ballot, "ballot_question", FEE)
 
-    assert FEE in await cluster.presses(501, "За")
+    assert FEE in await cluster.presses(501, ru("ballot-choice-for"))
     assert await cluster.rows("SELECT 1 FROM votes") == []
-    assert "Голос принят" in await cluster.presses(501, "За")
+    assert "Голос принят" in await cluster.presses(501, ru("ballot-choice-for"))
 
 
 async def test_a_correction_on_which_people_voted_is_only_added_to(cluster):
     [ballot] = (await absentee.send_vote(cluster, FEE)).ballots
-    await vote(cluster, 501, ballot, "За")
+    await vote(cluster, 501, ballot, ru("ballot-choice-for"))
     await edit(cluster, ballot, "ballot_correction", "Взнос 5 000 рублей")
-    await vote(cluster, 502, ballot, "За")
+    await vote(cluster, 502, ballot, ru("ballot-choice-for"))
 
     await edit(cluster, ballot, "ballot_correction", "Всё верно")
 

@@ -8,6 +8,7 @@ import pytest
 
 from bot.features.cooperation import callbacks, exports, services
 from bot.features.people.models import ListingRole, OrganisationStatus
+from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.snapshots import cached_step
 from tests.support.steps.cooperation import (
@@ -44,7 +45,7 @@ async def propose(world: World, person: int = SUPPLIER) -> str:
 
 async def add_link(world: World) -> None:
     await propose(world)
-    await world.presses(CUSTOMER, "Подтвердить")
+    await world.presses(CUSTOMER, ru("link-confirm"))
 
 
 async def open_link(world: World, person: int) -> ChatClient:
@@ -55,46 +56,48 @@ async def open_link(world: World, person: int) -> ChatClient:
 
 async def test_link_counts_only_after_one_press_of_the_other_side(cluster: World) -> None:
     assert "Состояние: ждёт подтверждения (заявлено: действует)" in await propose(cluster)
-    assert "Подтвердить" not in cluster.labels(SUPPLIER)
+    assert ru("link-confirm") not in cluster.labels(SUPPLIER)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster, THIRD)
     assert "Связей пока нет" in await cluster.presses(THIRD, SUPPLIER_NAME)
     assert SUBJECT not in (await open_link(cluster, THIRD)).text
     assert "Не подтверждены: 1" in await show_connectedness(cluster)
     assert SUBJECT in await cluster.says(CUSTOMER, "/desk")
 
-    await cluster.presses(CUSTOMER, "Подтвердить")
+    await cluster.presses(CUSTOMER, ru("link-confirm"))
 
     assert cluster.screen(SUPPLIER).startswith("Связь подтверждена")
-    assert "Это неверно" not in cluster.labels(SUPPLIER)
+    assert ru("link-dispute") not in cluster.labels(SUPPLIER)
     assert SUBJECT not in await cluster.says(CUSTOMER, "/desk")
     figures = await show_connectedness(cluster, THIRD)
     assert "Подтверждённых связей: 1, из них действующих: 1" in figures
     assert "33,3 %" in figures
     assert f"Без действующих связей: 1\n• {THIRD_NAME}" in figures
-    received = await open_section(cluster, CUSTOMER, "Наши связи")
+    received = await open_section(
+        cluster, CUSTOMER, ru("links-own", organisation="ООО «Обь-Имплант»")
+    )
     assert f"От кого получает\n• {SUPPLIER_NAME}" in received
 
 
 async def test_link_is_stated_and_confirmed_on_the_page(cluster: World) -> None:
     page = await telegram_user_browser(cluster, SUPPLIER)
     await page.opens("/participants/3/links")
-    await page.presses("Указать связь")
+    await page.presses(ru("link-new"))
     await page.fills(link_supplier="3", link_customer="1", link_subject=SUBJECT, link_kind="rnd")
     page = await telegram_user_browser(cluster, CUSTOMER)
     await page.opens("/links/1")
-    assert f"{CUSTOMER_NAME} подтверждает" in await page.presses("Подтвердить")
+    assert f"{CUSTOMER_NAME} подтверждает" in await page.presses(ru("link-confirm"))
 
 
 async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluster: World) -> None:
     await add_link(cluster)
-    await cluster.presses(CUSTOMER, "Это неверно")
+    await cluster.presses(CUSTOMER, ru("link-dispute"))
     assert cluster.screen(SUPPLIER).startswith("Связь не подтвердили")
     await open_section(cluster, SUPPLIER)
     assert not (await open_link(cluster, ORGANISER)).find(callbacks.ConfirmLink)
 
-    await edit_fields(cluster, CUSTOMER, {"Предмет": "Картонные коробки"})
+    await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
     assert cluster.screen(SUPPLIER).startswith("Связь ждёт подтверждения: Картонные коробки")
-    assert "Подтвердить" in cluster.labels(SUPPLIER)
+    assert ru("link-confirm") in cluster.labels(SUPPLIER)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
     assert "Картонные коробки" in await cluster.says(SUPPLIER, "/desk")
     await (await open_link(cluster, SUPPLIER)).press(callbacks.ConfirmLink)
@@ -103,15 +106,15 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
 
 async def test_edit_of_a_confirmed_link_is_told_and_a_new_side_is_asked(cluster: World) -> None:
     await add_link(cluster)
-    await edit_fields(cluster, CUSTOMER, {"Состояние": "планируется"})
+    await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): "планируется"})
     assert "1, из них действующих: 0" in await show_connectedness(cluster)
     cluster.clock.tick(minutes=11)
     await cluster.settle()
     assert "Стало: планируется" in cluster.screen(SUPPLIER)
 
-    await edit_fields(cluster, CUSTOMER, {"Поставщик": THIRD_NAME})
+    await edit_fields(cluster, CUSTOMER, {ru("label-link_supplier"): THIRD_NAME})
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
-    assert "Подтвердить" in cluster.labels(THIRD)
+    assert ru("link-confirm") in cluster.labels(THIRD)
 
 
 async def test_wrong_sides_and_duplicates_are_not_stored(cluster: World) -> None:
@@ -119,9 +122,9 @@ async def test_wrong_sides_and_duplicates_are_not_stored(cluster: World) -> None
     await propose(cluster, THIRD)
     assert "Одной из сторон" in cluster.alert(THIRD) + cluster.screen(THIRD)
     await cluster.says(SUPPLIER, CUSTOMER_NAME)
-    await cluster.presses(SUPPLIER, "Указать связь")
+    await cluster.presses(SUPPLIER, ru("form-send-link"))
     assert "уже указана" in await propose(cluster, CUSTOMER)
-    assert "Подтвердить" in cluster.labels(CUSTOMER)
+    assert ru("link-confirm") in cluster.labels(CUSTOMER)
     assert await cluster.rows("SELECT count(*) FROM links") == [(1,)]
 
 
@@ -129,7 +132,7 @@ async def test_link_of_staff_counts_at_once_and_either_side_can_object(cluster: 
     assert "внесено организаторами" in await propose(cluster, ORGANISER)
     assert "Подтверждённых связей: 1" in await show_connectedness(cluster)
     assert SUBJECT in cluster.screen(CUSTOMER)
-    await cluster.presses(SUPPLIER, "Это неверно")
+    await cluster.presses(SUPPLIER, ru("link-dispute"))
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
 
 
@@ -148,9 +151,9 @@ async def test_silence_becomes_a_task_and_staff_enter_the_answer(cluster: World)
 
 async def test_confirmed_link_is_ended_with_a_reason(cluster: World) -> None:
     await add_link(cluster)
-    await cluster.presses(CUSTOMER, "Прекратить связь")
+    await cluster.presses(CUSTOMER, ru("link-cancel"))
     await cluster.says(CUSTOMER, "Договор закончился")
-    await cluster.presses(CUSTOMER, "Да, прекратить")
+    await cluster.presses(CUSTOMER, ru("link-cancel-yes"))
     assert cluster.screen(SUPPLIER).startswith("Связь прекращена")
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
     customer = await open_link(cluster, CUSTOMER)
@@ -161,12 +164,16 @@ async def test_links_of_a_former_organisation_do_not_count(cluster: World) -> No
     await add_link(cluster)
     await change_status(cluster, SUPPLIER_NAME, OrganisationStatus.FORMER)
     assert "Подтверждённых связей: 0" in await show_connectedness(cluster)
-    assert "Связей пока нет" in await open_section(cluster, CUSTOMER, "Наши связи")
+    assert "Связей пока нет" in await open_section(
+        cluster, CUSTOMER, ru("links-own", organisation="ООО «Обь-Имплант»")
+    )
 
 
 async def test_merging_the_two_sides_ends_their_link_and_its_request(cluster: World) -> None:
     await propose(cluster)
-    await open_organisation(cluster, SUPPLIER_NAME, "Это дубль", CUSTOMER_NAME, "Да, объединить")
+    await open_organisation(
+        cluster, SUPPLIER_NAME, ru("merge-button"), CUSTOMER_NAME, ru("merge-yes")
+    )
     assert SUBJECT not in await cluster.says(CUSTOMER, "/desk")
     assert "прекращена" in (await open_link(cluster, CUSTOMER)).text
 
@@ -175,10 +182,10 @@ async def test_merging_the_two_sides_ends_their_link_and_its_request(cluster: Wo
 async def test_merging_keeps_one_of_two_equal_links(cluster: World, is_copy_confirmed: bool):
     await state_link(cluster, THIRD, THIRD_NAME, CUSTOMER_NAME, SUBJECT.lower())
     if is_copy_confirmed:
-        await cluster.presses(CUSTOMER, "Подтвердить")
+        await cluster.presses(CUSTOMER, ru("link-confirm"))
     await add_link(cluster)
 
-    await open_organisation(cluster, SUPPLIER_NAME, "Это дубль", THIRD_NAME, "Да, объединить")
+    await open_organisation(cluster, SUPPLIER_NAME, ru("merge-button"), THIRD_NAME, ru("merge-yes"))
 
     figures = await show_connectedness(cluster)
     assert "Подтверждённых связей: 1" in figures
@@ -188,23 +195,25 @@ async def test_merging_keeps_one_of_two_equal_links(cluster: World, is_copy_conf
 
 async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluster: World) -> None:
     await add_link(cluster)
-    await edit_fields(cluster, CUSTOMER, {"Договор": "Д-17"})
+    await edit_fields(cluster, CUSTOMER, {ru("label-link_contract"): "Д-17"})
     assert "Д-17" in (await open_link(cluster, SUPPLIER)).text
     await cluster.says(SUPPLIER, "/organisation")
-    assert "%: 66" in await edit_fields(cluster, SUPPLIER, {"Доля в кластере": "66%"})
+    assert "%: 66" in await edit_fields(
+        cluster, SUPPLIER, {ru("label-organisation_cluster_share"): "66%"}
+    )
 
     assert "Доля" not in await show_connectedness(cluster, THIRD)
-    assert "Доля" not in await cluster.presses(THIRD, SUPPLIER_NAME, "Карточка организации")
+    assert "Доля" not in await cluster.presses(THIRD, SUPPLIER_NAME, ru("links-open-card"))
     card = (await open_link(cluster, THIRD)).text
     assert SUBJECT in card
     assert "Д-17" not in card
-    await open_section(cluster, THIRD, "Связанность", "Матрица в Excel")
+    await open_section(cluster, THIRD, ru("connectedness-title"), ru("connectedness-matrix"))
     header, *rows = read_xlsx(last_file(cluster, THIRD))
     assert (header[1], rows[2]) == (CUSTOMER_NAME, [SUPPLIER_NAME, "1", "", ""])
 
     assert "от 20 % — у 1, ниже — у 0, не указана — у 2" in await show_connectedness(cluster)
     await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, "Выгрузить", "Связи участников")
+    await cluster.presses(ORGANISER, ru("directory-export"), ru("table-links"))
     row = read_xlsx(last_file(cluster, ORGANISER))[1]
     assert (row[0], row[5], row[6]) == (SUPPLIER_NAME, "Д-17", "66")
 
@@ -212,7 +221,9 @@ async def test_contract_and_share_reach_only_the_sides_and_the_organisers(cluste
 async def test_matrix_of_a_large_cluster_lists_pairs(cluster: World) -> None:
     await add_link(cluster)
     with patch.object(exports, "MAX_GRID_SIZE", 2):
-        await open_section(cluster, ORGANISER, "Связанность", "Матрица в Excel")
+        await open_section(
+            cluster, ORGANISER, ru("connectedness-title"), ru("connectedness-matrix")
+        )
     rows = read_xlsx(last_file(cluster, ORGANISER))[1:]
     assert rows == [[SUPPLIER_NAME, CUSTOMER_NAME, "1"], [THIRD_NAME, "", "0"]]
 
@@ -229,9 +240,9 @@ async def test_contact_hears_of_links_but_cannot_state_or_confirm_them(cluster: 
     await add_colleague(cluster, participant(2), role=ListingRole.CONTACT)
     await propose(cluster)
     assert SUBJECT in cluster.screen(COLLEAGUE)
-    assert "Подтвердить" not in cluster.labels(COLLEAGUE)
+    assert ru("link-confirm") not in cluster.labels(COLLEAGUE)
     await cluster.says(COLLEAGUE, "/cooperation")
-    assert "Указать связь" not in cluster.labels(COLLEAGUE)
+    assert ru("form-send-link") not in cluster.labels(COLLEAGUE)
     await (await open_link(cluster, COLLEAGUE)).send(callbacks.ConfirmLink(1, 1))
     assert await cluster.rows("SELECT state FROM links") == [("proposed",)]
 
@@ -244,9 +255,9 @@ async def test_survey_is_an_action_item_for_everybody(cluster: World) -> None:
 
 async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
     await start_link_survey(cluster, "12.03.2026")
-    await cluster.presses(SUPPLIER, "Открыть", "Указать связь")
+    await cluster.presses(SUPPLIER, ru("record-open"), ru("link-new"))
     await cluster.says(SUPPLIER, SUPPLIER_NAME, CUSTOMER_NAME, SUBJECT)
-    await cluster.presses(SUPPLIER, "Поставка", "Указать связь")
+    await cluster.presses(SUPPLIER, ru("link-kind-supply"), ru("form-send-link"))
     assert "уже указана" in await propose(cluster, CUSTOMER)
 
     messages = await list_messages_of_days(cluster, 11, SUPPLIER, CUSTOMER, THIRD)
@@ -260,6 +271,6 @@ async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
 async def test_empty_cluster_offers_nothing_that_would_be_refused(world: World) -> None:
     await add_voters(world)
     assert "Подтверждённых связей: 0" in await show_connectedness(world)
-    for section in ("Потребности", "Совместные проекты"):
+    for section in (ru("label-organisation_needs"), ru("projects")):
         await open_section(world, ORGANISER, section)
         assert len(world.labels(ORGANISER)) == 1

@@ -8,6 +8,7 @@ import docx
 import pytest
 
 from bot.features.people.models import OrganisationStatus
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.cooperation import (
     add_milestone,
@@ -39,12 +40,12 @@ async def cluster(world: World) -> World:
 async def test_a_participant_is_told_once_and_can_leave(cluster: World) -> None:
     assert CERAMICS_NAME in await open_project(cluster, PACKAGING, TITLE)
     assert not {"Выйти из проекта", "Изменить"} & {*await cluster.all_labels(PACKAGING)}
-    await edit_fields(cluster, LEAD, {"Бюджет": "86 млн руб."})
+    await edit_fields(cluster, LEAD, {ru("label-project_budget"): "86 млн руб."})
     cluster.clock.tick(minutes=11)
     await cluster.settle()
     assert sum(TITLE in each["text"] for each in cluster.messages(CERAMICS)) == 1
 
-    await cluster.presses(CERAMICS, "Открыть", "Выйти из проекта", "Выйти из проекта")
+    await cluster.presses(CERAMICS, ru("record-open"), ru("project-leave"), ru("project-leave"))
 
     assert f"{CERAMICS_NAME} больше не участвует" in cluster.screen(LEAD)
     assert CERAMICS_NAME not in await open_project(cluster, PACKAGING, TITLE)
@@ -52,26 +53,26 @@ async def test_a_participant_is_told_once_and_can_leave(cluster: World) -> None:
 
 async def test_milestone_of_a_participant_that_leaves_goes_to_staff(cluster: World) -> None:
     await add_milestone(cluster, TITLE, "Отлить раму", "09.04.2026")
-    await edit_fields(cluster, ORGANISER, {"Организация": CERAMICS_NAME})
+    await edit_fields(cluster, ORGANISER, {ru("label-action_organisation"): CERAMICS_NAME})
     assert "Отлить раму" in await cluster.says(CERAMICS, "/desk")
     await open_project(cluster, CERAMICS, TITLE)
 
-    await cluster.presses(CERAMICS, "Выйти из проекта", "Выйти из проекта")
+    await cluster.presses(CERAMICS, ru("project-leave"), ru("project-leave"))
 
     assert "Отлить раму" not in await cluster.says(CERAMICS, "/desk")
     assert "нового ответственного: Отлить раму" in await cluster.says(ORGANISER, "/desk")
     await open_item(cluster, ORGANISER, "Отлить раму")
-    await edit_fields(cluster, ORGANISER, {"Организация": PACKAGING_NAME})
+    await edit_fields(cluster, ORGANISER, {ru("label-action_organisation"): PACKAGING_NAME})
     assert "Отлить раму" not in await cluster.says(ORGANISER, "/desk")
     assert "Отлить раму" in await cluster.says(PACKAGING, "/desk"), "it need not be in the project"
 
 
 async def test_only_staff_set_the_priority_which_orders_the_list(cluster: World) -> None:
     await create_project(cluster, PACKAGING, "Детектор")
-    await cluster.presses(PACKAGING, "Изменить")
+    await cluster.presses(PACKAGING, ru("record-edit"))
     assert "Приоритет" not in cluster.screen(PACKAGING)
     await open_project(cluster, ORGANISER, "Детектор")
-    await edit_fields(cluster, ORGANISER, {"Приоритет": "1"})
+    await edit_fields(cluster, ORGANISER, {ru("label-project_priority"): "1"})
     listing = await open_projects(cluster, LEAD)
     assert listing.index("Детектор · приоритет 1") < listing.index(TITLE)
 
@@ -79,34 +80,34 @@ async def test_only_staff_set_the_priority_which_orders_the_list(cluster: World)
 async def test_an_organiser_replaces_a_former_lead(cluster: World) -> None:
     await change_status(cluster, LEAD_NAME, OrganisationStatus.FORMER)
     await open_project(cluster, ORGANISER, TITLE)
-    card = await edit_fields(cluster, ORGANISER, {"Ведущая организация": CERAMICS_NAME})
+    card = await edit_fields(cluster, ORGANISER, {ru("label-project_lead"): CERAMICS_NAME})
     assert f"Ведущая организация: {CERAMICS_NAME}" in card
     assert card.count(CERAMICS_NAME) == 1
 
 
 async def test_reversed_dates_are_asked_again_and_lose_nothing(cluster: World) -> None:
-    dates = {"Начало": "01.09.2026", "Окончание": "01.09.2025"}
+    dates = {ru("label-project_start"): "01.09.2026", ru("label-project_until"): "01.09.2025"}
     assert "раньше начала" in await edit_fields(cluster, LEAD, dates)
     await cluster.says(LEAD, "31.12.2028")
-    await cluster.presses(LEAD, "Сохранить")
+    await cluster.presses(LEAD, ru("record-save"))
     rows = await cluster.rows("SELECT starts_on, ends_on FROM projects")
     assert rows == [("2026-09-01", "2028-12-31")]
 
 
 async def test_a_participant_is_not_deleted_and_follows_a_merge(cluster: World) -> None:
     await open_organisation(cluster, CERAMICS_NAME)
-    assert "Удалить" not in await cluster.all_labels(ORGANISER)
-    await cluster.presses(ORGANISER, "Это дубль", PACKAGING_NAME, "Да, объединить")
+    assert ru("record-delete") not in await cluster.all_labels(ORGANISER)
+    await cluster.presses(ORGANISER, ru("merge-button"), PACKAGING_NAME, ru("merge-yes"))
     assert PACKAGING_NAME in await open_project(cluster, LEAD, TITLE)
 
 
 async def test_the_passport_has_the_participants_and_the_milestones(cluster: World) -> None:
     card = await add_milestone(cluster, TITLE, "Опытная партия", "09.04.2026")
     assert f"Проект «{TITLE}»" in card
-    assert "Опытная партия" in await cluster.presses(ORGANISER, "Открыть проект")
+    assert "Опытная партия" in await cluster.presses(ORGANISER, ru("action-open-project"))
     assert "Опытная партия" in await open_project(cluster, LEAD, TITLE)
     assert not {"Удалить", "Добавить веху"} & {*await cluster.all_labels(LEAD)}
-    await cluster.presses(LEAD, "Паспорт проекта")
+    await cluster.presses(LEAD, ru("project-passport"))
 
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
     people, milestones = docx.Document(BytesIO(cluster.telegram.find_file(file_id).content)).tables
@@ -117,9 +118,9 @@ async def test_the_passport_has_the_participants_and_the_milestones(cluster: Wor
 
 async def test_a_project_can_be_deleted_once_its_milestone_is(cluster: World) -> None:
     await add_milestone(cluster, TITLE, "Опытная партия", "09.04.2026")
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await open_project(cluster, LEAD, TITLE)
-    await cluster.presses(LEAD, "Удалить", "Да, удалить")
+    await cluster.presses(LEAD, ru("record-delete"), ru("record-delete-yes"))
     assert TITLE not in await open_projects(cluster, PACKAGING)
 
 
@@ -127,26 +128,33 @@ async def test_a_cancelled_milestone_keeps_its_project(cluster: World) -> None:
     await add_milestone(cluster, TITLE, "Опытная партия", "09.04.2026")
     await cluster.execute("UPDATE action_items SET state = 'cancelled'")
     assert "Опытная партия" not in await open_project(cluster, LEAD, TITLE)
-    assert "Удалить" not in await cluster.all_labels(LEAD)
+    assert ru("record-delete") not in await cluster.all_labels(LEAD)
 
 
 async def test_a_need_on_the_card_is_listed_with_a_likely_partner(cluster: World) -> None:
     await cluster.says(PACKAGING, "/organisation")
-    await edit_fields(cluster, PACKAGING, {"Контакт для партнёров": "Олег, 000-11-22"})
-    await open_section(cluster, CERAMICS, "Потребности", "Изменить наши потребности")
+    await edit_fields(
+        cluster, PACKAGING, {ru("label-organisation_partner_contact"): "Олег, 000-11-22"}
+    )
+    await open_section(
+        cluster,
+        CERAMICS,
+        ru("label-organisation_needs"),
+        ru("needs-edit", name="ООО «Приобская биокерамика»"),
+    )
     await cluster.says(CERAMICS, NEED)
-    await cluster.presses(CERAMICS, "Сохранить")
+    await cluster.presses(CERAMICS, ru("record-save"))
 
-    needs = await open_section(cluster, CERAMICS, "Потребности")
+    needs = await open_section(cluster, CERAMICS, ru("label-organisation_needs"))
     first = needs.split("• ")[1]
     assert NEED in first
     assert f"{PACKAGING_NAME}, Олег, 000-11-22" in first
     await change_status(cluster, CERAMICS_NAME, OrganisationStatus.FORMER)
-    assert NEED not in await open_section(cluster, PACKAGING, "Потребности")
+    assert NEED not in await open_section(cluster, PACKAGING, ru("label-organisation_needs"))
 
 
 async def test_a_projects_need_is_listed_until_it_is_closed(cluster: World) -> None:
-    await edit_fields(cluster, LEAD, {"Потребности": NEED})
-    assert f"проект «{TITLE}»" in await open_section(cluster, PACKAGING, "Потребности")
-    await edit_fields(cluster, LEAD, {"Стадия": "Завершён"})
-    assert NEED not in await open_section(cluster, PACKAGING, "Потребности")
+    await edit_fields(cluster, LEAD, {ru("label-project_needs"): NEED})
+    assert f"проект «{TITLE}»" in await open_section(cluster, PACKAGING, ru("label-project_needs"))
+    await edit_fields(cluster, LEAD, {ru("label-project_stage"): "Завершён"})
+    assert NEED not in await open_section(cluster, PACKAGING, ru("label-project_needs"))

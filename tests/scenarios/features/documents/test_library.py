@@ -14,6 +14,7 @@ from bot.features.documents import callbacks
 from bot.features.documents.review import services as reviews
 from bot.framework.records.callbacks import EditRecord, GetGeneratedFile, RemoveRecord
 from bot.lib.refusal import Refusal
+from tests.support.labels import ru
 from tests.support.samples import word
 from tests.support.steps import assembly, voting
 from tests.support.steps.callbacks import press
@@ -68,9 +69,9 @@ async def cast_votes(world: World, choices: dict[int, str]) -> None:
         await voting.vote(world, VOTER_BASE + number, ballot, label)
 
 
-async def vote(world: World, choice: str = "За") -> None:
+async def vote(world: World, choice: str = ru("ballot-choice-for")) -> None:
     """Open the previewed ballot, have both organisations vote, and wait for the result."""
-    await world.presses(ORGANISER, "Поставить на голосование")
+    await world.presses(ORGANISER, ru("form-send-proposal"))
     await cast_votes(world, {1: choice, 2: choice})
     await wait_for_result(world)
 
@@ -92,7 +93,9 @@ async def put_on_agenda(world: World) -> None:
     starts_at = world.clock.now() + timedelta(minutes=30)
     await assembly.add_meeting(world, "О стратегии", starts_at=starts_at)
     await draft_adoption(world)
-    await world.presses(ORGANISER, "На собрании", "О стратегии", "Поставить на голосование")
+    await world.presses(
+        ORGANISER, ru("label-absentee_item"), "О стратегии", ru("form-send-proposal")
+    )
 
 
 async def open_prepared(world: World) -> Ballot:
@@ -121,7 +124,7 @@ async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody
     await add_version(cluster, strategy_file(75), person=DRAFTER)
     for_staff = {"Опубликовать", "Разослать на обсуждение", "Вынести на голосование"}
     assert not for_staff & {*await cluster.all_labels(DRAFTER)}
-    await cluster.presses(DRAFTER, "Изменить")
+    await cluster.presses(DRAFTER, ru("record-edit"))
     assert "Разослать всем" not in cluster.labels(DRAFTER)
     for forged in (
         EditRecord(1, "document"),
@@ -135,8 +138,8 @@ async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody
     assert cluster.messages(MEMBER) == before
 
     await open_document(cluster)
-    assert f"«{STRATEGY_TITLE}.docx»" in await cluster.presses(ORGANISER, "Опубликовать")
-    await cluster.presses(ORGANISER, "Да, разослать")
+    assert f"«{STRATEGY_TITLE}.docx»" in await cluster.presses(ORGANISER, ru("version-publish"))
+    await cluster.presses(ORGANISER, ru("version-publish-yes"))
     assert "Отправитель: организаторы кластера\nРазработчик: АО «Обской" in cluster.screen(MEMBER)
     assert last_file(cluster, MEMBER) == strategy_file(75)
     for forged in (EditRecord(2, "document_version"), RemoveRecord(2, "document_version")):
@@ -147,20 +150,20 @@ async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody
 async def test_a_script_is_refused_as_a_version(cluster: World, name: str):
     await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
     await open_document(cluster, DRAFTER)
-    await cluster.presses(DRAFTER, "Загрузить редакцию")
+    await cluster.presses(DRAFTER, ru("version-new"))
     assert "это программа" in await cluster.sends_file(DRAFTER, name, b"run()", mime=DOCX_MIME)
     await cluster.sends_file(DRAFTER, "Устав.docx", strategy_file(75), mime=DOCX_MIME)
-    assert "Файл: Устав.docx" in await cluster.presses(DRAFTER, "Пропустить")
+    assert "Файл: Устав.docx" in await cluster.presses(DRAFTER, ru("form-skip"))
 
 
 async def test_a_new_version_shows_the_changed_words(cluster: World):
     await add_document(cluster, strategy_file())
     await add_version(cluster, strategy_file(75))
 
-    card = await cluster.presses(ORGANISER, "Что изменилось")
+    card = await cluster.presses(ORGANISER, ru("version-changes"))
     assert "добавлено: 1, удалено: 1" in card
     assert "2. Взносы\nЕжегодный взнос участника составляет 100 75 тыс." in card
-    await cluster.presses(ORGANISER, "Все изменения")
+    await cluster.presses(ORGANISER, ru("version-all-changes"))
     assert "вносится до 1 марта" in docx_text(last_file(cluster, ORGANISER))
 
 
@@ -191,25 +194,25 @@ async def test_an_upload_is_read_after_a_restart(cluster: World, monkeypatch: py
 
 
 @pytest.mark.parametrize("is_answered", [False, True])
-@pytest.mark.parametrize("part", [(), ("Редакция 1",), ("Замечания",)])
+@pytest.mark.parametrize("part", [(), ("Редакция 1",), (ru("review-show"),)])
 async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
     cluster: World, part: tuple[str, ...], is_answered: bool
 ):
     await add_document(cluster, word.pdf_file(), name=PAYROLL)
-    preview = await cluster.presses(ORGANISER, "Разослать на обсуждение")
+    preview = await cluster.presses(ORGANISER, ru("review-new"))
     assert f"файл «{PAYROLL}»" in preview
-    await cluster.presses(ORGANISER, "Разослать")
+    await cluster.presses(ORGANISER, ru("form-send-review"))
     assert file_names(cluster, MEMBER) == [PAYROLL]
     if is_answered:
-        await cluster.presses(DRAFTER, "Замечаний нет")
+        await cluster.presses(DRAFTER, ru("review-no-comments"))
 
     await open_document(cluster, title="Зарплаты")
     if is_answered:
-        await cluster.presses(ORGANISER, *part, "Отозвать")
+        await cluster.presses(ORGANISER, *part, ru("record-cancel"))
         await cluster.says(ORGANISER, "Не тот файл")
-        await cluster.presses(ORGANISER, "Да, отозвать")
+        await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     else:
-        await cluster.presses(ORGANISER, *part, "Удалить", "Да, удалить")
+        await cluster.presses(ORGANISER, *part, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster, seconds=30)
 
     assert "Убрано из чатов: 2 из 2" in cluster.screen(ORGANISER)
@@ -229,9 +232,9 @@ async def test_a_replaced_file_replaces_the_copies_and_leaves_no_text(cluster: W
     await open_review(cluster)
     await add_version(cluster, strategy_file(75))
     await open_version(cluster, ORGANISER, 1)
-    await cluster.presses(ORGANISER, "Изменить", "Файл")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-version_file"))
     await cluster.sends_file(ORGANISER, "Верная.docx", strategy_file(), mime=DOCX_MIME)
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster)
 
     assert file_names(cluster, MEMBER) == ["Верная.docx"]
@@ -246,12 +249,12 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
     preview = await draft_adoption(cluster)
     assert "Замечаний без ответа: 1" in preview
     assert f"в редакции 1 (файл «{STRATEGY_TITLE}.docx»)" in preview
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await add_version(cluster, strategy_file(75))
 
-    await cluster.presses(MEMBER, "Открыть документ", f"{STRATEGY_TITLE}.docx")
+    await cluster.presses(MEMBER, ru("ballot-subject-document"), f"{STRATEGY_TITLE}.docx")
     assert last_file(cluster, MEMBER) == strategy_file()
-    await cast_votes(cluster, {1: "За", 2: "За"})
+    await cast_votes(cluster, {1: ru("ballot-choice-for"), 2: ru("ballot-choice-for")})
     await wait_for_result(cluster)
 
     await cluster.app.file_fetcher.download_pending()
@@ -265,8 +268,8 @@ async def test_the_ballot_adopts_its_own_version_whatever_came_later(cluster: Wo
 async def test_a_text_on_a_ballot_or_adopted_can_be_neither_removed_nor_replaced(cluster: World):
     await add_pdf(cluster)
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
-    await cast_votes(cluster, {1: "За", 2: "За"})
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    await cast_votes(cluster, {1: ru("ballot-choice-for"), 2: ru("ballot-choice-for")})
     for status in ("on_ballot", "in_force"):
         assert await statuses(cluster) == [status]
         for name in ("document", "document_version"):
@@ -274,17 +277,17 @@ async def test_a_text_on_a_ballot_or_adopted_can_be_neither_removed_nor_replaced
         await open_version(cluster, ORGANISER, 1)
         hidden = {"Удалить", "Отозвать", "Вынести на голосование", "Разослать на обсуждение"}
         assert not hidden & {*await cluster.all_labels(ORGANISER)}
-        await cluster.presses(ORGANISER, "Изменить")
-        assert "Файл" not in cluster.labels(ORGANISER)
+        await cluster.presses(ORGANISER, ru("record-edit"))
+        assert ru("label-document_file") not in cluster.labels(ORGANISER)
         await wait_for_result(cluster)
 
 
 async def test_a_ballot_without_a_decision_changes_nothing_and_its_repeat_can_adopt(cluster: World):
     await add_pdf(cluster)
     await draft_adoption(cluster)
-    await vote(cluster, "Против")
+    await vote(cluster, ru("ballot-choice-against"))
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await wait_for_result(cluster)
     assert await statuses(cluster) == ["published"]
 
@@ -299,7 +302,7 @@ async def test_entered_votes_adopt_only_once_final_and_never_if_cancelled(
 ):
     await add_pdf(cluster)
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await assembly.enter_hands(cluster, await assembly.load_ballot(cluster, 1), {1: "for"})
     await wait_for_result(cluster)
     assert await cluster.rows("SELECT verdict, final_at FROM ballots") == [("adopted", None)]
@@ -320,7 +323,7 @@ async def test_the_ballot_can_be_held_at_a_meeting_and_adopts_with_the_signature
     assert await statuses(cluster) == ["draft"]
     await assembly.check_in(cluster, await as_organiser(cluster, lambda r: r.store.meetings.get(1)))
     ballot = await open_prepared(cluster)
-    await cast_votes(cluster, {1: "За", 2: "За"})
+    await cast_votes(cluster, {1: ru("ballot-choice-for"), 2: ru("ballot-choice-for")})
     await assembly.close_ballot(cluster, ballot)
     assert await statuses(cluster) == ["on_ballot"]
     await assembly.finalise(cluster, ballot)
@@ -337,9 +340,9 @@ async def test_a_ballot_prepared_before_a_change_of_title_cannot_open(cluster: W
     await add_pdf(cluster)
     await put_on_agenda(cluster)
     await open_document(cluster)
-    await cluster.presses(ORGANISER, "Изменить", "Название")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-document_title"))
     await cluster.says(ORGANISER, "Устав")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     with pytest.raises(Refusal, match="version-ballot-outdated"):
         await open_prepared(cluster)
 
@@ -347,12 +350,12 @@ async def test_a_ballot_prepared_before_a_change_of_title_cannot_open(cluster: W
 async def test_an_older_version_cannot_displace_the_adopted_one(cluster: World):
     await add_document(cluster, strategy_file())
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
     await wait_for_result(cluster)
     await add_version(cluster, strategy_file(75))
     await add_version(cluster, strategy_file(50))
     assert "в редакции 3" in await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
     attempts = (
         NextRound(1),
         callbacks.PutVersionToBallot(2),
@@ -360,7 +363,7 @@ async def test_an_older_version_cannot_displace_the_adopted_one(cluster: World):
 
     for attempt in attempts:
         assert "Дождитесь итога" in await press_old(cluster, ORGANISER, attempt)
-    await cast_votes(cluster, {1: "За", 2: "За"})
+    await cast_votes(cluster, {1: ru("ballot-choice-for"), 2: ru("ballot-choice-for")})
     await wait_for_result(cluster)
     for attempt in attempts:
         assert "загрузите его как новую" in await press_old(cluster, ORGANISER, attempt)
@@ -380,13 +383,13 @@ async def test_voters_see_what_changed_since_the_version_they_last_saw(cluster: 
     assert "Редакция 3" not in await open_document(cluster, MEMBER)
 
     await open_version(cluster, ORGANISER, 3)
-    await cluster.presses(ORGANISER, "Опубликовать", "Да, разослать")
+    await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
     assert "Редакция 2" not in await open_document(cluster, MEMBER)
     assert "составляет 100 75 тыс." in await cluster.presses(MEMBER, "Редакция 3")
 
     await draft_adoption(cluster)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
-    changes = await cluster.presses(MEMBER, "Открыть документ")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
+    changes = await cluster.presses(MEMBER, ru("ballot-subject-document"))
     assert "с редакцией 3" in changes
     assert "составляет 75 50 тыс." in changes
 
@@ -396,10 +399,10 @@ async def test_the_drafter_deletes_a_wrong_draft_and_its_ballot_cannot_be_sent(c
     await add_version(cluster, strategy_file(999), person=DRAFTER)
     await draft_adoption(cluster)
 
-    await cluster.presses(DRAFTER, "Удалить", "Да, удалить")
+    await cluster.presses(DRAFTER, ru("record-delete"), ru("record-delete-yes"))
 
     assert "редакция 2" in await add_version(cluster, strategy_file(75), person=DRAFTER)
-    await cluster.presses(ORGANISER, "Поставить на голосование")
+    await cluster.presses(ORGANISER, ru("form-send-proposal"))
     assert await cluster.rows("SELECT id FROM ballots") == []
 
 

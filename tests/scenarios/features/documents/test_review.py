@@ -14,6 +14,7 @@ from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.filing import Reply
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
+from tests.support.labels import ru
 from tests.support.samples import word
 from tests.support.snapshots import cached_step
 from tests.support.steps.documents import (
@@ -67,7 +68,7 @@ async def cluster(world: World) -> World:
 
 async def read_table(world: World) -> str:
     await show_review(world)
-    await world.presses(ORGANISER, "Сводка замечаний")
+    await world.presses(ORGANISER, ru("review-table"))
     return docx_text(last_file(world, ORGANISER))
 
 
@@ -88,7 +89,7 @@ async def file_reply(world: World, type_name: str, reply: Reply, number: int) ->
 async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
     assert last_file(cluster, THIRD) == sent_file()
     await write_comment(cluster, FIRST, "Сократить")
-    await cluster.presses(SECOND, "Замечаний нет")
+    await cluster.presses(SECOND, ru("review-no-comments"))
     for _ in range(20):
         await wait(cluster, days=1)
 
@@ -102,13 +103,13 @@ async def test_only_those_who_have_not_answered_are_reminded(cluster: World):
 
 
 async def test_staff_enter_no_comments_or_a_comment_for_an_organisation(cluster: World):
-    await cluster.presses(ORGANISER, "Дать замечания", "медтехнопарк")
+    await cluster.presses(ORGANISER, ru("comment-new"), "медтехнопарк")
     await cluster.says(ORGANISER, "Сократить")
-    assert "Внесено организаторами" in await cluster.presses(ORGANISER, "Отправить")
+    assert "Внесено организаторами" in await cluster.presses(ORGANISER, ru("form-send-comment"))
     assert "внесли ответ" in cluster.screen(FIRST)
 
     await show_review(cluster)
-    await cluster.presses(ORGANISER, "Кому позвонить", "Замечаний нет: ООО «Обь-Имплант»")
+    await cluster.presses(ORGANISER, ru("call-list-button"), "Замечаний нет: ООО «Обь-Имплант»")
     assert "внесли ответ" in cluster.screen(SECOND)
     assert "2 из 3, из них без замечаний: 1" in await show_review(cluster, THIRD)
     await cluster.presses(ORGANISER, "Отменить")
@@ -120,18 +121,18 @@ async def test_late_comments_count_until_staff_close_and_a_new_deadline_reopens(
     assert "Замечание записано" in await write_comment(cluster, FIRST, "Сократить")
 
     await show_review(cluster)
-    await cluster.presses(ORGANISER, "Завершить приём")
+    await cluster.presses(ORGANISER, ru("review-close"))
     assert "завершён" in await press_old(cluster, SECOND, callbacks.ConfirmNoComments(1, 0))
     assert "не ответили" not in await cluster.says(ORGANISER, "/desk")
     assert "Не ответили (2)" in await read_table(cluster)
 
     await show_review(cluster)
-    await cluster.presses(ORGANISER, "Изменить", "Срок")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-review_due"))
     await cluster.says(ORGANISER, "20.03.2026")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster, minutes=11)
     assert "Стало: 20 марта" in cluster.screen(SECOND)
-    assert "ответ записан" in await cluster.presses(SECOND, "Замечаний нет")
+    assert "ответ записан" in await cluster.presses(SECOND, ru("review-no-comments"))
 
 
 @pytest.mark.parametrize("is_tracked", [True, False])
@@ -140,14 +141,14 @@ async def test_a_change_in_a_returned_file_is_listed_with_tracking_on_or_off(
 ):
     returned = word.with_change(sent_file(), "100", "50") if is_tracked else sent_file(50)
     await return_file(cluster, FIRST, returned)
-    await cluster.presses(FIRST, "Что нашлось")
+    await cluster.presses(FIRST, ru("comment-refresh"))
     assert "из файла: 1" in cluster.screen(FIRST)
 
     table = await read_table(cluster)
     assert "2. Взносы" in table
     assert table.index("100 тыс. руб.") < table.index("50 тыс. руб.")
     assert "Вопрос разработчика" not in table
-    await cluster.presses(ORGANISER, "Ответить на замечания", "Присланный файл", "Замечания.docx")
+    await cluster.presses(ORGANISER, ru("review-answer"), ru("comment-source"), "Замечания.docx")
     assert last_file(cluster, ORGANISER) == returned
 
 
@@ -163,37 +164,37 @@ async def test_a_change_in_a_returned_file_is_listed_with_tracking_on_or_off(
 async def test_a_file_of_any_format_is_kept_as_the_comment(cluster: World, name, make_file):
     await return_file(cluster, FIRST, make_file(), name)
     assert f"Файл: {name}" in await read_table(cluster)
-    await cluster.presses(ORGANISER, "Ответить на замечания", name)
+    await cluster.presses(ORGANISER, ru("review-answer"), name)
     assert last_file(cluster, ORGANISER) == make_file()
 
 
 async def test_a_comment_that_was_never_sent_stops_taking_messages_and_is_kept(cluster: World):
-    await cluster.presses(FIRST, "Дать замечания")
+    await cluster.presses(FIRST, ru("comment-new"))
     await cluster.says(FIRST, "Взнос велик")
     await wait(cluster, hours=23)
     assert "Взнос велик" in await cluster.says(FIRST, "И срок мал")
 
     await wait(cluster, days=1)
     assert "Взнос велик" not in await cluster.says(FIRST, "Опаздываю на полчаса")
-    assert "Отправить организаторам" in cluster.labels(FIRST)
+    assert ru("inbox-send", count=1) in cluster.labels(FIRST)
 
     await cluster.says(FIRST, "/menu")
-    card = await cluster.presses(FIRST, "Продолжить", "Отправить")
+    card = await cluster.presses(FIRST, ru("form-resume"), ru("form-send-comment"))
     assert "И срок мал" in card
     assert "Опаздываю" not in card
 
 
 async def test_a_comment_needs_a_text_or_a_file_and_takes_a_caption(cluster: World):
-    await cluster.presses(FIRST, "Дать замечания")
-    assert cluster.labels(FIRST) == ["Отмена"]
+    await cluster.presses(FIRST, ru("comment-new"))
+    assert cluster.labels(FIRST) == [ru("form-cancel")]
     await cluster.says(FIRST, "пропустить")
-    reply = await cluster.presses(FIRST, "Отправить")
+    reply = await cluster.presses(FIRST, ru("form-send-comment"))
     assert "Напишите замечание или приложите файл" in reply
     cluster.telegram.send_file(
         FIRST, "a.pdf", word.pdf_file(), mime="application/pdf", caption="См. письмо"
     )
     await cluster.settle()
-    card = await cluster.presses(FIRST, "Отправить")
+    card = await cluster.presses(FIRST, ru("form-send-comment"))
     assert "См. письмо" in card
     assert "a.pdf" in card
 
@@ -208,7 +209,7 @@ async def test_a_second_file_adds_only_new_remarks(cluster: World):
 
 async def test_deleting_a_wrong_file_takes_its_remarks_and_the_response(cluster: World):
     await return_file(cluster, FIRST, commented_file())
-    await cluster.presses(FIRST, "Удалить", "Да, удалить")
+    await cluster.presses(FIRST, ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows("SELECT id FROM review_comments") == []
     assert ("Замечания.docx",) not in await cluster.rows("SELECT name FROM files")
     assert "0 из 3" in cluster.screen(FIRST)
@@ -220,7 +221,7 @@ async def test_remarks_beyond_the_limit_stay_in_the_file(cluster: World, monkeyp
         monkeypatch.setattr(module, "MAX_COMMENTS", 2)
     returned = word.with_comment(word.with_change(commented_file(), "100", "50"), "марта", "Рано")
     await return_file(cluster, FIRST, returned)
-    await cluster.presses(FIRST, "Что нашлось")
+    await cluster.presses(FIRST, ru("comment-refresh"))
     assert "Выписано не всё" in cluster.screen(FIRST)
     assert len(await cluster.rows(REMARKS)) == 2
     await write_comment(cluster, FIRST, "Ещё")
@@ -233,7 +234,7 @@ async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: Wo
     reply = Reply("Взнос велик. " * 400 + "Конец.", (file,), cluster.clock.now())
     await wait(cluster, days=14)
     await show_review(cluster)
-    await cluster.presses(ORGANISER, "Завершить приём")
+    await cluster.presses(ORGANISER, ru("review-close"))
 
     await file_reply(cluster, type_name, reply, services.AS_COMMENT)
 
@@ -252,9 +253,9 @@ async def test_a_filed_reply_counts_even_after_the_review_was_closed(cluster: Wo
 async def test_a_late_reply_to_either_notice_is_filed_from_the_inbox(
     cluster: World, notice: str, is_closed: bool
 ):
-    await cluster.presses(SECOND, "Замечаний нет")
+    await cluster.presses(SECOND, ru("review-no-comments"))
     await open_document(cluster)
-    await cluster.presses(ORGANISER, "Опубликовать", "Да, разослать")
+    await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
     await wait(cluster, days=12)
     message_id = next(
         m["message_id"] for m in cluster.messages(FIRST) if m["text"].startswith(notice)
@@ -264,10 +265,10 @@ async def test_a_late_reply_to_either_notice_is_filed_from_the_inbox(
     await wait(cluster, hours=12)
     if is_closed:
         await show_review(cluster)
-        await cluster.presses(ORGANISER, "Завершить приём")
+        await cluster.presses(ORGANISER, ru("review-close"))
 
     await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, "Входящие", "Взнос велик", "Замечание")
+    await cluster.presses(ORGANISER, ru("menu-inbox"), "Взнос велик", ru("record-name-comment"))
 
     card = await show_review(cluster)
     assert "Ответили 2 из 3" in card
@@ -276,7 +277,7 @@ async def test_a_late_reply_to_either_notice_is_filed_from_the_inbox(
 
 async def test_filing_never_replaces_a_later_answer_of_the_organisation(cluster: World):
     reply = Reply("Сократить", (), cluster.clock.now() - timedelta(minutes=1))
-    await cluster.presses(FIRST, "Замечаний нет")
+    await cluster.presses(FIRST, ru("review-no-comments"))
     with pytest.raises(Refusal, match="filing-answered-since"):
         await file_reply(cluster, "review", reply, services.AS_COMMENT)
     await write_comment(cluster, FIRST, "Всё же сократить")
@@ -288,13 +289,19 @@ async def test_answers_reach_the_author_in_one_message_and_fill_the_table(cluste
     await return_file(cluster, FIRST, commented_file())
     for number in range(3):
         await write_comment(cluster, FIRST, f"Общее {number}")
-    await cluster.presses(SECOND, "Замечаний нет")
-    answers = "Принято", "Принято к сведению", ("Принято частично", "Только срок")
-    assert "без ответа: 0" in await answer_comments(cluster, *answers, ("Отклонено", "Не хватит"))
+    await cluster.presses(SECOND, ru("review-no-comments"))
+    answers = (
+        ru("comment-conclusion-accepted"),
+        ru("comment-conclusion-noted"),
+        (ru("comment-conclusion-partly"), "Только срок"),
+    )
+    assert "без ответа: 0" in await answer_comments(
+        cluster, *answers, (ru("comment-conclusion-rejected"), "Не хватит")
+    )
     await wait(cluster, hours=1)
 
     assert len(texts(cluster, FIRST, "ответил на ваши замечания")) == 1
-    await cluster.presses(ORGANISER, "Завершить приём")
+    await cluster.presses(ORGANISER, ru("review-close"))
     await add_voters(cluster, 4)
     table = await read_table(cluster)
     assert table.index("Общее 2") < table.index("Только срок") < table.index("Нереально")
@@ -305,8 +312,8 @@ async def test_answers_reach_the_author_in_one_message_and_fill_the_table(cluste
 
 async def test_a_colleague_cannot_overwrite_an_answer_unseen(cluster: World):
     await write_comment(cluster, FIRST, "Сократить")
-    await answer_comments(cluster, "Отклонено", person=SECOND_ORGANISER)
-    await answer_comments(cluster, "Принято")
+    await answer_comments(cluster, ru("comment-conclusion-rejected"), person=SECOND_ORGANISER)
+    await answer_comments(cluster, ru("comment-conclusion-accepted"))
 
     assert "уже ответили" in await cluster.says(SECOND_ORGANISER, "Нельзя")
     assert await cluster.rows("SELECT conclusion FROM review_comments") == [("accepted",)]
@@ -314,25 +321,25 @@ async def test_a_colleague_cannot_overwrite_an_answer_unseen(cluster: World):
 
 async def test_no_comments_cannot_hide_a_comment(cluster: World):
     await write_comment(cluster, FIRST, "Сократить")
-    await cluster.presses(FIRST, "Замечаний нет")
+    await cluster.presses(FIRST, ru("review-no-comments"))
     assert "уже есть замечания" in cluster.alert(FIRST)
 
 
 async def test_only_staff_delete_an_answered_comment_and_its_author_is_told(cluster: World):
     await write_comment(cluster, FIRST, "Сократить")
     assert "Своё замечание" in await press_old(cluster, SECOND, RemoveRecord(1, "comment"))
-    await answer_comments(cluster, "Принято")
+    await answer_comments(cluster, ru("comment-conclusion-accepted"))
     assert "пока на него не ответили" in await press_old(cluster, FIRST, RemoveRecord(1, "comment"))
-    await cluster.presses(ORGANISER, "Сократить", "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, "Сократить", ru("record-delete"), ru("record-delete-yes"))
     assert "Организаторы удалили замечание" in cluster.screen(FIRST)
 
 
 async def test_erasure_keeps_the_comments_and_their_files(cluster: World):
     await return_file(cluster, FIRST, commented_file())
     await cluster.says(FIRST, "/forget")
-    await cluster.presses(FIRST, "Да, стереть")
+    await cluster.presses(FIRST, ru("erase-yes"))
     await show_review(cluster)
-    await cluster.presses(ORGANISER, "Ответить на замечания", "Присланный файл", "Замечания.docx")
+    await cluster.presses(ORGANISER, ru("review-answer"), ru("comment-source"), "Замечания.docx")
     assert last_file(cluster, ORGANISER) == commented_file()
 
 
@@ -343,7 +350,7 @@ async def test_a_second_review_closes_the_first_and_shows_the_changes(cluster: W
     await wait(cluster)
 
     assert (await cluster.says(SECOND, "/desk")).count("Ждём вашего ответа") == 1
-    assert "100 75" in await cluster.presses(FIRST, "Что изменилось")
+    assert "100 75" in await cluster.presses(FIRST, ru("version-changes"))
     await return_file(cluster, FIRST, word.with_comment(sent_file(75), "удваивает", "Нереально"))
     assert await cluster.rows(REMARKS) == [("1. Цели", "Нереально")] * 2
 
@@ -353,7 +360,7 @@ async def test_a_contact_is_informed_but_cannot_answer(world: World):
     await world.execute("UPDATE listings SET role = 'contact' WHERE organisation_id = 1")
     await add_document(world, word.pdf_file(), name="Устав.pdf")
     await open_review(world, title="Устав")
-    assert world.labels(FIRST) == ["Открыть"]
+    assert world.labels(FIRST) == [ru("record-open")]
     assert "не можете" in await press_old(world, FIRST, callbacks.ConfirmNoComments(1, 1))
 
 
@@ -363,25 +370,25 @@ async def test_a_review_works_on_the_web_page(world: World):
         await telegram_user_browser(world, each) for each in (ORGANISER, FIRST, SECOND)
     ]
     await staff.opens("/documents")
-    await staff.presses("Добавить документ")
+    await staff.presses(ru("document-new"))
     await staff.fills(document_title="Устав", document_drafter="1")
     await drafter.opens("/documents/1")
-    await drafter.presses("Загрузить редакцию")
+    await drafter.presses(ru("version-new"))
     await drafter.attaches("a.docx", content=sent_file(), version_note="Первый проект")
-    await drafter.presses("Сохранить")
+    await drafter.presses(ru("form-send-document_version"))
     await staff.opens("/documents/1")
-    assert "файл «a.docx»" in await staff.presses("Разослать на обсуждение")
-    await staff.presses("Разослать")
+    assert "файл «a.docx»" in await staff.presses(ru("review-new"))
+    await staff.presses(ru("form-send-review"))
 
     await member.opens("/reviews/1")
-    await member.presses("Дать замечания")
+    await member.presses(ru("comment-new"))
     await member.attaches("b.docx", content=commented_file(), comment_text="Всё ещё много")
-    await member.presses("Отправить")
+    await member.presses(ru("form-send-comment"))
     await wait(world)
     assert "Нереально" in await member.reloads()
 
     await drafter.opens("/reviews/1")
-    await drafter.presses("Ответить на замечания", "Отклонено")
+    await drafter.presses(ru("review-answer"), ru("comment-conclusion-rejected"))
     assert "Нереально" in await drafter.fills(comment_explanation="Так решил совет")
     await wait(world, days=21)
     assert "Замечаний без ответа: 1" in world.screen(FIRST)
@@ -393,10 +400,10 @@ async def test_changes_are_not_offered_once_the_earlier_version_is_recalled(clus
     await add_version(cluster, sent_file(200))
     await open_review(cluster)
     await wait(cluster)
-    assert "Что изменилось" in cluster.labels(SECOND)
+    assert ru("version-changes") in cluster.labels(SECOND)
     await open_version(cluster, ORGANISER, 1)
-    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel"))
     await cluster.says(ORGANISER, "Не тот файл")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await wait(cluster)
-    assert "Что изменилось" not in str([each["buttons"] for each in cluster.messages(SECOND)])
+    assert ru("version-changes") not in str([each["buttons"] for each in cluster.messages(SECOND)])

@@ -19,6 +19,7 @@ from bot.features.assembly.models import AGAINST, FOR, Meeting
 from bot.features.dossier.callbacks import DownloadDossier
 from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import set_status
+from tests.support.labels import ru
 from tests.support.statements import count_statements
 from tests.support.steps import absentee, assembly, minutes, roadmap, voting
 from tests.support.steps.callbacks import press
@@ -63,9 +64,9 @@ async def decide(world: World, *questions: str) -> None:
 
 
 async def sign_by_scan(world: World) -> None:
-    await world.presses(ORGANISER, "Загрузить скан")
+    await world.presses(ORGANISER, ru("minutes-add-scan"))
     await world.sends_file(ORGANISER, "IMG_0042.pdf", SCAN, mime="application/pdf")
-    await world.presses(ORGANISER, "Разослать скан")
+    await world.presses(ORGANISER, ru("form-send-minutes_scan"))
     await world.app.file_fetcher.download_pending()
 
 
@@ -104,7 +105,7 @@ async def test_missing_roles_are_told_to_staff_and_not_to_the_ministry(cluster: 
 
 async def test_members_can_neither_see_nor_download_it(cluster: World):
     await cluster.says(FIRST, "/menu")
-    assert "Досье кластера" not in await cluster.all_labels(FIRST)
+    assert ru("dossier") not in await cluster.all_labels(FIRST)
     await press(cluster, FIRST, DownloadDossier())
     assert "В архиве" not in cluster.screen(FIRST)
 
@@ -132,7 +133,7 @@ async def test_only_adopted_decisions_and_signed_minutes_are_included(cluster: W
     await minutes.sign_minutes(cluster, meeting, FIRST)
     failed = await absentee.send_vote(cluster, "Купить томограф")
     for account in (FIRST, SECOND):
-        await voting.vote(cluster, account, failed.ballots[0], "Против")
+        await voting.vote(cluster, account, failed.ballots[0], ru("ballot-choice-against"))
     await absentee.reach_deadline(cluster, failed)
     assert await cluster.rows("SELECT COUNT(*) FROM minutes") == [(2,)]
     dossier = await download_dossier(cluster)
@@ -157,7 +158,7 @@ async def test_signed_minutes_stay_while_a_new_edition_awaits_its_signature(clus
 async def test_a_repealed_decision_is_marked(cluster: World):
     await decide(cluster, "Утвердить взнос", "Отменить взнос")
     await press(cluster, ORGANISER, RepealDecision(1))
-    await cluster.presses(ORGANISER, "Отметить отменённым")
+    await cluster.presses(ORGANISER, ru("form-send-repeal"))
 
     lines = (await download_dossier(cluster)).lines
 
@@ -214,11 +215,11 @@ async def test_a_report_has_its_periods_decisions_and_also_the_participants_that
 async def test_a_report_on_a_time_before_the_list_was_entered_has_participants(cluster: World):
     assert "за 2026 год" in (await download_report(cluster)).lines
     await open_dossier(cluster)
-    await cluster.presses(ORGANISER, "Годовой отчёт", "Начало периода")
+    await cluster.presses(ORGANISER, ru("dossier-report-new"), ru("label-report_first_day"))
     await cluster.says(ORGANISER, "01.01.2025")
-    await cluster.presses(ORGANISER, "Конец периода")
+    await cluster.presses(ORGANISER, ru("label-report_last_day"))
     await cluster.says(ORGANISER, "31.12.2025")
-    await cluster.presses(ORGANISER, "Составить отчёт")
+    await cluster.presses(ORGANISER, ru("form-send-report_period"))
 
     report = Archive(last_file(cluster, ORGANISER))
 
@@ -228,10 +229,10 @@ async def test_a_report_on_a_time_before_the_list_was_entered_has_participants(c
 
 async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(cluster: World):
     await roadmap.add_item(
-        cluster, "Устав", participant(2).short_name, "01.12.2026", "Инициирование"
+        cluster, "Устав", participant(2).short_name, "01.12.2026", ru("phase-initiation")
     )
-    await cluster.presses(ORGANISER, "Отметить выполнение")
-    await roadmap.add_item(cluster, "Реестр", roadmap.STAFF, "01.03.2027", "Инициирование")
+    await cluster.presses(ORGANISER, ru("action-done"))
+    await roadmap.add_item(cluster, "Реестр", roadmap.STAFF, "01.03.2027", ru("phase-initiation"))
     await roadmap.add_item(cluster, "Заказать пропуска", roadmap.STAFF, "01.04.2026")
 
     dossier = await download_dossier(cluster)
@@ -252,7 +253,7 @@ async def test_the_road_map_is_a_table_and_a_chart_as_wide_as_a_landscape_page(c
 async def test_a_reports_period_cannot_end_before_it_starts(cluster: World):
     cluster.clock.tick(days=365)
     await open_dossier(cluster)
-    await cluster.presses(ORGANISER, "Годовой отчёт", "Начало периода")
+    await cluster.presses(ORGANISER, ru("dossier-report-new"), ru("label-report_first_day"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "01.01.2030")
     assert "Последний день периода" in await cluster.says(ORGANISER, "01.01.2027")
     assert "раньше его начала" in await cluster.says(ORGANISER, "31.12.2025")
@@ -261,7 +262,7 @@ async def test_a_reports_period_cannot_end_before_it_starts(cluster: World):
 async def test_the_profile_is_corrected_and_a_report_downloaded_on_the_website(cluster: World):
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/dossier")
-    await page.presses("Сведения о кластере")
+    await page.presses(ru("dossier-edit-profile"))
     await page.fills(
         cluster_type="industrial",
         cluster_specialisation="Медизделия",
@@ -270,10 +271,10 @@ async def test_the_profile_is_corrected_and_a_report_downloaded_on_the_website(c
     )
     assert list(page.errors) == ["registration_number"]
     assert "Не указаны тип" not in await page.fills(registration_number="1165499000017")
-    await page.presses("Сведения о кластере")
+    await page.presses(ru("dossier-edit-profile"))
     await page.fills(specialised_organisation="АНО «Кластер»")
 
-    await page.presses("Годовой отчёт")
+    await page.presses(ru("dossier-report-new"))
     await page.fills(report_first_day="2026-01-01", report_last_day="2026-12-31")
     [link] = re.findall(r'href="(/paper/[^"]+)"', page.html)
     report = Archive((await page.client.get(html.unescape(link))).content)
@@ -286,7 +287,7 @@ async def test_statements_do_not_grow_with_the_meetings(cluster: World):
     async def count() -> int:
         await open_dossier(cluster)
         with count_statements() as counts:
-            await cluster.presses(ORGANISER, "Скачать досье")
+            await cluster.presses(ORGANISER, ru("dossier-download"))
         return counts.total()
 
     await decide(cluster, "Утвердить смету")

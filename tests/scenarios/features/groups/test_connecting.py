@@ -6,6 +6,7 @@ import pytest
 
 from bot.features.groups.callbacks import ShowGroupChats
 from bot.sandbox.telegram.faults import Fault
+from tests.support.labels import ru
 from tests.support.steps.announcements import ANNA, ORGANISER, SECOND_ORGANISER
 from tests.support.steps.assembly import add_body
 from tests.support.steps.callbacks import press
@@ -23,7 +24,7 @@ from tests.support.steps.records import NOTICE, announce, delete, edit, texts, w
 from tests.support.users import STRANGER
 from tests.support.world import World
 
-IN_GROUP = ("В группу", TITLE, "Готово")
+IN_GROUP = (ru("label-announcement_groups"), TITLE, ru("form-complete"))
 FAILED = "Бот не может писать"
 
 
@@ -48,7 +49,7 @@ async def test_any_administrator_connects_a_group_and_it_gets_the_current_events
         TITLE, [STRANGER, ORGANISER], kind="supergroup", with_bot=False
     )
     await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, "Настройки", "Группа в Telegram")
+    await cluster.presses(ORGANISER, ru("menu-preferences"), ru("group-chats"))
     link = cluster.messages(ORGANISER)[-1]["buttons"][0][0]["url"]
 
     await open_link(cluster, STRANGER, link, chat.id, anonymously=anonymously)
@@ -146,7 +147,7 @@ async def test_a_channel_is_connected_by_an_organiser_or_with_the_command(
         cluster.telegram.say(owner, as_command(await get_link(cluster)), chat_id=channel)
     await call_meeting(cluster)
     await wait(cluster)
-    assert "Ответ записан" in await press_in_group(cluster, channel, ANNA, "Буду очно")
+    assert "Ответ записан" in await press_in_group(cluster, channel, ANNA, ru("rsvp-coming"))
 
 
 async def test_posts_go_to_the_topic_and_a_closed_one_is_reported(cluster: World) -> None:
@@ -169,7 +170,7 @@ async def test_posts_go_to_the_topic_and_a_closed_one_is_reported(cluster: World
 
     cluster.telegram.reopen_topic(forum, topic)
     count = len(list_messages(cluster, forum))
-    await cluster.presses(SECOND_ORGANISER, "Возобновить")
+    await cluster.presses(SECOND_ORGANISER, ru("group-chat-again"))
     await wait(cluster)
     await wait(cluster)
     assert [each["thread_id"] for each in list_messages(cluster, forum)[count:]] == [topic] * 4
@@ -194,7 +195,7 @@ async def test_changes_made_while_the_bot_was_out_arrive_on_resuming(
     await announce(cluster, *IN_GROUP)
     cluster.telegram.set_bot_status(ORGANISER, group, "kicked")
     await delete(cluster)
-    await edit_meeting(cluster, "Место", "Дом учёных")
+    await edit_meeting(cluster, ru("label-meeting_place"), "Дом учёных")
     await wait(cluster, minutes=11)
     cluster.telegram.set_bot_status(ORGANISER, group, "member")
     await wait(cluster)
@@ -216,7 +217,7 @@ async def test_a_deleted_topic_is_reported_and_the_next_one_gets_the_card(cluste
         assert [card["thread_id"] for card in cards] == [topic]
         if name == "Новости":
             cluster.telegram.delete_topic(forum, topic)
-            await cluster.presses(ANNA, "Буду очно")
+            await cluster.presses(ANNA, ru("rsvp-coming"))
             await wait(cluster)
             await wait(cluster)
             assert texts(cluster, SECOND_ORGANISER, "Тема закрыта или удалена")
@@ -246,7 +247,7 @@ async def test_cards_follow_an_upgrade_to_a_supergroup(
     await announce(cluster, *IN_GROUP)
     await wait(cluster)
     assert list_posts(cluster, supergroup, NOTICE) == [NOTICE]
-    await press_in_group(cluster, supergroup, ANNA, "Буду очно")
+    await press_in_group(cluster, supergroup, ANNA, ru("rsvp-coming"))
     await wait(cluster)
     [card] = list_posts(cluster, supergroup, "Ответили")
     assert "Ответили: 1 из 2" in card
@@ -277,7 +278,7 @@ async def test_a_card_that_cannot_be_edited_is_posted_anew(cluster: World, group
     await wait(cluster)
     refusal = "Bad Request: message can't be edited"
     cluster.telegram.faults.add(Fault("400", "editmessagetext", group, description=refusal))
-    await cluster.presses(ANNA, "Буду очно")
+    await cluster.presses(ANNA, ru("rsvp-coming"))
     for _ in range(2):
         await wait(cluster)
     assert "Ответили: 1 из 2" in list_posts(cluster, group, "Ответили")[-1]

@@ -14,6 +14,7 @@ from bot.features.assembly.operations.ballots import cancel_ballot
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.groups.posts import POSTS
 from bot.runtime.delivery import outbox
+from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, roadmap
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
 from tests.support.steps.callbacks import press
@@ -32,9 +33,9 @@ from tests.support.steps.records import (
 from tests.support.users import STRANGER
 from tests.support.world import World
 
-IN_GROUP = ("В группу", TITLE, "Готово")
+IN_GROUP = (ru("label-announcement_groups"), TITLE, ru("form-complete"))
 RSVPS = "SELECT rsvp FROM seats WHERE rsvp IS NOT NULL"
-SECRET = {"Способ": "Тайно"}
+SECRET = {ru("label-ballot_procedure"): "Тайно"}
 
 
 def list_labels(world: World, group: int) -> list[str]:
@@ -45,9 +46,9 @@ async def test_an_rsvp_is_a_pop_up_and_the_card_counts_it(cluster: World, group:
     await call_meeting(cluster)
     await wait(cluster)
     private = cluster.messages(ANNA)
-    pop_up = await press_in_group(cluster, group, ANNA, "Буду очно")
+    pop_up = await press_in_group(cluster, group, ANNA, ru("rsvp-coming"))
     assert pop_up == f"Ответ записан: {ANNAS_ORGANISATION} — «Буду очно»."
-    await cluster.presses(BORIS, "Буду онлайн")
+    await cluster.presses(BORIS, ru("rsvp-online"))
     await wait(cluster)
     await wait(cluster)
     [card] = list_posts(cluster, group)
@@ -56,7 +57,7 @@ async def test_an_rsvp_is_a_pop_up_and_the_card_counts_it(cluster: World, group:
     assert cluster.messages(ANNA) == private
 
     await wait(cluster, days=14)
-    assert list_labels(cluster, group) == ["Подробнее"]
+    assert list_labels(cluster, group) == [ru("group-open")]
 
 
 async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
@@ -89,12 +90,14 @@ async def test_a_correction_cancellation_and_deletion_reach_the_card(
     await call_meeting(cluster, title="Ошибка")
     await call_meeting(cluster)
     await wait(cluster)
-    await open_meeting(cluster, ORGANISER, "Удалить", "Да, удалить", title="Ошибка")
-    await edit_meeting(cluster, "Место", "Дом учёных")
+    await open_meeting(
+        cluster, ORGANISER, ru("record-delete"), ru("record-delete-yes"), title="Ошибка"
+    )
+    await edit_meeting(cluster, ru("label-meeting_place"), "Дом учёных")
     await wait(cluster, minutes=11)
     [card] = list_posts(cluster, group)
     assert "Дом учёных" in card
-    await press_in_group(cluster, group, ANNA, "Буду очно")
+    await press_in_group(cluster, group, ANNA, ru("rsvp-coming"))
     await cancel_meeting(cluster)
     await wait(cluster, seconds=10)
     [card] = list_posts(cluster, group)
@@ -108,8 +111,8 @@ async def test_those_who_cannot_answer_at_once_go_on_in_private(cluster: World, 
     await wait(cluster)
     before = list_messages(cluster, group)
     for person in (ANNA, ORGANISER):
-        assert "meet.example.org" in await press_in_group(cluster, group, person, "Буду очно")
-    await press_in_group(cluster, group, STRANGER, "Буду очно")
+        assert "meet.example.org" in await press_in_group(cluster, group, person, ru("rsvp-coming"))
+    await press_in_group(cluster, group, STRANGER, ru("rsvp-coming"))
     refusal = await cluster.presses_keys(STRANGER, "consent-agree")
     assert "только участникам" in refusal
     assert "Общее собрание" not in refusal
@@ -152,12 +155,12 @@ async def test_a_vote_is_cast_in_private_and_its_result_is_a_post(
 ) -> None:
     vote = await absentee.send_vote(cluster)
     await wait(cluster)
-    assert absentee.QUESTION in await press_in_group(cluster, group, ANNA, "Голосовать")
-    await cluster.presses(ANNA, "За")
+    assert absentee.QUESTION in await press_in_group(cluster, group, ANNA, ru("group-vote"))
+    await cluster.presses(ANNA, ru("ballot-choice-for"))
     await wait(cluster)
     [card] = list_posts(cluster, group)
     assert "Проголосовали: 1 из 2" in card
-    await cluster.presses(BORIS, "За")
+    await cluster.presses(BORIS, ru("ballot-choice-for"))
     await absentee.reach_deadline(cluster, vote)
     await wait(cluster)
     await wait(cluster)
@@ -195,22 +198,26 @@ async def hold_ballot(world: World, meeting: Meeting) -> Ballot:
 async def test_an_announcement_is_posted_acknowledged_corrected_and_taken_out(
     cluster: World, group: int
 ) -> None:
-    await announce(cluster, "С отметкой")
+    await announce(cluster, ru("label-announcement_confirm"))
     assert list_posts(cluster, group) == []
     await edit(cluster, *IN_GROUP)
     assert list_posts(cluster, group)[0].startswith(NOTICE)
-    assert "Прочтение отмечено" in await press_in_group(cluster, group, ANNA, "Прочитано")
-    await edit(cluster, "Уведомить", text="Собрание в субботу.")
+    assert "Прочтение отмечено" in await press_in_group(
+        cluster, group, ANNA, ru("announcement-acknowledge")
+    )
+    await edit(cluster, ru("label-record_tell"), text="Собрание в субботу.")
     await wait(cluster, minutes=10)
     [post] = list_posts(cluster, group)
     assert post.startswith("Собрание в субботу.")
-    await edit(cluster, "В группу", TITLE, "Не нужно")
+    await edit(cluster, ru("label-announcement_groups"), TITLE, ru("pick-none"))
     assert list_posts(cluster, group) == []
 
 
 async def reach_milestone(world: World) -> None:
-    await roadmap.add_item(world, "Устав готов", ANNAS_ORGANISATION, "01.04.2026", "Инициирование")
-    await world.presses(ORGANISER, "Отметить выполнение")
+    await roadmap.add_item(
+        world, "Устав готов", ANNAS_ORGANISATION, "01.04.2026", ru("phase-initiation")
+    )
+    await world.presses(ORGANISER, ru("action-done"))
     await wait(world, days=1)
 
 
@@ -219,7 +226,7 @@ async def test_a_reached_milestone_is_posted_with_the_mornings_news(
 ) -> None:
     await reach_milestone(cluster)
     assert list_posts(cluster, group) == ["Веха пройдена: Устав готов"]
-    await cluster.presses(ORGANISER, "Вернуть в работу")
+    await cluster.presses(ORGANISER, ru("action-reopen"))
     await wait(cluster)
     assert list_posts(cluster, group) == []
 
@@ -264,7 +271,7 @@ async def test_nothing_personal_is_ever_posted(cluster: World, group: int) -> No
     contacts = "тел. +7 913 000-11-22, anna@example.org, zoom.us/j/77"
     await call_meeting(cluster, agenda=f"Бюджет ({contacts}) — Иван Докладчиков", guests="Гость Г.")
     await send_poll(cluster)
-    await announce(cluster, *IN_GROUP, "С отметкой")
+    await announce(cluster, *IN_GROUP, ru("label-announcement_confirm"))
     votes = [
         await absentee.send_vote(cluster, question, fields)
         for question, fields in (("Тайный вопрос", SECRET), ("Открытый вопрос", {}))

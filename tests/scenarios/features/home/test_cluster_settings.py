@@ -18,6 +18,7 @@ from bot.framework.request import Context
 from bot.runtime.workers.monitor import find_current_problems
 from bot.sandbox.demo.cluster import start_and_consent
 from storage.store import Store
+from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, minutes
 from tests.support.steps.announcements import schedule_announcement
 from tests.support.steps.meetings import call_meeting, open_meeting, set_up_members
@@ -64,7 +65,7 @@ async def list_problem_codes(world: World) -> set[str]:
 
 async def edit(world: World, label: str, text: str, *, user: int = ORGANISER) -> None:
     await world.says(user, "/settings")
-    await world.presses(user, "Изменить", label)
+    await world.presses(user, ru("record-edit"), label)
     await world.says(user, text)
 
 
@@ -73,20 +74,20 @@ async def test_the_first_organiser_goes_from_the_link_to_the_form(new_world: Wor
     assert "назову её на следующем шаге" in await world.starts(
         ORGANISER, await make_link_code(world)
     )
-    assert "Как называется кластер" in await world.presses(ORGANISER, "Согласен(на)")
+    assert "Как называется кластер" in await world.presses(ORGANISER, ru("consent-agree"))
     assert NOT_OPEN in await world.starts(STRANGER)
     assert "operator-missing" in await list_problem_codes(world)
 
     await world.says(ORGANISER, "/menu")
-    await world.presses(ORGANISER, "Описать кластер")
+    await world.presses(ORGANISER, ru("checklist-describe-cluster"))
     await world.says(ORGANISER, "Агрокластер", "Almaty", "ТОО «Дала»", "Алматы, пр. Абая, 1")
-    await world.presses(ORGANISER, "Страна")
+    await world.presses(ORGANISER, ru("label-cluster_country"))
     await world.says(ORGANISER, "Казахстан")
-    saved = await world.presses(ORGANISER, "Сохранить")
+    saved = await world.presses(ORGANISER, ru("record-save"))
 
     assert "Кластер описан" in saved
     assert "Черновик" not in saved
-    assert "Добавьте участников" in await world.presses(ORGANISER, "Первые шаги")
+    assert "Добавьте участников" in await world.presses(ORGANISER, ru("checklist"))
     calendar = world.app.context.calendar
     assert (calendar.country, calendar.zone.key) == ("KZ", "Asia/Almaty")
     assert "ТОО «Дала»" in await world.starts(STRANGER)
@@ -157,10 +158,10 @@ async def test_a_change_that_is_rolled_back_leaves_the_description(world: World)
 async def test_two_organisers_keep_each_others_changes(world: World) -> None:
     for user in (ORGANISER, SECOND_ORGANISER):
         await start_and_consent(world, user)
-    await edit(world, "Название", "Север")
-    await edit(world, "Часовой пояс", "Москва", user=SECOND_ORGANISER)
-    await world.presses(SECOND_ORGANISER, "Сохранить")
-    card = await world.presses(ORGANISER, "Сохранить")
+    await edit(world, ru("label-cluster_name"), "Север")
+    await edit(world, ru("label-cluster_zone"), "Москва", user=SECOND_ORGANISER)
+    await world.presses(SECOND_ORGANISER, ru("record-save"))
+    card = await world.presses(ORGANISER, ru("record-save"))
     assert all(part in card for part in ("Сохранено", "Север", "Москва"))
     journal = str(await world.rows("SELECT * FROM journal"))
     assert all(part in journal for part in ("settings changed", "time zone changed"))
@@ -174,7 +175,7 @@ async def test_with_only_mail_the_link_leads_to_the_form_on_the_website(tmp_path
         assert NOT_OPEN in (await site.new_client().logs_in("director@example.org")).text
         path = f"/c/start/{await make_link_code(world)}"
         page = await site.new_client().logs_in("anna@example.org", path)
-        assert "Сначала опишите кластер" in await page.presses("Согласен(на)")
+        assert "Сначала опишите кластер" in await page.presses(ru("consent-agree"))
         await page.fills(
             cluster_name="Север",
             cluster_zone=str(option_id("Europe/Moscow")),
@@ -192,7 +193,7 @@ async def test_the_logo_is_shown_to_the_signed_out_until_it_is_removed(world: Wo
     await start_and_consent(world, ORGANISER)
     page, visitor = await telegram_user_browser(world, ORGANISER), WebSite(world).new_client()
     await page.opens("/settings/cluster")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     assert "PNG, JPG" in await page.attaches("logo.svg", content=b"<svg/>")
     assert "не принят" in await page.attaches("logo.png", content=b"<svg/>")
     assert "до 2 МБ." in await page.attaches("logo.png", content=PNG + bytes(2**21))
@@ -208,7 +209,7 @@ async def test_the_logo_is_shown_to_the_signed_out_until_it_is_removed(world: Wo
     owners = await world.rows(f"SELECT owner_id FROM files WHERE reference = '{reference}'")
     assert owners == [(None,)]  # so it outlasts the erasure of its uploader
 
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     await page.submits(page.input_form, remove=reference)
     await visitor.opens("/login")
     assert "/logo" not in visitor.html
@@ -230,11 +231,11 @@ async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told
     )
     before = await world.rows(times)
 
-    await edit(world, "Часовой пояс", "Москва")
-    question = await world.presses(ORGANISER, "Сохранить")
+    await edit(world, ru("label-cluster_zone"), "Москва")
+    question = await world.presses(ORGANISER, ru("record-save"))
     assert "10:00 (НСК)\nСтанет: 16 марта 2026 г., понедельник, 10:00 (МСК)" in question
     assert world.app.context.zone.key == "Asia/Novosibirsk"
-    await world.presses(ORGANISER, "Сменить пояс")
+    await world.presses(ORGANISER, ru("cluster-zone-yes"))
 
     shift = timedelta(hours=4) // timedelta(microseconds=1)
     assert await world.rows(times) == [(at + shift,) for (at,) in before]
@@ -252,10 +253,10 @@ async def test_a_called_meeting_keeps_its_hour_in_a_new_zone_and_people_are_told
 async def test_a_new_zone_keeps_the_rsvps_for_an_evening_meeting(world: World) -> None:
     await set_up_members(world)
     await call_meeting(world, when="16 марта 22:00")
-    await world.presses(APPLICANT, "Буду очно")
+    await world.presses(APPLICANT, ru("rsvp-coming"))
 
-    await edit(world, "Часовой пояс", "Владивосток")
-    await world.presses(ORGANISER, "Сохранить", "Сменить пояс")
+    await edit(world, ru("label-cluster_zone"), "Владивосток")
+    await world.presses(ORGANISER, ru("record-save"), ru("cluster-zone-yes"))
     world.clock.tick(minutes=11)
     await world.settle()
 
@@ -268,9 +269,9 @@ async def test_a_new_zone_does_not_shorten_an_open_vote(world: World) -> None:
     await set_up_members(world)
     await absentee.send_vote(world)
     deadline = (await absentee.latest_vote(world)).ends_at
-    await edit(world, "Часовой пояс", "Иркутск")
-    assert "не сокращается" in await world.presses(ORGANISER, "Сохранить")
-    await world.presses(ORGANISER, "Сменить пояс")
+    await edit(world, ru("label-cluster_zone"), "Иркутск")
+    assert "не сокращается" in await world.presses(ORGANISER, ru("record-save"))
+    await world.presses(ORGANISER, ru("cluster-zone-yes"))
     assert (await absentee.latest_vote(world)).ends_at == deadline
     assert "сменил часовой пояс" in world.screen(APPLICANT)
 
@@ -284,10 +285,10 @@ async def test_issued_minutes_outlast_a_new_zone_and_name(world: World) -> None:
     labels, lines = world.labels(ORGANISER), await minutes.read_minutes(world, meeting)
     assert "Протокол № 1" in card
 
-    await edit(world, "Часовой пояс", "Москва")
-    await world.presses(ORGANISER, "Название")
+    await edit(world, ru("label-cluster_zone"), "Москва")
+    await world.presses(ORGANISER, ru("label-cluster_name"))
     await world.says(ORGANISER, "Север")
-    assert "Сохранено" in await world.presses(ORGANISER, "Сохранить")
+    assert "Сохранено" in await world.presses(ORGANISER, ru("record-save"))
     await minutes.open_minutes(world, meeting)
     assert world.labels(ORGANISER) == labels
     assert await minutes.read_minutes(world, meeting) == lines

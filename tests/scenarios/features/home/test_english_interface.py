@@ -10,6 +10,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from tests.support import users
+from tests.support.labels import en
 from tests.support.steps import assembly, meetings, minutes, voting
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -60,7 +61,7 @@ async def detector(world: World) -> RussianTextDetector:
     await add_voters(world, *NUMBERS)
     for person in (ORGANISER, ANNA, VERA):
         await world.says(person, "/language")
-        await world.presses(person, "English")
+        await world.presses(person, en("language-en"))
     return RussianTextDetector(world)
 
 
@@ -75,23 +76,23 @@ def message_counts(world: World) -> dict[int, int]:
 
 async def call_meeting(world: World, when: str) -> None:
     await world.says(ORGANISER, "/meetings")
-    await world.presses(ORGANISER, "Call a meeting")
+    await world.presses(ORGANISER, en("meeting-new"))
     await world.says(ORGANISER, "Assembly", when, f"Hall, {meetings.LINK}", "Opening\nNew members")
-    await world.presses(ORGANISER, "Call the meeting")
+    await world.presses(ORGANISER, en("form-send-meeting"))
 
 
 async def send_vote(world: World) -> None:
     await world.says(ORGANISER, "/ballots")
-    await world.presses(ORGANISER, "New ballot")
+    await world.presses(ORGANISER, en("absentee-new"))
     await world.says(ORGANISER, "Approve the name")
-    await world.presses(ORGANISER, "Send")
+    await world.presses(ORGANISER, en("form-send-absentee_vote"))
 
 
 async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await call_meeting(world, "today 15:00")
-    await world.presses(ANNA, "In person")
-    await world.presses(VERA, "Cannot attend")
+    await world.presses(ANNA, en("rsvp-coming"))
+    await world.presses(VERA, en("rsvp-not_coming"))
     assert "1 of 2" in await press(world, ORGANISER, callbacks.ShowAttendance(1))
     world.clock.tick(hours=5)
     await press(world, ANNA, callbacks.ShowMeeting(1))
@@ -100,20 +101,20 @@ async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> 
     await world.says(ORGANISER, "all participants — send their data — tomorrow")
     await world.execute(f"UPDATE meetings SET chair_id = {await minutes.person_id(world, ANNA)}")
     await press(world, ORGANISER, callbacks.IssueMinutes(1))
-    await world.presses(ORGANISER, "Issue")
+    await world.presses(ORGANISER, en("form-send-minutes_issue"))
     assert "send their data" in world.screen(VERA)
     await press(world, ANNA, callbacks.ShowMinutes(1))
-    await world.presses(ANNA, "Sign")
+    await world.presses(ANNA, en("minutes-sign"))
     await assert_no_russian(detector, since)
 
 
 async def test_ballot_from_creation_to_results(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await send_vote(world)
-    await world.presses(ANNA, "For")
-    await world.presses(VERA, "Against")
+    await world.presses(ANNA, en("ballot-choice-for"))
+    await world.presses(VERA, en("ballot-choice-against"))
     ballot = await assembly.load_ballot(world, 1)
-    await voting.vote(world, VERA, ballot, "Abstain")
+    await voting.vote(world, VERA, ballot, en("ballot-choice-abstain"))
     world.clock.tick(days=14)
     await world.settle()
     assert "not adopted" in world.screen(ANNA).lower()
@@ -123,20 +124,20 @@ async def test_ballot_from_creation_to_results(detector: RussianTextDetector) ->
 
 async def add_milestone(world: World, title: str, due: str) -> None:
     await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "New milestone")
+    await world.presses(ORGANISER, en("roadmap-new"))
     owner = users.participant(MANUFACTURER).short_name
     await world.says(ORGANISER, title, "An organisation", owner, due)
-    await world.presses(ORGANISER, "Initiation", "Add")
+    await world.presses(ORGANISER, en("phase-initiation"), en("form-send-action_item"))
 
 
 async def test_milestone_from_planning_to_completion(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await add_milestone(world, "Catalogue", "01.08.2026")
     await world.says(ANNA, "/roadmap")
-    await world.presses(ANNA, "Catalogue", "Report as done")
+    await world.presses(ANNA, "Catalogue", en("report-new"))
     await world.says(ANNA, "Printed")
-    await world.presses(ANNA, "Send the report")
-    await world.presses(ORGANISER, "Mark as done")
+    await world.presses(ANNA, en("form-send-report"))
+    await world.presses(ORGANISER, en("action-done"))
     world.clock.tick(days=1)
     await world.settle()
     assert "Milestone reached" in world.screen(VERA)
@@ -157,20 +158,20 @@ async def test_directory_tasks_and_menus(detector: RussianTextDetector) -> None:
 async def test_meeting_change_and_cancellation(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await call_meeting(world, "16 March 2026 10:00")
-    await world.presses(ANNA, "Online", "calendar")
-    await world.presses(ORGANISER, "Edit", "Start")
+    await world.presses(ANNA, en("rsvp-online"), "calendar")
+    await world.presses(ORGANISER, en("record-edit"), en("label-meeting_start"))
     await world.says(ORGANISER, "17 March 2026 11:00")
-    await world.presses(ORGANISER, "Save")
+    await world.presses(ORGANISER, en("record-save"))
     world.clock.tick(minutes=11)
     await world.settle()
     assert "17 March 2026" in world.screen(ANNA)
-    await world.presses(ANNA, "Online")
+    await world.presses(ANNA, en("rsvp-online"))
     world.clock.current_time = datetime(2026, 3, 12, 4, tzinfo=UTC)
     await world.settle()
     await press(world, ORGANISER, callbacks.ShowMeeting(1))
-    await world.presses(ORGANISER, "Cancel")
+    await world.presses(ORGANISER, en("meeting-cancel"))
     await world.says(ORGANISER, "No hall")
-    await world.presses(ORGANISER, "Yes")
+    await world.presses(ORGANISER, en("meeting-cancel-yes"))
     assert "No hall" in str(world.messages(ANNA))
     await assert_no_russian(detector, since)
 
@@ -179,9 +180,15 @@ async def test_announcement_from_review_to_recall(detector: RussianTextDetector)
     world, since = detector.world, message_counts(detector.world)
     review = await world.says(ORGANISER, "/announce", "Doors open at ten")
     assert "for 3 organisations" in review
-    await world.presses(ORGANISER, "Send")
+    await world.presses(ORGANISER, en("form-send-announcement"))
     assert world.screen(ANNA) == "Doors open at ten\n\nAnnouncement No. 1"
-    await world.presses(ORGANISER, "History", "Back", "Delete", "Yes, delete")
+    await world.presses(
+        ORGANISER,
+        en("record-history"),
+        en("form-back"),
+        en("record-delete"),
+        en("record-delete-yes"),
+    )
     assert "Announcement recalled" in world.screen(ANNA)
     await assert_no_russian(detector, since)
 

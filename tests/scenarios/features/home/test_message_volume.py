@@ -7,6 +7,7 @@ from contextlib import contextmanager
 from datetime import date, datetime, time, timedelta
 
 from bot.features.assembly import callbacks
+from tests.support.labels import ru
 from tests.support.steps import (
     absentee,
     agenda,
@@ -100,11 +101,11 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
         await live_until(world, day)
         with secretary.acting():
             await roadmap.open_milestone(world, ORGANISER, number)
-            await world.presses(ORGANISER, "Отметить выполнение")
+            await world.presses(ORGANISER, ru("action-done"))
 
     with secretary.acting():
         await roadmap.fill_roadmap_template(world, day="23.03.2026")
-        await world.presses(ORGANISER, "Составить")
+        await world.presses(ORGANISER, ru("form-send-roadmap_template"))
         await polls.send_poll(world)
     await live_until(world, date(2026, 3, 3))
     with director.acting():
@@ -115,7 +116,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
         await meetings.call_meeting(world, when="23.03.2026 10:00")
     await live_until(world, date(2026, 3, 11))
     with director.acting():
-        await world.presses(DIRECTOR, "Буду очно")
+        await world.presses(DIRECTOR, ru("rsvp-coming"))
     await close_milestone(date(2026, 3, 19), 3)
     await live_until(world, date(2026, 3, 23), hour=10)
     await hold_assembly(world, director, secretary)
@@ -128,7 +129,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
     await live_until(world, date(2026, 4, 7))
     with director.acting():
         for account in VOTERS:
-            await vote(world, account, ballot, "За")
+            await vote(world, account, ballot, ru("ballot-choice-for"))
     await close_milestone(date(2026, 4, 16), 5)
     await announce(date(2026, 4, 20), "Министерство объявило конкурс субсидий.")
 
@@ -139,7 +140,7 @@ async def live_twelve_weeks(world: World, director: Chat, secretary: Chat) -> No
     await close_milestone(date(2026, 5, 7), 6)
     await live_until(world, date(2026, 5, 8))
     with director.acting():
-        await world.presses(DIRECTOR, "Замечаний нет")
+        await world.presses(DIRECTOR, ru("review-no-comments"))
     await announce(date(2026, 5, 18), "Опубликован каталог продукции кластера.")
     await live_until(world, date(2026, 5, 25))
 

@@ -7,6 +7,7 @@ from datetime import date
 from bot.features.people.models import OrganisationStatus
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import absentee, meetings
 from tests.support.steps.people import (
     admit_organisation,
@@ -26,7 +27,7 @@ async def test_organiser_accepts_an_application_from_tasks(world: World) -> None
     await submit_application(world, users.participant(2))
     tasks = await world.says(users.ORGANISER, "/desk")
     assert "рассмотреть заявку: ООО «Обь-Имплант»" in tasks
-    await world.presses(users.ORGANISER, "Открыть заявку", "Принять")
+    await world.presses(users.ORGANISER, ru("application-open"), ru("application-accept"))
     assert "рассмотреть заявку" not in await world.says(users.ORGANISER, "/desk")
 
 
@@ -34,28 +35,28 @@ async def test_tasks_is_the_first_menu_button(world: World) -> None:
     await register_organisers(world)
     await admit_organisation(world, users.participant(2))
     await world.says(users.APPLICANT, "/menu")
-    assert world.labels(users.APPLICANT)[0] == "Мои задачи"
-    assert "Сейчас от вас ничего не нужно" in await world.presses(users.APPLICANT, "Мои задачи")
+    assert world.labels(users.APPLICANT)[0] == ru("menu-tasks")
+    assert "Сейчас от вас ничего не нужно" in await world.presses(users.APPLICANT, ru("menu-tasks"))
 
 
 async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
     await register_organisers(world)
     await world.says(users.ORGANISER, "/meetings")
-    await world.presses(users.ORGANISER, "Созвать собрание")
+    await world.presses(users.ORGANISER, ru("meeting-new"))
     assert "черновик" not in await world.says(users.ORGANISER, "/desk"), "it was only opened"
     await world.says(users.ORGANISER, "/meetings")
-    await world.presses(users.ORGANISER, "Созвать собрание")
+    await world.presses(users.ORGANISER, ru("meeting-new"))
     await world.says(users.ORGANISER, "Совет кластера")
     assert "черновик: созыв собрания" in await world.says(users.ORGANISER, "/desk")
-    assert world.labels(users.ORGANISER)[1:3] == ["Продолжить", "Удалить"]
-    await world.presses(users.ORGANISER, "Удалить", "Да, удалить")
+    assert world.labels(users.ORGANISER)[1:3] == [ru("form-resume"), ru("record-delete")]
+    await world.presses(users.ORGANISER, ru("form-remove"), ru("form-yes-delete"))
     assert "черновик" not in await world.says(users.ORGANISER, "/desk")
 
 
 async def test_user_without_an_organisation_has_no_task_list(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     assert "недоступна" in await world.says(users.STRANGER, "/desk")
-    assert "Мои задачи" not in world.labels(users.STRANGER)
+    assert ru("menu-tasks") not in world.labels(users.STRANGER)
 
 
 async def test_observer_tasks_include_meetings_but_not_ballots(world: World) -> None:
@@ -83,7 +84,7 @@ async def test_former_member_loses_tasks_and_their_buttons(
         world.telegram.press(MEMBER, old_message["message_id"], button["data"])
         await world.settle()
         assert absentee.QUESTION not in world.screen(MEMBER)
-        assert "За" not in world.labels(MEMBER)
+        assert ru("ballot-choice-for") not in world.labels(MEMBER)
     assert meetings.TITLE not in await world.says(MEMBER, "/desk")
 
 
@@ -103,7 +104,7 @@ async def test_missing_rsvps_become_a_task_before_the_meeting(world: World) -> N
     assert meetings.TITLE not in await world.says(users.ORGANISER, "/desk"), (
         "there are two weeks to reply"
     )
-    await world.presses(MEMBER, "Буду очно")
+    await world.presses(MEMBER, ru("rsvp-coming"))
     world.clock.tick(days=13)
     await world.settle()
     assert meetings.TITLE in await world.says(users.ORGANISER, "/desk")

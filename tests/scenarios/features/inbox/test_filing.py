@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from tests.support.labels import ru
 from tests.support.steps import absentee, documents
 from tests.support.steps.announcements import ANNA, ORGANISER, set_up_audience
 from tests.support.steps.inbox import SEND, let_staff_hear, open_inbox, reply_to_newest
@@ -12,7 +13,7 @@ from tests.support.steps.polls import send_poll
 from tests.support.steps.records import BORISS_ORGANISATION, announce, list_person, pdf, texts, wait
 from tests.support.world import World
 
-UNDO = "Отменить запись"
+UNDO = ru("inbox-unfile")
 RSVPS = "SELECT rsvp FROM seats WHERE rsvp IS NOT NULL"
 RESPONSES = "SELECT subject_type, is_entered FROM responses WHERE answered_at IS NOT NULL"
 
@@ -27,8 +28,8 @@ async def test_reply_is_filed_as_an_rsvp_and_a_wrong_press_is_corrected(cluster:
     await call_meeting(cluster)
     await reply_to_newest(cluster, ANNA, "Буду")
     await let_staff_hear(cluster)
-    assert "закрыто" in await cluster.presses(ORGANISER, "Не смогу")
-    assert "Записано: Буду" in await cluster.presses(ORGANISER, "Буду")
+    assert "закрыто" in await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
+    assert "Записано: Буду" in await cluster.presses(ORGANISER, ru("rsvp-coming"))
     assert await cluster.rows(RSVPS) == [("coming",)]
     assert await cluster.rows(RESPONSES) == [("meeting", 1)]
     assert "Новых сообщений нет" in await open_inbox(cluster)
@@ -41,19 +42,19 @@ async def test_filing_never_replaces_a_later_answer_of_their_own(
     await call_meeting(cluster)
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
     if has_earlier_answer:
-        await cluster.presses(ANNA, "Буду")
+        await cluster.presses(ANNA, ru("rsvp-coming"))
     cluster.clock.tick(minutes=1)
     cluster.telegram.say(ANNA, "Наверное, буду", reply_to=notice_id)
     await cluster.settle()
     await let_staff_hear(cluster)
-    cluster.telegram.press_label(ANNA, notice_id, "Не смогу")
+    cluster.telegram.press_label(ANNA, notice_id, ru("rsvp-not_coming"))
     await cluster.settle()
     before = await cluster.rows(RSVPS)
-    await cluster.presses(ORGANISER, "Буду")
+    await cluster.presses(ORGANISER, ru("rsvp-coming"))
     assert "Не записано" in cluster.alert(ORGANISER)
     assert (await cluster.rows(RSVPS), await cluster.rows(RESPONSES)) == (before, [("meeting", 0)])
     await open_inbox(cluster, "Наверное")
-    assert "Буду" not in str(await cluster.all_labels(ORGANISER))
+    assert ru("rsvp-coming") not in str(await cluster.all_labels(ORGANISER))
 
 
 async def test_later_reply_replaces_their_own_poll_answer(cluster: World) -> None:
@@ -64,11 +65,15 @@ async def test_later_reply_replaces_their_own_poll_answer(cluster: World) -> Non
     await let_staff_hear(cluster)
     assert "Записано: В парке" in await cluster.presses(ORGANISER, "В парке")
     assert await cluster.rows(RESPONSES) == [("poll", 1)]
-    assert "В парке" in await cluster.presses(ORGANISER, "Опрос «", "Внести ответ")
+    assert "В парке" in await cluster.presses(
+        ORGANISER,
+        ru("inbox-subject", type="poll", kind=ru("record-name-poll"), title="Где встретимся?"),
+        ru("poll-enter"),
+    )
 
 
 async def test_item_without_a_subject_offers_what_its_sender_owes(cluster: World) -> None:
-    await announce(cluster, "С отметкой")
+    await announce(cluster, ru("label-announcement_confirm"))
     await send_poll(cluster)
     await wait(cluster)
     cluster.telegram.send_voice(ANNA)
@@ -77,16 +82,18 @@ async def test_item_without_a_subject_offers_what_its_sender_owes(cluster: World
     notice = await let_staff_hear(cluster)
     assert "Где встретимся?" in notice
     assert "В парке" in cluster.labels(ORGANISER)
-    await cluster.presses(ORGANISER, "Прочитано")
+    await cluster.presses(ORGANISER, ru("announcement-acknowledge"))
     assert await cluster.rows(RESPONSES) == [("announcement", 1)]
 
 
 async def test_sender_with_two_organisations_is_filed_for_the_chosen_one(cluster: World) -> None:
     await list_person(cluster, ANNA, BORISS_ORGANISATION)
-    await announce(cluster, "С отметкой")
+    await announce(cluster, ru("label-announcement_confirm"))
     await reply_to_newest(cluster, ANNA, "Ознакомились")
     assert BORISS_ORGANISATION in await let_staff_hear(cluster)
-    first, second = [label for label in cluster.labels(ORGANISER) if "Прочитано" in label]
+    first, second = [
+        label for label in cluster.labels(ORGANISER) if ru("announcement-acknowledge") in label
+    ]
     await cluster.presses(ORGANISER, second)
     answered = "SELECT organisation_id FROM responses WHERE answered_at IS NOT NULL"
     [wrong] = await cluster.rows(answered)
@@ -101,10 +108,10 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     await wait(cluster)
     assert "Это не голос" in await reply_to_newest(cluster, ANNA, "За")
     assert "не учитывается" in await let_staff_hear(cluster)
-    assert cluster.labels(ORGANISER) == ["Ответить", "Закрыть", "Открыть"]
+    assert cluster.labels(ORGANISER) == [ru("inbox-answer"), ru("inbox-close"), ru("record-open")]
     assert await cluster.rows("SELECT 1 FROM votes") == []
-    await cluster.presses(ANNA, "К голосованию")
-    assert "За" in cluster.labels(ANNA)
+    await cluster.presses(ANNA, ru("inbox-to-ballot"))
+    assert ru("ballot-choice-for") in cluster.labels(ANNA)
     assert not texts(cluster, ANNA, "Голос принят")
 
 
@@ -120,11 +127,11 @@ async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: Wo
     await call_meeting(cluster)
     await send_poll(cluster)
     await send_voice(cluster)
-    assert {"В парке", "Не смогу"} <= {*cluster.labels(ORGANISER)}
+    assert {"В парке", ru("rsvp-not_coming")} <= {*cluster.labels(ORGANISER)}
     assert len(cluster.messages(ORGANISER)[-1]["buttons"]) <= 6
     await cluster.presses(ORGANISER, "В парке")
     assert "Ответ: В парке" in cluster.screen(ANNA)
-    card = await cluster.presses(ORGANISER, "Не смогу")
+    card = await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
     assert "В парке — " in card
     assert "Не смогу — " in card
     assert "Ответ: Не смогу" in cluster.screen(ANNA)
@@ -132,8 +139,8 @@ async def test_item_answers_two_requests_and_undoing_takes_both_back(cluster: Wo
     await cluster.presses(ORGANISER, UNDO)
     assert (await cluster.rows(RESPONSES), await cluster.rows(RSVPS)) == ([], [])
     assert "Ждём вашего ответа" in cluster.screen(ANNA)
-    assert {"В парке", "Не смогу"} <= {*cluster.labels(ORGANISER)}
-    await cluster.presses(ANNA, "Открыть")
+    assert {"В парке", ru("rsvp-not_coming")} <= {*cluster.labels(ORGANISER)}
+    await cluster.presses(ANNA, ru("record-open"))
     await cluster.says(ANNA, "опросы")
     await cluster.presses(ANNA, "Где встретимся")
     assert "В парке" in cluster.labels(ANNA), "it is not ticked"
@@ -143,9 +150,9 @@ async def test_earlier_own_answer_is_replaced_and_returns_when_that_is_undone(
     cluster: World,
 ) -> None:
     await call_meeting(cluster)
-    await cluster.presses(ANNA, "Буду")
+    await cluster.presses(ANNA, ru("rsvp-coming"))
     await send_voice(cluster)
-    await cluster.presses(ORGANISER, "Не смогу")
+    await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
     assert await cluster.rows(RSVPS) != [("coming",)]
     await cluster.presses(ORGANISER, UNDO)
     assert await cluster.rows(RSVPS) == [("coming",)]
@@ -155,11 +162,11 @@ async def test_earlier_own_answer_is_replaced_and_returns_when_that_is_undone(
 
 async def test_deleting_an_item_keeps_the_rsvp_that_was_filed(cluster: World) -> None:
     await call_meeting(cluster)
-    await cluster.presses(ANNA, "Буду")
+    await cluster.presses(ANNA, ru("rsvp-coming"))
     await send_voice(cluster)
-    await cluster.presses(ORGANISER, "Не смогу")
+    await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
     filed = await cluster.rows(RSVPS)
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows("SELECT 1 FROM inbox_items") == []
     assert await cluster.rows(RSVPS) == filed != [("coming",)]
 
@@ -167,8 +174,8 @@ async def test_deleting_an_item_keeps_the_rsvp_that_was_filed(cluster: World) ->
 async def test_undoing_leaves_a_later_answer_of_their_own(cluster: World) -> None:
     await call_meeting(cluster)
     await send_voice(cluster)
-    await cluster.presses(ORGANISER, "Не смогу")
-    await cluster.presses(ANNA, "Буду")
+    await cluster.presses(ORGANISER, ru("rsvp-not_coming"))
+    await cluster.presses(ANNA, ru("rsvp-coming"))
     await cluster.presses(ORGANISER, UNDO)
     assert await cluster.rows(RSVPS) == [("coming",)]
     assert await cluster.rows(RESPONSES) == [("meeting", 0)]
@@ -182,11 +189,11 @@ async def test_filed_comment_is_never_doubled_and_goes_with_its_item(cluster: Wo
     file = pdf("Договор.pdf")
     await cluster.sends_file(ANNA, file.name, file.content, mime=file.mime)
     assert "О чём: Обсуждение: Стратегия" in await let_staff_hear(cluster)
-    await cluster.presses(ORGANISER, "Замечаний нет", UNDO)
+    await cluster.presses(ORGANISER, ru("review-no-comments"), UNDO)
     assert await cluster.rows(RESPONSES) == []
-    await cluster.presses(ORGANISER, "Замечание", UNDO, "Замечание")
+    await cluster.presses(ORGANISER, ru("record-name-comment"), UNDO, ru("record-name-comment"))
     assert len(await cluster.rows("SELECT 1 FROM review_comments")) == 1
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows("SELECT 1 FROM review_comments") == []
     assert await cluster.rows(RESPONSES) == []
     assert (file.name,) not in await cluster.rows("SELECT name FROM files")

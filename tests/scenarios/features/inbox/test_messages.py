@@ -10,6 +10,7 @@ import pytest
 from bot.features.inbox import callbacks, services
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.models import Json, Upload
+from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps.announcements import (
     ANNA,
@@ -73,11 +74,11 @@ async def test_open_items_are_a_task_until_closed_and_can_be_reopened(cluster: W
     assert "разобрать входящие: 1" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert re.search(f"{QUESTION[:-1]}.*Обь-Имплант", await open_inbox(cluster), re.DOTALL)
     receipts = texts(cluster, ANNA)
-    await cluster.presses(ORGANISER, QUESTION, "Закрыть")
+    await cluster.presses(ORGANISER, QUESTION, ru("inbox-close"))
     await let_staff_hear(cluster)
     assert not texts(cluster, SECOND_ORGANISER, QUESTION), "it was dealt with first"
     assert "входящие" not in await cluster.says(SECOND_ORGANISER, "/desk")
-    await cluster.presses(ORGANISER, "Вернуть во входящие")
+    await cluster.presses(ORGANISER, ru("inbox-reopen"))
     assert "разобрать входящие: 1" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert texts(cluster, ANNA) == receipts
 
@@ -177,9 +178,9 @@ async def test_paste_that_the_client_cuts_arrives_whole(cluster: World, way: str
     cluster.telegram.say(ANNA, HEAD, reply_to=notice_id if way == "reply" else None)
     await cluster.says(ANNA, TAIL)
     if way == "alone":
-        await cluster.presses(ANNA, "Отправить")
+        await cluster.presses(ANNA, ru("inbox-send", count=2))
     assert "Это начало. Чтобы прочитать всё" in await let_staff_hear(cluster)
-    await cluster.presses(ORGANISER, "Открыть")
+    await cluster.presses(ORGANISER, ru("record-open"))
     await wait(cluster)
     page = await (await telegram_user_browser(cluster, ORGANISER)).opens("/inbox/1")
     assert (page.count("Первый."), page.count("Хвост.")) == (439, 252)
@@ -187,7 +188,7 @@ async def test_paste_that_the_client_cuts_arrives_whole(cluster: World, way: str
 
 async def test_cut_paste_is_one_answer_to_a_form(cluster: World) -> None:
     await cluster.says(ORGANISER, "/announce", HEAD[:2100], TAIL[:700])
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert cluster.screen(ANNA).startswith(f"{HEAD[:2100].strip()}\n{TAIL[:700].strip()}")
 
 
@@ -195,7 +196,7 @@ async def test_no_part_of_a_paste_that_is_too_long_is_taken_alone(cluster: World
     for parts in ((HEAD, TAIL), (HEAD + "Первый" * 90, TAIL)):
         await cluster.says(ORGANISER, "/announce")
         assert "3800" in re.sub(r"\s", "", await cluster.says(ORGANISER, *parts))
-        assert "Отправить" not in cluster.labels(ORGANISER)
+        assert ru("form-send-announcement") not in cluster.labels(ORGANISER)
 
 
 @pytest.mark.parametrize(
@@ -222,7 +223,7 @@ async def test_edited_message_changes_nothing_and_says_so(cluster: World) -> Non
     cluster.telegram.edit(ORGANISER, message.message_id, "В субботу")
     await cluster.settle()
     assert "Правка сообщения не учитывается" in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-announcement"))
     assert cluster.screen(ANNA).startswith("В пятницу")
 
 
@@ -267,8 +268,10 @@ async def test_deleting_an_item_recalls_its_file_but_not_the_answer(cluster: Wor
     await let_staff_hear(cluster)
     assert file_names(cluster, SECOND_ORGANISER) == ["Зарплата.pdf"]
     await answer_item(cluster, "Это не тот файл.")
-    assert "Зарплата.pdf" in await open_inbox(cluster, "Файл", "Удалить")
-    await cluster.presses(ORGANISER, "Да, удалить")
+    assert "Зарплата.pdf" in await open_inbox(
+        cluster, ru("label-document_file"), ru("record-delete")
+    )
+    await cluster.presses(ORGANISER, ru("record-delete-yes"))
     await wait(cluster)
     assert file_names(cluster, SECOND_ORGANISER) == []
     assert await cluster.rows("SELECT name FROM files") == []
@@ -297,7 +300,7 @@ async def test_erasure_does_not_reset_a_strangers_limit(cluster: World) -> None:
         assert await write_to_organisers(cluster, STRANGER, f"Вопрос {number}") == SENT
         cluster.clock.tick(minutes=3)
     await cluster.says(STRANGER, "/forget")
-    await cluster.presses(STRANGER, "Да, стереть")
+    await cluster.presses(STRANGER, ru("erase-yes"))
     await start_and_consent(cluster, STRANGER)
     await cluster.says(STRANGER, "Снова я")
     await cluster.presses(STRANGER, SEND)
@@ -316,7 +319,7 @@ async def test_erasure_removes_messages_answers_and_files(cluster: World) -> Non
     export = cluster.telegram.find_file(cluster.messages(ANNA)[-1]["document"]["file_id"])
     assert QUESTION in export.content.decode()
     await cluster.says(ANNA, "/forget")
-    await cluster.presses(ANNA, "Да, стереть")
+    await cluster.presses(ANNA, ru("erase-yes"))
     for table in ("inbox_items", "inbox_answers", "files"):
         assert await cluster.rows(f"SELECT 1 FROM {table}") == []
     assert "вдвоём" not in str(await cluster.rows("SELECT body FROM outbox"))
@@ -440,7 +443,7 @@ async def test_both_sides_can_go_on_right_after_an_answer(cluster: World) -> Non
     offer = await cluster.says(ORGANISER, "долги соседа", "И пропуск закажем")
     assert "Получит Борис Заречный" in offer
     assert "пропуск" not in cluster.screen(ANNA)
-    await cluster.presses(ORGANISER, "Отправить вслед")
+    await cluster.presses(ORGANISER, ru("inbox-send-answer"))
     assert cluster.screen(ANNA).startswith("Ответ организаторов\n\nИ пропуск закажем")
     assert not texts(cluster, ANNA, "долги")
 

@@ -16,6 +16,7 @@ from bot.lib.address import Address
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import en, ru
 from tests.support.steps.accounts import (
     emailed_code,
     mailbox,
@@ -55,7 +56,7 @@ async def sign_in(world: World, email: str = EMAIL) -> WebClient:
 async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(world: World) -> None:
     await world.starts(VERA, "email")
     await world.says(VERA, "да")
-    await world.presses(VERA, "Согласен(на)")
+    await world.presses(VERA, ru("consent-agree"))
     assert "Напишите адрес своей почты" in str(world.messages(VERA))
     assert "Введите здесь код" in await world.says(VERA, " Orlova@Lad.example")
     assert f"Анна Демидова, ID {VERA}" in mailbox(world, EMAIL)[-1]
@@ -63,14 +64,14 @@ async def test_welcome_link_leads_through_consent_and_a_code_to_the_listing(worl
     menu = await world.says(VERA, f"вот код: {code[:4]} {code[4:]}")
     assert f"Почта {EMAIL} подтверждена" in menu
     assert NAME in menu
-    assert "Голосования" in await world.all_labels(VERA)
-    assert "Я в списке: указать почту" not in await world.all_labels(VERA)
+    assert ru("menu-ballots") in await world.all_labels(VERA)
+    assert ru("menu-on-the-list") not in await world.all_labels(VERA)
 
 
 async def test_person_without_a_role_is_first_offered_the_list(world: World) -> None:
     await start_and_consent(world, VERA)
-    assert world.labels(VERA)[0] == "Я в списке: указать почту"
-    await world.presses(VERA, "Я в списке")
+    assert world.labels(VERA)[0] == ru("menu-on-the-list")
+    await world.presses(VERA, ru("menu-on-the-list"))
     await world.says(VERA, "orlova@lad.exampel")
     assert f"отправленного на {EMAIL}" in await world.says(VERA, EMAIL)
     assert "В коде 8 цифр" in await world.says(VERA, "1234")
@@ -91,7 +92,7 @@ async def test_who_joined_in_telegram_is_the_same_person_on_the_website(world: W
 
 async def test_who_signed_in_on_the_website_is_the_same_person_in_telegram(world: World) -> None:
     vera = await sign_in(world)
-    await vera.presses("Согласен(на)")
+    await vera.presses(ru("consent-agree"))
     assert NAME in await join_in_telegram(world)
     assert "теперь это один человек" in mailbox(world, EMAIL)[-1]
     assert f"ID {VERA}" in await vera.opens("/account")
@@ -102,9 +103,9 @@ async def test_welcome_link_to_the_website_prefills_the_address_and_keeps_the_pa
 ) -> None:
     vera, link = WebSite(world).new_client(), f"/login?email={EMAIL}&next=/participants"
     await vera.opens(link)
-    await vera.presses("Получить код")
+    await vera.presses(ru("page-send-code"))
     await vera.enters_code(EMAIL)
-    await vera.presses("English", "I agree")
+    await vera.presses(en("language-en"), "I agree")
     assert vera.url == "/participants"
     await vera.opens(link)
     assert vera.url == "/participants"
@@ -143,7 +144,7 @@ async def test_new_telegram_account_replaces_a_lost_one(world: World) -> None:
     await join_in_telegram(world)
     thief = WebSite(world).new_client()
     await thief.opens(await website_link(world, VERA))
-    await thief.presses("Войти")
+    await thief.presses(ru("page-login"))
     assert NAME in await join_in_telegram(world, NEW_PHONE)
     assert "больше нельзя входить" in world.screen(VERA)
     assert "Коротко о согласии" in await world.says(VERA, "/participants")
@@ -152,29 +153,35 @@ async def test_new_telegram_account_replaces_a_lost_one(world: World) -> None:
 
 async def test_changing_the_email_on_the_website_keeps_only_that_session(world: World) -> None:
     vera = await sign_in(world)
-    await vera.presses("Согласен(на)")
+    await vera.presses(ru("consent-agree"))
     at_work = await sign_in(world)
     await vera.opens("/account")
-    await vera.presses("Сменить почту")
+    await vera.presses(ru("account-change-email"))
     await vera.writes(OTHER_EMAIL)
     await world.settle()
-    assert "Осталось попыток: 4" in await vera.submits(vera.button("Подтвердить"), typed="0" * 8)
-    page = await vera.submits(vera.button("Подтвердить"), typed=emailed_code(world, OTHER_EMAIL))
+    assert "Осталось попыток: 4" in await vera.submits(
+        vera.button(ru("code-confirm")), typed="0" * 8
+    )
+    page = await vera.submits(
+        vera.button(ru("code-confirm")), typed=emailed_code(world, OTHER_EMAIL)
+    )
     assert f"Почта {OTHER_EMAIL} подтверждена" in page
     assert NAME in await vera.opens("/account")
     assert SIGNED_OUT in await at_work.opens("/account")
     await world.settle()
     assert "больше нельзя входить" in mailbox(world, EMAIL)[-1]
     former = await sign_in(world)
-    assert NAME not in await former.presses("Согласен(на)")
+    assert NAME not in await former.presses(ru("consent-agree"))
 
 
 async def test_any_address_but_the_last_can_be_removed(world: World) -> None:
     await join_in_telegram(world)
     vera = await sign_in(world)
     await vera.opens("/account")
-    stale_removal = vera.button("Отключить Telegram")
-    assert f"Отключено: {EMAIL}" in await vera.presses("Отключить почту", "Да, отключить")
+    stale_removal = vera.button(ru("account-remove-telegram"))
+    assert f"Отключено: {EMAIL}" in await vera.presses(
+        ru("account-remove-email"), ru("account-remove-yes")
+    )
     assert "Отключить Telegram" not in await vera.opens("/account")
     assert "Единственный способ входа" in await vera.submits(stale_removal)
     await world.settle()
@@ -183,7 +190,13 @@ async def test_any_address_but_the_last_can_be_removed(world: World) -> None:
 
 async def test_telegram_can_be_removed_in_its_own_chat(world: World) -> None:
     await join_in_telegram(world)
-    await world.presses(VERA, "Настройки", "Учётная запись", "Отключить Telegram", "Да, отключить")
+    await world.presses(
+        VERA,
+        ru("menu-preferences"),
+        ru("menu-account"),
+        ru("account-remove-telegram"),
+        ru("account-remove-yes"),
+    )
     assert "больше нельзя входить" in world.screen(VERA)
     assert "Коротко о согласии" in await world.says(VERA, "/menu")
     assert NAME in await (await sign_in(world)).opens("/account")
@@ -191,17 +204,17 @@ async def test_telegram_can_be_removed_in_its_own_chat(world: World) -> None:
 
 async def test_own_name_can_be_corrected(world: World) -> None:
     await join_in_telegram(world)
-    await world.presses(VERA, "Настройки", "Учётная запись", "Изменить имя")
+    await world.presses(VERA, ru("menu-preferences"), ru("menu-account"), ru("account-edit-name"))
     await world.says(VERA, "Орлова-Ким Вера")
     assert "Орлова-Ким Вера" in await world.says(VERA, "/menu")
 
 
 async def test_name_is_asked_for_only_once_others_can_see_the_person(world: World) -> None:
     stranger = await sign_in(world, OTHER_EMAIL)
-    assert "Указать имя" not in await stranger.presses("Согласен(на)")
+    assert "Указать имя" not in await stranger.presses(ru("consent-agree"))
     await world.execute("UPDATE people SET name = NULL WHERE name = :name", name=NAME)
     vera = await sign_in(world)
-    await vera.presses("Согласен(на)", "Указать имя")
+    await vera.presses(ru("consent-agree"), ru("account-give-name"))
     await vera.writes("Вера Орлова")
     assert "Указать имя" not in await vera.opens("/")
 
@@ -225,7 +238,7 @@ async def test_chat_link_opens_the_website_and_is_told_to_the_email(world: World
     await join_in_telegram(world)
     vera = WebSite(world).new_client()
     assert NAME in await vera.opens(await website_link(world, VERA))
-    assert "Мои задачи" in await vera.presses("Войти")
+    assert "Мои задачи" in await vera.presses(ru("page-login"))
     assert "Открыть сайт" not in vera.text
     await world.settle()
     assert f"На сайт вошли через Telegram (ID {VERA})" in mailbox(world, EMAIL)[-1]
@@ -236,10 +249,10 @@ async def test_cluster_without_email_or_website_offers_neither(tmp_path: Path) -
     world = await World.open(make_settings(tmp_path))
     world.telegram.add_person("Вера", person_id=VERA)
     await world.starts(VERA, "email")
-    assert "почта не настроена" in await world.presses(VERA, "Согласен(на)")
+    assert "почта не настроена" in await world.presses(VERA, ru("consent-agree"))
     assert not {"Я в списке: указать почту", "Открыть сайт"} & {*await world.all_labels(VERA)}
-    await world.presses(VERA, "Настройки", "Учётная запись")
-    assert "Добавить почту" not in await world.all_labels(VERA)
+    await world.presses(VERA, ru("menu-preferences"), ru("menu-account"))
+    assert ru("account-add-email") not in await world.all_labels(VERA)
     await world.close()
 
 
@@ -255,7 +268,7 @@ async def test_press_that_asked_for_the_code_is_made_once_after_it(
         patch.setattr(EmailLogin, "ask_for_code", ask)
         vera = await sign_in(world)
     if not has_consented:
-        await vera.presses("Согласен(на)")
+        await vera.presses(ru("consent-agree"))
     assert "My tasks" in vera.text
     await vera.opens("/language")
-    assert "Мои задачи" in await vera.presses("Русский")
+    assert "Мои задачи" in await vera.presses(ru("language-ru"))

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
+from tests.support.labels import en, ru
 from tests.support.samples.requisites import BANK, ENGLISH, TABLE
 from tests.support.steps.application_form import (
     current_question,
@@ -23,7 +24,7 @@ MAKER = users.participant(2)
 async def make_identifiers_optional(world: World) -> None:
     await start_and_consent(world, ORGANISER)
     await world.says(ORGANISER, "/settings")
-    for label in ("Изменить", "Требовать ИНН", "Сохранить"):
+    for label in (ru("record-edit"), ru("label-cluster_identifiers"), ru("record-save")):
         await world.presses(ORGANISER, label)
 
 
@@ -34,12 +35,12 @@ async def test_applicant_who_pastes_company_details_applies_in_six_actions(
     await register_organisers(world)
     await start_and_consent(world, APPLICANT)
 
-    await world.presses(APPLICANT, "Подать заявку")
+    await world.presses(APPLICANT, ru("menu-apply"))
     await world.says(APPLICANT, requisites_text(MAKER))
-    await world.presses(APPLICANT, "Поставщик")
+    await world.presses(APPLICANT, ru("cluster-role-supplier"))
     await world.says(APPLICANT, name)
     await world.says(APPLICANT, "+7 383 000-00-02")
-    await world.presses(APPLICANT, "Отправить заявку")
+    await world.presses(APPLICANT, ru("form-send-application"))
 
     for value in (MAKER.inn, MAKER.ogrn, MAKER.kpp, MAKER.address, "Борис Заречный", "000-00-02"):
         assert value in world.screen(ORGANISER)
@@ -48,8 +49,10 @@ async def test_applicant_who_pastes_company_details_applies_in_six_actions(
 async def test_details_sent_unasked_also_give_the_head_and_the_telephone(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     await world.says(APPLICANT, TABLE)
-    assert "В реквизитах: Петров Пётр Петрович" in await world.presses(APPLICANT, "Поставщик")
-    review = await world.presses(APPLICANT, "Это я")
+    assert "В реквизитах: Петров Пётр Петрович" in await world.presses(
+        APPLICANT, ru("cluster-role-supplier")
+    )
+    review = await world.presses(APPLICANT, ru("application-me"))
     for line in (
         "Название: ООО «СМС»",
         "«Сибирские медицинские системы»",
@@ -66,8 +69,10 @@ async def test_application_in_english(world: World) -> None:
     await world.starts(FOREIGNER)
     await world.presses(FOREIGNER, "I agree")
     await world.says(FOREIGNER, ENGLISH)
-    assert "Check your answers" in await world.presses(FOREIGNER, "Supplier", "That’s me")
-    await world.presses(FOREIGNER, "Send application")
+    assert "Check your answers" in await world.presses(
+        FOREIGNER, en("cluster-role-supplier"), en("application-me")
+    )
+    await world.presses(FOREIGNER, en("form-send-application"))
     assert "Заявка № 1: LLC «Ob-Implant»" in world.screen(ORGANISER)
 
 
@@ -81,7 +86,7 @@ async def test_form_does_not_reveal_whether_an_organisation_is_known(
         await fill_application_until(world, "organisation", person=person)
         answers = (first, second, "Поставщик", "Анна Новая", "8 383 000-00-02")
         seen = [(await world.says(person, text), world.labels(person)) for text in answers]
-        for label in ("Отправить заявку", "Открыть заявку"):
+        for label in (ru("form-send-application"), ru("application-open")):
             shown = await world.presses(person, label)
             seen.append((shown.replace("№ 2", "№ 1"), world.labels(person)))
         return seen
@@ -95,26 +100,26 @@ async def test_form_does_not_reveal_whether_an_organisation_is_known(
 async def test_name_alone_is_enough_where_identifiers_are_optional(world: World) -> None:
     await make_identifiers_optional(world)
     await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, "Подать заявку")
+    await world.presses(APPLICANT, ru("menu-apply"))
     await world.says(APPLICANT, "Acme Ltd", "Поставщик", "John Smith")
     assert "Не хватает кода страны" in await world.says(APPLICANT, "(415) 555-0123")
     assert "ИНН" not in await world.says(APPLICANT, "+1 (415) 555-0123")
-    await world.presses(APPLICANT, "Отправить заявку")
-    await world.presses(ORGANISER, "Принять")
+    await world.presses(APPLICANT, ru("form-send-application"))
+    await world.presses(ORGANISER, ru("application-accept"))
     assert await world.rows("SELECT short_name, inn FROM organisations") == [("Acme Ltd", None)]
     assert await world.rows("SELECT phone FROM listings") == [("+14155550123",)]
 
 
 async def test_applicant_without_a_required_inn_is_told_what_to_do(world: World) -> None:
     assert "напишите организаторам" in await fill_application_until(world, "inn")
-    assert "Пропустить" not in world.labels(APPLICANT)
+    assert ru("form-skip") not in world.labels(APPLICANT)
 
 
 async def test_entrepreneur_gets_the_legal_form_from_the_inn(world: World) -> None:
     await register_organisers(world)
     await fill_application(world, organisation="Мастерская Образцова", inn="549900001242")
-    await world.presses(APPLICANT, "Отправить заявку")
-    await world.presses(ORGANISER, "Принять")
+    await world.presses(APPLICANT, ru("form-send-application"))
+    await world.presses(ORGANISER, ru("application-accept"))
     assert await world.rows("SELECT legal_form, kpp FROM organisations") == [("ip", None)]
 
 
@@ -123,10 +128,10 @@ async def test_corrected_name_leaves_no_typo_in_the_full_name(world: World) -> N
     await fill_application_until(world, "organisation")
     await world.says(APPLICANT, "ООО «Ромшка», ИНН 5499000025", "Поставщик", "Анна Демидова")
     await world.says(APPLICANT, "8 383 000-00-02")
-    await world.presses(APPLICANT, "Название")
+    await world.presses(APPLICANT, ru("label-applicant_organisation"))
     await world.says(APPLICANT, "ООО «Ромашка»")
-    await world.presses(APPLICANT, "Отправить заявку")
-    await world.presses(ORGANISER, "Принять")
+    await world.presses(APPLICANT, ru("form-send-application"))
+    await world.presses(ORGANISER, ru("application-accept"))
     assert await world.rows("SELECT full_name FROM organisations") == [
         ("Общество с ограниченной ответственностью «Ромашка»",)
     ]
@@ -138,7 +143,7 @@ async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
     await fill_application_until(world, "inn")
     await world.says(APPLICANT, TABLE, "Поставщик")
     assert "ОГРН: 1165499000017" in await world.says(APPLICANT, "Анна Демидова")
-    await world.presses(APPLICANT, "Название")
+    await world.presses(APPLICANT, ru("label-applicant_organisation"))
     review = await world.says(APPLICANT, "ООО «Лад», ИНН 5499000025")
     assert "Название: ООО «Лад»\nИНН: 5499000025" in review
     assert "1165499000017" not in review
@@ -197,14 +202,16 @@ async def test_invalid_answer_repeats_the_question_with_an_error(
 async def test_inn_with_o_for_zero_gets_a_suggested_correction(world: World, question: str) -> None:
     await fill_application_until(world, question)
     assert "Похоже, вы имели в виду 5499000018" in await world.says(APPLICANT, "5499OOOO18")
-    await world.presses(APPLICANT, "Да, 5499000018")
+    await world.presses(APPLICANT, ru("form-accept-suggestion", value="5499000018"))
     assert "5499000018" in str(await world.rows("SELECT answers FROM drafts"))
 
 
 async def test_ogrn_must_be_of_the_same_kind_as_the_inn(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     await world.says(APPLICANT, TABLE)
-    await world.presses(APPLICANT, "Поставщик", "Это я", "ОГРН")
+    await world.presses(
+        APPLICANT, ru("cluster-role-supplier"), ru("application-me"), ru("label-applicant_ogrn")
+    )
     assert "ОГРНИП из 15 цифр" in await world.says(APPLICANT, "316549900000122")
 
 
@@ -265,20 +272,22 @@ async def test_typed_name_is_cleaned_and_shown_literally(
 async def test_account_with_an_invisible_name_can_apply(world: World) -> None:
     world.telegram.add_person("\u202e\u200b", person_id=777)
     await fill_application(world, person=777)
-    assert "Заявка № 1" in await world.presses(777, "Отправить заявку")
+    assert "Заявка № 1" in await world.presses(777, ru("form-send-application"))
 
 
 async def test_phone_typo_gets_a_suggestion(world: World) -> None:
     await fill_application_until(world, "phone")
     suggestion = await world.says(APPLICANT, "+7 383 OOO-OO-O2")
     assert "Похоже, вы имели в виду +7 383 000-00-02" in suggestion
-    assert "Проверьте ответы" in await world.presses(APPLICANT, "Да, +7 383 000-00-02")
+    assert "Проверьте ответы" in await world.presses(
+        APPLICANT, ru("form-accept-suggestion", value="+7 383 000-00-02")
+    )
 
 
 async def test_reply_to_an_earlier_message_leaves_the_phone_question_open(world: World) -> None:
     await register_organisers(world)
     await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, "Написать организаторам")
+    await world.presses(APPLICANT, ru("inbox-write"))
     await world.says(APPLICANT, "Нужна ли печать?")
     await let_staff_hear(world)
     await answer_item(world, "Не нужна")

@@ -8,6 +8,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.application_form import chat_transcript, fill_application
 from tests.support.steps.inbox import let_staff_hear
 from tests.support.steps.people import (
@@ -50,9 +51,11 @@ async def let_cards_update(world: World) -> None:
 
 async def correct_address(world: World) -> None:
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, "Моя заявка", "Исправить заявку", "Адрес")
+    await world.presses(
+        APPLICANT, ru("menu-own-application"), ru("application-edit"), ru("label-applicant_address")
+    )
     await world.says(APPLICANT, "г. Бердск, ул. Новая, 5")
-    await world.presses(APPLICANT, "Отправить заявку")
+    await world.presses(APPLICANT, ru("form-send-application"))
 
 
 async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
@@ -63,7 +66,9 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     assert cluster.screen(SECOND_ORGANISER) == card
     assert "рассмотреть заявку: ООО «Обь-Имплант»" in await cluster.says(ORGANISER, "/desk")
 
-    assert "Состояние: принята" in await cluster.presses(ORGANISER, "Открыть заявку", "Принять")
+    assert "Состояние: принята" in await cluster.presses(
+        ORGANISER, ru("application-open"), ru("application-accept")
+    )
 
     assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]
     assert await cluster.rows("SELECT full_name, ogrn, kpp, legal_form FROM organisations") == [
@@ -71,16 +76,16 @@ async def test_accepting_gives_the_vote_at_once(cluster: World) -> None:
     ]
     assert await cluster.rows(LISTINGS) == [("Борис Заречный", "main")], "not the Telegram name"
     assert "с правом голоса" in cluster.screen(APPLICANT)
-    assert MAKER.inn in await cluster.presses(APPLICANT, "Карточка организации")
+    assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-organisation"))
     assert "рассмотреть заявку" not in await cluster.says(ORGANISER, "/desk")
     await let_cards_update(cluster)
     assert "Состояние: принята" in cluster.screen(SECOND_ORGANISER)
-    assert "Принять" not in cluster.labels(SECOND_ORGANISER)
+    assert ru("application-accept") not in cluster.labels(SECOND_ORGANISER)
 
 
 async def test_two_organisers_accepting_at_once_add_one_organisation(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.all_press(dict.fromkeys((ORGANISER, SECOND_ORGANISER), "Принять"))
+    await cluster.all_press(dict.fromkeys((ORGANISER, SECOND_ORGANISER), ru("application-accept")))
     assert len(await cluster.rows(ORGANISATIONS)) == 1
     assert "уже принята" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
     assert chat_transcript(cluster).count("Заявка принята") == 1
@@ -95,9 +100,9 @@ async def test_organisation_listed_without_an_inn_does_not_get_a_second_vote(
     await submit_application(cluster, MAKER)
     assert f"Эта организация уже есть: {listed_as}, без ИНН" in cluster.screen(ORGANISER)
     assert f"Основным останется {main}" in cluster.screen(ORGANISER)
-    assert cluster.labels(ORGANISER)[0] == "Принять в эту организацию"
+    assert cluster.labels(ORGANISER)[0] == ru("application-accept-existing")
 
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, ru("application-accept-existing"))
 
     assert await cluster.rows(ORGANISATIONS) == [(listed_as, MAKER.inn, "votes")]
     assert await cluster.rows(LISTINGS) == [(main, "main"), (MAKER.name, "representative")]
@@ -107,10 +112,10 @@ async def test_known_organisation_keeps_its_details_and_is_told(cluster: World) 
     await admit_organisation(cluster, MAKER, person=COLLEAGUE)
     before = await cluster.rows("SELECT * FROM organisations")
     await submit_application(cluster, replace(MAKER, short_name="ООО «ОИ»", name="Анна Новая"))
-    await cluster.presses(ORGANISER, "Принять как…")
-    assert cluster.labels(ORGANISER) == ["Представителем участника", "Назад"]
+    await cluster.presses(ORGANISER, ru("application-accept-as"))
+    assert cluster.labels(ORGANISER) == [ru("application-as-person"), ru("form-back")]
 
-    await cluster.presses(ORGANISER, "Назад", "Принять в эту организацию")
+    await cluster.presses(ORGANISER, ru("form-back"), ru("application-accept-existing"))
 
     assert await cluster.rows("SELECT * FROM organisations") == before
     assert "ООО «Обь-Имплант»: новый представитель — Анна Новая" in cluster.screen(COLLEAGUE)
@@ -127,16 +132,16 @@ async def test_applicant_becomes_main_if_there_is_none_and_a_former_participant_
     await submit_application(cluster, MAKER)
     assert "вернётся в него с правом голоса" in cluster.screen(ORGANISER)
     assert "станет её основным представителем" in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, ru("application-accept-existing"))
     assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "votes")]
     assert (await cluster.rows(LISTINGS))[-1] == (MAKER.name, "main")
 
 
 async def test_button_from_before_a_match_appeared_asks_again(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    accept = find_button(cluster, ORGANISER, "Принять")
+    accept = find_button(cluster, ORGANISER, ru("application-accept"))
     await submit_application(cluster, MAKER, person=STRANGER)
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, ru("application-accept"))
     await press(cluster, ORGANISER, accept)
     assert "Список организаций изменился" in cluster.alert(ORGANISER)
     assert "Эта организация уже есть" in chat_transcript(cluster, ORGANISER)
@@ -145,7 +150,7 @@ async def test_button_from_before_a_match_appeared_asks_again(cluster: World) ->
 
 async def test_applicant_is_accepted_as_an_observer(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Принять как…", "Наблюдателем")
+    await cluster.presses(ORGANISER, ru("application-accept-as"), ru("application-as-observer"))
     assert await cluster.rows(ORGANISATIONS) == [(MAKER.short_name, MAKER.inn, "observes")]
     assert "как наблюдатель" in cluster.screen(APPLICANT)
 
@@ -153,7 +158,7 @@ async def test_applicant_is_accepted_as_an_observer(cluster: World) -> None:
 async def test_namesake_can_be_accepted_separately(cluster: World) -> None:
     await list_by_email(cluster, "Вера Главная", "director@example.org", organisation="Обь-Имплант")
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Принять как…", "Это другая: с голосом")
+    await cluster.presses(ORGANISER, ru("application-accept-as"), ru("application-as-other-voter"))
     assert [inn for _, inn, _ in await cluster.rows(ORGANISATIONS)] == [None, MAKER.inn]
 
 
@@ -164,10 +169,10 @@ async def test_applicant_is_accepted_for_another_participant(cluster: World) -> 
     before = await cluster.rows(ORGANISATIONS)
     await submit_application(cluster, MAKER)
     review = await cluster.presses(
-        ORGANISER, "Принять как…", "Представителем участника", other.short_name
+        ORGANISER, ru("application-accept-as"), ru("application-as-person"), other.short_name
     )
     assert f"{MAKER.name} будет представлять организацию {other.short_name}" in review
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, ru("form-send-application_participant"))
     assert await cluster.rows(ORGANISATIONS) == before
     assert (await cluster.rows(LISTINGS))[-1] == (MAKER.name, "representative")
     assert MAKER.name in cluster.screen(COLLEAGUE)
@@ -180,27 +185,32 @@ async def test_name_of_somebody_who_was_listed_is_not_overwritten(cluster: World
     await cluster.says(APPLICANT, "/menu")
     await submit_application(cluster, MAKER)
     assert f"Имя в учётной записи: {listed_name}" in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, ru("application-accept"))
     assert await cluster.rows(LISTINGS) == [(listed_name, "main")]
 
 
 async def test_refused_application_is_corrected_and_sent_again(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Отклонить")
+    await cluster.presses(ORGANISER, ru("application-refuse"))
     await cluster.says(ORGANISER, "Неверный адрес")
-    assert "Состояние: отклонена" in await cluster.presses(ORGANISER, "Отклонить заявку")
+    assert "Состояние: отклонена" in await cluster.presses(
+        ORGANISER, ru("form-send-application_refusal")
+    )
     assert "Причина: Неверный адрес" in cluster.screen(APPLICANT)
-    assert MAKER.inn in await cluster.presses(APPLICANT, "Исправить заявку")
-    await cluster.presses(APPLICANT, "Адрес")
+    assert MAKER.inn in await cluster.presses(APPLICANT, ru("application-edit"))
+    await cluster.presses(APPLICANT, ru("label-applicant_address"))
     await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")
-    assert "Заявка № 2" in await cluster.presses(APPLICANT, "Отправить заявку")
-    await cluster.presses(ORGANISER, "Принять")
+    assert "Заявка № 2" in await cluster.presses(APPLICANT, ru("form-send-application"))
+    await cluster.presses(ORGANISER, ru("application-accept"))
     assert await cluster.rows("SELECT address FROM organisations") == [("г. Бердск, ул. Новая, 5",)]
 
 
 async def test_correction_updates_the_one_message_and_outdates_its_buttons(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    accept, count = find_button(cluster, ORGANISER, "Принять"), len(cluster.messages(ORGANISER))
+    accept, count = (
+        find_button(cluster, ORGANISER, ru("application-accept")),
+        len(cluster.messages(ORGANISER)),
+    )
     await correct_address(cluster)
     await let_cards_update(cluster)
     assert len(cluster.messages(ORGANISER)) == count
@@ -208,15 +218,15 @@ async def test_correction_updates_the_one_message_and_outdates_its_buttons(clust
     await press(cluster, ORGANISER, accept)
     assert "Заявитель исправил заявку" in cluster.alert(ORGANISER)
     assert await cluster.rows(ORGANISATIONS) == []
-    assert "Состояние: принята" in await cluster.presses(ORGANISER, "Принять")
+    assert "Состояние: принята" in await cluster.presses(ORGANISER, ru("application-accept"))
 
 
 async def test_refusal_begun_before_a_correction_is_not_applied(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Отклонить")
+    await cluster.presses(ORGANISER, ru("application-refuse"))
     await cluster.says(ORGANISER, "Неверный адрес")
     await correct_address(cluster)
-    shown = await cluster.presses(ORGANISER, "Отклонить заявку")
+    shown = await cluster.presses(ORGANISER, ru("form-send-application_refusal"))
     assert "Заявитель исправил заявку" in shown + cluster.alert(ORGANISER)
     assert "Бердск" in shown
     assert await cluster.rows("SELECT status FROM applications") == [("pending",)]
@@ -224,18 +234,22 @@ async def test_refusal_begun_before_a_correction_is_not_applied(cluster: World) 
 
 async def test_correction_sent_after_acceptance_changes_nothing(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.presses(APPLICANT, "Открыть заявку", "Исправить заявку", "Адрес")
+    await cluster.presses(
+        APPLICANT, ru("application-open"), ru("application-edit"), ru("label-applicant_address")
+    )
     await cluster.says(APPLICANT, "г. Бердск, ул. Новая, 5")
-    await cluster.presses(ORGANISER, "Принять")
-    shown = await cluster.presses(APPLICANT, "Отправить заявку")
+    await cluster.presses(ORGANISER, ru("application-accept"))
+    shown = await cluster.presses(APPLICANT, ru("form-send-application"))
     assert "уже принята" in shown + cluster.alert(APPLICANT)
     assert await cluster.rows("SELECT status FROM applications") == [("accepted",)]
 
 
 async def test_withdrawn_application_cannot_be_accepted(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    accept = find_button(cluster, ORGANISER, "Принять")
-    assert "отозвана" in await cluster.presses(APPLICANT, "Открыть заявку", "Отозвать заявку")
+    accept = find_button(cluster, ORGANISER, ru("application-accept"))
+    assert "отозвана" in await cluster.presses(
+        APPLICANT, ru("application-open"), ru("application-withdraw")
+    )
     await press(cluster, ORGANISER, accept)
     assert "отозвана" in cluster.alert(ORGANISER)
     assert await cluster.rows(ORGANISATIONS) == []
@@ -243,9 +257,9 @@ async def test_withdrawn_application_cannot_be_accepted(cluster: World) -> None:
 
 async def test_question_to_the_applicant_is_answered_through_the_inbox(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Написать заявителю")
+    await cluster.presses(ORGANISER, ru("application-write"))
     await cluster.says(ORGANISER, "Где ваш участок?")
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-application_message"))
     question = cluster.messages(APPLICANT)[-1]
     assert "Где ваш участок?" in question["text"]
     cluster.telegram.say(APPLICANT, "В Бердске", reply_to=question["message_id"])
@@ -259,16 +273,16 @@ async def test_staff_find_pending_applications_in_the_menu(cluster: World) -> No
     assert "Заявки" not in await cluster.all_labels(ORGANISER)
     await submit_application(cluster, MAKER)
     await cluster.says(ORGANISER, "/menu")
-    assert MAKER.inn in await cluster.presses(ORGANISER, "Заявки", MAKER.short_name)
+    assert MAKER.inn in await cluster.presses(ORGANISER, ru("menu-applications"), MAKER.short_name)
 
 
 async def test_only_staff_decide_and_others_cannot_read_or_withdraw(cluster: World) -> None:
     await admit_organisation(cluster, users.participant(3), person=COLLEAGUE)
     await submit_application(cluster, MAKER)
-    _, accept = find_button(cluster, ORGANISER, "Принять")
-    _, show = find_button(cluster, APPLICANT, "Открыть заявку")
-    await cluster.presses(APPLICANT, "Открыть заявку")
-    _, withdraw = find_button(cluster, APPLICANT, "Отозвать заявку")
+    _, accept = find_button(cluster, ORGANISER, ru("application-accept"))
+    _, show = find_button(cluster, APPLICANT, ru("application-open"))
+    await cluster.presses(APPLICANT, ru("application-open"))
+    _, withdraw = find_button(cluster, APPLICANT, ru("application-withdraw"))
     await start_and_consent(cluster, STRANGER)
     await cluster.says(COLLEAGUE, "/menu")
     forged = [
@@ -283,25 +297,29 @@ async def test_only_staff_decide_and_others_cannot_read_or_withdraw(cluster: Wor
 async def test_fourth_application_of_a_day_stays_a_draft(cluster: World) -> None:
     await submit_application(cluster, MAKER)
     for _ in range(3):
-        await cluster.presses(APPLICANT, "Открыть заявку", "Отозвать заявку", "Исправить заявку")
-        shown = await cluster.presses(APPLICANT, "Отправить заявку")
+        await cluster.presses(
+            APPLICANT, ru("application-open"), ru("application-withdraw"), ru("application-edit")
+        )
+        shown = await cluster.presses(APPLICANT, ru("form-send-application"))
     assert "Проверьте ответы" in shown
     assert "Суточный предел" in cluster.alert(APPLICANT)
     cluster.clock.tick(days=1, minutes=1)
-    assert "№ 4" in await cluster.presses(APPLICANT, "Отправить заявку")
+    assert "№ 4" in await cluster.presses(APPLICANT, ru("form-send-application"))
 
 
 async def test_daily_limit_on_applications_survives_erasure(cluster: World) -> None:
     await submit_application(cluster, MAKER)
     for _ in range(2):
-        await cluster.presses(APPLICANT, "Открыть заявку", "Отозвать заявку", "Исправить заявку")
-        await cluster.presses(APPLICANT, "Отправить заявку")
+        await cluster.presses(
+            APPLICANT, ru("application-open"), ru("application-withdraw"), ru("application-edit")
+        )
+        await cluster.presses(APPLICANT, ru("form-send-application"))
     await cluster.says(APPLICANT, "/forget")
-    await cluster.presses(APPLICANT, "Да, стереть")
+    await cluster.presses(APPLICANT, ru("erase-yes"))
     cluster.clock.tick(minutes=5)
     await start_and_consent(cluster, APPLICANT)
     await fill_application(cluster)
-    await cluster.presses(APPLICANT, "Отправить заявку")
+    await cluster.presses(APPLICANT, ru("form-send-application"))
     assert "Суточный предел" in cluster.alert(APPLICANT)
     assert await cluster.rows("SELECT id FROM applications WHERE status = 'pending'") == []
 
@@ -309,23 +327,23 @@ async def test_daily_limit_on_applications_survives_erasure(cluster: World) -> N
 async def test_answers_of_closed_applications_are_erased_after_thirty_days(cluster: World) -> None:
     await submit_application(cluster, users.participant(3), person=STRANGER)
     await submit_application(cluster, users.participant(4), person=COLLEAGUE)
-    await cluster.presses(COLLEAGUE, "Открыть заявку", "Отозвать заявку")
+    await cluster.presses(COLLEAGUE, ru("application-open"), ru("application-withdraw"))
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Отклонить")
+    await cluster.presses(ORGANISER, ru("application-refuse"))
     await cluster.says(ORGANISER, "Не наш профиль")
-    await cluster.presses(ORGANISER, "Отклонить заявку")
+    await cluster.presses(ORGANISER, ru("form-send-application_refusal"))
     kept = "SELECT status FROM applications WHERE answers <> '{}' OR reason IS NOT NULL ORDER BY id"
     for days, statuses in ((29, ["pending", "withdrawn", "refused"]), (2, ["pending"])):
         cluster.clock.tick(days=days)
         await cluster.app.cleanup.purge_expired()
         assert [status for (status,) in await cluster.rows(kept)] == statuses
-    assert "Состояние: отклонена" in await cluster.presses(APPLICANT, "Открыть заявку")
-    assert "Исправить заявку" not in cluster.labels(APPLICANT)
+    assert "Состояние: отклонена" in await cluster.presses(APPLICANT, ru("application-open"))
+    assert ru("application-edit") not in cluster.labels(APPLICANT)
 
 
 async def test_journal_records_the_decision_without_personal_data(cluster: World) -> None:
     await submit_application(cluster, MAKER)
-    await cluster.presses(ORGANISER, "Принять")
+    await cluster.presses(ORGANISER, ru("application-accept"))
     journal = str(await cluster.rows("SELECT * FROM journal"))
     assert "application sent" in journal
     assert "application accepted" in journal
@@ -336,12 +354,12 @@ async def test_journal_records_the_decision_without_personal_data(cluster: World
 async def test_markup_in_a_name_is_escaped_everywhere(cluster: World) -> None:
     name = '<b>ООО</b> & "Рога"'
     assert f"Название: {name}" in await fill_application(cluster, organisation=name, name=name)
-    assert f"Заявка № 1: {name}" in await cluster.presses(APPLICANT, "Отправить заявку")
+    assert f"Заявка № 1: {name}" in await cluster.presses(APPLICANT, ru("form-send-application"))
     assert f"Заявка № 1: {name}" in cluster.screen(ORGANISER)
-    await cluster.presses(ORGANISER, "Написать заявителю")
+    await cluster.presses(ORGANISER, ru("application-write"))
     await cluster.says(ORGANISER, name)
-    await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ru("form-send-application_message"))
     assert name in cluster.screen(APPLICANT)
     await cluster.says(ORGANISER, "/menu")
-    await cluster.presses(ORGANISER, "Заявки", name, "Принять")
+    await cluster.presses(ORGANISER, ru("menu-applications"), name, ru("application-accept"))
     assert f"Вы представляете организацию {name}" in cluster.screen(APPLICANT)

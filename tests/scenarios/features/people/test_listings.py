@@ -14,6 +14,7 @@ from bot.features.people.models import ListingRole
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.demo.driver import button_label
+from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps.absentee import QUESTION, compose_vote, send_vote
 from tests.support.steps.counting import CountedChat
@@ -67,23 +68,25 @@ def emails_to(world: EmailWorld, address: str) -> list[str]:
 
 
 async def add_person(world: World, organisation: str, text: str, *, person: int = ORGANISER) -> str:
-    await open_organisation(world, organisation, "Добавить человека", person=person)
+    await open_organisation(world, organisation, ru("listing-add"), person=person)
     await world.says(person, text)
-    if "Пропустить" in world.labels(person):
-        await world.presses(person, "Пропустить")
-    return await world.presses(person, "Добавить")
+    if ru("form-skip") in world.labels(person):
+        await world.presses(person, ru("form-skip"))
+    return await world.presses(person, ru("form-send-listing"))
 
 
 async def edit(
     world: World, card: tuple[str, str], field: str, text: str, person: int = ORGANISER
 ) -> str:
-    await open_organisation(world, *card, "Изменить", field, person=person)
+    await open_organisation(world, *card, ru("record-edit"), field, person=person)
     await world.says(person, text)
-    return await world.presses(person, "Сохранить")
+    return await world.presses(person, ru("record-save"))
 
 
 async def invite(world: World, organisation: str, name: str, *, person: int = ORGANISER) -> str:
-    text = await open_organisation(world, organisation, name, "Приглашение", person=person)
+    text = await open_organisation(
+        world, organisation, name, ru("invitation-button"), person=person
+    )
     return re.findall(r"start=([\w-]+)", text)[0]
 
 
@@ -91,7 +94,7 @@ async def take(world: World, account: int, code: str) -> str:
     if not world.messages(account):
         await start_and_consent(world, account)
     await world.starts(account, code)
-    return await world.presses(account, "Да, это я")
+    return await world.presses(account, ru("invitation-take"))
 
 
 # Listing and replacing
@@ -122,17 +125,17 @@ async def test_one_message_lists_a_person_who_then_gets_the_next_notice(
 
 
 async def test_a_person_needs_a_name_or_an_address(cluster: EmailWorld) -> None:
-    await open_organisation(cluster, LAD, "Добавить человека", "Пропустить", "Пропустить")
-    assert "Укажите имя или почту" in await cluster.presses(ORGANISER, "Добавить")
+    await open_organisation(cluster, LAD, ru("listing-add"), ru("form-skip"), ru("form-skip"))
+    assert "Укажите имя или почту" in await cluster.presses(ORGANISER, ru("form-send-listing"))
     assert len(await list_people(cluster, LAD)) == 1
 
 
 async def test_a_director_is_replaced_in_five_actions(cluster: EmailWorld) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat = CountedChat(cluster, ORGANISER)
-    await chat.presses(IMPLANT.name, "Заменить")
+    await chat.presses(IMPLANT.name, ru("listing-replace"))
     await chat.says("Ким Олег", "kim@example.org")
-    await chat.presses("Заменить")
+    await chat.presses(ru("form-send-replacement"))
     assert chat.actions <= 5
     assert await list_people(cluster, "Имплант") == [("Ким Олег", "main", "kim@example.org")]
     assert "Вы больше не в списке" in cluster.screen(ANNA)
@@ -142,7 +145,7 @@ async def test_a_director_is_replaced_in_five_actions(cluster: EmailWorld) -> No
 async def test_a_director_is_replaced_on_the_page(cluster: EmailWorld) -> None:
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/participants/1")
-    await page.presses(IMPLANT.name, "Заменить")
+    await page.presses(IMPLANT.name, ru("listing-replace"))
     await page.fills(listing_name="Ким Олег", listing_email="kim@example.org")
     assert await list_people(cluster, "Имплант") == [("Ким Олег", "main", "kim@example.org")]
 
@@ -152,16 +155,16 @@ async def test_a_replacement_cannot_inherit_the_address_and_with_it_the_account(
 ) -> None:
     await add_colleague(cluster, IMPLANT)
     await link_email(cluster, COLLEAGUE, "director@example.org", is_only_channel=False)
-    await open_organisation(cluster, IMPLANT.short_name, "Напарник", "Заменить")
+    await open_organisation(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
     await cluster.says(ORGANISER, "Ким Олег, director@example.org")
-    assert "остался бы доступ" in await cluster.presses(ORGANISER, "Заменить")
+    assert "остался бы доступ" in await cluster.presses(ORGANISER, ru("form-send-replacement"))
 
 
 async def test_another_address_opens_another_listing_and_changes_nobodys_address(
     cluster: EmailWorld,
 ) -> None:
     await list_by_email(cluster, ORLOVA, ORLOVAS_EMAIL, organisation=LUCH)
-    card = await edit(cluster, (LAD, ORLOVA), "Почта", "vera@example.org")
+    card = await edit(cluster, (LAD, ORLOVA), ru("label-listing_email"), "vera@example.org")
     assert "vera@example.org" in card
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", "vera@example.org")]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
@@ -169,7 +172,7 @@ async def test_another_address_opens_another_listing_and_changes_nobodys_address
 
 
 async def test_a_mistyped_address_gets_nothing_after_it_is_mended(cluster: EmailWorld) -> None:
-    await edit(cluster, (LAD, ORLOVA), "Почта", "vera@example.org")
+    await edit(cluster, (LAD, ORLOVA), ru("label-listing_email"), "vera@example.org")
     await announce(cluster)
     assert emails_to(cluster, ORLOVAS_EMAIL) == []
     assert len(emails_to(cluster, "vera@example.org")) == 1
@@ -177,7 +180,7 @@ async def test_a_mistyped_address_gets_nothing_after_it_is_mended(cluster: Email
 
 async def test_make_main_takes_one_press_and_is_told(cluster: EmailWorld) -> None:
     await add_colleague(cluster, IMPLANT)
-    await open_organisation(cluster, IMPLANT.short_name, "Напарник", "Сделать основным")
+    await open_organisation(cluster, IMPLANT.short_name, "Напарник", ru("listing-make-main"))
     assert "Игорь Напарник теперь основной представитель" in cluster.screen(ANNA)
     assert [role for _, role, _ in await list_people(cluster, "Имплант")] == [
         "representative",
@@ -189,8 +192,8 @@ async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
     cluster: EmailWorld,
 ) -> None:
     await add_person(cluster, LAD, "Ким Олег, kim@example.org, +7 913 123-45-67")
-    await open_organisation(cluster, LAD, ORLOVA, "Удалить", "Да, удалить")
-    log = await open_organisation(cluster, "Журнал изменений", person=ANNA)
+    await open_organisation(cluster, LAD, ORLOVA, ru("record-delete"), ru("record-delete-yes"))
+    log = await open_organisation(cluster, ru("activity-log"), person=ANNA)
     assert f"{LAD}: в списке Ким Олег, представитель" in log
     assert f"{LAD}: {ORLOVA} больше не в списке" in log
     journal = str(await cluster.rows("SELECT entry FROM journal"))
@@ -203,7 +206,7 @@ async def test_the_activity_log_has_names_but_no_addresses_or_telephones(
 async def test_the_main_representative_lists_and_removes_colleagues(cluster: EmailWorld) -> None:
     await add_person(cluster, IMPLANT.short_name, "Ким Олег, kim@example.org", person=ANNA)
     assert len(await list_people(cluster, "Имплант")) == 2
-    await cluster.presses(ANNA, "Удалить", "Да, удалить")
+    await cluster.presses(ANNA, ru("record-delete"), ru("record-delete-yes"))
     assert len(await list_people(cluster, "Имплант")) == 1
 
 
@@ -224,7 +227,7 @@ async def test_others_change_only_their_own_listing_and_not_its_role(
         assert "меняет основной представитель" in await colleague.send(button)
     page = await telegram_user_browser(cluster, COLLEAGUE)
     await page.opens("/people/3")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     await page.submits(
         page.input_form, listing_position="технолог", listing_role="main", listing_email=OFFICE
     )
@@ -239,13 +242,13 @@ async def test_a_member_learns_nothing_by_listing_a_known_address(cluster: Email
     for email in ("secretary@example.org", ORLOVAS_EMAIL, "unknown@example.org"):
         shown = await add_person(cluster, IMPLANT.short_name, f"Ким Олег, {email}", person=ANNA)
         shown += str(await cluster.all_labels(ANNA))
-        await cluster.presses(ANNA, "Изменить", "Имя")
+        await cluster.presses(ANNA, ru("record-edit"), ru("label-listing_name"))
         await cluster.says(ANNA, "Ким Олег Ильич")
-        shown += await cluster.presses(ANNA, "Сохранить")
+        shown += await cluster.presses(ANNA, ru("record-save"))
         cards.append(shown.replace(email, ""))
-        await cluster.presses(ANNA, "Удалить", "Да, удалить")
+        await cluster.presses(ANNA, ru("record-delete"), ru("record-delete-yes"))
     assert len(set(cards)) == 1
-    log = await open_organisation(cluster, "Журнал изменений", person=ANNA)
+    log = await open_organisation(cluster, ru("activity-log"), person=ANNA)
     assert f"{IMPLANT.short_name}: в списке {ORLOVA}" not in log
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
     assert ("Ольга Секретарёва",) in await cluster.rows("SELECT name FROM people")
@@ -271,10 +274,10 @@ async def test_a_member_cannot_end_somebody_elses_emailed_links(cluster: EmailWo
     await call_meeting(cluster)
     [notice] = cluster.mail.emails_to(ORLOVAS_EMAIL)
     await add_person(cluster, IMPLANT.short_name, f"Ким Олег, {ORLOVAS_EMAIL}", person=ANNA)
-    await cluster.presses(ANNA, "Удалить", "Да, удалить")
+    await cluster.presses(ANNA, ru("record-delete"), ru("record-delete-yes"))
     browser = WebSite(cluster).new_client()
-    await browser.opens(email_links(notice)["Буду очно"])
-    await browser.presses("Буду очно")
+    await browser.opens(email_links(notice)[ru("rsvp-coming")])
+    await browser.presses(ru("rsvp-coming"))
     assert await cluster.rows("SELECT organisation_id FROM seats") == [(2,)]
 
 
@@ -291,12 +294,12 @@ async def test_staff_who_mend_a_members_card_leave_the_addresss_real_owner_alone
     card = (IMPLANT.short_name, "Ким Олек")
     assert f"известен под именем: {ORLOVA}" in await open_organisation(cluster, *card)
     if correction == "merge":
-        await cluster.presses(ORGANISER, "Это дубль", IMPLANT.name)
+        await cluster.presses(ORGANISER, ru("merge-button"), IMPLANT.name)
         assert "принадлежит другому человеку" in cluster.alert(ORGANISER)
     elif correction == "address":
-        await edit(cluster, card, "Почта", "kim@example.org")
+        await edit(cluster, card, ru("label-listing_email"), "kim@example.org")
     else:
-        assert "Ким Олег" in await edit(cluster, card, "Имя", "Ким Олег")
+        assert "Ким Олег" in await edit(cluster, card, ru("label-listing_name"), "Ким Олег")
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
     assert await cluster.rows("SELECT chair_id FROM meetings") == chair
 
@@ -306,7 +309,7 @@ async def test_the_log_shows_an_organiser_who_takes_a_listing_under_its_name(
 ) -> None:
     await cluster.execute("UPDATE people SET name = :name WHERE name LIKE 'Ольга%'", name=ORLOVA)
     await take(cluster, ORGANISER, await invite(cluster, LAD, ORLOVA))
-    log = await open_organisation(cluster, "Журнал изменений", person=ANNA)
+    log = await open_organisation(cluster, ru("activity-log"), person=ANNA)
     assert re.search(f"приглашение принято, {ORLOVA}\n.*организатор {ORLOVA}", log)
 
 
@@ -318,7 +321,7 @@ async def test_an_invitation_cannot_displace_somebody_who_has_joined_since(
     await browser.presses(button_label(cluster, "consent-agree"))
     await start_and_consent(cluster, STRANGER)
     await cluster.starts(STRANGER, code)
-    assert "Да, это я" not in cluster.labels(STRANGER)
+    assert ru("invitation-take") not in cluster.labels(STRANGER)
 
 
 # A second name with a known address
@@ -327,9 +330,9 @@ async def test_an_invitation_cannot_displace_somebody_who_has_joined_since(
 @pytest.fixture
 async def asked(cluster: EmailWorld) -> EmailWorld:
     """Staff have entered Kim, of another organisation, with Orlova's address."""
-    await open_organisation(cluster, "Добавить организацию")
+    await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, LUCH)
-    await cluster.presses(ORGANISER, "Добавить")
+    await cluster.presses(ORGANISER, ru("form-send-organisation"))
     question = await add_person(cluster, LUCH, f"Ким Олег, {ORLOVAS_EMAIL}")
     assert f"уже записан за другим именем: {ORLOVA}" in question
     assert await list_people(cluster, LUCH) == []
@@ -337,12 +340,12 @@ async def asked(cluster: EmailWorld) -> EmailWorld:
 
 
 async def test_the_same_person_keeps_their_name(asked: EmailWorld) -> None:
-    await asked.presses(ORGANISER, "Тот же человек", "Добавить")
+    await asked.presses(ORGANISER, ru("listing-holder-same_person"), ru("form-send-listing"))
     assert await list_people(asked, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
 
 
 async def test_people_behind_a_shared_mailbox_each_join_as_themselves(asked: EmailWorld) -> None:
-    await asked.presses(ORGANISER, "Общий ящик", "Добавить")
+    await asked.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ru("form-send-listing"))
     await take(asked, STRANGER, await invite(asked, LUCH, "Ким Олег"))
     assert await list_people(asked, LAD) == [
         (ORLOVA, "main", None),
@@ -359,15 +362,17 @@ async def test_people_behind_a_shared_mailbox_each_join_as_themselves(asked: Ema
 
 
 async def test_a_shared_address_on_the_card_does_not_disconnect_somebody(asked: EmailWorld) -> None:
-    await asked.presses(ORGANISER, "Общий ящик", "Добавить")
-    shown = await edit(asked, (IMPLANT.short_name, IMPLANT.name), "Почта", ORLOVAS_EMAIL)
+    await asked.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ru("form-send-listing"))
+    shown = await edit(
+        asked, (IMPLANT.short_name, IMPLANT.name), ru("label-listing_email"), ORLOVAS_EMAIL
+    )
     assert "потерял бы доступ" in shown
     assert IMPLANT.short_name in await asked.says(ANNA, "/organisation")
 
 
 async def test_a_shared_mailbox_is_not_invited_to_sign_in(asked: EmailWorld) -> None:
-    await asked.presses(ORGANISER, "Общий ящик", "Добавить")
-    await open_organisation(asked, "Ещё не подключились", "Поприветствовать всех")
+    await asked.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ru("form-send-listing"))
+    await open_organisation(asked, ru("not-joined"), ru("welcome-everybody", count=1))
     [welcome] = emails_to(asked, ORLOVAS_EMAIL)
     assert "нужны личные приглашения" in welcome
     assert "/login" not in welcome
@@ -376,7 +381,7 @@ async def test_a_shared_mailbox_is_not_invited_to_sign_in(asked: EmailWorld) -> 
 async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: EmailWorld) -> None:
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/people/1")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     assert "listing_holder" not in page.input_form.inputs
     assert f"за другим именем: {ORLOVA}" in await page.fills(listing_email=ORLOVAS_EMAIL)
     await page.fills(listing_holder="same_person")
@@ -386,7 +391,7 @@ async def test_the_question_is_asked_on_the_page_and_when_editing(cluster: Email
 async def test_an_organisers_address_cannot_be_taken_from_them(cluster: EmailWorld) -> None:
     await link_email(cluster, ORGANISER, OFFICE, is_only_channel=False)
     await add_person(cluster, LAD, f"Ким Олег, {OFFICE}")
-    await cluster.presses(ORGANISER, "Общий ящик", "Добавить")
+    await cluster.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ru("form-send-listing"))
     assert "входит организатор" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
     assert len(await list_people(cluster, LAD)) == 1
 
@@ -400,7 +405,7 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     await add_colleague(cluster, IMPLANT, person=ORGANISER)
     await add_colleague(cluster, participant(3), person=COLLEAGUE)
     await link_email(cluster, ORGANISER, OFFICE, is_only_channel=False)
-    await open_organisation(cluster, LAD, ORLOVA, "Это дубль", IMPLANT.name, "Да, объединить")
+    await open_organisation(cluster, LAD, ORLOVA, ru("merge-button"), IMPLANT.name, ru("merge-yes"))
     assert await list_people(cluster, LAD) == [(IMPLANT.name, "main", None)]
     other = await ChatClient.connect(cluster, SECOND_ORGANISER)
     await other.send(callbacks.MergePeople(3, 3))
@@ -408,7 +413,7 @@ async def test_merging_people_moves_listings_but_no_address_or_staff_rights(
     assert await list_people(cluster, "Имплант") == [(IMPLANT.name, "main", None)]
     assert "Вы больше не в списке" in cluster.screen(ORGANISER)
     await open_organisation(cluster, LAD, person=ANNA)
-    assert "Статус" not in await cluster.all_labels(ANNA)
+    assert ru("organisation-change-status") not in await cluster.all_labels(ANNA)
 
 
 # Invitations
@@ -419,7 +424,7 @@ async def test_an_invitation_moves_one_listing_and_joins_no_addresses(cluster: E
     code = await invite(cluster, LAD, ORLOVA)
     await cluster.starts(STRANGER, code)
     assert "Это вы?" in await cluster.presses_keys(STRANGER, "consent-agree")
-    assert "Вы подключились: ООО «Лад»" in await cluster.presses(STRANGER, "Да, это я")
+    assert "Вы подключились: ООО «Лад»" in await cluster.presses(STRANGER, ru("invitation-take"))
     assert await list_people(cluster, LAD) == [(ORLOVA, "main", None)]
     assert await list_people(cluster, LUCH) == [(ORLOVA, "main", ORLOVAS_EMAIL)]
     assert "Учётная запись: Степан Прохожий" in await open_organisation(cluster, LAD, ORLOVA)
@@ -433,10 +438,10 @@ async def test_erasure_reaches_the_record_that_an_invitation_left_behind(
     cluster: EmailWorld,
 ) -> None:
     await take(cluster, STRANGER, await invite(cluster, LAD, ORLOVA))
-    await open_organisation(cluster, LAD, ORLOVA, "Стереть данные", "Да, стереть")
+    await open_organisation(cluster, LAD, ORLOVA, ru("listing-erase"), ru("erase-yes"))
     stored = [await cluster.rows(f"SELECT * FROM {each}") for each in ("people", "identities")]
     assert not re.search(f"Орлова|{ORLOVAS_EMAIL}", str(stored))
-    assert "Орлова" not in await open_organisation(cluster, "Журнал изменений")
+    assert "Орлова" not in await open_organisation(cluster, ru("activity-log"))
 
 
 async def test_a_member_who_takes_an_invitation_keeps_their_name(cluster: EmailWorld) -> None:
@@ -462,15 +467,17 @@ async def test_an_invitation_ends_with_what_it_depends_on(cluster: EmailWorld, e
         await take(cluster, COLLEAGUE, await invite(cluster, IMPLANT.short_name, "Ким Олег"))
     else:
         name = "Ким Олег" if ending == "listing" else IMPLANT.name
-        await open_organisation(cluster, IMPLANT.short_name, name, "Удалить", "Да, удалить")
-    await cluster.presses(STRANGER, "Да, это я")
+        await open_organisation(
+            cluster, IMPLANT.short_name, name, ru("record-delete"), ru("record-delete-yes")
+        )
+    await cluster.presses(STRANGER, ru("invitation-take"))
     assert "больше не действует" in cluster.alert(STRANGER) + cluster.screen(STRANGER)
     assert LAD not in await cluster.says(STRANGER, "/participants")
 
 
 async def test_all_invitations_come_in_one_file_and_are_not_stored(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Ким Олег", None, organisation=LUCH)
-    await open_organisation(cluster, "Ещё не подключились", "Приглашения файлом")
+    await open_organisation(cluster, ru("not-joined"), ru("invitation-file"))
     document = cluster.messages(ORGANISER)[-1]["document"]
     text = cluster.telegram.find_file(document["file_id"]).content.decode()
     orlovas, kims = re.findall(r"\?start=([\w-]+)", text)
@@ -489,10 +496,10 @@ async def test_all_invitations_come_in_one_file_and_are_not_stored(cluster: Emai
 async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: EmailWorld) -> None:
     await list_by_email(cluster, ORLOVA, ORLOVAS_EMAIL, organisation=LUCH)
     await list_by_email(cluster, "Ким Олег", None, organisation=LUCH)
-    waiting = await open_organisation(cluster, "Ещё не подключились")
+    waiting = await open_organisation(cluster, ru("not-joined"))
     assert "нужно приглашение" in waiting
     assert IMPLANT.name not in waiting
-    await cluster.presses(ORGANISER, "Поприветствовать всех (1)")
+    await cluster.presses(ORGANISER, ru("welcome-everybody", count=1))
     [welcome] = emails_to(cluster, ORLOVAS_EMAIL)
     assert f"{LAD}: вы основной представитель" in welcome
     assert LUCH in welcome
@@ -503,8 +510,8 @@ async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: 
 
 async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld) -> None:
     await list_by_email(cluster, "Ким Олег", "kim@example.org", organisation=LUCH)
-    await open_organisation(cluster, "Ещё не подключились", "Поприветствовать всех")
-    await cluster.presses(ORGANISER, "Выбрать, кому", "Ким Олег", "Готово")
+    await open_organisation(cluster, ru("not-joined"), ru("welcome-everybody", count=2))
+    await cluster.presses(ORGANISER, ru("welcome-ticked"), "Ким Олег", ru("form-complete"))
     assert [len(emails_to(cluster, each)) for each in (ORLOVAS_EMAIL, "kim@example.org")] == [1, 2]
 
 
@@ -513,7 +520,7 @@ async def test_somebody_listed_during_a_ballot_hears_of_it_once(
 ) -> None:
     await send_vote(cluster)
     await add_person(cluster, LAD, "Ким Олег, kim@example.org")
-    await cluster.presses(ORGANISER, "Отправить приветствие")
+    await cluster.presses(ORGANISER, ru("form-send-welcome"))
     welcome, notice = emails_to(cluster, "kim@example.org")
     assert "Ждём вашего ответа" in welcome
     assert QUESTION in notice
@@ -527,10 +534,22 @@ async def test_a_ballots_preview_names_who_has_only_a_contact_to_reach(cluster: 
 
 
 async def test_corrections_before_the_welcome_send_nothing(cluster: EmailWorld) -> None:
-    await open_organisation(cluster, LAD, "Статус", "Наблюдатель", "Сохранить")
+    await open_organisation(
+        cluster,
+        LAD,
+        ru("organisation-change-status"),
+        ru("organisation-status-observes"),
+        ru("form-send-status"),
+    )
     assert cluster.mail.received == []
-    await open_organisation(cluster, "Ещё не подключились", "Поприветствовать всех")
-    await open_organisation(cluster, LAD, "Статус", "Голосует", "Сохранить")
+    await open_organisation(cluster, ru("not-joined"), ru("welcome-everybody", count=1))
+    await open_organisation(
+        cluster,
+        LAD,
+        ru("organisation-change-status"),
+        ru("organisation-status-votes"),
+        ru("form-send-status"),
+    )
     assert "право голоса" in emails_to(cluster, ORLOVAS_EMAIL)[1]
 
 
@@ -540,7 +559,7 @@ async def test_corrections_before_the_welcome_send_nothing(cluster: EmailWorld) 
 async def enter_power(world: World, until: str) -> str:
     page = await telegram_user_browser(world, ANNA)
     await page.opens("/people/3")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     fields = {
         "listing_power": "yes",
         "listing_power_number": "7/26",
@@ -578,14 +597,14 @@ async def test_erasure_removes_a_listings_history_and_scan(
     await add_colleague(cluster, IMPLANT)
     await enter_power(cluster, "2026-03-31")
     card = (IMPLANT.short_name, "Напарник")
-    await edit(cluster, card, "Должность", "технолог")
+    await edit(cluster, card, ru("label-listing_position"), "технолог")
     history = "SELECT old_value, new_value FROM changes WHERE subject_type = 'listing'"
     assert "главный инженер" in str(await cluster.rows(history))
     assert len(await cluster.rows("SELECT * FROM files")) == 1
     if not is_still_listed:
-        await open_organisation(cluster, *card, "Удалить", "Да, удалить")
+        await open_organisation(cluster, *card, ru("record-delete"), ru("record-delete-yes"))
     await cluster.says(COLLEAGUE, "/forget")
-    await cluster.presses(COLLEAGUE, "Да, стереть")
+    await cluster.presses(COLLEAGUE, ru("erase-yes"))
 
     assert set(await cluster.rows(history)) == {(None, None)}
     assert await cluster.rows("SELECT * FROM files") == []
@@ -601,10 +620,10 @@ async def test_a_wrong_scan_is_deleted_when_it_is_replaced_or_taken_off(
     await enter_power(cluster, "2027-03-31")
     page = await telegram_user_browser(cluster, ANNA)
     await page.opens("/people/3")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     await page.attaches("right.pdf", content=b"%PDF-1.7 right")
     assert await cluster.rows("SELECT name FROM files") == [("right.pdf",)]
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     await page.fills(listing_power="no")
     assert await cluster.rows("SELECT name FROM files") == []
 
@@ -614,9 +633,11 @@ async def test_a_scan_goes_with_its_listing(cluster: EmailWorld, ending: str) ->
     await add_colleague(cluster, IMPLANT)
     await enter_power(cluster, "2027-03-31")
     if ending == "replacement":
-        await open_organisation(cluster, IMPLANT.short_name, "Напарник", "Заменить")
+        await open_organisation(cluster, IMPLANT.short_name, "Напарник", ru("listing-replace"))
         await cluster.says(ORGANISER, "Ким Олег, kim@example.org")
-        await cluster.presses(ORGANISER, "Заменить")
+        await cluster.presses(ORGANISER, ru("form-send-replacement"))
     else:
-        await open_organisation(cluster, IMPLANT.short_name, "Удалить", "Да, удалить")
+        await open_organisation(
+            cluster, IMPLANT.short_name, ru("record-delete"), ru("record-delete-yes")
+        )
     assert await cluster.rows("SELECT name FROM files") == []

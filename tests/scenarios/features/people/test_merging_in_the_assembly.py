@@ -9,6 +9,7 @@ import pytest
 from bot.features.assembly.models import Meeting, Rsvp, Seat
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.listings.services import move_listings_and_tasks
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser, download_personal_data, open_organisation
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -26,7 +27,7 @@ async def cluster(world: World) -> World:
 
 
 async def merge(world: World) -> None:
-    await open_organisation(world, DUPLICATE, "Это дубль", SURVIVOR, "Да, объединить")
+    await open_organisation(world, DUPLICATE, ru("merge-button"), SURVIVOR, ru("merge-yes"))
 
 
 async def add_coming_meeting(world: World, **fields: object) -> Meeting:
@@ -92,7 +93,7 @@ async def test_a_merge_waits_for_a_running_meeting_whose_records_keep_both_names
     cluster: World,
 ) -> None:
     meeting = await assembly.add_meeting(cluster)
-    await open_organisation(cluster, DUPLICATE, "Это дубль", SURVIVOR)
+    await open_organisation(cluster, DUPLICATE, ru("merge-button"), SURVIVOR)
     assert "Сейчас объединить нельзя" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
 
     await assembly.check_in(cluster, meeting)
@@ -112,7 +113,9 @@ async def test_a_merge_waits_for_a_running_meeting_whose_records_keep_both_names
 async def test_a_deleted_organisation_leaves_its_bodies(cluster: World) -> None:
     council = await assembly.add_body(cluster, "Совет", [DUPLICATE_ID, THIRD_ID])
     await add_coming_meeting(cluster, body_id=council)
-    assert "Удалено" in await open_organisation(cluster, DUPLICATE, "Удалить", "Да, удалить")
+    assert "Удалено" in await open_organisation(
+        cluster, DUPLICATE, ru("record-delete"), ru("record-delete-yes")
+    )
     members = await as_organiser(cluster, lambda r: r.store.bodies.list_members(council))
     assert [member.name for member in members] == [THIRD]
 
@@ -120,7 +123,7 @@ async def test_a_deleted_organisation_leaves_its_bodies(cluster: World) -> None:
 async def test_an_organisation_that_was_invited_to_a_held_meeting_stays(cluster: World) -> None:
     await close(cluster, await assembly.add_meeting(cluster))
     await open_organisation(cluster, DUPLICATE)
-    assert "Удалить" not in await cluster.all_labels(ORGANISER)
+    assert ru("record-delete") not in await cluster.all_labels(ORGANISER)
 
 
 async def test_merging_people_moves_their_places_at_coming_meetings_only(cluster: World) -> None:
@@ -145,5 +148,5 @@ async def test_a_guests_places_are_exported_and_erased(cluster: World) -> None:
     await add_guest(cluster, meeting, await person_id(cluster, 4))
     assert "Собрание: Совет по науке" in await download_personal_data(cluster, account)
     await cluster.says(account, "/forget")
-    await cluster.presses(account, "Да, стереть")
+    await cluster.presses(account, ru("erase-yes"))
     assert await cluster.rows("SELECT * FROM meeting_guests") == []

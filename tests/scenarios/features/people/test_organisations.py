@@ -9,6 +9,7 @@ import pytest
 from bot.features.people import callbacks
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.framework.records.callbacks import RemoveRecord
+from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.steps import assembly
 from tests.support.steps.cooperation import create_project, open_projects, state_link
@@ -43,7 +44,7 @@ async def cluster(world: World) -> World:
 
 async def read_activity(world: World, person: int = BORIS) -> str:
     await world.says(person, "/participants")
-    return await world.presses(person, "Журнал изменений")
+    return await world.presses(person, ru("activity-log"))
 
 
 # Adding and editing
@@ -51,18 +52,18 @@ async def read_activity(world: World, person: int = BORIS) -> str:
 
 async def test_a_name_is_enough_to_add_a_voting_organisation(world: World) -> None:
     await register_organisers(world)
-    await open_organisation(world, "Добавить организацию")
+    await open_organisation(world, ru("organisation-new"))
     await world.says(ORGANISER, "ООО «Лад»")
-    card = await world.presses(ORGANISER, "Добавить")
+    card = await world.presses(ORGANISER, ru("form-send-organisation"))
     assert "Статус: Голосует" in card
     assert "никто не указан" in card
 
 
 async def test_pasted_details_fill_the_form(cluster: World) -> None:
     firm = participant(4)
-    await open_organisation(cluster, "Добавить организацию")
+    await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, f"{firm.short_name}\nИНН {firm.inn}\nОГРН {firm.ogrn}")
-    card = await cluster.presses(ORGANISER, "Добавить")
+    card = await cluster.presses(ORGANISER, ru("form-send-organisation"))
     assert f"ИНН: {firm.inn}" in card
     assert f"ОГРН: {firm.ogrn}" in card
 
@@ -72,9 +73,9 @@ async def test_pasted_details_fill_the_form(cluster: World) -> None:
     ["Обь-Имплант", "обь имплант ооо", 'Общество с ограниченной ответственностью "ОбьИмплант"'],
 )
 async def test_an_organisation_is_not_added_twice(cluster: World, name: str) -> None:
-    await open_organisation(cluster, "Добавить организацию")
+    await open_organisation(cluster, ru("organisation-new"))
     await cluster.says(ORGANISER, name)
-    await cluster.presses(ORGANISER, "Добавить")
+    await cluster.presses(ORGANISER, ru("form-send-organisation"))
     assert "уже есть: ООО «Обь-Имплант»" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
     assert len(await cluster.rows(STATUSES)) == 2
 
@@ -94,18 +95,20 @@ async def test_correcting_the_short_name_corrects_the_full_one(
 ) -> None:
     await list_by_email(cluster, "Орлова Анна", None, organisation="ООО «Лдa»")
     await cluster.execute("UPDATE organisations SET full_name = :name WHERE id = 3", name=full_name)
-    await open_organisation(cluster, "Лдa", "Изменить", "Название")
+    await open_organisation(cluster, "Лдa", ru("record-edit"), ru("label-organisation_short_name"))
     await cluster.says(ORGANISER, "ООО «Лад»")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     names = await cluster.rows("SELECT short_name, full_name FROM organisations WHERE id = 3")
     assert names == [("ООО «Лад»", corrected)]
     assert "ООО «Лад»: прежнее название — ООО «Лдa»" in await read_activity(cluster)
 
 
 async def test_another_organisations_inn_is_refused_and_the_edit_is_kept(cluster: World) -> None:
-    await open_organisation(cluster, IMPLANT.short_name, "Изменить", "ИНН")
+    await open_organisation(
+        cluster, IMPLANT.short_name, ru("record-edit"), ru("label-organisation_inn")
+    )
     await cluster.says(ORGANISER, OTHER.inn)
-    shown = await cluster.presses(ORGANISER, "Сохранить")
+    shown = await cluster.presses(ORGANISER, ru("record-save"))
     assert f"уже у другой организации: {OTHER.short_name}" in cluster.alert(ORGANISER) + shown
     assert OTHER.inn in shown
     assert await cluster.rows("SELECT inn FROM organisations WHERE id = 1") == [(IMPLANT.inn,)]
@@ -115,7 +118,7 @@ async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World)
     page = await telegram_user_browser(cluster, ANNA)
     await page.opens("/participants/1")
     assert not {"Удалить", "Статус", "Это дубль"} & {each.label for each in page.forms + page.links}
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     assert not {"organisation_short_name", "organisation_inn"} & page.input_form.inputs.keys()
     await page.submits(
         page.input_form, organisation_offers="Титановые пластины", organisation_short_name="Газпром"
@@ -130,7 +133,7 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
     assert f"Представляет: {IMPLANT.name}" in card
     assert "Напарник" not in card
     assert "+7" not in card
-    assert "Изменить" not in await cluster.all_labels(BORIS)
+    assert ru("record-edit") not in await cluster.all_labels(BORIS)
 
 
 # Status
@@ -139,7 +142,9 @@ async def test_others_see_only_the_main_representatives_name(cluster: World) -> 
 async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: World) -> None:
     await open_organisation(cluster, IMPLANT.short_name)
     chat, before = CountedChat(cluster, ORGANISER), len(cluster.messages(ANNA))
-    assert "Статус: Наблюдатель" in await chat.presses("Статус", "Наблюдатель", "Сохранить")
+    assert "Статус: Наблюдатель" in await chat.presses(
+        ru("organisation-change-status"), ru("organisation-status-observes"), ru("form-send-status")
+    )
     assert chat.actions <= 3
     [notice] = cluster.messages(ANNA)[before:]
     assert "статус наблюдателя" in notice["text"]
@@ -148,9 +153,15 @@ async def test_a_vote_is_taken_back_in_three_actions_and_told_once(cluster: Worl
 
 
 async def test_the_reason_reaches_the_organisation_but_not_the_activity_log(cluster: World) -> None:
-    await open_organisation(cluster, IMPLANT.short_name, "Статус", "Выбыла", "Причина")
+    await open_organisation(
+        cluster,
+        IMPLANT.short_name,
+        ru("organisation-change-status"),
+        ru("organisation-status-former"),
+        ru("label-organisation_reason"),
+    )
     await cluster.says(ORGANISER, "Не платит взносы")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("form-send-status"))
     assert "Причина: Не платит взносы" in cluster.screen(ANNA)
     assert OTHER.short_name not in await cluster.says(ANNA, "/participants")
     log = await read_activity(cluster)
@@ -162,7 +173,13 @@ async def test_the_reason_reaches_the_organisation_but_not_the_activity_log(clus
 
 async def test_a_former_participant_comes_back_with_its_people(cluster: World) -> None:
     await change_status(cluster, IMPLANT.short_name, OrganisationStatus.FORMER)
-    await open_organisation(cluster, IMPLANT.short_name, "Статус", "Голосует", "Сохранить")
+    await open_organisation(
+        cluster,
+        IMPLANT.short_name,
+        ru("organisation-change-status"),
+        ru("organisation-status-votes"),
+        ru("form-send-status"),
+    )
     assert OTHER.short_name in await cluster.says(ANNA, "/participants")
 
 
@@ -200,7 +217,7 @@ async def test_a_wrong_row_is_deleted_in_three_actions(cluster: World) -> None:
     await list_by_email(cluster, "Итого", "total@example.org", organisation="Итого по списку")
     await open_organisation(cluster, "Итого по списку")
     chat = CountedChat(cluster, ORGANISER)
-    directory = await chat.presses("Ещё", "Удалить", "Да, удалить")
+    directory = await chat.presses(ru("more-button"), ru("record-delete"), ru("record-delete-yes"))
     assert chat.actions <= 3
     assert "Голосуют: 2." in directory
     assert "Итого" not in directory
@@ -213,7 +230,9 @@ async def test_a_wrong_row_is_deleted_in_three_actions(cluster: World) -> None:
 async def test_a_notice_alone_does_not_keep_a_wrong_row(cluster: World) -> None:
     await list_by_email(cluster, "Итого", None, organisation="Итого по списку")
     await assembly.add_meeting(cluster, starts_at=cluster.clock.now() + timedelta(days=7))
-    assert "Удалено" in await open_organisation(cluster, "Итого", "Удалить", "Да, удалить")
+    assert "Удалено" in await open_organisation(
+        cluster, "Итого", ru("record-delete"), ru("record-delete-yes")
+    )
 
 
 async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> None:
@@ -223,11 +242,13 @@ async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> No
     await open_remote_ballot(cluster)
     assert "Удалить уже нельзя" in await staff.send(agree)
     await open_organisation(cluster, IMPLANT.short_name)
-    assert "Удалить" not in await cluster.all_labels(ORGANISER)
+    assert ru("record-delete") not in await cluster.all_labels(ORGANISER)
 
 
 async def test_people_of_a_deleted_organisation_are_told(cluster: World) -> None:
-    await open_organisation(cluster, IMPLANT.short_name, "Удалить", "Да, удалить")
+    await open_organisation(
+        cluster, IMPLANT.short_name, ru("record-delete"), ru("record-delete-yes")
+    )
     assert "Вы больше не в списке: ООО «Обь-Имплант»" in cluster.screen(ANNA)
 
 
@@ -240,7 +261,7 @@ async def add_duplicate(world: World) -> None:
 
 async def merge_duplicate(world: World) -> str:
     return await open_organisation(
-        world, DUPLICATE, "Это дубль", IMPLANT.short_name, "Да, объединить"
+        world, DUPLICATE, ru("merge-button"), IMPLANT.short_name, ru("merge-yes")
     )
 
 
@@ -250,7 +271,7 @@ async def test_a_duplicate_is_merged_in_four_actions(cluster: World) -> None:
     await add_duplicate(cluster)
     await open_organisation(cluster, DUPLICATE)
     chat = CountedChat(cluster, ORGANISER)
-    await chat.presses("Ещё", "Это дубль", IMPLANT.short_name, "Да, объединить")
+    await chat.presses(ru("more-button"), ru("merge-button"), IMPLANT.short_name, ru("merge-yes"))
     assert chat.actions <= 4
     assert await list_people(cluster, "Имплант") == [
         (IMPLANT.name, "main", None),
@@ -269,8 +290,8 @@ async def test_a_merge_moves_details_links_and_projects(cluster: World) -> None:
     await state_link(cluster, ANNA, IMPLANT.short_name, OTHER.short_name, "Винты")
     await state_link(cluster, ANNA, IMPLANT.short_name, DUPLICATE, "Винты")
     await create_project(cluster, ANNA, "Новый эндопротез")
-    await open_organisation(cluster, IMPLANT.short_name, "Это дубль", DUPLICATE)
-    card = await cluster.presses(ORGANISER, "Да, объединить")
+    await open_organisation(cluster, IMPLANT.short_name, ru("merge-button"), DUPLICATE)
+    card = await cluster.presses(ORGANISER, ru("merge-yes"))
     assert f"ИНН: {IMPLANT.inn}" in card
     links = await cluster.rows("SELECT supplier_id, customer_id FROM links WHERE state <> 'ended'")
     assert links == [(3, 2)]
@@ -284,7 +305,7 @@ async def test_a_merge_waits_for_an_open_ballot_and_the_result_keeps_both_names(
     await add_duplicate(cluster)
     ballot = await open_remote_ballot(cluster)
     await assembly.cast_vote(cluster, ballot, ANNA, "for")
-    await open_organisation(cluster, DUPLICATE, "Это дубль", IMPLANT.short_name)
+    await open_organisation(cluster, DUPLICATE, ru("merge-button"), IMPLANT.short_name)
     assert "Сейчас объединить нельзя" in cluster.alert(ORGANISER) + cluster.screen(ORGANISER)
     await assembly.close_ballot(cluster, ballot)
     await merge_duplicate(cluster)
@@ -307,7 +328,7 @@ async def test_somebody_listed_for_both_keeps_one_listing_with_the_higher_role(
     await add_colleague(cluster, IMPLANT, role=ListingRole.CONTACT)
     await add_colleague(cluster, OTHER, person=COLLEAGUE)
     await open_organisation(
-        cluster, OTHER.short_name, "Это дубль", IMPLANT.short_name, "Да, объединить"
+        cluster, OTHER.short_name, ru("merge-button"), IMPLANT.short_name, ru("merge-yes")
     )
     people = await list_people(cluster, "Имплант")
     assert [role for name, role, _ in people if name == "Игорь Напарник"] == ["representative"]

@@ -15,6 +15,7 @@ from bot.framework.request import Context
 from bot.lib.address import telegram_address
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.people import admit_organisation, list_by_email, register_organisers
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.web_client import PUBLIC_URL, FakeMailer, WebSite, telegram_user_browser
@@ -56,7 +57,7 @@ async def list_organisers(world: World) -> set[object]:
 
 async def make_link(world: World, organiser: int = OLGA) -> str:
     await world.says(organiser, "/organisers")
-    text = await world.presses(organiser, "Пригласить по ссылке")
+    text = await world.presses(organiser, ru("staff-add-by-link"))
     return re.findall(r"\?start=([\w-]+)", text)[0]
 
 
@@ -69,37 +70,39 @@ async def make_code(world: World, maker: str) -> str:
 
 async def take_link(world: World, person: int, code: str) -> str:
     reply = await world.starts(person, code)
-    is_new = "Согласен(на)" in world.labels(person)
-    return await world.presses(person, "Согласен(на)") if is_new else reply
+    is_new = ru("consent-agree") in world.labels(person)
+    return await world.presses(person, ru("consent-agree")) if is_new else reply
 
 
 async def test_handing_over_by_email_takes_four_actions_without_waiting(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
-    await lone.presses(OLGA, "Добавить по почте")
+    await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, "Вера Полевая Vera@Ministry.example")
-    assert "Уйти из организаторов" in lone.labels(OLGA)
-    assert f"Вера Полевая, {VERA}" in await lone.presses(OLGA, "Уйти из организаторов")
-    assert "Вы больше не организатор" in await lone.presses(OLGA, "Да, уйти")
+    assert ru("staff-step-down") in lone.labels(OLGA)
+    assert f"Вера Полевая, {VERA}" in await lone.presses(OLGA, ru("staff-step-down"))
+    assert "Вы больше не организатор" in await lone.presses(OLGA, ru("staff-step-down-yes"))
 
     assert await list_organisers(lone) == {VERA}
     [email] = lone.app.mailer.emails[VERA]
     assert "Теперь вы организатор" in email.text
     vera = await WebSite(lone).new_client().logs_in(VERA)
-    await vera.presses("Согласен(на)")
+    await vera.presses(ru("consent-agree"))
     assert "Пригласить по ссылке" in await vera.opens("/organisers")
     log = await vera.opens("/activity")
     assert "Новый организатор: Вера Полевая" in log
     assert "больше не организатор" in log
-    await lone.presses(OLGA, "Вернуться в организаторы")
+    await lone.presses(OLGA, ru("staff-return"))
     assert await list_organisers(lone) == {VERA}
 
 
 async def test_handing_over_on_the_site_takes_five_actions(lone: World) -> None:
     page = await telegram_user_browser(lone, OLGA)
     await page.opens("/organisers")
-    await page.presses("Добавить по почте")
+    await page.presses(ru("staff-add-by-email"))
     await page.fills(staff_newcomer=f"Вера Полевая <{VERA}>")
-    assert "Вы больше не организатор" in await page.presses("Уйти из организаторов", "Да, уйти")
+    assert "Вы больше не организатор" in await page.presses(
+        ru("staff-step-down"), ru("staff-step-down-yes")
+    )
     assert await list_organisers(lone) == {VERA}
 
 
@@ -107,26 +110,26 @@ async def test_handing_over_by_link_needs_no_email(world: World) -> None:
     await register_organisers(world)
     await remove_organiser(world, PETR)
     code = await make_link(world)
-    assert "Теперь вы организатор" in await take_link(world, NEWCOMER, code)
+    assert ru("staff-you-are") in await take_link(world, NEWCOMER, code)
     assert "теперь организатор" in world.screen(OLGA)
-    await world.presses(OLGA, "Организаторы")
-    assert "Добавить по почте" not in world.labels(OLGA)
-    await world.presses(OLGA, "Уйти из организаторов", "Да, уйти")
+    await world.presses(OLGA, ru("menu-organisers"))
+    assert ru("staff-add-by-email") not in world.labels(OLGA)
+    await world.presses(OLGA, ru("staff-step-down"), ru("staff-step-down-yes"))
     assert await list_organisers(world) == {NEWCOMER}
-    assert "Вернуться в организаторы" not in world.labels(OLGA)
+    assert ru("staff-return") not in world.labels(OLGA)
 
 
 async def test_a_mistyped_successor_does_not_lock_the_cluster(lone: World) -> None:
     await lone.says(OLGA, "/organisers")
-    await lone.presses(OLGA, "Добавить по почте")
+    await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, "Вера Полевая, vrea@ministry.example")
-    await lone.presses(OLGA, "Уйти из организаторов", "Да, уйти")
+    await lone.presses(OLGA, ru("staff-step-down"), ru("staff-step-down-yes"))
     lone.clock.tick(days=10)
     await lone.says(OLGA, "/menu")
-    await lone.presses(OLGA, "Вернуться в организаторы")
+    await lone.presses(OLGA, ru("staff-return"))
     await lone.says(OLGA, "/organisers")
     sent = len(lone.app.mailer.emails["vrea@ministry.example"])
-    await lone.presses(OLGA, "Снять: Вера", "Да, снять")
+    await lone.presses(OLGA, "Снять: Вера", ru("staff-remove-yes"))
     assert await list_organisers(lone) == {OLGA}
     assert len(lone.app.mailer.emails["vrea@ministry.example"]) == sent
     assert "Стереть данные: Вера Полевая" in lone.labels(OLGA)
@@ -136,13 +139,13 @@ async def test_a_removed_organiser_cannot_return_when_the_remover_leaves(lone: W
     await start_and_consent(lone, PETR)
     await add_organiser(lone, PETR)
     await lone.says(OLGA, "/organisers")
-    await lone.presses(OLGA, "Снять", "Да, снять", "Добавить по почте")
+    await lone.presses(OLGA, "Снять", ru("staff-remove-yes"), ru("staff-add-by-email"))
     assert "Вы больше не организатор" in lone.screen(PETR)
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
     lone.clock.tick(minutes=1)
-    await lone.presses(OLGA, "Уйти из организаторов", "Да, уйти")
+    await lone.presses(OLGA, ru("staff-step-down"), ru("staff-step-down-yes"))
     await lone.says(PETR, "/menu")
-    assert "Вернуться в организаторы" not in await lone.all_labels(PETR)
+    assert ru("staff-return") not in await lone.all_labels(PETR)
     data = lone.app.context.renderer.codec.encode(callbacks.ReturnAsOrganiser())
     lone.telegram.press(PETR, lone.find_message_with_button(PETR, lone.labels(PETR)[0]), data)
     await lone.settle()
@@ -154,12 +157,12 @@ async def test_the_last_organiser_cannot_go(world: World) -> None:
     await register_organisers(world)
     for organiser in (OLGA, PETR):
         await world.says(organiser, "/organisers")
-        await world.presses(organiser, "Уйти из организаторов")
-    await world.presses(OLGA, "Да, уйти")
-    await world.presses(PETR, "Да, уйти")
+        await world.presses(organiser, ru("staff-step-down"))
+    await world.presses(OLGA, ru("staff-step-down-yes"))
+    await world.presses(PETR, ru("staff-step-down-yes"))
     assert "Единственный организатор" in world.alert(PETR)
     assert await list_organisers(world) == {PETR}
-    assert "Уйти из организаторов" not in await world.all_labels(PETR)
+    assert ru("staff-step-down") not in await world.all_labels(PETR)
 
 
 async def test_a_member_is_picked_and_told_once(world: World) -> None:
@@ -167,9 +170,9 @@ async def test_a_member_is_picked_and_told_once(world: World) -> None:
     await admit_organisation(world, users.participant(2), person=ANNA)
     await list_by_email(world, "Лад", "lad@lad.example")
     await world.says(OLGA, "/organisers")
-    review = await world.presses(OLGA, "Выбрать из участников")
+    review = await world.presses(OLGA, ru("staff-add-known"))
     assert "Лад" not in review, "without email, only those who have signed in can be organisers"
-    assert "теперь организатор" in await world.presses(OLGA, "Назначить")
+    assert "теперь организатор" in await world.presses(OLGA, ru("form-send-known_organiser"))
     assert await list_organisers(world) == {OLGA, PETR, ANNA}
     assert str(world.messages(ANNA)).count("Теперь вы организатор") == 1
 
@@ -177,12 +180,12 @@ async def test_a_member_is_picked_and_told_once(world: World) -> None:
 async def test_members_see_only_the_names(lone: World) -> None:
     await admit_organisation(lone, users.participant(2), person=ANNA)
     await lone.says(OLGA, "/organisers")
-    await lone.presses(OLGA, "Добавить по почте")
+    await lone.presses(OLGA, ru("staff-add-by-email"))
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
     text = await lone.says(ANNA, "/organisers")
     assert "Вера Полевая" in text
     assert VERA not in text
-    assert await lone.all_labels(ANNA) == ["Меню"]
+    assert await lone.all_labels(ANNA) == [ru("menu-button")]
     await start_and_consent(lone, NEWCOMER)
     assert "Вера" not in await lone.says(NEWCOMER, "/organisers")
 
@@ -198,7 +201,7 @@ async def test_members_see_only_the_names(lone: World) -> None:
 async def test_an_unusable_entry_is_asked_again(lone: World, typed: str, advice: str) -> None:
     await list_by_email(lone, "Лад", "lad@lad.example")
     await lone.says(OLGA, "/organisers")
-    await lone.presses(OLGA, "Добавить по почте")
+    await lone.presses(OLGA, ru("staff-add-by-email"))
     assert advice in await lone.says(OLGA, typed)
     assert await list_organisers(lone) == {OLGA}
     await lone.says(OLGA, f"Вера Полевая, {VERA}")
@@ -245,7 +248,7 @@ async def test_no_altered_code_is_valid(world: World) -> None:
 async def test_the_consoles_link_restores_an_organiser_on_the_site(lone: World) -> None:
     path = f"/c/start/{await make_code(lone, links.CONSOLE)}"
     vera = await WebSite(lone).new_client().logs_in(VERA, path)
-    assert "Теперь вы организатор" in await vera.presses("Согласен(на)")
+    assert "Теперь вы организатор" in await vera.presses(ru("consent-agree"))
     assert await list_organisers(lone) == {OLGA, VERA}
 
 
@@ -268,5 +271,5 @@ async def test_the_setting_applies_only_until_an_organiser_signs_in(world: World
     assert await list_organisers(corrected) == {OLGA, ANNA}
     await start_and_consent(corrected, OLGA)
     await corrected.says(OLGA, "/organisers")
-    await corrected.presses(OLGA, "Снять", "Да, снять")
+    await corrected.presses(OLGA, "Снять", ru("staff-remove-yes"))
     assert await list_organisers(await corrected.restart()) == {OLGA}

@@ -11,6 +11,7 @@ from bot.app.admin.restore import restore_backup
 from bot.features.people.listings.services import move_listings_and_tasks
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import en, ru
 from tests.support.steps import assembly
 from tests.support.steps.people import (
     add_colleague,
@@ -44,7 +45,7 @@ async def dump(world: World) -> str:
 
 async def forget(world: World, account: int) -> str:
     await world.says(account, "/forget")
-    return await world.presses(account, "Да, стереть")
+    return await world.presses(account, ru("erase-yes"))
 
 
 async def find_id(world: World, name: str) -> int:
@@ -67,7 +68,7 @@ async def test_export_has_own_data_in_words_and_nobody_elses(cluster: World) -> 
 async def test_export_in_english(world: World) -> None:
     await start_and_consent(world, STRANGER)
     await world.says(STRANGER, "/language")
-    await world.presses(STRANGER, "English")
+    await world.presses(STRANGER, en("language-en"))
     assert "Language: English" in await download_personal_data(world, STRANGER)
 
 
@@ -76,7 +77,7 @@ async def test_erasure_leaves_the_vote_and_no_personal_data(cluster: World) -> N
     await assembly.cast_vote(cluster, ballot, APPLICANT, "for")
     warning = await cluster.says(APPLICANT, "/forget")
     assert "В оформленных протоколах и итогах голосований имя сохраняется" in warning
-    assert "ваши данные стёрты" in await cluster.presses(APPLICANT, "Да, стереть")
+    assert "ваши данные стёрты" in await cluster.presses(APPLICANT, ru("erase-yes"))
 
     stored = await dump(cluster)
     for personal in ("Полевая", PHONE, f"'{APPLICANT}'"):
@@ -102,7 +103,7 @@ async def test_last_organiser_cannot_be_erased(world: World) -> None:
     await register_organisers(world)
     await world.says(ORGANISER, "/forget")
     await forget(world, users.SECOND_ORGANISER)
-    await world.presses(ORGANISER, "Да, стереть")
+    await world.presses(ORGANISER, ru("erase-yes"))
     assert "Единственный организатор уйти не может" in world.alert(ORGANISER)
     assert len(await world.rows("SELECT id FROM organisers WHERE ended_at IS NULL")) == 1
 
@@ -110,10 +111,12 @@ async def test_last_organiser_cannot_be_erased(world: World) -> None:
 async def test_staff_erase_somebody_who_never_signed_in(cluster: World) -> None:
     await list_by_email(cluster, "Алла Щукина", "alla@example.org", phone="+79130001122")
     await cluster.says(ORGANISER, "/menu")
-    warning = await cluster.presses(ORGANISER, "Настройки", "Персональные данные", "Щукина")
+    warning = await cluster.presses(
+        ORGANISER, ru("menu-preferences"), ru("erase-everybody"), "Щукина"
+    )
     assert "alla@example.org" in warning
     assert "Что остаётся" in warning
-    assert "Данные стёрты" in await cluster.presses(ORGANISER, "Да, стереть")
+    assert "Данные стёрты" in await cluster.presses(ORGANISER, ru("erase-yes"))
     stored = await dump(cluster)
     for personal in ("Щукина", "alla@example.org", "+79130001122"):
         assert personal not in stored

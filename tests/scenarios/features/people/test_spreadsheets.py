@@ -12,6 +12,7 @@ from bot.features.people.models import OrganisationStatus
 from bot.features.people.organisations.services import merge
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.documents import last_file
 from tests.support.steps.emails import EmailWorld, open_email_world
 from tests.support.steps.people import (
@@ -61,7 +62,7 @@ async def count_emails(world: World) -> int:
 async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file: bool) -> None:
     """Four actions from the list of participants."""
     await mailing.says(ORGANISER, "/participants")
-    await mailing.presses(ORGANISER, "Загрузить список")
+    await mailing.presses(ORGANISER, ru("directory-import"))
     if is_file:
         preview = await upload_spreadsheet(mailing, participants_xlsx(2, 3))
     else:
@@ -69,9 +70,9 @@ async def test_list_is_imported_and_welcomed_in_the_chat(mailing: World, is_file
     assert "Новых организаций: 2, людей: 2" in preview
     assert await mailing.rows("SELECT id FROM organisations") == []
     queued = await mailing.rows("SELECT id FROM outbox")
-    assert "Список загружен" in await mailing.presses(ORGANISER, "Загрузить")
+    assert "Список загружен" in await mailing.presses(ORGANISER, ru("import-confirm"))
     assert await mailing.rows("SELECT id FROM outbox") == queued
-    await mailing.presses(ORGANISER, "Поприветствовать всех (2)")
+    await mailing.presses(ORGANISER, ru("welcome-everybody", count=2))
     assert await count_emails(mailing) == 2
     assert await mailing.rows("SELECT status FROM organisations") == [("votes",)] * 2
     assert await mailing.rows("SELECT id FROM imports UNION ALL SELECT id FROM files") == []
@@ -82,14 +83,14 @@ async def test_list_is_imported_and_welcomed_on_the_page(mailing: World, is_file
     """Five actions, and for a file one more if the user does not wait for the page to refresh."""
     browser = await telegram_user_browser(mailing, ORGANISER)
     await browser.opens("/participants")
-    await browser.presses("Загрузить список")
+    await browser.presses(ru("directory-import"))
     if is_file:
         await browser.attaches("list.xlsx", content=participants_xlsx(2, 3))
         await mailing.settle()
         await browser.reloads()
     else:
         await browser.fills(import_source=LIST)
-    await browser.presses("Загрузить", "Поприветствовать всех (2)")
+    await browser.presses(ru("import-confirm"), ru("welcome-everybody", count=2))
     await mailing.settle()
     assert await count_emails(mailing) == 2
 
@@ -100,9 +101,9 @@ async def test_long_paste_loses_no_rows(mailing: World, is_page: bool) -> None:
     if is_page:
         browser = await telegram_user_browser(mailing, ORGANISER)
         await browser.opens("/participants")
-        await browser.presses("Загрузить список")
+        await browser.presses(ru("directory-import"))
         await browser.fills(import_source=text)
-        await browser.presses("Загрузить")
+        await browser.presses(ru("import-confirm"))
     else:
         await import_list(mailing, text)
     expected = [(f"ООО «Завод {n}»", "Орлова Анна", f"a{n}@lad.ru", "main") for n in range(250)]
@@ -128,8 +129,8 @@ async def test_statuses_roles_and_bad_rows(cluster: World) -> None:
         "Строка 8: 5499000025 — нет названия организации",
     ):
         assert finding in preview
-    await cluster.presses(ORGANISER, "Загрузить")
-    assert cluster.labels(ORGANISER)[0] == "Ещё не подключились"
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert cluster.labels(ORGANISER)[0] == ru("not-joined")
     statuses = await cluster.rows("SELECT status FROM organisations ORDER BY id")
     assert statuses == [("votes",), ("observes",), ("observes",)]
     assert [(name, role) for _, name, _, role in await cluster.rows(PEOPLE)] == [
@@ -144,7 +145,7 @@ async def test_second_list_only_completes(cluster: World) -> None:
         cluster, "ООО «Обь-Имплант» — Орлова Анна, anna@ob.ru\nЛад, a@lad.ru\nЛуч — Ли Ян"
     )
     assert NOTHING_NEW in await paste_list(cluster, "Обь-Имплант, anna@ob.ru")
-    assert "Загрузить" not in cluster.labels(ORGANISER)
+    assert ru("import-confirm") not in cluster.labels(ORGANISER)
     assert NOTHING_NEW in await paste_list(cluster, "Обь-Имплант — Петрова Анна, anna@ob.ru")
     preview = await paste_list(
         cluster,
@@ -153,7 +154,7 @@ async def test_second_list_only_completes(cluster: World) -> None:
     )
     assert "Почта: остаётся «anna@ob.ru», а не «new@ob.ru»" in preview
     assert "организаций: 0, людей: 0. Дополнено карточек: 3" in await cluster.presses(
-        ORGANISER, "Загрузить"
+        ORGANISER, ru("import-confirm")
     )
     assert await cluster.rows(PEOPLE) == [
         ("ООО «Обь-Имплант»", "Орлова Анна", "anna@ob.ru", "main"),
@@ -181,7 +182,7 @@ async def test_two_names_at_one_address_are_a_shared_mailbox(
 ) -> None:
     for text in lists:
         preview = await paste_list(cluster, text)
-        await cluster.presses(ORGANISER, "Загрузить")
+        await cluster.presses(ORGANISER, ru("import-confirm"))
     assert "office@lad.ru: Орлова Анна; Ким Олег" in preview
     assert await cluster.rows(PEOPLE) == [
         ("Лад", "Орлова Анна", None, "main"),
@@ -197,7 +198,7 @@ async def test_one_person_by_answer_or_by_initials(cluster: World, name: str) ->
     await paste_list(cluster, SHARED.replace("Ким Олег", name))
     if name == "Ким Олег":
         await cluster.presses(ORGANISER, "Это один человек")
-    await cluster.presses(ORGANISER, "Загрузить")
+    await cluster.presses(ORGANISER, ru("import-confirm"))
     expected = [(firm, "Орлова Анна", "office@lad.ru", "main") for firm in ("Лад", "Луч")]
     assert await cluster.rows(PEOPLE) == expected
 
@@ -209,7 +210,7 @@ async def test_export_round_trips_without_changes(cluster: World) -> None:
     await import_list(cluster, make_xlsx(("Название",), (formula,)))
     await change_status(cluster, "Министерство", OrganisationStatus.VOTES)
     await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, "Выгрузить", "Участники")
+    await cluster.presses(ORGANISER, ru("directory-export"), ru("menu-participants"))
     exported = last_file(cluster, ORGANISER)
     names = [row[0] for row in read_xlsx(exported)[1:]]
     assert (len(names), names[0]) == (7, formula)
@@ -222,15 +223,17 @@ async def test_export_round_trips_without_changes(cluster: World) -> None:
 async def test_layout_is_corrected_without_resending_the_file(cluster: World) -> None:
     rows = [("Название", "Где"), ("Вузы",), ("АО «Обь»", "Омск")]
     await upload_spreadsheet(cluster, make_xlsx(("Название",), ("Лад",), Archive=rows))
-    change, read = "Прочитать иначе", "Прочитать заново"
-    assert "АО «Обь»" in await cluster.presses(ORGANISER, change, "Лист", "Archive", read)
+    change, read = ru("import-change-layout"), ru("form-send-import_layout")
+    assert "АО «Обь»" in await cluster.presses(
+        ORGANISER, change, ru("label-import_sheet"), "Archive", read
+    )
     cluster = await cluster.restart()
-    await cluster.presses(ORGANISER, change, "Столбец", "2. Где")
+    await cluster.presses(ORGANISER, change, ru("label-import_column"), "2. Где")
     await cluster.says(ORGANISER, "Адрес")
-    await cluster.presses(ORGANISER, "Пропустить строки")
+    await cluster.presses(ORGANISER, ru("label-import_excluded"))
     await cluster.says(ORGANISER, "2")
     assert "Строка 2: Вузы" in await cluster.presses(ORGANISER, read)
-    await cluster.presses(ORGANISER, "Загрузить")
+    await cluster.presses(ORGANISER, ru("import-confirm"))
     stored = await cluster.rows("SELECT short_name, address FROM organisations")
     assert stored == [("АО «Обь»", "Омск")]
 
@@ -238,8 +241,8 @@ async def test_layout_is_corrected_without_resending_the_file(cluster: World) ->
 async def test_concurrent_imports_create_no_duplicates(cluster: World) -> None:
     for person in (ORGANISER, SECOND_ORGANISER):
         await upload_spreadsheet(cluster, participants_xlsx(2, 3), person=person)
-    await cluster.presses(ORGANISER, "Загрузить")
-    assert "Без изменений: 2" in await cluster.presses(SECOND_ORGANISER, "Загрузить")
+    await cluster.presses(ORGANISER, ru("import-confirm"))
+    assert "Без изменений: 2" in await cluster.presses(SECOND_ORGANISER, ru("import-confirm"))
     assert await cluster.rows("SELECT COUNT(*) FROM organisations") == [(2,)]
 
 
@@ -261,13 +264,13 @@ async def test_members_and_strangers_cannot_import_or_export(cluster: World) -> 
 @pytest.mark.parametrize("has_expired", [False, True])
 async def test_undecided_list_leaves_nothing_behind(cluster: World, has_expired: bool) -> None:
     await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, "Загрузить список")
+    await cluster.presses(ORGANISER, ru("directory-import"))
     await upload_spreadsheet(cluster, participants_xlsx(2))
     if has_expired:
         cluster.clock.tick(days=8)
         await cluster.app.cleanup.purge_expired()
     else:
-        await cluster.presses(ORGANISER, "Не загружать")
+        await cluster.presses(ORGANISER, ru("import-discard"))
     assert await cluster.rows("SELECT id FROM imports UNION ALL SELECT id FROM files") == []
     assert "Иванова" not in str(await cluster.rows("SELECT body FROM outbox"))
 
@@ -291,10 +294,10 @@ async def test_thousand_rows_are_imported(cluster: World) -> None:
 
 async def test_erasure_of_the_sender_deletes_a_waiting_list(cluster: World) -> None:
     await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, "Загрузить список")
+    await cluster.presses(ORGANISER, ru("directory-import"))
     await upload_spreadsheet(cluster, participants_xlsx(2, 3))
     waiting = "SELECT id FROM imports UNION ALL SELECT id FROM files"
     assert await cluster.rows(waiting)
     await cluster.says(ORGANISER, "/forget")
-    await cluster.presses(ORGANISER, "Да, стереть")
+    await cluster.presses(ORGANISER, ru("erase-yes"))
     assert await cluster.rows(waiting) == []

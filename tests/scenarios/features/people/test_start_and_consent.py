@@ -6,6 +6,7 @@ from hashlib import sha256
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import en, ru
 from tests.support.world import World
 
 COUNT_NEWCOMERS = "SELECT COUNT(*) FROM people WHERE id NOT IN (SELECT person_id FROM organisers)"
@@ -29,17 +30,21 @@ async def test_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     assert "/forget" in greeting
     assert "вносят в список организаторы" in greeting
     assert "В оформленных протоколах и итогах голосований имя сохраняется" in greeting
-    assert world.labels(users.STRANGER) == ["Согласен(на)", "Не согласен(на)", "English"]
+    assert world.labels(users.STRANGER) == [
+        ru("consent-agree"),
+        ru("consent-refuse"),
+        en("language-en"),
+    ]
 
-    menu = await world.presses(users.STRANGER, "Согласен(на)")
+    menu = await world.presses(users.STRANGER, ru("consent-agree"))
     assert "Степан Прохожий, пока без организации" in menu
-    assert "Подать заявку" in world.labels(users.STRANGER)
+    assert ru("menu-apply") in world.labels(users.STRANGER)
 
 
 async def test_consent_is_saved_with_version_hash_and_time(world: World) -> None:
     await world.starts(users.STRANGER)
     consent = full_consent_text(world, users.STRANGER)
-    await world.presses(users.STRANGER, "Согласен(на)")
+    await world.presses(users.STRANGER, ru("consent-agree"))
     [(version, language, digest, agreed_at)] = await world.rows(
         "SELECT version, language, sha256, agreed_at FROM consents"
     )
@@ -52,21 +57,21 @@ async def test_language_defaults_to_telegrams_and_can_be_switched(
     world: World,
 ) -> None:
     assert "finds partners" in await world.starts(users.FOREIGNER)
-    assert "находит партнёров" in await world.presses(users.FOREIGNER, "Русский")
-    assert "Consent to" in await world.presses(users.FOREIGNER, "English")
+    assert "находит партнёров" in await world.presses(users.FOREIGNER, ru("language-ru"))
+    assert "Consent to" in await world.presses(users.FOREIGNER, en("language-en"))
     menu = await world.presses(users.FOREIGNER, "I agree")
     assert "no organisation yet" in menu
-    assert "Apply to join" in world.labels(users.FOREIGNER)
+    assert en("menu-apply") in world.labels(users.FOREIGNER)
 
 
 async def test_declining_consent_saves_nothing(world: World) -> None:
     await world.starts(users.STRANGER)
-    answer = await world.presses(users.STRANGER, "Не согласен(на)")
+    answer = await world.presses(users.STRANGER, ru("consent-refuse"))
     assert "ничего нового о вас мы не сохранили" in answer
     for table in ("consents", "drafts", "applications", "outbox"):
         assert await world.rows(f"SELECT COUNT(*) FROM {table}") == [(0,)]
     assert await world.rows(COUNT_NEWCOMERS) == [(0,)]
-    greeting = await world.presses(users.STRANGER, "Прочитать ещё раз")
+    greeting = await world.presses(users.STRANGER, ru("consent-read-again"))
     assert "Согласие на обработку персональных данных" in greeting
 
 
@@ -83,7 +88,7 @@ async def test_question_before_consent_shows_the_operators_address(world: World)
     answer = await world.says(users.STRANGER, "а куда приходить?")
     assert "Организаторам можно написать, как только вы согласитесь" in answer
     assert "АО «Обской медтехнопарк», 630000, г. Новосибирск, ул. Примерная, д. 1" in answer
-    await world.presses(users.STRANGER, "Согласен(на)")
+    await world.presses(users.STRANGER, ru("consent-agree"))
     assert "Подать заявку" in str(world.messages(users.STRANGER))
 
 
@@ -105,13 +110,13 @@ async def test_repeated_consent_creates_one_person(world: World) -> None:
 async def test_the_language_can_be_changed_at_any_time(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/language")
-    assert "no organisation yet" in await world.presses(users.STRANGER, "English")
+    assert "no organisation yet" in await world.presses(users.STRANGER, en("language-en"))
     assert "How it works" in await world.says(users.STRANGER, "/help")
 
 
 async def test_language_choice_survives_a_restart(world: World) -> None:
     await world.starts(users.STRANGER)
-    await world.presses(users.STRANGER, "English")
+    await world.presses(users.STRANGER, en("language-en"))
     restarted = await world.restart()
     assert "no organisation yet" in await restarted.presses(users.STRANGER, "I agree")
     await restarted.app.close()

@@ -8,6 +8,7 @@ from bot.features.assembly.callbacks import NewLegalFormBallot
 from bot.features.roadmap.callbacks import (
     ApplyTemplate,
 )
+from tests.support.labels import ru
 from tests.support.steps import absentee, assembly, documents, minutes
 from tests.support.steps.callbacks import press
 from tests.support.steps.records import wait
@@ -29,12 +30,18 @@ DONE = "SELECT code FROM action_items WHERE state = 'done'"
 async def planned(cluster: World) -> World:
     await press(cluster, ORGANISER, ApplyTemplate())
     await cluster.says(ORGANISER, "02.03.2026")
-    await cluster.presses(ORGANISER, "Не нужно", "Не нужно", "Не нужно", "Составить")
+    await cluster.presses(
+        ORGANISER,
+        ru("pick-none"),
+        ru("pick-none"),
+        ru("pick-none"),
+        ru("form-send-roadmap_template"),
+    )
     return cluster
 
 
 async def hold_vote(world: World, *labels: str) -> None:
-    await world.presses(ORGANISER, "Поставить на голосование")
+    await world.presses(ORGANISER, ru("form-send-proposal"))
     await wait(world)
     for person, label in zip(VOTERS, labels, strict=False):
         await world.presses(person, label)
@@ -45,18 +52,25 @@ async def hold_vote(world: World, *labels: str) -> None:
 async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -> None:
     review = await press(planned, ORGANISER, NewLegalFormBallot())
     assert "Веха: Опрос об организационно-правовой форме" in review
-    await hold_vote(planned, "АНО", "АНО", "Фонд")
+    await hold_vote(
+        planned, ru("guide-option-ano"), ru("guide-option-ano"), ru("guide-option-fund")
+    )
 
     assert await planned.rows(DONE) == [("legal_form",)]
     assert "Решение: № 1" in await open_milestone(planned, OWNER, 5)
-    assert "АНО" in await planned.presses(OWNER, "Открыть решение")
+    assert "АНО" in await planned.presses(OWNER, ru("action-open-decision"))
     [messages] = await list_messages_of_days(planned, 30, OWNER)
     [news] = [text for text in messages if "Опрос об" in text]
     assert "Веха выполнена\nОпрос об" in news
 
 
 @pytest.mark.parametrize(
-    ("votes", "done"), [(("За", "За"), [("programme",)]), (("Против", "Против"), []), (("За",), [])]
+    ("votes", "done"),
+    [
+        ((ru("ballot-choice-for"), ru("ballot-choice-for")), [("programme",)]),
+        ((ru("ballot-choice-against"), ru("ballot-choice-against")), []),
+        ((ru("ballot-choice-for"),), []),
+    ],
 )
 async def test_only_adopting_a_document_completes_its_milestone(
     planned: World, votes: tuple[str, ...], done: list[tuple[str]]

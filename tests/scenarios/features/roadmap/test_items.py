@@ -15,6 +15,7 @@ from bot.features.roadmap.callbacks import (
     ShowReport,
 )
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
@@ -43,7 +44,7 @@ STATES = "SELECT state FROM action_items"
 
 async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -> None:
     await add_item(cluster, "Прислать данные", EVERYBODY, "20.03.2026")
-    await cluster.presses(OWNER, "Открыть")
+    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Выручка 5 млн")
 
     assert "Прислать данные" not in await cluster.says(OWNER, "/desk")
@@ -60,11 +61,11 @@ async def test_each_organisation_answers_an_item_for_everybody(cluster: World) -
 
 async def test_closing_and_reopening_is_told_to_those_who_have_not_reported(cluster: World) -> None:
     await add_item(cluster, "Прислать данные", EVERYBODY, "20.04.2026")
-    await cluster.presses(OWNER, "Открыть")
+    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER)
     for label, heading in (
-        ("Отметить выполнение", "Поручение закрыто, отчёт больше не нужен"),
-        ("Вернуть в работу", "Поручение возвращено в работу"),
+        (ru("action-done"), "Поручение закрыто, отчёт больше не нужен"),
+        (ru("action-reopen"), "Поручение возвращено в работу"),
     ):
         await cluster.presses(ORGANISER, label)
         reported, [silent] = await list_messages_of_days(cluster, 1, OWNER, OTHER)
@@ -81,58 +82,58 @@ async def test_forgotten_item_is_reminded_of_twice_and_then_reaches_staff(cluste
     assert "ещё не сообщила о выполнении. Срок: " in owner[0]
     assert other == staff == []
     assert "«Справка»: срок прошёл, нет отчёта: 1" in await cluster.says(ORGANISER, "/desk")
-    assert OWNER_NAME in await cluster.presses(ORGANISER, "Кому позвонить")
+    assert OWNER_NAME in await cluster.presses(ORGANISER, ru("call-list-button"))
 
 
 async def test_item_without_an_owner_is_a_task_of_the_staff(cluster: World) -> None:
     await add_item(cluster, "Снять зал", STAFF, "06.03.2026")
     assert "Снять зал" in await cluster.says(SECOND_ORGANISER, "/desk")
     assert "Снять зал" not in await cluster.says(OWNER, "/desk")
-    await cluster.presses(ORGANISER, "Отметить выполнение")
+    await cluster.presses(ORGANISER, ru("action-done"))
     assert "Снять зал" not in await cluster.says(SECOND_ORGANISER, "/desk")
 
 
 async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OWNER_NAME, "05.03.2026", ru("phase-initiation"))
     await open_item(cluster, OWNER, "Каталог")
-    await cluster.presses(OWNER, "Сообщить о выполнении")
+    await cluster.presses(OWNER, ru("report-new"))
     await cluster.says(OWNER, "Издан")
     await cluster.sends_file(OWNER, "Каталог.pdf", b"%PDF-1.7", mime="application/pdf")
-    await cluster.presses(OWNER, "Отправить отчёт")
+    await cluster.presses(OWNER, ru("form-send-report"))
 
     assert await list_messages_of_days(cluster, 8, OWNER, OTHER) == [[], []]
     assert "отметить выполнение: Каталог" in await cluster.says(SECOND_ORGANISER, "/desk")
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, "Отметить выполнение")
+    await cluster.presses(ORGANISER, ru("action-done"))
     assert "Каталог" not in await cluster.says(SECOND_ORGANISER, "/desk")
     [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
     assert news.startswith("Веха выполнена\nКаталог")
     assert echo == []
-    await cluster.presses(OTHER, "Открыть", "Отчёт", "Каталог.pdf")
+    await cluster.presses(OTHER, ru("record-open"), "Отчёт", "Каталог.pdf")
     assert file_names(cluster, OTHER) == ["Каталог.pdf"]
 
 
 async def test_staff_return_a_reported_milestone_and_it_is_reported_again(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await open_item(cluster, OWNER, "Каталог")
     await send_report(cluster, OWNER)
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, "Вернуть в работу")
+    await cluster.presses(ORGANISER, ru("action-reopen"))
 
     [news], others = await list_messages_of_days(cluster, 1, OWNER, OTHER)
     assert (news.partition("\n")[0], others) == ("Веха возвращена в работу", [])
-    await cluster.presses(OWNER, "Открыть")
+    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Доделано")
     assert "есть отчёт" in await open_item(cluster, ORGANISER, "Каталог")
 
 
 async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
-    await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", "Инициирование")
-    await edit_fields(cluster, ORGANISER, {"Что сделать": "Каталог"})
+    await add_item(cluster, "Коталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
+    await edit_fields(cluster, ORGANISER, {ru("label-action_text"): "Каталог"})
     [[assigned]] = await list_messages_of_days(cluster, 1, OWNER)
     assert assigned.startswith("Вы отвечаете за веху\nКаталог")
 
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     await wait(cluster)
     assert not texts(cluster, OWNER, "Каталог")
     assert "Делать его не нужно" in cluster.screen(OWNER)
@@ -141,32 +142,34 @@ async def test_milestone_is_renamed_and_deleted(cluster: World) -> None:
 
 
 async def test_item_with_a_report_is_cancelled_and_can_be_reopened(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await open_item(cluster, OWNER, "Каталог")
     await send_report(cluster, OWNER)
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, "Отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel"))
     await cluster.says(ORGANISER, "Нет бумаги")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
 
     [[news]] = await list_messages_of_days(cluster, 1, OWNER)
     assert news.startswith("Веха отменена")
     assert "Нет бумаги" in news
     assert "Каталог" not in await cluster.says(OTHER, "/roadmap")
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, "Вернуть в работу")
+    await cluster.presses(ORGANISER, ru("action-reopen"))
     assert "Каталог" in await cluster.says(OTHER, "/roadmap")
-    assert "21 апреля" in await edit_fields(cluster, ORGANISER, {"Срок": "21.04.2026"})
+    assert "21 апреля" in await edit_fields(
+        cluster, ORGANISER, {ru("label-action_due"): "21.04.2026"}
+    )
 
 
 async def test_report_is_corrected_and_deleting_it_reopens_the_item(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
-    await cluster.presses(OWNER, "Открыть")
+    await cluster.presses(OWNER, ru("record-open"))
     await send_report(cluster, OWNER, "Гатова")
     assert await cluster.rows(STATES) == [("done",)]
-    assert "Готова" in await edit_fields(cluster, OWNER, {"Что сделано": "Готова"})
+    assert "Готова" in await edit_fields(cluster, OWNER, {ru("label-report_text"): "Готова"})
 
-    await cluster.presses(OWNER, "Удалить", "Да, удалить")
+    await cluster.presses(OWNER, ru("record-delete"), ru("record-delete-yes"))
     assert await cluster.rows(STATES) == [("open",)]
     assert "Справка" in await cluster.says(OWNER, "/desk")
     assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
@@ -174,26 +177,26 @@ async def test_report_is_corrected_and_deleting_it_reopens_the_item(cluster: Wor
 
 async def test_staff_enter_a_report_that_came_by_telephone(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
-    await cluster.presses(ORGANISER, "Внести отчёт")
+    await cluster.presses(ORGANISER, ru("report-enter"))
     await cluster.says(ORGANISER, "Передали курьером")
-    assert "Внесён организатором" in await cluster.presses(ORGANISER, "Отправить отчёт")
+    assert "Внесён организатором" in await cluster.presses(ORGANISER, ru("form-send-report"))
     assert await cluster.rows(STATES) == [("done",)]
     await wait(cluster)
-    assert "Передали курьером" in await cluster.presses(OWNER, "Открыть")
+    assert "Передали курьером" in await cluster.presses(OWNER, ru("record-open"))
 
 
 async def test_reply_to_the_notice_is_filed_as_the_report(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
     await reply_to_newest(cluster, OWNER, "Отправили вчера")
     await let_staff_hear(cluster)
-    await cluster.presses(ORGANISER, "Отчёт о выполнении")
+    await cluster.presses(ORGANISER, ru("report-file-as"))
     assert await cluster.rows("SELECT html, is_entered FROM reports") == [("Отправили вчера", 1)]
     assert await cluster.rows(STATES) == [("done",)]
 
 
 async def test_new_owner_is_asked_and_the_old_one_released(cluster: World) -> None:
     await add_item(cluster, "Справка", OWNER_NAME, "20.03.2026")
-    await edit_fields(cluster, ORGANISER, {"Организация": OTHER_NAME})
+    await edit_fields(cluster, ORGANISER, {ru("label-action_organisation"): OTHER_NAME})
     await wait(cluster, minutes=10)
     assert "Ответственный сменился" in cluster.screen(OWNER)
     assert "Вам дано поручение" in cluster.screen(OTHER)
@@ -225,23 +228,25 @@ async def test_erased_person_is_named_nowhere_and_the_organisation_keeps_the_ite
     await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
     await press(cluster, ORGANISER, NewRoadmapItem())
     await cluster.says(ORGANISER, "Каталог", "Человек", "Заречный", "06.03.2026")
-    assert "Заречный" in await cluster.presses(ORGANISER, "Инициирование", "Записать")
+    assert "Заречный" in await cluster.presses(
+        ORGANISER, ru("phase-initiation"), ru("form-send-action_item")
+    )
     await list_messages_of_days(cluster, 7)
     assert "Веха просрочена" in str(await list_messages_of_days(cluster, 2, OTHER))
 
     await cluster.says(OWNER, "/forget")
-    await cluster.presses(OWNER, "Да, стереть")
+    await cluster.presses(OWNER, ru("erase-yes"))
     card = await open_item(cluster, OTHER, "Каталог")
     assert f"Ответственный: ООО «{OWNER_NAME}»" in card
     assert "Заречный" not in str(texts(cluster, OTHER))
 
 
 async def test_members_cannot_plan_close_or_report_for_others(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await start_and_consent(cluster, STRANGER)
     assert "Каталог" not in await cluster.says(STRANGER, "/roadmap")
     await open_item(cluster, OTHER, "Каталог")
-    assert await cluster.all_labels(OTHER) == ["Назад"]
+    assert await cluster.all_labels(OTHER) == [ru("form-back")]
     before = await cluster.rows("SELECT * FROM action_items")
     attempts = (SetDone(1, 1, Place.CARD), SetOwner(1, 2), SetDue(1, "2026-05-05"), ApplyTemplate())
     for callback in attempts:
@@ -253,20 +258,20 @@ async def test_members_cannot_plan_close_or_report_for_others(cluster: World) ->
 
 
 async def test_date_owner_and_state_are_edited_in_the_table(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/roadmap")
-    assert "5 мая 2026" in await page.submits(page.button("Сохранить"), date="2026-05-05")
+    assert "5 мая 2026" in await page.submits(page.button(ru("record-save")), date="2026-05-05")
     for day in ("0202-01-01", "soon"):
-        await page.submits(page.button("Сохранить"), date=day)
+        await page.submits(page.button(ru("record-save")), date=day)
     await page.presses(OTHER_NAME)
     assert await cluster.rows("SELECT due, organisation_id FROM action_items") == [
         ("2026-05-05", 2)
     ]
-    assert "Выполнено вех: 1 из 1" in await page.presses("Отметить выполнение")
-    assert "15 января 2026" in await page.submits(page.button("Сохранить"), date="2026-01-15")
-    assert "Выполнено вех: 0 из 1" in await page.presses("Вернуть в работу")
-    assert "Было: 20 апреля" in await page.presses("Каталог", "История")
+    assert "Выполнено вех: 1 из 1" in await page.presses(ru("action-done"))
+    assert "15 января 2026" in await page.submits(page.button(ru("record-save")), date="2026-01-15")
+    assert "Выполнено вех: 0 из 1" in await page.presses(ru("action-reopen"))
+    assert "Было: 20 апреля" in await page.presses("Каталог", ru("record-history"))
 
     member = await telegram_user_browser(cluster, OWNER)
     assert "Каталог" in await member.opens("/roadmap")

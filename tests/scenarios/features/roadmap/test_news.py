@@ -7,6 +7,7 @@ from datetime import timedelta
 from bot.features.roadmap.callbacks import ApplyTemplate
 from bot.features.roadmap.news import JOB
 from bot.sandbox.demo.driver import button_label
+from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.people import register_organisers
@@ -40,7 +41,7 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
     cluster: World,
 ) -> None:
     for title in ("Каталог", "Сайт", "Выставка"):
-        await add_item(cluster, title, OWNER_NAME, "19.03.2026", "Инициирование")
+        await add_item(cluster, title, OWNER_NAME, "19.03.2026", ru("phase-initiation"))
 
     messages, staff = await list_messages_of_days(cluster, 120, OTHER, ORGANISER)
 
@@ -53,14 +54,14 @@ async def test_milestones_of_one_day_share_their_messages_and_then_there_is_sile
 
 async def test_changes_of_one_day_make_one_message_without_those_undone(cluster: World) -> None:
     for title in ("Каталог", "Сайт", "Выставка"):
-        await add_item(cluster, title, OWNER_NAME, "20.04.2026", "Инициирование")
+        await add_item(cluster, title, OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await wait(cluster, days=1)
-    await cluster.presses(ORGANISER, "Отметить выполнение", "Вернуть в работу")
+    await cluster.presses(ORGANISER, ru("action-done"), ru("action-reopen"))
     await open_item(cluster, ORGANISER, "Каталог")
-    await cluster.presses(ORGANISER, "Отметить выполнение")
+    await cluster.presses(ORGANISER, ru("action-done"))
     await open_item(cluster, ORGANISER, "Сайт")
     for due in ("21.05.2026", "21.04.2026"):
-        await edit_fields(cluster, ORGANISER, {"Срок": due})
+        await edit_fields(cluster, ORGANISER, {ru("label-action_due"): due})
 
     [news], [for_owner] = await list_messages_of_days(cluster, 3, OTHER, OWNER)
 
@@ -72,9 +73,9 @@ async def test_changes_of_one_day_make_one_message_without_those_undone(cluster:
 
 async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: World) -> None:
     await add_representative(cluster, 3, ORGANISER)
-    await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", ru("phase-initiation"))
     assert await list_messages_of_days(cluster, 1, ORGANISER) == [[]]
-    await cluster.presses(ORGANISER, "Отметить выполнение")
+    await cluster.presses(ORGANISER, ru("action-done"))
     echo, others = await list_messages_of_days(cluster, 1, ORGANISER, OTHER)
     assert (echo, headings(others)) == ([], ["Веха выполнена"])
 
@@ -89,7 +90,7 @@ async def test_template_marks_nothing_as_done_and_sends_each_owner_one_message(
     ]
     assert "Общее собрание потенциальных" in await world.says(ORGANISER, "/desk")
     await open_milestone(world, ORGANISER, 4)
-    assert "Выполнено: 5 июля 2016" in await world.presses(ORGANISER, "Отметить выполнение")
+    assert "Выполнено: 5 июля 2016" in await world.presses(ORGANISER, ru("action-done"))
 
     for messages in await list_messages_of_days(world, 7, HEAD, METHODIST, OFFICIAL):
         assert headings(messages) == ["Вы отвечаете за вехи"]
@@ -101,23 +102,25 @@ async def test_template_marks_nothing_as_done_and_sends_each_owner_one_message(
 async def test_template_with_a_wrong_year_is_mended_in_three_actions(world: World) -> None:
     await register_organisers(world)
     await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "Составить по образцу")
+    await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 июля 2025")
-    assert "уже прошли" in await world.presses(ORGANISER, "Составить")
+    assert "уже прошли" in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
 
-    await world.presses(ORGANISER, "Пересчитать сроки")
+    await world.presses(ORGANISER, ru("roadmap-redate"))
     await world.says(ORGANISER, "20 июля 2026")
-    assert "уже прошли" not in await world.presses(ORGANISER, "Составить")
+    assert "уже прошли" not in await world.presses(ORGANISER, ru("form-send-roadmap_template"))
     assert await world.rows("SELECT count(*) FROM action_items WHERE due > '2026-03-02'") == [(14,)]
     assert await world.rows("SELECT count(*) FROM action_items") == [(14,)]
 
 
 async def test_template_that_is_mended_at_once_tells_nobody_of_the_mistake(cluster: World) -> None:
-    for label, year in (("Составить по образцу", 2027), ("Пересчитать сроки", 2026)):
+    for label, year in ((ru("roadmap-template"), 2027), (ru("roadmap-redate"), 2026)):
         await cluster.says(ORGANISER, "/roadmap")
         await cluster.presses(ORGANISER, label)
         await cluster.says(ORGANISER, f"20 ноября {year}")
-        await cluster.presses(ORGANISER, *["Не нужно"] * 3 * (year == 2027), "Составить")
+        await cluster.presses(
+            ORGANISER, *[ru("pick-none")] * 3 * (year == 2027), ru("form-send-roadmap_template")
+        )
     assert await list_messages_of_days(cluster, 3, OTHER) == [[]]
 
 
@@ -139,19 +142,23 @@ async def test_roadmap_fits_a_phone_on_every_page(world: World) -> None:
 async def test_template_works_in_an_empty_cluster(world: World) -> None:
     await register_organisers(world)
     assert "Вех пока нет" in await world.says(ORGANISER, "/roadmap")
-    await world.presses(ORGANISER, "Составить по образцу")
+    await world.presses(ORGANISER, ru("roadmap-template"))
     await world.says(ORGANISER, "20 апреля 2026")
-    assert "Выполнено вех: 0 из 14" in await world.presses(ORGANISER, "Составить")
+    assert "Выполнено вех: 0 из 14" in await world.presses(
+        ORGANISER, ru("form-send-roadmap_template")
+    )
 
 
 async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: World) -> None:
-    await add_item(cluster, "Выставка", OWNER_NAME, "20.04.2026", "Инициирование")
+    await add_item(cluster, "Выставка", OWNER_NAME, "20.04.2026", ru("phase-initiation"))
     await list_messages_of_days(cluster, 4)
     counts = [len(cluster.messages(person)) for person in (OWNER, OTHER)]
-    assert "просрочено" in await edit_fields(cluster, ORGANISER, {"Срок": "04.03.2026"})
+    assert "просрочено" in await edit_fields(
+        cluster, ORGANISER, {ru("label-action_due"): "04.03.2026"}
+    )
     await add_item(cluster, "Справка", EVERYBODY, "20.01.2026")
-    await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", "Инициирование")
-    assert "Выполнено: 15 января" in await cluster.presses(ORGANISER, "Отметить выполнение")
+    await add_item(cluster, "Каталог", OWNER_NAME, "15.01.2026", ru("phase-initiation"))
+    assert "Выполнено: 15 января" in await cluster.presses(ORGANISER, ru("action-done"))
 
     await list_messages_of_days(cluster, 50)
 
@@ -159,13 +166,13 @@ async def test_history_is_recorded_with_its_dates_and_without_messages(cluster: 
 
 
 async def test_day_of_completion_is_corrected(cluster: World) -> None:
-    await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", "Инициирование")
+    await add_item(cluster, "Каталог", OWNER_NAME, "03.03.2026", ru("phase-initiation"))
     await wait(cluster, days=7)
-    assert "(9 марта 2026 г.) можно" in await cluster.presses(ORGANISER, "Отметить выполнение")
-    await cluster.presses(ORGANISER, "Изменить", "Выполнено")
+    assert "(9 марта 2026 г.) можно" in await cluster.presses(ORGANISER, ru("action-done"))
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-action_done_on"))
     assert "ещё не наступил" in await cluster.says(ORGANISER, "10.03.2026")
     await cluster.says(ORGANISER, "02.03.2026")
-    assert "Выполнено: 2 марта" in await cluster.presses(ORGANISER, "Сохранить")
+    assert "Выполнено: 2 марта" in await cluster.presses(ORGANISER, ru("record-save"))
 
 
 async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completion(
@@ -174,7 +181,7 @@ async def test_estimate_of_the_template_is_recent_and_never_the_day_of_completio
     world.clock.current_time = ASSEMBLY_TIME + timedelta(days=1)
     await create_roadmap(world)
     assert "3 июня 2016" in await open_milestone(world, ORGANISER, 1)
-    await edit_fields(world, ORGANISER, {"Срок": "09.12.2014"})
-    assert "Выполнено: 9 декабря 2014" in await world.presses(ORGANISER, "Отметить выполнение")
+    await edit_fields(world, ORGANISER, {ru("label-action_due"): "09.12.2014"})
+    assert "Выполнено: 9 декабря 2014" in await world.presses(ORGANISER, ru("action-done"))
     await open_milestone(world, ORGANISER, 2)
-    assert "Выполнено: 6 июля 2016" in await world.presses(ORGANISER, "Отметить выполнение")
+    assert "Выполнено: 6 июля 2016" in await world.presses(ORGANISER, ru("action-done"))

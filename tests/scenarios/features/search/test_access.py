@@ -13,6 +13,7 @@ from bot.features.roadmap.models import ActionItem
 from bot.features.search.callbacks import ShowResults
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import ru
 from tests.support.samples.word import word_file
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly, documents
@@ -96,12 +97,19 @@ async def cluster(world: World) -> World:
 
     world.clock.tick(minutes=1)
     await send_announcement(world, "Женьшень")
-    await send_announcement(world, "Изумруд", "Кому", "Выбранным", OWN_NAME, "Готово")
+    await send_announcement(
+        world,
+        "Изумруд",
+        ru("label-announcement_audience"),
+        ru("announcement-audience-ticked"),
+        OWN_NAME,
+        ru("form-complete"),
+    )
     await schedule_announcement(world, "20.03.2026 10:00", "Нектарин")
 
     world.clock.tick(minutes=1)
     await documents.add_document(world, word_file("Земляника"), drafter=OWN_NAME)
-    await world.presses(ORGANISER, "Опубликовать", "Да, разослать")
+    await world.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
     await documents.add_version(world, word_file("Земляника", "Кабачок"), person=MEMBER)
     await documents.add_document(world, word_file("Текст"), name="Лаванда.docx", drafter=OWN_NAME)
     await documents.add_document(world, word_file("Облепиха"), name="Устав.docx")

@@ -9,6 +9,7 @@ from hashlib import sha256
 import pytest
 
 from bot.features.assembly.models import FOR
+from tests.support.labels import en, ru
 from tests.support.samples.word import word_file
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly, documents
@@ -147,18 +148,20 @@ async def test_a_section_opens_by_its_name_or_a_synonym(
 )
 async def test_any_other_text_can_be_sent_to_the_organisers(cluster: World, text: str) -> None:
     assert "никому не отправлено" in await cluster.says(MEMBER, text)
-    assert "Буду очно" not in cluster.labels(MEMBER)
+    assert ru("rsvp-coming") not in cluster.labels(MEMBER)
     await cluster.presses(MEMBER, SEND)
     assert text in await let_staff_hear(cluster)
 
 
 async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> None:
     await cluster.says(MEMBER, "/cooperation")
-    await cluster.presses(MEMBER, "Указать связь")
+    await cluster.presses(MEMBER, ru("link-new"))
     for text in ("Участники", "томограф", "когда собрание?"):
         assert "Поиск:" not in await cluster.says(MEMBER, text)
     await cluster.says(MEMBER, "СтериУпак", "Обь-Имплант", "Пакеты")
-    assert STERILISER_NAME in await cluster.presses(MEMBER, "Поставка", "Указать связь")
+    assert STERILISER_NAME in await cluster.presses(
+        MEMBER, ru("link-kind-supply"), ru("form-send-link")
+    )
 
 
 async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World) -> None:
@@ -167,7 +170,7 @@ async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World)
     await create_project(cluster, MEMBER, "Общий стенд на выставке")
     content = word_file("Общие положения.", "Расходы на выставки делятся поровну.")
     await documents.add_document(cluster, content, name="Положение.docx")
-    await cluster.presses(ORGANISER, "Опубликовать", "Да, разослать")
+    await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
     await cluster.says(MEMBER, "выставка")
     results = await read_all_pages(cluster, MEMBER)
     for group, passage in {
@@ -208,9 +211,9 @@ async def test_a_participant_is_found_by_its_card(cluster: World, text: str) -> 
 
 async def test_search_follows_a_correction(cluster: World) -> None:
     await send_announcement(cluster, "Привезли тренажёры")
-    await cluster.presses(ORGANISER, "Изменить", "Текст")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-announcement_text"))
     await cluster.says(ORGANISER, "Привезли жёлтые шезлонги")
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     assert "Объявления" not in await cluster.says(ORGANISER, "тренажёры")
     assert "Объявления: 1" in await cluster.says(ORGANISER, "желтый шезлонг")
 
@@ -218,10 +221,10 @@ async def test_search_follows_a_correction(cluster: World) -> None:
 async def test_english_words_are_stemmed_too(cluster: World) -> None:
     await send_announcement(cluster, "Two companies are voting on deliveries")
     await cluster.says(MEMBER, "/language")
-    await cluster.presses(MEMBER, "English")
+    await cluster.presses(MEMBER, en("language-en"))
     results = await cluster.says(MEMBER, "company delivery")
     assert "Announcements: 1" in results
-    assert "Send to the organisers" in cluster.labels(MEMBER)
+    assert en("inbox-send", count=1) in cluster.labels(MEMBER)
 
 
 @pytest.mark.parametrize(
@@ -254,7 +257,7 @@ async def test_a_statement_that_opens_the_meeting_can_be_sent(cluster: World, te
     assert len(cluster.messages(MEMBER)[-1]["buttons"]) <= 6
     await cluster.presses(MEMBER, SEND)
     assert text in await let_staff_hear(cluster)
-    assert "Не смогу" in cluster.labels(ORGANISER)
+    assert ru("rsvp-not_coming") in cluster.labels(ORGANISER)
 
 
 async def test_a_sum_is_found_with_or_without_spaces(cluster: World) -> None:

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
+from tests.support.labels import en, ru
 from tests.support.steps.application_form import (
     chat_transcript,
     fill_application,
@@ -20,7 +21,7 @@ APPLICANT = users.APPLICANT
 
 async def start_meeting_form(world: World) -> str:
     await world.says(users.ORGANISER, "/meetings")
-    await world.presses(users.ORGANISER, "Созвать собрание")
+    await world.presses(users.ORGANISER, ru("meeting-new"))
     return await world.says(users.ORGANISER, "Общее собрание")
 
 
@@ -31,7 +32,7 @@ async def test_draft_can_be_resumed_after_any_command(world: World, command: str
     assert "никому не отправлено" in await world.says(APPLICANT, "630000")
     menu = await world.says(APPLICANT, "/menu")
     assert "Черновик ждёт: заявка организации" in menu
-    assert await world.presses(APPLICANT, "Продолжить") == prompt
+    assert await world.presses(APPLICANT, ru("form-resume")) == prompt
     assert "телефон" in await world.says(APPLICANT, "Анна Демидова")
 
 
@@ -39,30 +40,30 @@ async def test_cancel_saves_the_draft(world: World) -> None:
     await fill_application_until(world, "name")
     assert "Отменено" in await world.says(APPLICANT, "/cancel")
     assert "Черновик ждёт" in world.screen(APPLICANT)
-    prompt = await world.presses(APPLICANT, "Продолжить")
+    prompt = await world.presses(APPLICANT, ru("form-resume"))
     assert "Ваши ФИО" in prompt
-    reply = await world.presses(APPLICANT, "Отмена")
+    reply = await world.presses(APPLICANT, ru("form-cancel"))
     assert "ответы сохранены в черновике" in reply
-    assert await world.presses(APPLICANT, "Продолжить") == prompt
+    assert await world.presses(APPLICANT, ru("form-resume")) == prompt
 
 
 async def test_draft_in_english(world: World) -> None:
     foreigner = users.FOREIGNER
     await world.starts(foreigner)
-    await world.presses(foreigner, "I agree", "Apply")
+    await world.presses(foreigner, "I agree", en("menu-apply"))
     prompt = await world.says(foreigner, "5499000025")
     assert "Organisation’s name" in prompt
     assert "draft" in await world.says(foreigner, "/cancel")
-    assert await world.presses(foreigner, "Continue") == prompt
+    assert await world.presses(foreigner, en("form-resume")) == prompt
 
 
 async def test_applying_again_offers_the_draft(world: World) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/menu")
-    offer = await world.presses(APPLICANT, "Подать заявку")
+    offer = await world.presses(APPLICANT, ru("menu-apply"))
     assert "неотправленный черновик: заявка организации" in offer
-    assert world.labels(APPLICANT) == ["Продолжить", "Начать заново", "Удалить черновик"]
-    assert await world.presses(APPLICANT, "Продолжить") == prompt
+    assert world.labels(APPLICANT) == [ru("form-resume"), ru("form-start-over"), ru("form-delete")]
+    assert await world.presses(APPLICANT, ru("form-resume")) == prompt
 
 
 async def test_form_survives_a_restart(world: World) -> None:
@@ -94,12 +95,12 @@ async def test_answers_sent_during_downtime_are_processed_on_startup(
 async def test_starting_over_needs_confirmation_and_discards_the_answers(world: World) -> None:
     prompt = await fill_application_until(world, "name")
     await world.says(APPLICANT, "/start")
-    confirmation = await world.presses(APPLICANT, "Подать заявку", "Начать заново")
+    confirmation = await world.presses(APPLICANT, ru("menu-apply"), ru("form-start-over"))
     assert "Все ответы этого черновика будут удалены" in confirmation
-    assert await world.presses(APPLICANT, "Назад") == prompt
+    assert await world.presses(APPLICANT, ru("form-back")) == prompt
     await world.says(APPLICANT, "/start")
-    await world.presses(APPLICANT, "Подать заявку", "Начать заново")
-    assert "Вставьте реквизиты" in await world.presses(APPLICANT, "Да, начать заново")
+    await world.presses(APPLICANT, ru("menu-apply"), ru("form-start-over"))
+    assert "Вставьте реквизиты" in await world.presses(APPLICANT, ru("form-yes-start-over"))
     assert "Название организации" in await world.says(APPLICANT, "5499000025")
     assert users.participant(2).short_name not in str(
         await world.rows("SELECT answers FROM drafts")
@@ -111,7 +112,13 @@ async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
     choices = world.messages(APPLICANT)[-1]
     world.clock.tick(minutes=1)
     await world.says(APPLICANT, "/menu")
-    await world.presses(APPLICANT, "Подать заявку", "Начать заново", "Да, начать заново", "Отмена")
+    await world.presses(
+        APPLICANT,
+        ru("menu-apply"),
+        ru("form-start-over"),
+        ru("form-yes-start-over"),
+        ru("form-cancel"),
+    )
     await world.says(APPLICANT, "/menu")
     prompt = await fill_application_until(world, "name")
     supplier = next(b for row in choices["buttons"] for b in row if "Поставщик" in b["text"])
@@ -123,31 +130,31 @@ async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
 
 async def test_back_preserves_the_answers(world: World) -> None:
     prompt = await fill_application_until(world, "name")
-    assert "Роль организации" in await world.presses(APPLICANT, "Назад")
-    assert "ИНН организации" in await world.presses(APPLICANT, "Назад")
+    assert "Роль организации" in await world.presses(APPLICANT, ru("form-back"))
+    assert "ИНН организации" in await world.presses(APPLICANT, ru("form-back"))
     assert await world.says(APPLICANT, users.participant(3).inn) == prompt, "other answers remain"
 
 
 async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
     prompt = await fill_application_until(world, "role")
-    assert users.participant(2).inn in await world.presses(APPLICANT, "Назад")
-    assert await world.presses(APPLICANT, "Оставить как есть") == prompt
+    assert users.participant(2).inn in await world.presses(APPLICANT, ru("form-back"))
+    assert await world.presses(APPLICANT, ru("form-keep")) == prompt
     review = await world.says(APPLICANT, "Поставщик", "Анна Демидова", "+7 383 000-00-02")
-    assert "+7 383 000-00-02" in await world.presses(APPLICANT, "Телефон")
+    assert "+7 383 000-00-02" in await world.presses(APPLICANT, ru("label-applicant_phone"))
     assert review.endswith(await world.says(APPLICANT, "Оставить как есть"))
 
 
 async def test_form_without_answers_leaves_no_draft(world: World) -> None:
     await fill_application_until(world, "organisation")
-    reply = await world.presses(APPLICANT, "Отмена")
+    reply = await world.presses(APPLICANT, ru("form-cancel"))
     assert "Черновик ждёт" not in reply
     assert await world.rows("SELECT COUNT(*) FROM drafts") == [(0,)]
-    assert world.labels(APPLICANT)[0] == "Подать заявку"
+    assert world.labels(APPLICANT)[0] == ru("menu-apply")
 
 
 async def test_forged_navigation_at_the_first_question_is_refused(world: World) -> None:
     prompt = await fill_application_until(world, "organisation")
-    assert world.labels(APPLICANT) == ["Отмена"]
+    assert world.labels(APPLICANT) == [ru("form-cancel")]
     message = world.messages(APPLICANT)[-1]
     version = message["buttons"][-1][-1]["data"].partition(":")[2]
     for data, expected_alert in (
@@ -166,10 +173,10 @@ async def test_forged_navigation_at_the_first_question_is_refused(world: World) 
 async def test_several_fields_can_be_edited_at_review(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await world.presses(APPLICANT, "Название")
+    await world.presses(APPLICANT, ru("label-applicant_organisation"))
     await world.says(APPLICANT, "ООО «Ромашка»")
-    await world.presses(APPLICANT, "Роль в кластере", "Наука")
-    await world.presses(APPLICANT, "Телефон")
+    await world.presses(APPLICANT, ru("label-applicant_role"), ru("cluster-role-science"))
+    await world.presses(APPLICANT, ru("label-applicant_phone"))
     review = await world.says(APPLICANT, "8 383 000-00-77 доб. 5")
     for line in (
         "Название: ООО «Ромашка»",
@@ -177,9 +184,9 @@ async def test_several_fields_can_be_edited_at_review(world: World) -> None:
         "Телефон: +7 383 000-00-77, доб. 5",
     ):
         assert line in review
-    assert await world.presses(APPLICANT, "ИНН") != review
-    assert await world.presses(APPLICANT, "Оставить как есть") == review
-    assert "№ 1" in await world.presses(APPLICANT, "Отправить")
+    assert await world.presses(APPLICANT, ru("label-applicant_inn")) != review
+    assert await world.presses(APPLICANT, ru("form-keep")) == review
+    assert "№ 1" in await world.presses(APPLICANT, ru("form-send-application"))
 
 
 async def test_button_of_an_earlier_step_shows_the_current_question(world: World) -> None:
@@ -194,7 +201,7 @@ async def test_button_of_an_earlier_step_shows_the_current_question(world: World
     assert next(
         m for m in world.messages(APPLICANT) if m["message_id"] == old_message["message_id"]
     )["text"].endswith(prompt)
-    assert "Ваши ФИО" in await world.presses(APPLICANT, "Поставщик")
+    assert "Ваши ФИО" in await world.presses(APPLICANT, ru("cluster-role-supplier"))
 
 
 async def test_old_submit_button_shows_the_application(
@@ -203,7 +210,7 @@ async def test_old_submit_button_shows_the_application(
     await register_organisers(world)
     await fill_application(world)
     review = world.messages(APPLICANT)[-1]
-    await world.presses(APPLICANT, "Отправить", "Меню")
+    await world.presses(APPLICANT, ru("form-send-application"), ru("menu-button"))
     submit_data = next(
         b["data"] for row in review["buttons"] for b in row if "Отправить" in b["text"]
     )
@@ -218,24 +225,26 @@ async def test_old_submit_button_shows_the_application(
 async def test_two_drafts_of_one_person_are_independent(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await world.presses(APPLICANT, "Отправить")
+    await world.presses(APPLICANT, ru("form-send-application"))
     own_prompt = await start_meeting_form(world)
-    await world.presses(users.ORGANISER, "Отклонить")
+    await world.presses(users.ORGANISER, ru("application-refuse"))
     assert "Причина отказа" in chat_transcript(world, users.ORGANISER)
     await world.says(users.ORGANISER, "не по адресу")
-    assert "Состояние: отклонена" in await world.presses(users.ORGANISER, "Отклонить заявку")
+    assert "Состояние: отклонена" in await world.presses(
+        users.ORGANISER, ru("form-send-application_refusal")
+    )
     await world.says(users.ORGANISER, "/menu")
-    assert await world.presses(users.ORGANISER, "Продолжить") == own_prompt
+    assert await world.presses(users.ORGANISER, ru("form-resume")) == own_prompt
 
 
 async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await world.presses(APPLICANT, "Отправить")
-    await world.presses(users.ORGANISER, "Отклонить")
-    await world.presses(users.SECOND_ORGANISER, "Принять")
+    await world.presses(APPLICANT, ru("form-send-application"))
+    await world.presses(users.ORGANISER, ru("application-refuse"))
+    await world.presses(users.SECOND_ORGANISER, ru("application-accept"))
     await world.says(users.ORGANISER, "не подходит")
-    late_reply = await world.presses(users.ORGANISER, "Отклонить заявку")
+    late_reply = await world.presses(users.ORGANISER, ru("form-send-application_refusal"))
     assert "заявка уже принята" in late_reply
     assert "Состояние: принята" in late_reply
     assert "никому не отправлено" in await world.says(users.ORGANISER, "а всё же")
@@ -245,28 +254,30 @@ async def test_late_rejection_reason_shows_the_decision(world: World) -> None:
 async def test_cancelled_prompt_returns_to_the_card(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    await world.presses(APPLICANT, "Отправить")
-    await world.presses(users.ORGANISER, "Написать заявителю")
-    assert "Заявка № 1" in await world.presses(users.ORGANISER, "Отмена")
+    await world.presses(APPLICANT, ru("form-send-application"))
+    await world.presses(users.ORGANISER, ru("application-write"))
+    assert "Заявка № 1" in await world.presses(users.ORGANISER, ru("form-cancel"))
     assert "никому не отправлено" in await world.says(users.ORGANISER, "без причины")
 
 
 async def test_saved_draft_can_be_deleted(world: World) -> None:
     await start_and_consent(world, APPLICANT)
-    await world.presses(APPLICANT, "Подать заявку")
+    await world.presses(APPLICANT, ru("menu-apply"))
     await world.says(APPLICANT, users.participant(3).inn)
     assert "ответы сохранены в черновике" in await world.says(APPLICANT, "отмена")
     assert "Удалить черновик: заявка организации?" in await world.presses(
-        APPLICANT, "Удалить черновик"
+        APPLICANT, ru("form-delete")
     )
-    assert "Черновик удалён" in await world.presses(APPLICANT, "Да, удалить")
-    assert "Продолжить" not in await world.all_labels(APPLICANT)
+    assert "Черновик удалён" in await world.presses(APPLICANT, ru("form-yes-delete"))
+    assert ru("form-resume") not in await world.all_labels(APPLICANT)
 
 
 async def test_starting_over_keeps_the_prefilled_answers(world: World) -> None:
     await register_organisers(world)
     await call_meeting(world)
-    await world.presses(users.ORGANISER, "Изменить", "Место")
+    await world.presses(users.ORGANISER, ru("record-edit"), ru("label-meeting_place"))
     await world.says(users.ORGANISER, "Другой зал")
-    await open_meeting(world, users.ORGANISER, "Изменить", "Начать заново", "Да, начать заново")
+    await open_meeting(
+        world, users.ORGANISER, ru("record-edit"), ru("form-start-over"), ru("form-yes-start-over")
+    )
     assert PLACE in world.screen(users.ORGANISER)

@@ -6,6 +6,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import requisites_text, start_and_consent
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.web_client import WebClient, telegram_user_browser
 from tests.support.world import World
@@ -32,7 +33,7 @@ async def open_form(
 async def page(world: World) -> WebClient:
     """An organiser's browser at the empty form of a new meeting."""
     await meetings.set_up_members(world)
-    return await open_form(world, "/meetings", "Созвать собрание")
+    return await open_form(world, "/meetings", ru("meeting-new"))
 
 
 async def test_meeting_is_called_after_one_page_and_a_confirmation(
@@ -45,10 +46,10 @@ async def test_meeting_is_called_after_one_page_and_a_confirmation(
     review = await page.fills(**MEETING)
     assert "2 апреля 2026 г., четверг, 10:00" in review
     assert "1. Отчёт 2. Выборы" in review
-    await page.presses("Исправить")
+    await page.presses(ru("form-correct"))
     assert "Выборы" not in await page.fills(meeting_agenda="1. Только отчёт")
     assert await world.rows(TITLES) == []
-    await page.presses("Созвать собрание")
+    await page.presses(ru("form-send-meeting"))
     assert await world.rows(TITLES) == [("Общее собрание",)]
     await page.opens("/forms/meeting")
     assert page.url == "/meetings"
@@ -67,7 +68,7 @@ async def test_editing_one_word_of_an_agenda_changes_nothing_else(
 ) -> None:
     notice = f"{agenda}\n\nЯвка обязательна.".replace("\n", "\r\n")
     review = await page.fills(**MEETING | {"meeting_agenda": notice})
-    assert "Не вошло: Явка обязательна." in await page.presses("Исправить")
+    assert "Не вошло: Явка обязательна." in await page.presses(ru("form-correct"))
     assert f"Исходный текст {' '.join(notice.split())}" in page.text
     edited = page.input_form.fields["meeting_agenda"].replace("Отчёт", "Доклад")
     too_long = edited.replace("Доклад", "Доклад" * 60)
@@ -84,7 +85,7 @@ async def test_all_errors_are_shown_at_once_and_input_survives_a_reload(page: We
     assert page.input_form.fields.items() >= (MEETING | wrong).items()
     extra = page.html.rpartition('name="remove" value="')[2].partition('"')[0]
     await page.fills(**MEETING, remove=extra)
-    card = await page.presses("Созвать собрание")
+    card = await page.presses(ru("form-send-meeting"))
     assert "Смета.pdf" in card
     assert "Лишний.pdf" not in card
 
@@ -108,10 +109,10 @@ async def test_draft_moves_between_page_chat_and_an_older_tab(
     world: World, page: WebClient
 ) -> None:
     older_tab = page.input_form
-    await page.submits(page.button("Сохранить черновик"), meeting_title="Правление")
+    await page.submits(page.button(ru("form-save")), meeting_title="Правление")
     assert not page.errors
     await world.says(users.ORGANISER, "/meetings")
-    await world.presses(users.ORGANISER, "Созвать собрание", "Продолжить")
+    await world.presses(users.ORGANISER, ru("meeting-new"), ru("form-resume"))
     await world.says(users.ORGANISER, "03.04.2026 11:00")
     assert "Черновик изменился" in await page.submits(older_tab, meeting_agenda="Отчёт")
     assert {"Правление", "2026-04-03T11:00", "Отчёт"} < {*page.input_form.fields.values()}
@@ -126,10 +127,10 @@ async def test_form_sent_twice_acts_once_and_a_closed_one_returns_the_text(
     world: World, page: WebClient
 ) -> None:
     await page.opens("/announcements")
-    await page.presses("Новое объявление")
+    await page.presses(ru("announcement-new"))
     form = page.input_form
     await page.fills(announcement_text="Субботник")
-    send = page.button("Отправить")
+    send = page.button(ru("form-send-announcement"))
     for _ in range(2):
         await page.submits(send)
     await page.submits(form, announcement_text="Другой текст")
@@ -140,7 +141,7 @@ async def test_form_sent_twice_acts_once_and_a_closed_one_returns_the_text(
 
 async def test_answer_to_a_question_that_does_not_apply_is_dropped(world: World) -> None:
     await meetings.set_up_members(world)
-    page = await open_form(world, "/ballots", "Новое голосование")
+    page = await open_form(world, "/ballots", ru("absentee-new"))
     review = await page.fills(ballot_question="Принять устав", ballot_options="Лишний\r\nЕщё один")
     assert "Принять устав" in review
     assert "Лишний" not in review
@@ -148,16 +149,16 @@ async def test_answer_to_a_question_that_does_not_apply_is_dropped(world: World)
 
 async def test_answer_refused_at_sending_keeps_the_other_answers(world: World) -> None:
     await meetings.set_up_members(world)
-    page = await open_form(world, "/ballots", "Новое голосование")
+    page = await open_form(world, "/ballots", ru("absentee-new"))
     await page.fills(
         ballot_question="Принять устав",
         ballot_procedure="secret",
         absentee_open_until="2026-03-02T18:00",
     )
-    await page.presses("Отправить")
+    await page.presses(ru("form-send-absentee_vote"))
     assert await world.rows("SELECT 1 FROM ballots") == []
     await page.fills(absentee_open_until="2026-03-20T18:00")
-    assert "20 марта" in await page.presses("Отправить")
+    assert "20 марта" in await page.presses(ru("form-send-absentee_vote"))
     saved = await world.rows("SELECT question, procedure FROM ballots")
     assert saved == [("Принять устав", "secret")]
 
@@ -165,7 +166,7 @@ async def test_answer_refused_at_sending_keeps_the_other_answers(world: World) -
 async def test_pasted_requisites_are_shown_for_checking_before_sending(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     page, participant = (
-        await open_form(world, "/", "Подать заявку", users.STRANGER),
+        await open_form(world, "/", ru("menu-apply"), users.STRANGER),
         users.participant(6),
     )
     assert "Проверьте их" in await page.fills(
@@ -180,7 +181,7 @@ async def test_pasted_requisites_are_shown_for_checking_before_sending(world: Wo
     assert filled < {*page.input_form.fields.values()}
     await page.fills(applicant_inn="5499OOOO64")
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(0,)]
-    await page.presses("Да, 5499000064")
+    await page.presses(ru("form-accept-suggestion", value="5499000064"))
     [(answers,)] = await world.rows("SELECT answers FROM applications")
     assert all(value in str(answers) for value in filled)
 
@@ -188,11 +189,12 @@ async def test_pasted_requisites_are_shown_for_checking_before_sending(world: Wo
 async def test_chat_review_offers_to_attach_files(world: World) -> None:
     await meetings.set_up_members(world)
     await meetings.fill_meeting_form(world)
-    assert "Файлы" in world.labels(users.ORGANISER)
+    assert ru("label-meeting_files") in world.labels(users.ORGANISER)
 
 
 @pytest.mark.parametrize(
-    ("path", "label"), [("/meetings", "Созвать собрание"), ("/announcements", "Новое объявление")]
+    ("path", "label"),
+    [("/meetings", ru("meeting-new")), ("/announcements", ru("announcement-new"))],
 )
 async def test_opening_a_page_leaves_the_chat_question_waiting(
     world: World, path: str, label: str
@@ -202,14 +204,14 @@ async def test_opening_a_page_leaves_the_chat_question_waiting(
     await open_form(world, path, label)
     world.clock.tick(seconds=5)
     assert "Кто закажет зал?" in await world.says(users.ORGANISER, "Кто закажет зал?")
-    await world.presses(users.ORGANISER, "Отправить")
+    await world.presses(users.ORGANISER, ru("form-send-announcement"))
     assert await world.rows("SELECT COUNT(*) FROM announcements") == [(1,)]
     assert "никому не отправлено" in await world.says(users.ORGANISER, "Я обедаю")
 
 
 async def test_a_phone_extension_is_shown_in_words_and_survives_saving(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
-    page = await open_form(world, "/", "Подать заявку", users.STRANGER)
+    page = await open_form(world, "/", ru("menu-apply"), users.STRANGER)
     await page.fills(applicant_phone="8 383 000-00-01 доб. 214")
     await page.fills(applicant_name="Вера Полевая")
     assert "applicant_phone" not in page.errors
@@ -221,9 +223,9 @@ async def test_saving_pasted_details_fills_in_the_fields_without_reporting_the_e
     world: World,
 ) -> None:
     await start_and_consent(world, users.STRANGER)
-    page = await open_form(world, "/", "Подать заявку", users.STRANGER)
+    page = await open_form(world, "/", ru("menu-apply"), users.STRANGER)
     participant = users.participant(2)
     text = requisites_text(participant)
-    await page.submits(page.button("Сохранить черновик"), applicant_organisation=text)
+    await page.submits(page.button(ru("form-save")), applicant_organisation=text)
     assert not page.errors
     assert {participant.short_name, participant.inn} < {*page.input_form.fields.values()}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.application_form import (
     chat_transcript,
@@ -21,15 +22,15 @@ async def interrupt_organiser_form(world: World) -> str:
     await register_organisers(world)
     await fill_application(world)
     await world.says(ORGANISER, "/meetings")
-    await world.presses(ORGANISER, "Созвать собрание")
+    await world.presses(ORGANISER, ru("meeting-new"))
     prompt = await world.says(ORGANISER, "Общее собрание")
-    await world.presses(APPLICANT, "Отправить")
+    await world.presses(APPLICANT, ru("form-send-application"))
     return prompt
 
 
 async def test_form_accepts_an_answer_after_an_unrelated_callback(world: World) -> None:
     await interrupt_organiser_form(world)
-    await world.presses(ORGANISER, "Принять как…")
+    await world.presses(ORGANISER, ru("application-accept-as"))
     assert PLACE_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
@@ -37,11 +38,11 @@ async def test_review_can_be_submitted_after_opening_another_screen(world: World
     await register_organisers(world)
     await fill_application(world)
     await world.says(ORGANISER, "/announce", "Субботник")
-    await world.presses(APPLICANT, "Отправить")
-    await world.presses(ORGANISER, "Принять как…")
+    await world.presses(APPLICANT, ru("form-send-application"))
+    await world.presses(ORGANISER, ru("application-accept-as"))
     restarted = await world.restart()
     try:
-        await restarted.presses(ORGANISER, "Отправить")
+        await restarted.presses(ORGANISER, ru("form-send-announcement"))
         assert await restarted.rows("SELECT COUNT(*) FROM announcements") == [(1,)]
     finally:
         await restarted.app.close()
@@ -51,17 +52,17 @@ async def test_older_form_is_in_the_menu_when_the_newer_one_ends(
     world: World,
 ) -> None:
     await interrupt_organiser_form(world)
-    await world.presses(ORGANISER, "Отклонить")
+    await world.presses(ORGANISER, ru("application-refuse"))
     await world.says(ORGANISER, "не по адресу")
-    assert "отклонена" in await world.presses(ORGANISER, "Отклонить заявку")
+    assert "отклонена" in await world.presses(ORGANISER, ru("form-send-application_refusal"))
     await world.says(ORGANISER, "/menu")
-    await world.presses(ORGANISER, "Продолжить")
+    await world.presses(ORGANISER, ru("form-resume"))
     assert PLACE_PROMPT in await world.says(ORGANISER, "02.04.2026 10:00")
 
 
 async def test_typed_cancel_is_not_an_answer(world: World) -> None:
     await interrupt_organiser_form(world)
-    await world.presses(ORGANISER, "Написать заявителю")
+    await world.presses(ORGANISER, ru("application-write"))
     await world.says(ORGANISER, "отмена")
     assert "отмена" not in chat_transcript(world)
 
@@ -69,13 +70,13 @@ async def test_typed_cancel_is_not_an_answer(world: World) -> None:
 async def test_cancelling_a_meeting_discards_drafts_of_its_edits(world: World) -> None:
     await meetings.set_up_members(world)
     await meetings.call_meeting(world)
-    await world.presses(APPLICANT, "Буду очно")
-    await meetings.open_meeting(world, ORGANISER, "Изменить", "Место")
+    await world.presses(APPLICANT, ru("rsvp-coming"))
+    await meetings.open_meeting(world, ORGANISER, ru("record-edit"), ru("label-meeting_place"))
     await world.says(ORGANISER, "Академгородок")
     assert "Собрание: правка" in await world.says(ORGANISER, "/desk")
     await meetings.cancel_meeting(world, users.SECOND_ORGANISER)
     assert "Собрание: правка" not in await world.says(ORGANISER, "/desk")
-    assert "Продолжить" not in str(await world.says(ORGANISER, "/menu")) + str(
+    assert ru("form-resume") not in str(await world.says(ORGANISER, "/menu")) + str(
         world.labels(ORGANISER)
     )
 
@@ -83,7 +84,7 @@ async def test_cancelling_a_meeting_discards_drafts_of_its_edits(world: World) -
 async def test_answer_about_a_cancelled_meeting_shows_the_cancellation(world: World) -> None:
     await meetings.set_up_members(world)
     await meetings.call_meeting(world)
-    await world.presses(APPLICANT, "Буду очно")
-    await meetings.open_meeting(world, ORGANISER, "Изменить", "Место")
+    await world.presses(APPLICANT, ru("rsvp-coming"))
+    await meetings.open_meeting(world, ORGANISER, ru("record-edit"), ru("label-meeting_place"))
     await meetings.cancel_meeting(world, users.SECOND_ORGANISER)
     assert "отменено или отозвано" in await world.says(ORGANISER, "Академгородок")

@@ -41,6 +41,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes, check_parameters
 from bot.framework.screen import Button, Screen, Text, screen
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import ru
 from tests.support.steps.announcements import ANNA, BORIS, ORGANISER, set_up_audience
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
@@ -224,14 +225,14 @@ async def cluster(
 
 async def plan_visit(world: World, day: str = "20.03.2026") -> None:
     await world.says(ORGANISER, "/visit", "Экскурсия", day)
-    await world.presses(ORGANISER, ANNAS_ORGANISATION, "Назначить")
+    await world.presses(ORGANISER, ANNAS_ORGANISATION, ru("form-send-visit"))
     await wait(world)
 
 
 async def change(world: World, label: str, answer: str) -> str:
-    await world.presses(ORGANISER, "Изменить", label)
+    await world.presses(ORGANISER, ru("record-edit"), label)
     await world.says(ORGANISER, answer)
-    return await world.presses(ORGANISER, "Сохранить")
+    return await world.presses(ORGANISER, ru("record-save"))
 
 
 # A picker of one
@@ -243,8 +244,8 @@ async def test_a_picker_of_one_takes_a_typed_name_once_it_is_clear(cluster: Worl
     assert f"Кто принимает: {BORISS_ORGANISATION}" in await cluster.says(ORGANISER, "стери")
 
     await make_former(cluster, BORISS_ORGANISATION)
-    assert "вариантов больше нет" in await cluster.presses(ORGANISER, "Назначить")
-    await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Назначить")
+    assert "вариантов больше нет" in await cluster.presses(ORGANISER, ru("form-send-visit"))
+    await cluster.presses(ORGANISER, ANNAS_ORGANISATION, ru("form-send-visit"))
     assert VISITS[1].answers["visit_host"] == "1"
 
 
@@ -267,10 +268,10 @@ async def test_only_changed_fields_are_checked_in_the_chat(cluster: World) -> No
     await plan_visit(cluster, "03.03.2026")
     await make_former(cluster, ANNAS_ORGANISATION)
     cluster.clock.tick(days=7)
-    assert "Сохранено" in await change(cluster, "Название", "Осмотр")
+    assert "Сохранено" in await change(cluster, ru("label-visit_title"), "Осмотр")
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
     assert VISITS[1].answers == saved
-    await cluster.presses(ORGANISER, "Изменить", "Дата")
+    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-visit_day"))
     assert "Когда?" in await cluster.says(ORGANISER, "04.03.2026")
 
 
@@ -280,19 +281,19 @@ async def test_only_changed_fields_are_checked_on_the_page(cluster: World) -> No
     cluster.clock.tick(days=7)
     page = await telegram_user_browser(cluster, ORGANISER)
     await page.opens("/visits/1")
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     assert "Сохранено" in await page.fills(visit_title="Осмотр")
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
     assert VISITS[1].answers == saved
-    await page.presses("Изменить")
+    await page.presses(ru("record-edit"))
     await page.fills(visit_day="2026-03-04")
     assert list(page.errors) == ["visit_day"]
 
 
 async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World) -> None:
     await plan_visit(cluster)
-    await change(cluster, "Название", "Осмотр")
-    await change(cluster, "Дата", "23.03.2026")
+    await change(cluster, ru("label-visit_title"), "Осмотр")
+    await change(cluster, ru("label-visit_day"), "23.03.2026")
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Визит: Осмотр"
@@ -307,7 +308,7 @@ async def test_a_notice_waits_for_the_morning_and_is_recalled_by_that_time(clust
     assert not texts(cluster, ANNA, "Экскурсия")
     await wait(cluster, hours=10)
     assert cluster.screen(ANNA) == "Визит: Экскурсия"
-    await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+    await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     assert "отправлено 3 марта 2026 г., вторник, 09:00" in cluster.screen(ANNA)
 
 
@@ -334,7 +335,7 @@ async def test_reminders_come_three_working_days_before_and_on_the_day(cluster: 
 async def test_a_moved_deadline_adds_no_third_reminder(cluster: World) -> None:
     await plan_visit(cluster, "17.03.2026")
     assert await list_reminder_days(cluster, days=10) == [12]
-    await change(cluster, "Дата", "27.03.2026")
+    await change(cluster, ru("label-visit_day"), "27.03.2026")
     assert await list_reminder_days(cluster, days=17) == [27]
 
 
@@ -373,7 +374,7 @@ async def test_the_organisation_is_asked_before_the_confirmation(cluster: World)
     await list_person(cluster, ANNA, BORISS_ORGANISATION)
     question = await cluster.presses(ANNA, "Отказаться", BORISS_ORGANISATION)
     assert question == f"{BORISS_ORGANISATION} пропустит «Экскурсия»?"
-    await change(cluster, "Название", "Осмотр")
+    await change(cluster, ru("label-visit_title"), "Осмотр")
     assert (await cluster.presses(ANNA, "Да, так")).endswith("пропустит «Осмотр»?")
     assert await cluster.presses(ANNA, "Да, так") == f"Отказ: {BORISS_ORGANISATION}"
 

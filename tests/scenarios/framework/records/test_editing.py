@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.sandbox.telegram.faults import Fault
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -45,8 +46,8 @@ CHANGED = "Исправлено: "
 
 
 async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
-    await announce(cluster, "С отметкой")
-    await cluster.presses(ANNA, "Прочитано")
+    await announce(cluster, ru("label-announcement_confirm"))
+    await cluster.presses(ANNA, ru("announcement-acknowledge"))
     notice_id = cluster.messages(ANNA)[-1]["message_id"]
     assert "Ответили: 1 из 2" in await edit(cluster, text=NEW_TEXT)
     await wait(cluster, hours=1)
@@ -57,7 +58,9 @@ async def test_a_correction_changes_the_notice_silently(cluster: World) -> None:
 
 async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
     await announce(cluster)
-    assert "Вы ничего не изменили" in await edit(cluster, "Уведомить", text=ANNOUNCEMENT_TEXT)
+    assert "Вы ничего не изменили" in await edit(
+        cluster, ru("label-record_tell"), text=ANNOUNCEMENT_TEXT
+    )
     await wait(cluster, hours=1)
     assert cluster.screen(ANNA) == NOTICE
 
@@ -65,7 +68,7 @@ async def test_an_edit_without_changes_touches_nothing(cluster: World) -> None:
 async def test_a_queued_copy_goes_out_corrected(cluster: World) -> None:
     cluster.telegram.faults.add(Fault("429", method="sendmessage", chat_id=BORIS, retry_after=900))
     await announce(cluster)
-    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
     await wait(cluster, minutes=10)
     await wait(cluster, minutes=10)
     [notice] = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == BORIS][-1:]
@@ -115,11 +118,16 @@ async def test_with_other_files_the_notice_is_replaced(
     cluster: World, old: tuple[str, ...], new: tuple[str, ...]
 ) -> None:
     await announce(cluster, files=old)
-    await open_card(cluster, "Изменить", "Файлы", *(f"Убрать: {n}" for n in old if n not in new))
-    await cluster.presses(ORGANISER, "Готово")
+    await open_card(
+        cluster,
+        ru("record-edit"),
+        ru("label-announcement_files"),
+        *(f"Убрать: {n}" for n in old if n not in new),
+    )
+    await cluster.presses(ORGANISER, ru("form-complete"))
     for name in {*new} - {*old}:
         await attach(cluster, name)
-    await cluster.presses(ORGANISER, "Сохранить")
+    await cluster.presses(ORGANISER, ru("record-save"))
     await wait(cluster)
     assert file_names(cluster, ANNA) == list(new)
     assert len(texts(cluster, ANNA, ANNOUNCEMENT_TEXT)) == 1
@@ -129,7 +137,12 @@ async def test_with_other_files_the_notice_is_replaced(
 async def test_at_night_a_notice_with_other_files_is_replaced_at_once(cluster: World) -> None:
     await announce(cluster, files=("payroll.pdf",))
     cluster.clock.tick(hours=13)
-    await edit(cluster, "Файлы", "Убрать", "Готово")
+    await edit(
+        cluster,
+        ru("label-announcement_files"),
+        ru("files-remove", name="payroll.pdf"),
+        ru("form-complete"),
+    )
     assert file_names(cluster, ANNA) == []
     assert cluster.screen(ANNA).startswith(NOTICE)
 
@@ -139,7 +152,7 @@ async def test_at_night_a_notice_with_other_files_is_replaced_at_once(cluster: W
 
 async def test_narrowing_recalls_everything_from_those_taken_off(cluster: World) -> None:
     await announce(cluster, files=("agenda.pdf",))
-    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
     await wait(cluster, minutes=10)
     await open_card(cluster, "agenda.pdf", person=BORIS)
     annas_chat = cluster.messages(ANNA)
@@ -151,7 +164,13 @@ async def test_narrowing_recalls_everything_from_those_taken_off(cluster: World)
 
 async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: World) -> None:
     await announce(cluster, *ONLY_ANNA)
-    await edit(cluster, "Кому", "Всем", "Уведомить", text=NEW_TEXT)
+    await edit(
+        cluster,
+        ru("label-announcement_audience"),
+        ru("announcement-audience-everybody"),
+        ru("label-record_tell"),
+        text=NEW_TEXT,
+    )
     await wait(cluster, minutes=10)
     assert [len(texts(cluster, person, "Объявление № 1")) for person in (ANNA, BORIS)] == [1, 1]
     assert [len(texts(cluster, person, CHANGED)) for person in (ANNA, BORIS)] == [1, 0]
@@ -160,7 +179,13 @@ async def test_widening_sends_only_the_notice_and_only_to_those_added(cluster: W
 async def test_widening_at_night_waits_for_the_morning(cluster: World) -> None:
     await announce(cluster, *ONLY_ANNA)
     cluster.clock.tick(hours=13)
-    await edit(cluster, "Кому", "Всем", "Уведомить", text=NEW_TEXT)
+    await edit(
+        cluster,
+        ru("label-announcement_audience"),
+        ru("announcement-audience-everybody"),
+        ru("label-record_tell"),
+        text=NEW_TEXT,
+    )
     await wait(cluster, minutes=10)
     assert (texts(cluster, BORIS, NEW_TEXT), texts(cluster, ANNA, CHANGED)) == ([], [])
     await wait(cluster, hours=10)
@@ -171,7 +196,7 @@ async def test_widening_at_night_waits_for_the_morning(cluster: World) -> None:
 async def test_an_organisation_taken_off_by_mistake_gets_it_again(cluster: World) -> None:
     await announce(cluster)
     await edit(cluster, *ONLY_ANNA)
-    await edit(cluster, "Кому", "Всем")
+    await edit(cluster, ru("label-announcement_audience"), ru("announcement-audience-everybody"))
     assert cluster.screen(BORIS) == NOTICE
 
 
@@ -179,8 +204,15 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
     await make_former(cluster, BORISS_ORGANISATION)
     cluster.clock.tick(hours=13)
     await announce(cluster)
-    await open_card(cluster, "Изменить", "Кому", "Выбранным", ANNAS_ORGANISATION, "Готово")
-    assert f"Кому: {ANNAS_ORGANISATION}" in await cluster.presses(ORGANISER, "Сохранить")
+    await open_card(
+        cluster,
+        ru("record-edit"),
+        ru("label-announcement_audience"),
+        ru("announcement-audience-ticked"),
+        ANNAS_ORGANISATION,
+        ru("form-complete"),
+    )
+    assert f"Кому: {ANNAS_ORGANISATION}" in await cluster.presses(ORGANISER, ru("record-save"))
 
 
 # Telling the recipients
@@ -188,9 +220,11 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
 
 async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -> None:
     await announce(cluster)
-    assert "одно сообщение обо всех правках" in await edit(cluster, "Уведомить", text="Черновик")
+    assert "одно сообщение обо всех правках" in await edit(
+        cluster, ru("label-record_tell"), text="Черновик"
+    )
     await wait(cluster, minutes=8)
-    await edit(cluster, "Уведомить", "С отметкой", text=NEW_TEXT)
+    await edit(cluster, ru("label-record_tell"), ru("label-announcement_confirm"), text=NEW_TEXT)
     await wait(cluster, minutes=8)
     assert not texts(cluster, ANNA, CHANGED)
     await wait(cluster, minutes=3)
@@ -201,7 +235,7 @@ async def test_corrections_within_ten_minutes_make_one_message(cluster: World) -
 
 async def test_a_change_that_is_reverted_makes_no_message(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
     await edit(cluster, text=ANNOUNCEMENT_TEXT)
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, CHANGED)
@@ -210,18 +244,20 @@ async def test_a_change_that_is_reverted_makes_no_message(cluster: World) -> Non
 async def test_an_editor_is_told_only_of_what_another_changed(cluster: World) -> None:
     await list_person(cluster, SECOND_ORGANISER, ANNAS_ORGANISATION)
     await announce(cluster)
-    await edit(cluster, "Уведомить", text="Черновик", person=SECOND_ORGANISER)
+    await edit(cluster, ru("label-record_tell"), text="Черновик", person=SECOND_ORGANISER)
     await wait(cluster, minutes=10)
     assert not texts(cluster, SECOND_ORGANISER, CHANGED)
-    await edit(cluster, "Уведомить", "С отметкой", person=SECOND_ORGANISER)
-    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await edit(
+        cluster, ru("label-record_tell"), ru("label-announcement_confirm"), person=SECOND_ORGANISER
+    )
+    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
     await wait(cluster, minutes=10)
     assert len(texts(cluster, SECOND_ORGANISER, CHANGED)) == 1
 
 
 async def test_a_correction_is_not_told_once_the_record_is_deleted(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, "Уведомить", text=NEW_TEXT)
+    await edit(cluster, ru("label-record_tell"), text=NEW_TEXT)
     await delete(cluster)
     await wait(cluster, hours=1)
     assert not texts(cluster, ANNA, NEW_TEXT)
@@ -234,12 +270,12 @@ async def test_history_shows_the_difference_until_it_is_erased(cluster: World) -
     filler = "Слово " * 100
     await announce(cluster, text=f"{filler}пароль 1234 {filler}конец")
     await edit(cluster, text=f"{filler}пароль у секретаря {filler}конец", person=SECOND_ORGANISER)
-    history = await open_card(cluster, "История")
+    history = await open_card(cluster, ru("record-history"))
     assert "Пётр Кластеров\nТекст\nБыло: …Слово" in history
     assert "1234" in history
     assert "конец" not in history
 
-    history = await cluster.presses(ORGANISER, "Стереть", "Да, стереть")
+    history = await cluster.presses(ORGANISER, ru("history-erase"), ru("history-erase-yes"))
     assert "Пётр Кластеров\nТекст: значения стёрты" in history
     for column in ("old_value FROM changes", "body FROM outbox", "entry FROM journal"):
         assert "пароль 1234" not in str(await cluster.rows(f"SELECT {column}"))
@@ -250,16 +286,24 @@ async def test_a_resent_notice_is_not_followed_by_a_message_about_the_change(
 ) -> None:
     await announce(cluster, files=("payroll.pdf",))
     await wait(cluster, minutes=1)
-    await edit(cluster, "Файлы", "Убрать", "Готово", "Уведомить")
+    await edit(
+        cluster,
+        ru("label-announcement_files"),
+        ru("files-remove", name="payroll.pdf"),
+        ru("form-complete"),
+        ru("label-record_tell"),
+    )
     await wait(cluster, minutes=10)
     assert cluster.screen(ANNA).startswith(NOTICE)
 
 
 async def test_erasing_old_values_takes_back_the_messages_that_quote_them(cluster: World) -> None:
     await announce(cluster)
-    await edit(cluster, "Уведомить", text="Пароль 1234")
+    await edit(cluster, ru("label-record_tell"), text="Пароль 1234")
     await wait(cluster, minutes=10)
     await edit(cluster, text=NEW_TEXT)
     assert texts(cluster, ANNA, "1234")
-    await cluster.presses(ORGANISER, "История", "Стереть старые значения", "Да, стереть")
+    await cluster.presses(
+        ORGANISER, ru("record-history"), ru("history-erase"), ru("history-erase-yes")
+    )
     assert not texts(cluster, ANNA, "1234")

@@ -9,6 +9,7 @@ import pytest
 
 from bot.runtime.file_store import open_file_contents
 from bot.sandbox.demo.cluster import start_and_consent
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -70,9 +71,13 @@ async def test_whoever_may_read_the_record_gets_its_files(cluster: World) -> Non
 
 @pytest.mark.parametrize("is_awaited", [False, True])
 async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> None:
-    await (announce(cluster, "С отметкой") if is_awaited else announce(cluster, *ONLY_ANNA))
-    way = ["Кому позвонить"] if is_awaited else []
-    await open_card(cluster, *way, "Скопировать как текст", person=SECOND_ORGANISER)
+    await (
+        announce(cluster, ru("label-announcement_confirm"))
+        if is_awaited
+        else announce(cluster, *ONLY_ANNA)
+    )
+    way = [ru("call-list-button")] if is_awaited else []
+    await open_card(cluster, *way, ru("record-as-text"), person=SECOND_ORGANISER)
     assert ANNOUNCEMENT_TEXT in cluster.screen(SECOND_ORGANISER)
     [(alert, _)] = await dispatch_callbacks(cluster, ANNA, [AS_TEXT])
     assert alert
@@ -81,13 +86,15 @@ async def test_staff_copy_a_notice_as_text(cluster: World, is_awaited: bool) -> 
 async def test_copied_text_has_no_invisible_characters_in_its_links(cluster: World) -> None:
     await send_poll(cluster)
     await cluster.execute("UPDATE polls SET question = 'Читали https://example.org/a?'")
-    await cluster.presses(ORGANISER, "Кому позвонить", "Скопировать")
+    await cluster.presses(ORGANISER, ru("call-list-button"), ru("record-as-text"))
     assert "https://example.org/a" in cluster.telegram.history(ORGANISER)[-1]["text"]
 
 
 async def test_copied_poll_lists_its_options(cluster: World) -> None:
     await send_poll(cluster)
-    assert "• В парке" in await cluster.presses(ORGANISER, "Кому позвонить", "Скопировать")
+    assert "• В парке" in await cluster.presses(
+        ORGANISER, ru("call-list-button"), ru("record-as-text")
+    )
 
 
 async def test_nobody_else_gets_them(cluster: World) -> None:
@@ -113,7 +120,12 @@ async def test_a_removed_file_leaves_the_chats_the_site_and_the_store(cluster: W
     await open_card(cluster, "payroll.pdf", "agenda.pdf", person=SECOND_ORGANISER)
     assert await is_stored(cluster)
 
-    await edit(cluster, "Файлы", "Убрать: payroll.pdf", "Готово")
+    await edit(
+        cluster,
+        ru("label-announcement_files"),
+        ru("files-remove", name="payroll.pdf"),
+        ru("form-complete"),
+    )
     assert file_names(cluster, ANNA) == file_names(cluster, SECOND_ORGANISER) == ["agenda.pdf"]
     assert await download(cluster, ANNA, STORED) is None
     [(alert, _)] = await dispatch_callbacks(cluster, ANNA, [STORED])
@@ -125,8 +137,8 @@ async def test_the_files_of_a_deleted_record_go_too(cluster: World) -> None:
     await announce(cluster, files=("payroll.pdf",))
     await open_card(cluster, "payroll.pdf", person=ANNA)
     assert await is_stored(cluster)
-    assert "Файлы: payroll.pdf" in await open_card(cluster, "Удалить")
-    await cluster.presses(ORGANISER, "Да, удалить")
+    assert "Файлы: payroll.pdf" in await open_card(cluster, ru("record-delete"))
+    await cluster.presses(ORGANISER, ru("record-delete-yes"))
     await wait(cluster)
     assert file_names(cluster, ANNA) == []
     assert not await is_stored(cluster)

@@ -14,6 +14,7 @@ import pytest
 from bot.framework.rendered import RenderedScreen
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.sandbox.telegram.faults import Fault
+from tests.support.labels import ru
 from tests.support.steps.announcements import (
     ANNA,
     ANNOUNCEMENT_TEXT,
@@ -73,10 +74,10 @@ async def test_deleting_removes_copies_and_tells_who_had_one(cluster: World) -> 
 
 
 async def test_corrections_and_reminders_go_with_the_record(cluster: World) -> None:
-    await announce(cluster, "С отметкой")
-    await edit(cluster, "Уведомить", text="Пароль 1234")
+    await announce(cluster, ru("label-announcement_confirm"))
+    await edit(cluster, ru("label-record_tell"), text="Пароль 1234")
     await wait(cluster, minutes=10)
-    await open_card(cluster, "Кому позвонить", "Напомнить")
+    await open_card(cluster, ru("call-list-button"), ru("reminder-button"))
     assert len(texts(cluster, ANNA, "Пароль 1234")) == 3
     await delete(cluster)
     await wait(cluster, days=3)
@@ -87,8 +88,8 @@ async def test_corrections_and_reminders_go_with_the_record(cluster: World) -> N
 async def test_two_organisers_who_delete_at_once_recall_once(cluster: World) -> None:
     await announce(cluster)
     for person in (ORGANISER, SECOND_ORGANISER):
-        await open_card(cluster, "Удалить", person=person)
-    await cluster.all_press(dict.fromkeys([ORGANISER, SECOND_ORGANISER], "Да, удалить"))
+        await open_card(cluster, ru("record-delete"), person=person)
+    await cluster.all_press(dict.fromkeys([ORGANISER, SECOND_ORGANISER], ru("record-delete-yes")))
     await wait(cluster)
     assert len(texts(cluster, ANNA, RECALLED)) == 1
     assert "Эта запись удалена" in cluster.alert(ORGANISER) + cluster.alert(SECOND_ORGANISER)
@@ -107,7 +108,7 @@ async def test_at_night_the_copy_goes_at_once_and_the_news_waits(cluster: World)
 async def test_a_failed_deletion_is_repeated_after_a_restart(cluster: World, kind: str) -> None:
     await announce(cluster)
     cluster.telegram.faults.add(Fault(kind, method="deletemessage", chat_id=ANNA, retry_after=60))
-    await open_card(cluster, "Удалить", "Да, удалить")
+    await open_card(cluster, ru("record-delete"), ru("record-delete-yes"))
     restarted = await cluster.restart()
     await wait(restarted, minutes=2)
     assert not texts(restarted, ANNA, ANNOUNCEMENT_TEXT)
@@ -203,7 +204,7 @@ async def sending_to_anna(world: World, outcome: SendOutcome) -> AsyncIterator[N
         patch.setattr(sender, "send_all", hold)
         deliver_due = world.app.telegram_outbox.deliver_due
         patch.setattr(world.app.telegram_outbox, "deliver_due", leave_to_the_running_worker)
-        await world.presses(ORGANISER, "Отправить")
+        await world.presses(ORGANISER, ru("form-send-announcement"))
         worker = asyncio.create_task(deliver_due())
         await started.wait()
         try:
@@ -223,7 +224,7 @@ async def test_a_copy_deleted_on_its_way_is_not_retried(
 ) -> None:
     await compose_announcement(cluster)
     async with sending_to_anna(cluster, outcome):
-        await cluster.presses(ORGANISER, "Удалить", "Да, удалить")
+        await cluster.presses(ORGANISER, ru("record-delete"), ru("record-delete-yes"))
     accepted = [a.text for a in cluster.telegram.accepted_messages if a.chat_id == ANNA]
     has_arrived = outcome is not SendOutcome.NOT_SENT
     assert accepted.count(NOTICE) == len(texts(cluster, ANNA, RECALLED)) == has_arrived
@@ -248,45 +249,51 @@ async def test_a_copy_edited_on_its_way_ends_up_corrected(
 async def test_the_confirmation_is_asked_again_if_it_would_read_differently(cluster: World) -> None:
     cluster.clock.tick(hours=13)
     await announce(cluster)
-    assert "Восстановить будет нельзя" in await open_card(cluster, "Удалить")
+    assert "Восстановить будет нельзя" in await open_card(cluster, ru("record-delete"))
     await wait(cluster, hours=10)
-    question = await cluster.presses(ORGANISER, "Да, удалить")
+    question = await cluster.presses(ORGANISER, ru("record-delete-yes"))
     assert question.startswith("Пока вы решали, кое-что изменилось")
     assert "Получателям придёт уведомление" in question
     assert cluster.screen(ANNA) == NOTICE
-    assert (await cluster.presses(ORGANISER, "Да, удалить")).startswith("Удалено")
+    assert (await cluster.presses(ORGANISER, ru("record-delete-yes"))).startswith("Удалено")
 
 
 async def test_back_from_the_confirmation_deletes_nothing(cluster: World) -> None:
     await announce(cluster)
-    assert (await open_card(cluster, "Удалить", "Назад")).startswith("Объявление № 1")
+    assert (await open_card(cluster, ru("record-delete"), ru("form-back"))).startswith(
+        "Объявление № 1"
+    )
     assert cluster.screen(ANNA) == NOTICE
 
 
 async def test_an_answer_during_the_confirmation_turns_it_into_cancelling(cluster: World) -> None:
-    await announce(cluster, "С отметкой")
-    await open_card(cluster, "Удалить")
-    await cluster.presses(ANNA, "Прочитано")
-    assert "Почему отзываете?" in await cluster.presses(ORGANISER, "Да, удалить")
+    await announce(cluster, ru("label-announcement_confirm"))
+    await open_card(cluster, ru("record-delete"))
+    await cluster.presses(ANNA, ru("announcement-acknowledge"))
+    assert "Почему отзываете?" in await cluster.presses(ORGANISER, ru("record-delete-yes"))
     assert texts(cluster, BORIS, NOTICE)
 
 
 async def test_what_was_acknowledged_is_cancelled_with_a_reason(cluster: World) -> None:
-    await announce(cluster, "С отметкой", text="Черновик", files=("payroll.pdf",))
-    await edit(cluster, "Уведомить", text=ANNOUNCEMENT_TEXT)
+    await announce(
+        cluster, ru("label-announcement_confirm"), text="Черновик", files=("payroll.pdf",)
+    )
+    await edit(cluster, ru("label-record_tell"), text=ANNOUNCEMENT_TEXT)
     await wait(cluster, minutes=10)
-    await cluster.presses(ANNA, "Прочитано")
-    await open_card(cluster, "Изменить", "С отметкой", person=SECOND_ORGANISER)
-    await open_card(cluster, "Отозвать")
+    await cluster.presses(ANNA, ru("announcement-acknowledge"))
+    await open_card(
+        cluster, ru("record-edit"), ru("label-announcement_confirm"), person=SECOND_ORGANISER
+    )
+    await open_card(cluster, ru("record-cancel"))
     await cluster.says(ORGANISER, "Ошиблась датой")
-    await cluster.presses(ORGANISER, "Да, отозвать")
+    await cluster.presses(ORGANISER, ru("record-cancel-yes"))
     await wait(cluster, days=3)
 
     for person in (ANNA, BORIS):
         assert cluster.screen(person).endswith("Причина: Ошиблась датой")
         assert "Ошиблась датой" in await open_card(cluster, person=person)
         assert (texts(cluster, person, ANNOUNCEMENT_TEXT), file_names(cluster, person)) == ([], [])
-    await cluster.presses(SECOND_ORGANISER, "Сохранить")
+    await cluster.presses(SECOND_ORGANISER, ru("record-save"))
     assert "отменено или отозвано" in cluster.alert(SECOND_ORGANISER)
     assert ANNOUNCEMENT_TEXT in await open_card(cluster), "staff keep the text"
-    assert await cluster.all_labels(ORGANISER) == ["История", "Назад"]
+    assert await cluster.all_labels(ORGANISER) == [ru("record-history"), ru("form-back")]

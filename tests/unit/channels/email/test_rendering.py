@@ -8,11 +8,12 @@ from bot.channels.email.rendering import render_email
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedRow, RenderedScreen
 from bot.framework.screen import ButtonKind
+from tests.support.labels import en
 
 ITEM = RenderedRow(("Budget", "", "Kim"), 1, "item:1", (RenderedButton("Vote", "vote:1"),))
 NOTICE = RenderedScreen(
     "The chat's text",
-    ((RenderedButton("More", "more:1"),),),
+    ((RenderedButton(en("page-more"), "more:1"),),),
     blocks=(
         RenderedBlock("text", "Saved."),
         RenderedBlock("heading", "R&amp;D meeting"),
@@ -22,7 +23,7 @@ NOTICE = RenderedScreen(
     actions=(
         RenderedButton("Ask", "ask"),
         RenderedButton("Join", "", "https://meet.example", ButtonKind.PRIMARY),
-        RenderedButton("Menu", ShowMenu.TAG, kind=ButtonKind.BACK),
+        RenderedButton(en("menu-button"), ShowMenu.TAG, kind=ButtonKind.BACK),
     ),
 )
 EMAIL = render_email(NOTICE, to_url="https://x.example/p/{}".format, footer="Bye")

@@ -11,6 +11,7 @@ from bot.channels.email.body import html_to_text
 from bot.channels.email.rendering import render_email
 from bot.channels.email.reply_text import remove_quotation
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
+from tests.support.labels import ru
 
 OURS = render_email(
     RenderedScreen(
@@ -19,7 +20,7 @@ OURS = render_email(
             RenderedBlock("heading", "Собрание"),
             RenderedBlock("text", "Придёте?\nСколько вас?"),
         ),
-        actions=(RenderedButton("Буду очно", "r:1"),),
+        actions=(RenderedButton(ru("rsvp-coming"), "r:1"),),
     ),
     to_url=lambda _data: "https://cluster.example/meetings/1",
     footer="Вопрос организаторам? Просто ответьте на это письмо.",

@@ -11,6 +11,7 @@ from bot.channels.telegram.client import create_client
 from bot.channels.telegram.sender import TelegramSender
 from bot.framework.rendered import RenderedButton, RenderedScreen
 from bot.runtime.delivery.channel import DeliveryError, SendOutcome
+from tests.support.labels import ru
 from tests.support.stub_http_server import (
     HELLO,
     MESSAGE_FIELDS,
@@ -26,7 +27,12 @@ async def test_screen_is_sent_as_html_with_buttons_and_no_link_preview(
     server.queue_success(41)
     rendered = RenderedScreen(
         "<b>Да</b>?",
-        buttons=((RenderedButton("За", "v:1"), RenderedButton("Сайт", "", "https://a.ru")),),
+        buttons=(
+            (
+                RenderedButton(ru("ballot-choice-for"), "v:1"),
+                RenderedButton("Сайт", "", "https://a.ru"),
+            ),
+        ),
     )
     assert await sender.send(7, rendered) == 41
     path, fields = server.calls[0]

@@ -7,6 +7,7 @@ import pytest
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.absentee import send_vote
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.world import World
@@ -16,7 +17,7 @@ VOTER = VOTER_BASE + 2
 
 async def test_unconfirmed_reply_is_resent_and_marked_as_a_repeat(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
-    await world.presses(users.STRANGER, "Подать заявку")
+    await world.presses(users.STRANGER, ru("menu-apply"))
     world.telegram.faults.add(Fault("lost", method="sendmessage", times=1))
     await world.says(users.STRANGER, "5499000018")
     first, second = world.messages(users.STRANGER)[-2:]
@@ -42,7 +43,7 @@ async def test_receipt_interrupted_by_shutdown_is_sent_by_the_outbox(
         world.app.update_receiver, "drain", world.app.update_receiver.shut_down
     )  # as at shutdown
     world.telegram.faults.add(Fault("drop", method="sendmessage", times=10**9))
-    await world.presses(VOTER, "За")
+    await world.presses(VOTER, ru("ballot-choice-for"))
     world.telegram.faults.clear()
     assert "Голос принят" not in world.screen(VOTER)
     world.clock.tick(seconds=21)
@@ -55,13 +56,13 @@ async def test_reply_is_retried_through_many_temporary_failures(world: World) ->
     world.telegram.faults.add(Fault("429", method="sendmessage", times=7, retry_after=600))
     assert "Как здесь всё устроено" in await world.says(users.STRANGER, "/help")
     world.telegram.faults.add(Fault("unreachable", times=20))
-    assert "Степан Прохожий" in await world.presses(users.STRANGER, "Меню")
+    assert "Степан Прохожий" in await world.presses(users.STRANGER, ru("menu-button"))
 
 
 async def test_delivered_receipt_is_not_repeated_by_the_outbox(world: World) -> None:
     await add_voters(world, 2, 3)
     await send_vote(world)
-    await world.presses(VOTER, "За")
+    await world.presses(VOTER, ru("ballot-choice-for"))
     world.clock.tick(minutes=5)
     await world.settle()
     sent = [m for m in world.messages(VOTER) if "Голос принят" in m["text"]]
@@ -83,5 +84,5 @@ async def test_uneditable_message_is_answered_with_a_new_one(world: World) -> No
     world.telegram.faults.add(
         Fault("400", method="editmessagetext", description="Bad Request: message can't be edited")
     )
-    assert "Как здесь всё устроено" in await world.presses(users.STRANGER, "Помощь")
+    assert "Как здесь всё устроено" in await world.presses(users.STRANGER, ru("menu-help"))
     assert len(world.messages(users.STRANGER)) == before + 1

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps.people import register_organisers, submit_application
 from tests.support.world import World
 
@@ -12,9 +13,9 @@ from tests.support.world import World
 async def test_refused_application_is_erased_after_thirty_days(world: World) -> None:
     await register_organisers(world)
     await submit_application(world, users.participant(2))
-    await world.presses(users.ORGANISER, "Отклонить")
+    await world.presses(users.ORGANISER, ru("application-refuse"))
     await world.says(users.ORGANISER, "Не по профилю кластера")
-    await world.presses(users.ORGANISER, "Отклонить заявку")
+    await world.presses(users.ORGANISER, ru("form-send-application_refusal"))
     world.clock.tick(days=29)
     await world.app.cleanup.purge_expired()
     assert "Борис Заречный" in str(await world.rows("SELECT answers FROM applications"))
