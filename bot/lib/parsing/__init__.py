@@ -1,0 +1,17 @@
+"""Parsers of what people type or paste: dates, names, telephone numbers, company details.
+
+A function named `parse_...` returns a normalised value or raises `Refusal`, whose message tells the
+user what to correct. Where the mistake is plain, the refusal also carries a suggestion that one
+button accepts. Ambiguous input is refused and never guessed.
+
+Nothing here reads the clock or the database. The words that the parsers look for are in
+`bot.lib.vocabulary`.
+
+* `text`, `rich_text`: plain and formatted text, its length and its clean-up.
+* `text_folding`, `matching`: comparing and finding words, whatever their case and endings.
+* `date_tokens`, `datetimes`: "tomorrow 10am". `document_dates`: complete dates, past or future.
+* `person_names`, `phone_and_email`: people and their contact details.
+* `tax_numbers`, `legal_forms`: the numbers and names of organisations.
+* `requisite_labels`, `requisites`: a whole sheet of company details, pasted as one text.
+* `spreadsheet_cells`: repairs of what Excel and its users do to a cell.
+"""

@@ -11,19 +11,23 @@ from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time, timedelta, timezone, tzinfo
 from zoneinfo import ZoneInfo
 
-from bot.lib.parsing.date_words import (
+from bot.lib.parsing.date_tokens import tokenise
+from bot.lib.parsing.text import parse_line
+from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.dates import (
     DAY_OFFSETS,
     DURATION_UNITS,
+    EVERY_OTHER_DAY,
     MONTHS,
     NUMBER_WORDS,
+    ONE_O_CLOCK,
     PARTS_OF_DAY,
     WEEK_QUALIFIERS,
     WEEKDAYS,
     ZONES,
-    tokenise,
+    DurationUnit,
+    Week,
 )
-from bot.lib.parsing.text import parse_line
-from bot.lib.refusal import Refusal
 
 _MAX_INPUT_CHARS = 100
 _SUGGESTED_HOURS = (10, 14, 18, 22)
@@ -34,9 +38,10 @@ _MAX_AHEAD_WITHOUT_YEAR = timedelta(days=183)
 _ONE_DAY = timedelta(days=1)
 _ONE_WEEK = timedelta(days=7)
 
+_MONTHS_IN_YEAR = 12
 _NOON_HOUR = 12
 _MIDNIGHT_HOUR = 24
-_LAST_AMBIGUOUS_HOUR = 7  # «в 3» or «в 7» may mean p.m.; «в 8» is taken as a.m.
+_LAST_AMBIGUOUS_HOUR = 7  # "at 3" or "at 7" may mean p.m.; "at 8" is taken as a.m.
 
 
 @dataclass(frozen=True)
@@ -58,6 +63,7 @@ class DatePhrase:
     """A tokenised phrase with everything needed to interpret it."""
 
     tokens: Mapping[str, str]
+    """The result of `tokenise`."""
     local_now: datetime
     zone: ZoneInfo
     time_of_day: TimeOfDay | None = None
@@ -87,7 +93,7 @@ def parse_future_datetime(
     cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
     tokens = tokenise(cleaned)
     phrase = DatePhrase(tokens, now.astimezone(zone), zone, parse_time_of_day(tokens))
-    if parse_duration(tokens)[0] == "minute":
+    if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned)
     day, at = _resolve_day_and_time(phrase, cleaned=cleaned)
     if "end" in tokens and not is_start:
@@ -108,11 +114,14 @@ def parse_period(text: str, now: datetime, zone: ZoneInfo) -> tuple[datetime, da
     phrase = DatePhrase(
         tokens, now.astimezone(zone), zone, parse_time_of_day(tokens), is_period=True
     )
-    if parse_duration(tokens)[0] == "minute":
+    if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned), None
-    day, at = _resolve_day_and_time(phrase, cleaned=cleaned)
-    end = _parse_end_time(tokens, at)
-    return resolve_datetime(phrase, day, at), resolve_datetime(phrase, day, end) if end else None
+    day, start_time = _resolve_day_and_time(phrase, cleaned=cleaned)
+    end_time = _parse_end_time(tokens, start_time)
+    start = resolve_datetime(phrase, day, start_time)
+    if end_time is None:
+        return start, None
+    return start, resolve_datetime(phrase, day, end_time)
 
 
 def _resolve_day_and_time(phrase: DatePhrase, *, cleaned: str) -> tuple[date, time]:
@@ -127,7 +136,7 @@ def _resolve_day_and_time(phrase: DatePhrase, *, cleaned: str) -> tuple[date, ti
 
 
 def _parse_end_time(tokens: Mapping[str, str], start: time) -> time | None:
-    """«С 10 до 4» ends at 16:00."""
+    """Return the end of a range, or None if there is none. "From 10 to 4" ends at 16:00."""
     if "end" not in tokens:
         return None
     hour = _to_24_hour(int(tokens["end"]), tokens.get("end_part", ""))
@@ -152,7 +161,7 @@ def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
     cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
     tokens = tokenise(cleaned)
     phrase = DatePhrase(tokens, now.astimezone(zone), zone, date_only=True)
-    day = None if parse_duration(tokens)[0] == "minute" else resolve_date(phrase)
+    day = None if _is_minutes_from_now(tokens) else resolve_date(phrase)
     if day is None:
         raise Refusal("date-day-shape", typed=cleaned)
     if {"time", "part", "zone"} & tokens.keys():
@@ -167,35 +176,46 @@ def parse_future_date(text: str, now: datetime, zone: ZoneInfo) -> date:
 
 
 def _today_if_time_only(phrase: DatePhrase) -> date | None:
-    return phrase.today if "time" in phrase.tokens and "week" not in phrase.tokens else None
+    if "time" in phrase.tokens and "week" not in phrase.tokens:
+        return phrase.today
+    return None
+
+
+def _is_minutes_from_now(tokens: Mapping[str, str]) -> bool:
+    """Return whether the phrase counts minutes or hours from now, as "in half an hour" does."""
+    unit, _amount = parse_duration(tokens)
+    return unit is DurationUnit.MINUTE
 
 
 def _resolve_minutes_from_now(phrase: DatePhrase, *, cleaned: str) -> datetime:
     if phrase.tokens.keys() & {"time", "part", "weekday", "week", "zone"}:
         raise Refusal("date-shape", typed=cleaned)
-    when = phrase.local_now.astimezone(UTC) + timedelta(minutes=parse_duration(phrase.tokens)[1])
+    _unit, minutes = parse_duration(phrase.tokens)
+    when = phrase.local_now.astimezone(UTC) + timedelta(minutes=minutes)
     local = when.replace(second=0, microsecond=0).astimezone(phrase.zone)
     return _require_future(phrase, local.date(), local)
 
 
 def _missing_time_refusal(phrase: DatePhrase, day: date) -> Refusal:
     """Ask for the time, suggesting the first typical hour that fits and is still ahead."""
-    allowed = hours_in_part_of_day(phrase.tokens.get("part", "")) or range(24)
-    candidates = (
-        replace(phrase, time_of_day=TimeOfDay(time(hour)))
-        for hour in _SUGGESTED_HOURS
-        if hour in allowed
-    )
-    suggestions = (format_suggestion(candidate, day) for candidate in candidates)
-    return refusal_with_suggestion(
-        "date-time-missing", next(filter(None, suggestions), None), date=day
-    )
+    allowed_hours = hours_in_part_of_day(phrase.tokens.get("part", "")) or range(24)
+    suggestion = None
+    for hour in _SUGGESTED_HOURS:
+        if hour not in allowed_hours:
+            continue
+        suggestion = format_suggestion(replace(phrase, time_of_day=TimeOfDay(time(hour))), day)
+        if suggestion:
+            break
+    return refusal_with_suggestion("date-time-missing", suggestion, date=day)
 
 
 def _ambiguous_time_refusal(phrase: DatePhrase, day: date, time_of_day: TimeOfDay) -> Refusal:
-    hour, suggestion = time_of_day.at.hour % 12, format_suggestion(phrase, day)
-    if suggestion and phrase.is_period and (end := _parse_end_time(phrase.tokens, time_of_day.at)):
-        suggestion += f"-{end:%H:%M}"
+    hour = time_of_day.at.hour % 12
+    suggestion = format_suggestion(phrase, day)
+    if suggestion and phrase.is_period:
+        end = _parse_end_time(phrase.tokens, time_of_day.at)
+        if end is not None:
+            suggestion += f"-{end:%H:%M}"
     return refusal_with_suggestion(
         time_of_day.ambiguity_key,
         suggestion,
@@ -224,7 +244,7 @@ def expand_year(year: str, *, today: date) -> int:
 
 def build_date(year: int, month: int, day: int) -> date:
     """Return the date; raise Refusal with an explanation if the month or day does not exist."""
-    if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
+    if not 1 <= month <= _MONTHS_IN_YEAR:
         raise Refusal("answers-date-month", month=month)
     days = monthrange(year, month)[1]
     if not 1 <= day <= days:
@@ -243,21 +263,23 @@ def resolve_date(phrase: DatePhrase) -> date | None:
         return _resolve_weekday(phrase) if "weekday" in tokens else None
     if "week" in tokens and "weekday" not in tokens:
         return None
-    resolvers = {
-        "first": _resolve_slash_date,
-        "number": _resolve_day_of_month,
-        "unit": _resolve_duration,
-        "shift": _resolve_day_offset,
-    }
-    resolved = next((resolve(phrase) for key, resolve in resolvers.items() if key in tokens), None)
-    resolved = resolved or _resolve_day_and_month(phrase, int(tokens["day"]), _parse_month(tokens))
+    if "first" in tokens:
+        resolved = _resolve_slash_date(phrase)
+    elif "number" in tokens:
+        resolved = _resolve_day_of_month(phrase)
+    elif "unit" in tokens:
+        resolved = _resolve_duration(phrase)
+    elif "shift" in tokens:
+        resolved = _resolve_day_offset(phrase)
+    else:
+        resolved = _resolve_day_and_month(phrase, int(tokens["day"]), _parse_month(tokens))
     _check_weekday(phrase, resolved)
     return resolved
 
 
 def _parse_month(tokens: Mapping[str, str]) -> int:
     month = MONTHS[tokens["word"]] if "word" in tokens else int(tokens["month"])
-    if not 1 <= month <= 12:  # noqa: PLR2004 - months of the year
+    if not 1 <= month <= _MONTHS_IN_YEAR:
         raise Refusal("date-month", month=month)
     return month
 
@@ -267,11 +289,11 @@ def _resolve_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
         year = expand_year(phrase.tokens["year"], today=phrase.today)
         return build_date(_validate_year(phrase, year), month, day)
     resolved = _next_day_and_month(phrase, day, month)
-    if resolved - phrase.today > _MAX_AHEAD_WITHOUT_YEAR and phrase.is_period:
+    if resolved - phrase.today <= _MAX_AHEAD_WITHOUT_YEAR:
+        return resolved
+    if phrase.is_period:  # it may be in the past, and last year's date is the nearer one
         return build_date(resolved.year - 1, month, day)
-    if resolved - phrase.today > _MAX_AHEAD_WITHOUT_YEAR and (
-        phrase.date_only or phrase.time_of_day
-    ):
+    if phrase.date_only or phrase.time_of_day:
         raise _too_far_refusal(phrase, resolved)
     return resolved
 
@@ -284,8 +306,9 @@ def _validate_year(phrase: DatePhrase, year: int) -> int:
 
 def _next_day_and_month(phrase: DatePhrase, day: int, month: int) -> date:
     today = phrase.today
-    passed = (month, day) < (today.month, today.day)
-    return build_date(today.year + passed, month, day)
+    has_passed = (month, day) < (today.month, today.day)
+    year = today.year + 1 if has_passed else today.year
+    return build_date(year, month, day)
 
 
 def _too_far_refusal(phrase: DatePhrase, resolved: date) -> Refusal:
@@ -295,15 +318,19 @@ def _too_far_refusal(phrase: DatePhrase, resolved: date) -> Refusal:
 
 def _resolve_slash_date(phrase: DatePhrase) -> date:
     """Accept 25/07, which has only one reading; refuse 05/07 as ambiguous."""
-    first, second = int(phrase.tokens["first"]), int(phrase.tokens["second"])
-    readings = {(d, m) for d, m in ((first, second), (second, first)) if 1 <= m <= 12}  # noqa: PLR2004
-    if len(readings) == 1:
-        return _resolve_day_and_month(phrase, *readings.pop())
-    if not readings:
-        raise Refusal("date-month", month=second)
-    raise _ambiguous_date_refusal(
-        phrase, *(_candidate_date(phrase, d, m) for d, m in ((first, second), (second, first)))
-    )
+    first = int(phrase.tokens["first"])
+    second = int(phrase.tokens["second"])
+    can_be_day_first = 1 <= second <= _MONTHS_IN_YEAR
+    can_be_month_first = 1 <= first <= _MONTHS_IN_YEAR
+    if can_be_day_first and can_be_month_first and first != second:
+        day_first = _candidate_date(phrase, day=first, month=second)
+        month_first = _candidate_date(phrase, day=second, month=first)
+        raise _ambiguous_date_refusal(phrase, day_first, month_first)
+    if can_be_day_first:
+        return _resolve_day_and_month(phrase, day=first, month=second)
+    if can_be_month_first:
+        return _resolve_day_and_month(phrase, day=second, month=first)
+    raise Refusal("date-month", month=second)
 
 
 def _candidate_date(phrase: DatePhrase, day: int, month: int) -> date:
@@ -313,28 +340,29 @@ def _candidate_date(phrase: DatePhrase, day: int, month: int) -> date:
 
 
 def _ambiguous_date_refusal(phrase: DatePhrase, likely: date, other: date) -> Refusal:
-    raw = phrase.tokens["date"] if "date" in phrase.tokens else _weekday_as_typed(phrase.tokens)
+    typed = phrase.tokens.get("date") or _weekday_as_typed(phrase.tokens)
     return refusal_with_suggestion(
-        "date-two", format_suggestion(phrase, likely), typed=raw, date=likely, other=other
+        "date-two", format_suggestion(phrase, likely), typed=typed, date=likely, other=other
     )
 
 
 def _resolve_day_of_month(phrase: DatePhrase) -> date:
-    number = int(phrase.tokens["number"])
-    return _months_after(phrase.today, int(number < phrase.today.day), day=number)
+    day = int(phrase.tokens["number"])
+    months_ahead = 1 if day < phrase.today.day else 0
+    return _months_after(phrase.today, months_ahead, day=day)
 
 
 def _months_after(today: date, months: int, *, day: int) -> date:
-    years, month = divmod(today.month - 1 + months, 12)
+    years, month = divmod(today.month - 1 + months, _MONTHS_IN_YEAR)
     return build_date(today.year + years, month + 1, day)
 
 
 def _resolve_duration(phrase: DatePhrase) -> date:
-    tokens, today = phrase.tokens, phrase.today
-    if tokens["date"] == "через день":
+    today = phrase.today
+    if phrase.tokens["date"] == EVERY_OTHER_DAY:
         raise _ambiguous_date_refusal(phrase, today + 2 * _ONE_DAY, today + _ONE_DAY)
-    unit, number = parse_duration(tokens)
-    if unit == "day":
+    unit, number = parse_duration(phrase.tokens)
+    if unit is DurationUnit.DAY:
         resolved = today + number * _ONE_DAY
     else:  # A shorter month ends the period on its last day: Civil Code, art. 192(3).
         last_day = _months_after(today, number + 1, day=1) - _ONE_DAY
@@ -343,14 +371,14 @@ def _resolve_duration(phrase: DatePhrase) -> date:
     return resolved
 
 
-def parse_duration(tokens: Mapping[str, str]) -> tuple[str, int]:
-    """Return (unit, amount) of a phrase like "in 2 weeks": ("day", 14).
-
-    The unit is "minute", "day" or "month". Returns ("", 0) if the phrase has no duration.
-    """
-    unit, size = DURATION_UNITS.get(tokens.get("unit", ""), ("", 0))
-    raw = tokens.get("count", "1")
-    return unit, size * (NUMBER_WORDS[raw] if raw in NUMBER_WORDS else int(raw))
+def parse_duration(tokens: Mapping[str, str]) -> tuple[DurationUnit | None, int]:
+    """Return (unit, amount) of a phrase: (DAY, 14) for "in 2 weeks", (None, 0) without one."""
+    if "unit" not in tokens:
+        return None, 0
+    unit, size = DURATION_UNITS[tokens["unit"]]
+    typed_count = tokens.get("count", "1")
+    count = NUMBER_WORDS.get(typed_count) or int(typed_count)
+    return unit, size * count
 
 
 def _resolve_day_offset(phrase: DatePhrase) -> date:
@@ -370,19 +398,22 @@ def _weekday_candidates(phrase: DatePhrase) -> tuple[date, ...]:
     There are two for "next Friday" while this week's is still ahead, and for "Friday" typed on a
     Friday without a time.
     """
-    today, tokens = phrase.today, phrase.tokens
+    today = phrase.today
+    tokens = phrase.tokens
     this_week = today + (WEEKDAYS[tokens["weekday"]] - today.weekday()) * _ONE_DAY
     next_week = this_week + _ONE_WEEK
     qualifier = WEEK_QUALIFIERS.get(tokens.get("qualifier", ""))
     if "week" in tokens:
-        return (this_week,) if WEEK_QUALIFIERS[tokens["week"]] == "this" else (next_week,)
-    if qualifier == "this":
+        is_this_week = WEEK_QUALIFIERS[tokens["week"]] is Week.THIS
+        return (this_week,) if is_this_week else (next_week,)
+    if qualifier is Week.THIS:
         return (this_week,)
-    if qualifier == "next":
-        return (next_week, this_week) if this_week > today else (next_week,)
-    if this_week == today and phrase.time_of_day is None:
-        return (next_week, this_week)
-    return (this_week,) if this_week >= today else (next_week,)
+    if this_week < today:
+        return (next_week,)
+    if qualifier is Week.NEXT:
+        return (next_week,) if this_week == today else (next_week, this_week)
+    is_ambiguous = this_week == today and phrase.time_of_day is None
+    return (next_week, this_week) if is_ambiguous else (this_week,)
 
 
 def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
@@ -391,13 +422,15 @@ def _check_weekday(phrase: DatePhrase, resolved: date) -> None:
     if "weekday" not in tokens:
         return
     fits = resolved.weekday() == WEEKDAYS[tokens["weekday"]]
-    if not fits or (
-        tokens.keys() & {"qualifier", "week"} and resolved not in _weekday_candidates(phrase)
-    ):
-        raw = _weekday_as_typed(tokens)
-        suggestion = format_suggestion(phrase, resolved)
+    if fits and ("qualifier" in tokens or "week" in tokens):
+        fits = resolved in _weekday_candidates(phrase)
+    if not fits:
         raise refusal_with_suggestion(
-            "date-weekday", suggestion, typed=raw, date=resolved, weekday=resolved.isoweekday()
+            "date-weekday",
+            format_suggestion(phrase, resolved),
+            typed=_weekday_as_typed(tokens),
+            date=resolved,
+            weekday=resolved.isoweekday(),
         )
 
 
@@ -415,11 +448,11 @@ def next_occurrence(phrase: DatePhrase, past_date: date) -> date | None:
     try:
         if "number" in tokens:
             return _months_after(past_date, 1, day=past_date.day)
-        return (
-            past_date.replace(year=past_date.year + 1) if "day" in tokens else past_date + _ONE_DAY
-        )
-    except (Refusal, ValueError):
+        if "day" in tokens:
+            return past_date.replace(year=past_date.year + 1)
+    except (Refusal, ValueError):  # the next month or year has no such day
         return None
+    return past_date + _ONE_DAY
 
 
 def parse_time_of_day(tokens: Mapping[str, str]) -> TimeOfDay | None:
@@ -430,8 +463,8 @@ def parse_time_of_day(tokens: Mapping[str, str]) -> TimeOfDay | None:
         return TimeOfDay(time(_NOON_HOUR))
     if "midnight" in tokens:
         return TimeOfDay(time(), "date-midnight")
-    raw = tokens.get("bare", tokens.get("hour", ""))
-    hour = 1 if raw == "час" else int(raw)
+    typed_hour = tokens.get("bare", tokens.get("hour", ""))
+    hour = 1 if typed_hour == ONE_O_CLOCK else int(typed_hour)
     return _build_time_of_day(tokens, hour=hour, minute=int(tokens.get("minute", "0")))
 
 
@@ -439,37 +472,47 @@ def _build_time_of_day(tokens: Mapping[str, str], *, hour: int, minute: int) -> 
     if (hour, minute) == (_MIDNIGHT_HOUR, 0):
         return TimeOfDay(time(), "date-midnight")
     hour_24 = _to_24_hour(hour, tokens.get("part", ""))
-    if (hour_24, hour, minute) == (0, _NOON_HOUR, 0):
+    if hour == _NOON_HOUR and hour_24 == 0 and minute == 0:  # "12 at night"
         return TimeOfDay(time(), "date-midnight")
     try:
         return _flag_ambiguous_hour(tokens, time(hour_24, minute))
     except ValueError:
-        raw = " ".join(filter(None, (tokens["time"], tokens.get("part"))))
-        raise Refusal("date-clock", time=raw) from None
+        typed = tokens["time"]
+        if "part" in tokens:
+            typed += f" {tokens['part']}"
+        raise Refusal("date-clock", time=typed) from None
 
 
 def _to_24_hour(hour: int, part: str) -> int:
     """Return the hour (0 to 23) that fits the part of the day; -1 if none does."""
-    possible = {hour, (hour + _NOON_HOUR) % _MIDNIGHT_HOUR} if hour <= _NOON_HOUR else {hour}
-    allowed = hours_in_part_of_day(part)
-    return hour if allowed is None else next(iter(possible & allowed), -1)
+    allowed_hours = hours_in_part_of_day(part)
+    if allowed_hours is None or hour in allowed_hours:
+        return hour
+    twelve_hours_later = (hour + _NOON_HOUR) % _MIDNIGHT_HOUR
+    if hour <= _NOON_HOUR and twelve_hours_later in allowed_hours:
+        return twelve_hours_later
+    return -1
 
 
 def hours_in_part_of_day(part: str) -> frozenset[int] | None:
-    """Return the hours (0 to 23) that a word such as «утра» or "pm" covers; None for ""."""
-    return PARTS_OF_DAY[part.replace(".", "")] if part else None
+    """Return the hours (0 to 23) that a word such as "morning" or "pm" covers; None for ""."""
+    if not part:
+        return None
+    return PARTS_OF_DAY[part.replace(".", "")]
 
 
 def _flag_ambiguous_hour(tokens: Mapping[str, str], at: time) -> TimeOfDay:
-    """Flag a lone hour: in «5 июля 16» it may be a year, and «в 3» may be 15:00."""
-    raw = tokens.get("bare", tokens.get("hour", ""))
+    """Flag a lone hour: in "5 July 16" it may be a year, and "at 3" may be 15:00."""
     if "part" in tokens or "minute" in tokens:
         return TimeOfDay(at)
-    is_ambiguous = 1 <= at.hour <= _LAST_AMBIGUOUS_HOUR and not raw.startswith("0")
-    likely = at.replace(hour=at.hour + _NOON_HOUR) if is_ambiguous else at
+    typed_hour = tokens.get("bare", tokens.get("hour", ""))
+    may_be_pm = 1 <= at.hour <= _LAST_AMBIGUOUS_HOUR and not typed_hour.startswith("0")
+    likely = at.replace(hour=at.hour + _NOON_HOUR) if may_be_pm else at
     if "bare" in tokens and "shift" not in tokens:
         return TimeOfDay(likely, "date-bare")
-    return TimeOfDay(likely, "date-hour" if is_ambiguous else "")
+    if may_be_pm:
+        return TimeOfDay(likely, "date-hour")
+    return TimeOfDay(likely)
 
 
 def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
@@ -481,7 +524,8 @@ def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
         Refusal: If a clock change skips or repeats that time.
     """
     zone = _explicit_zone(phrase.tokens) or phrase.zone
-    first, second = (datetime.combine(day, at.replace(fold=fold), zone) for fold in (0, 1))
+    first = datetime.combine(day, at.replace(fold=0), zone)
+    second = datetime.combine(day, at.replace(fold=1), zone)
     if first.utcoffset() == second.utcoffset():
         return first.astimezone(phrase.zone)
     details = {"date": day, "time": f"{at:%H:%M}"}
@@ -498,17 +542,24 @@ def resolve_datetime(phrase: DatePhrase, day: date, at: time) -> datetime:
 def _explicit_zone(tokens: Mapping[str, str]) -> tzinfo | None:
     if "place" in tokens:
         return ZoneInfo(ZONES[tokens["place"]])
-    return _parse_utc_offset(tokens.get("offset", "z")) if "zone" in tokens else None
+    if "zone" in tokens:
+        return _parse_utc_offset(tokens.get("offset", "z"))
+    return None
 
 
-def _parse_utc_offset(raw: str) -> timezone:
-    digits = raw.strip("+-z").replace(":", "")
-    hours, minutes = (digits[:-2], digits[-2:]) if len(digits) > 2 else (digits, "0")  # noqa: PLR2004
-    offset = timedelta(hours=int(hours or "0"), minutes=int(minutes))
+def _parse_utc_offset(typed: str) -> timezone:
+    """Parse "+7", "-03:30", "+0700" or "z"."""
+    digits = typed.strip("+-z").replace(":", "")
+    if len(digits) > len("07"):
+        offset = timedelta(hours=int(digits[:-2]), minutes=int(digits[-2:]))
+    else:
+        offset = timedelta(hours=int(digits or "0"))
+    if typed.startswith("-"):
+        offset = -offset
     try:
-        return timezone(-offset if raw.startswith("-") else offset)
+        return timezone(offset)
     except ValueError:
-        raise Refusal("date-clock", time=f"UTC{raw}") from None
+        raise Refusal("date-clock", time=f"UTC{typed}") from None
 
 
 def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:
@@ -523,13 +574,13 @@ def format_suggestion(phrase: DatePhrase, day: date | None) -> str | None:
         return f"{day:%d.%m.%Y}"
     if phrase.time_of_day is None:
         return None
+    if phrase.time_of_day.is_midnight:
+        day += _ONE_DAY
     try:
-        after_midnight = timedelta(days=phrase.time_of_day.is_midnight)
-        return _format_future_datetime(
-            phrase, resolve_datetime(phrase, day + after_midnight, phrase.time_of_day.at)
-        )
+        when = resolve_datetime(phrase, day, phrase.time_of_day.at)
     except Refusal:
         return None
+    return _format_future_datetime(phrase, when)
 
 
 def _format_future_datetime(phrase: DatePhrase, when: datetime) -> str | None:
@@ -538,7 +589,9 @@ def _format_future_datetime(phrase: DatePhrase, when: datetime) -> str | None:
     if local.astimezone(UTC) <= phrase.local_now.astimezone(UTC):
         return None
     is_repeated_hour = local.replace(fold=1).utcoffset() != local.replace(fold=0).utcoffset()
-    return f"{local:%d.%m.%Y %H:%M}" + (f" UTC{local:%z}" if is_repeated_hour else "")
+    if is_repeated_hour:
+        return f"{local:%d.%m.%Y %H:%M} UTC{local:%z}"
+    return f"{local:%d.%m.%Y %H:%M}"
 
 
 def refusal_with_suggestion(key: str, suggestion: str | None, **details: object) -> Refusal:

@@ -5,12 +5,17 @@ from __future__ import annotations
 import re
 from datetime import date
 
-from bot.lib.parsing.date_words import MONTHS
 from bot.lib.parsing.datetimes import build_date, expand_year
 from bot.lib.parsing.text import parse_line
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.dates import (
+    ENGLISH_ORDINAL_ENDING,
+    GENITIVE_ORDINAL_ENDING,
+    MONTHS,
+    YEAR_WITH_FULL_STOP,
+)
 
-_DAY = r"(?P<day>[0-9]{1,2})(?:-?го|st|nd|rd|th)?"
+_DAY = rf"(?P<day>[0-9]{{1,2}})(?:-?{GENITIVE_ORDINAL_ENDING}|{ENGLISH_ORDINAL_ENDING})?"
 _YEAR = r"(?P<year>[0-9]{4}|[0-9]{2})"
 _DATE_PATTERNS = tuple(
     re.compile(pattern, re.IGNORECASE)
@@ -21,7 +26,9 @@ _DATE_PATTERNS = tuple(
         rf"(?P<word>[^\W\d_]+)\.? ?{_DAY}(?:[ ,] ?{_YEAR})?",
     )
 )
-_YEAR_WORD = re.compile(r"(?<=[0-9]) ?(?:года|год|г\.?)?[.,;]*$", re.IGNORECASE)
+_YEAR_WORD = re.compile(rf"(?<=[0-9]) ?(?:{YEAR_WITH_FULL_STOP})?[.,;]*$", re.IGNORECASE)
+_QUOTES = re.compile("[«»\"“”„']")
+_MAX_INPUT_CHARS = 60
 _MIN_YEAR = 1900
 _MAX_YEARS_AHEAD = 100
 
@@ -35,12 +42,10 @@ def parse_document_date(text: str, today: date) -> date:
         Refusal: If the date is invalid, uses slashes (05/07/2016 is ambiguous) or has no year. For
             "5 July", the current year is suggested.
     """
-    cleaned = parse_line(text, limit=60)
-    bare = _YEAR_WORD.sub("", re.sub("[«»\"“”„']", "", cleaned))
-    match = next(filter(None, (pattern.fullmatch(bare) for pattern in _DATE_PATTERNS)), None)
-    if match is None:
+    cleaned = parse_line(text, limit=_MAX_INPUT_CHARS)
+    parts = _split_date(_YEAR_WORD.sub("", _QUOTES.sub("", cleaned)))
+    if parts is None:
         raise Refusal("answers-date-shape", typed=cleaned)
-    parts = match.groupdict()
     month = MONTHS.get(parts["word"].lower()) if "word" in parts else int(parts["month"])
     if month is None:
         raise Refusal("answers-date-shape", typed=cleaned)
@@ -50,6 +55,14 @@ def parse_document_date(text: str, today: date) -> date:
     if not _MIN_YEAR <= year <= today.year + _MAX_YEARS_AHEAD:
         raise Refusal("answers-date-year", year=parts["year"])
     return build_date(year, month, int(parts["day"]))
+
+
+def _split_date(text: str) -> dict[str, str] | None:
+    """Return the groups of the first of `_DATE_PATTERNS` that fits the whole text."""
+    for pattern in _DATE_PATTERNS:
+        if match := pattern.fullmatch(text):
+            return match.groupdict()
+    return None
 
 
 def _missing_year_refusal(day: int, month: int, *, today: date) -> Refusal:

@@ -15,60 +15,55 @@ from os.path import commonprefix
 from Stemmer import Stemmer
 
 from bot.lib.parsing.text_folding import fold_case, fold_words
+from bot.lib.vocabulary.people import AFTER_FLEETING_VOWEL, FILLER_WORDS, FLEETING_VOWELS
 
 MAX_TERMS = 12
 MAX_PASSAGE_CHARS = 140
 _CHARS_BEFORE_MATCH = 50
 _MAX_WORD_CHARS = 40
 _MIN_PREFIX_CHARS = 5
-"""A shorter stem starts too many unrelated words: «уста» of «устав» starts «установка»."""
+"""The shortest stem that finds longer words too.
+
+A shorter one starts too many unrelated words: «уста» of «устав» (charter) starts «установка»
+(installation).
+"""
 _MIN_LITERAL_CHARS = 3
 _MAX_COMPARED_MATCHES = 20
 _GROUPED_NUMBER = re.compile(r"\b\d{1,3}(?:\s\d{3})+\b")
 _PART = re.compile(r"(?s:.{1,4000}).*\n?")
 """Whole lines of a few thousand characters together."""
 
-_FILLER_WORD = re.compile(
-    "а|без|бы|в|во|для|до|же|за|и|из|или|к|ли|на|над|насчет|не|но|ну|о|об|от|по|под|при|про|с|со|у"
-    "|я|мы|мне|нам|нас|меня|вы|вас|вам|них|он[аио]?|это(т|й|м|го)?|эт[аиу]|там|тут|здесь|уже|еще"
-    "|все|мо[йяеи]|наш(а|е|и|у|ей|его)?|кто|кого|что|чем|где|когда|куда|как(ой|ая|ое|ие)?|нибудь|то"
-    "|есть|был[аои]?|будет|будут|можно|может|могут|надо|нуж(ен|н[аоы])|хочу|хотим|г|год[ау]?|номер"
-    "|(найд|покаж|подскаж|скаж|пришл)и(те)?|найти|дай(те)?|откр(ой|ойте|ыть)|посмотреть|вопрос"
-    "|ищу|ищем|с?дела(ет|ют|ть)|занима[ею]тся|пожалуйста|спасибо|здравствуйте|привет"
-    "|добр(ый|ое)|день|утро|вечер|ооо|[озпн]?ао|ип"
-    "|a|about|an|and|any|at|by|for|from|in|of|on|or|the|to|with|not?|number|year|s|t|m"
-    "|i|we|me|us|you|it|my|our|this|that|there|here|all|who|what|when|where|which|how"
-    "|am|is|are|was|were|be|will|do|does|did|can|could|should|have|has|need|want|makes?"
-    "|find|show|tell|give|see|looking|question|please|thanks?|hello|hi|good|morning|llc|ltd"
-)
-"""Words of a question that say nothing about its subject."""
+_FILLER_WORD = re.compile(FILLER_WORDS)
+_FLEETING_VOWEL = re.compile(rf"(?<=\w{{3}})[{FLEETING_VOWELS}]([{AFTER_FLEETING_VOWEL}])$")
 
 
 def stem(word: str) -> str:
     """Return the Snowball stem of a folded word."""
     # A stemmer must not be shared between threads, and is cheap to make.
-    return str(Stemmer("english" if word.isascii() else "russian", 0).stemWord(word))
+    language = "english" if word.isascii() else "russian"
+    return str(Stemmer(language, 0).stemWord(word))
 
 
 @lru_cache(maxsize=20_000)
 def list_forms(word: str) -> frozenset[str]:
     """Return strings of which any two inflections of a folded word share one.
 
-    The stem alone does not do: Snowball takes the end of «устав» for an ending, and does not know
-    that «закупок» has a vowel which «закупка» lacks.
+    The stem alone is not enough. Snowball takes the end of «устав» (charter) for an ending, and
+    does not know that «закупок» (of purchases) has a vowel which «закупка» (purchase) lacks.
     """
-    return frozenset({word, stem(word), re.sub(r"(?<=\w{3})[ое]([кц])$", r"\1", word)})
+    return frozenset({word, stem(word), _FLEETING_VOWEL.sub(r"\1", word)})
 
 
 class Term:
     """A folded word to look for, in any inflection or as the start of a longer word."""
 
     def __init__(self, word: str, prefix_chars: int = _MAX_WORD_CHARS) -> None:
-        """Only the first `prefix_chars` of its stem must be in the longer word."""
+        """Prepare the search. A longer word matches if it has `prefix_chars` of the stem."""
         self.word = word
         self.forms = list_forms(word)
         prefix = stem(word)[:prefix_chars]
         self._prefix = prefix if len(prefix) >= _MIN_PREFIX_CHARS else None
+        # Stemming is slow, so a pattern first picks the words that begin as all the forms do.
         shared = commonprefix([*self.forms, prefix])  # noqa: RUF071 - words, not paths
         self._start = shared[: max(len(shared) - 1, _MIN_LITERAL_CHARS)]  # "vote" is in "voting"
         rest = r"[^\W_]*"
@@ -83,7 +78,9 @@ class Term:
 
     def occurs_in(self, text: str) -> bool:
         position = text.find(self._start)  # three times as fast as the pattern
-        match = self._candidates.search(text, position) if position >= 0 else None
+        if position < 0:
+            return False
+        match = self._candidates.search(text, position)
         while match and not self._accepts(match[0]):
             match = self._candidates.search(text, match.end())
         return match is not None
@@ -95,7 +92,11 @@ class Term:
 
 
 def _at_word_start(letters: str) -> str:
-    """A pattern that begins with a literal is scanned for many times faster than a boundary."""
+    """Return a pattern for these letters at the start of a word.
+
+    It looks behind instead of beginning with a word boundary, because `re` finds a pattern that
+    begins with a literal many times faster.
+    """
     return rf"{re.escape(letters)}(?<![^\W_].{{{len(letters)}}})"
 
 
@@ -120,17 +121,19 @@ def correct_typo(word: str, texts: Iterable[str]) -> str | None:
     letters = stem(word)
     if len(letters) < _MIN_PREFIX_CHARS or not letters.isalpha():
         return None
-    variants = [
-        letters[1:at] + rest
-        for at in range(1, len(letters) - 1)
-        for rest in (
-            rf"\w?{letters[at + 1 :]}",
-            rf"\w{letters[at:]}",
-            f"{letters[at + 1]}{letters[at]}{letters[at + 2 :]}",
-        )
-    ]
+    variants = []
+    for index in range(1, len(letters) - 1):
+        before = letters[1:index]
+        letter = letters[index]
+        after = letters[index + 1 :]
+        variants.append(rf"{before}\w?{after}")  # this letter is wrong, or one too many
+        variants.append(rf"{before}\w{letter}{after}")  # a letter is missing before it
+        variants.append(f"{before}{after[0]}{letter}{after[1:]}")  # it is swapped with the next
     pattern = re.compile(rf"{_at_word_start(letters[0])}(?:{'|'.join(variants)})\w{{0,4}}\b")
-    return next((match[0] for match in map(pattern.search, texts) if match), None)
+    for text in texts:
+        if match := pattern.search(text):
+            return match[0]
+    return None
 
 
 @dataclass(frozen=True)
@@ -143,7 +146,10 @@ class Passage:
 
 
 def find_passage(text: str, terms: Sequence[Term]) -> Passage | None:
-    """Return an early place in an unfolded text with the first term, and most others close by."""
+    """Return an excerpt of an unfolded text around the first term, or None if it does not occur.
+
+    Among its early occurrences, the one with most of the other terms nearby is chosen.
+    """
     for part in _PART.finditer(text):  # a long document need not be folded to its end
         if passage := _find_passage_in_part(part[0], terms):
             return passage
@@ -159,19 +165,24 @@ def _find_passage_in_part(text: str, terms: Sequence[Term]) -> Passage | None:
         start = max(folded.rfind("\n", 0, match.start()) + 1, match.start() - _CHARS_BEFORE_MATCH)
         limit = start + MAX_PASSAGE_CHARS
         line_end = folded.find("\n", match.end(), limit)
-        return start, limit if line_end < 0 else line_end
+        if line_end < 0:
+            return start, limit
+        return start, line_end
 
-    def count_terms(match: re.Match[str]) -> tuple[int, int]:
-        nearby = folded[slice(*find_bounds(match))]
-        return sum(term.occurs_in(nearby) for term in terms), -match.start()
+    def rank(match: re.Match[str]) -> tuple[int, int]:
+        """Prefer more terms nearby, and then an earlier place."""
+        start, end = find_bounds(match)
+        nearby_terms = sum(term.occurs_in(folded[start:end]) for term in terms)
+        return nearby_terms, -match.start()
 
     limit = _MAX_COMPARED_MATCHES if len(terms) > 1 else 1
     matches = list(islice(terms[0].find_all(folded), limit))
     if not matches:
         return None
-    best = max(matches, key=count_terms)
+    best = max(matches, key=rank)
     start, end = find_bounds(best)
-    before, after = text[start : best.start()], text[best.end() : end]
+    before = text[start : best.start()]
+    after = text[best.end() : end]
     if start and text[start - 1] != "\n":
         before = f"…{before.partition(' ')[2]}"
     if end < len(text) and text[end] != "\n":

@@ -7,33 +7,37 @@ from dataclasses import dataclass
 
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
+from bot.lib.vocabulary.people import (
+    DATIVE_ENDING_AFTER_CONSONANT,
+    DATIVE_ENDINGS,
+    DEFAULT_HEAD_POSITION,
+    GENERIC_HEAD_LABELS,
+    PATRONYMIC_ENDINGS,
+    UPPER_CASE_PATRONYMIC_ENDINGS,
+)
 
 MAX_POSITION_CHARS = 100
-DEFAULT_HEAD_POSITION = "Руководитель"
-"""Used when the text does not give the position of the organisation's head."""
 
-_WORD = r"[А-ЯЁ][а-яё]+(?:-[А-ЯЁ][а-яё]+)?"
-_INITIAL = r"[А-ЯЁ]\.\s?"
+_CAPITAL = f"[{CYRILLIC_UPPER}]"
+_WORD = rf"{_CAPITAL}[{CYRILLIC_LOWER}]+(?:-{_CAPITAL}[{CYRILLIC_LOWER}]+)?"
+_INITIAL = rf"{_CAPITAL}\.\s?"
 NAME_WITH_PATRONYMIC = re.compile(
-    rf"(?<!\w)(?:{_WORD}\s+{_WORD}\s+{_WORD}(?:вич|вна|чна|ьич|оглы|кызы)"
-    rf"|{_WORD}\s+{_INITIAL}[А-ЯЁ]\.|{_INITIAL}{_INITIAL}{_WORD}"
-    r"|[А-ЯЁ-]{2,100}\s+[А-ЯЁ]{2,}\s+[А-ЯЁ]+(?:ВИЧ|ВНА|ЧНА))(?!\w)"
+    rf"(?<!\w)(?:{_WORD}\s+{_WORD}\s+{_WORD}(?:{PATRONYMIC_ENDINGS})"  # Иванова Анна Петровна
+    rf"|{_WORD}\s+{_INITIAL}{_CAPITAL}\."  # Иванова А. П.
+    rf"|{_INITIAL}{_INITIAL}{_WORD}"  # А. П. Иванова
+    rf"|[{CYRILLIC_UPPER}-]{{2,100}}\s+{_CAPITAL}{{2,}}\s+"  # ИВАНОВА АННА ПЕТРОВНА
+    rf"{_CAPITAL}+(?:{UPPER_CASE_PATRONYMIC_ENDINGS}))(?!\w)"
 )
 _CAPITALISED_WORDS = re.compile(
     rf"{_WORD}(?:\s+{_WORD}){{1,2}}|[A-Z][a-z]+(?:\s+[A-Z][a-z.]*){{1,2}}"
 )
 _NAME_POSITION_SEPARATOR = re.compile(r"[,;]\s*|(?<!\s)(?:\s*[,;\n]\s*|\s+[-–—]\s+)")
 _PUNCTUATION = " .,;:/|–—-()"
-GENERIC_HEAD_LABEL = re.compile("руководител|ф.?и.?о|должность|head", re.IGNORECASE)
+GENERIC_HEAD_LABEL = re.compile(GENERIC_HEAD_LABELS, re.IGNORECASE)
 """Labels that introduce the head of an organisation without naming a position."""
 
-_PATRONYMIC = re.compile(r"\w+(?:вич|вна|чна|ьич|оглы|кызы)", re.IGNORECASE)
-_DATIVE_ENDINGS = (
-    *(("ый", "ому"), ("ий", "ому"), ("ий", "ему"), ("ий", "ию"), ("ой", "ому"), ("й", "ю")),
-    *(("ая", "ой"), ("яя", "ей"), ("а", "ой"), ("а", "е"), ("ия", "ии"), ("я", "е"), ("я", "ей")),
-    *(("ь", "ю"), ("ь", "и"), ("ел", "лу"), ("ец", "цу"), ("ок", "ку"), ("ек", "ку")),
-)
-"""(nominative, dative) endings of Russian names, as in Иванова, Ивановой."""
+_PATRONYMIC = re.compile(rf"\w+(?:{PATRONYMIC_ENDINGS})", re.IGNORECASE)
 
 
 @dataclass(frozen=True)
@@ -61,12 +65,21 @@ def extract_person(text: str, *, label: str) -> NameAndPosition:
     match = NAME_WITH_PATRONYMIC.search(paragraph) or _CAPITALISED_WORDS.match(paragraph)
     if match is None:
         return NO_PERSON
-    before, after = paragraph[: match.start()], paragraph[match.end() :].partition("\n")[0]
-    fragment = next(filter(_looks_like_position, (before, after)), "")
-    default = DEFAULT_HEAD_POSITION if GENERIC_HEAD_LABEL.match(label) else normalise_text(label)
-    position = normalise_text(fragment).strip(_PUNCTUATION) or default
+    before = paragraph[: match.start()]
+    after = paragraph[match.end() :].partition("\n")[0]
+    position = ""
+    if _looks_like_position(before):
+        position = normalise_text(before).strip(_PUNCTUATION)
+    elif _looks_like_position(after):
+        position = normalise_text(after).strip(_PUNCTUATION)
+    if not position:
+        is_generic = GENERIC_HEAD_LABEL.match(label)
+        position = DEFAULT_HEAD_POSITION if is_generic else normalise_text(label)
+
     name = normalise_text(match[0])
-    return NameAndPosition(name.title() if name.isupper() else name, position[:MAX_POSITION_CHARS])
+    if name.isupper():
+        name = name.title()
+    return NameAndPosition(name, position[:MAX_POSITION_CHARS])
 
 
 def _looks_like_position(text: str) -> bool:
@@ -80,12 +93,14 @@ def split_name_and_position(text: str) -> NameAndPosition:
         rest = normalise_text(f"{stripped[: match.start()]} {stripped[match.end() :]}")
         if position := rest.strip(_PUNCTUATION):
             return NameAndPosition(normalise_text(match[0]), position)
-    first, *more = _NAME_POSITION_SEPARATOR.split(stripped, maxsplit=1)
-    if not more or (
-        " " not in first.strip() and _CAPITALISED_WORDS.fullmatch(f"{first} {more[0]}")
-    ):
+    parts = _NAME_POSITION_SEPARATOR.split(stripped, maxsplit=1)
+    if len(parts) == 1:
         return NameAndPosition(normalise_text(stripped))
-    return NameAndPosition(normalise_text(first), normalise_text(more[0]))
+    first, second = parts
+    is_one_word = " " not in first.strip()
+    if is_one_word and _CAPITALISED_WORDS.fullmatch(f"{first} {second}"):  # "Smith, John"
+        return NameAndPosition(normalise_text(stripped))
+    return NameAndPosition(normalise_text(first), normalise_text(second))
 
 
 def surname_with_initials(name: str) -> str:
@@ -110,10 +125,10 @@ def matches_name(mention: str, full_name: str) -> bool:
     words = _name_words(mention)
     unmatched = _name_words(full_name)
     for word in sorted(words, key=len, reverse=True):
-        match = next((candidate for candidate in unmatched if _matches_word(word, candidate)), None)
-        if match is None:
+        matches = [candidate for candidate in unmatched if _matches_word(word, candidate)]
+        if not matches:
             return False
-        unmatched.remove(match)
+        unmatched.remove(matches[0])
     return any(len(word) > 1 for word in words)
 
 
@@ -124,9 +139,9 @@ def _name_words(name: str) -> list[str]:
 def _matches_word(mention: str, word: str) -> bool:
     if len(mention) == 1:
         return word.startswith(mention)
-    datives = {
-        word.removesuffix(ending) + dative_ending
-        for ending, dative_ending in _DATIVE_ENDINGS
-        if word.endswith(ending)
-    }
-    return mention in {word, f"{word}у", *datives}
+    if mention in {word, word + DATIVE_ENDING_AFTER_CONSONANT}:
+        return True
+    for ending, dative_ending in DATIVE_ENDINGS:
+        if word.endswith(ending) and mention == word.removesuffix(ending) + dative_ending:
+            return True
+    return False

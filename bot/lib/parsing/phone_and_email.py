@@ -10,14 +10,16 @@ from email_validator import EmailNotValidError, validate_email
 from bot.lib.parsing.tax_numbers import fix_lookalike_digits, to_ascii_digits
 from bot.lib.parsing.text import parse_line
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_TO_LATIN_LOOKALIKES
+from bot.lib.vocabulary.people import AT_SIGN_NAMES, EMAIL_LABEL, EXTENSION_LABEL, PHONE_LABEL
 
 _MAX_PHONE_CHARS = 60
 _MIN_PHONE_DIGITS = 7
-_PHONE_LABEL = re.compile(r"^(?:телефон|тел|моб|phone|tel)[.:\s]*", re.IGNORECASE)
+_PHONE_LABEL = re.compile(rf"^(?:{PHONE_LABEL})[.:\s]*", re.IGNORECASE)
 _PHONE_SEPARATOR = "[\\s().\\-\u2010-\u2015\u2212]"
 _PHONE = re.compile(rf"\+?{_PHONE_SEPARATOR}*[0-9](?:[0-9]|{_PHONE_SEPARATOR})*")
 _EXTENSION = re.compile(
-    r"(?<![\s,;(])[\s,;(]*(?:добавочный|доб|внутр|вн|extension|ext|x|#)"
+    rf"(?<![\s,;(])[\s,;(]*(?:{EXTENSION_LABEL})"
     r"[\s.:=]*(?P<digits>[0-9]{1,7})[).]*$",
     re.IGNORECASE,
 )
@@ -29,14 +31,14 @@ _ONE_DIGIT_SHORT = re.compile(
 
 _MAX_EMAIL_CHARS = 254
 _ANGLE_BRACKETS = re.compile(r".*<([^<>]*)>[\s.,;]*")
-_EMAIL_LABEL = re.compile(r"^(?:mailto|e-?mail|почта)\s*:\s*", re.IGNORECASE)
-_AT_IN_WORDS = re.compile(r"[(\[](?:at|собака)[)\]]", re.IGNORECASE)
+_EMAIL_LABEL = re.compile(rf"^(?:{EMAIL_LABEL})\s*:\s*", re.IGNORECASE)
+_AT_IN_WORDS = re.compile(rf"[(\[](?:{AT_SIGN_NAMES})[)\]]", re.IGNORECASE)
 _EMAIL_SEGMENT = re.compile("[^@.]+")
-_MIXED_SCRIPTS = re.compile("(?=.*[a-z])(?=.*[а-яё])", re.IGNORECASE)
-_CYRILLIC_AT_LATIN_DOMAIN = re.compile(r"[^@а-яё]*[а-яё][^@]*@(?!.*xn--)[^а-яё]*", re.IGNORECASE)
-"""Providers do not issue such addresses: the user forgot to switch the keyboard layout."""
-
-_CYRILLIC_TO_LATIN = str.maketrans("АВЕКМНОРСТУХаеорсухіѕ", "ABEKMHOPCTYXaeopcyxis")
+_MIXED_SCRIPTS = re.compile(f"(?=.*[a-z])(?=.*[{CYRILLIC_LOWER}])", re.IGNORECASE)
+_CYRILLIC_AT_LATIN_DOMAIN = re.compile(
+    rf"[^@{CYRILLIC_LOWER}]*[{CYRILLIC_LOWER}][^@]*@(?!.*xn--)[^{CYRILLIC_LOWER}]*", re.IGNORECASE
+)
+"""A Cyrillic name at a Latin domain. Providers issue none: the keyboard layout was wrong."""
 
 
 def parse_phone(text: str, *, region: str | None = "RU") -> str:
@@ -49,10 +51,11 @@ def parse_phone(text: str, *, region: str | None = "RU") -> str:
         Refusal: If the number is invalid. It suggests a correction for "+8" and look-alike letters.
     """
     cleaned = to_ascii_digits(parse_line(text, limit=_MAX_PHONE_CHARS))
-    value = _PHONE_LABEL.sub("", cleaned, count=1).rstrip(".,;")
-    extension = _EXTENSION.search(value)
-    number = value[: extension.start()] if extension else value
-    extension_suffix = f";ext={extension['digits']}" if extension else ""
+    number = _PHONE_LABEL.sub("", cleaned, count=1).rstrip(".,;")
+    extension_suffix = ""
+    if extension := _EXTENSION.search(number):
+        number = number[: extension.start()]
+        extension_suffix = f";ext={extension['digits']}"
     if region == "RU" and _ONE_DIGIT_SHORT.fullmatch(number):
         raise Refusal("answers-phone-digit-missing")
     if not _PHONE.fullmatch(number) or _PLUS_EIGHT.match(number):
@@ -74,10 +77,10 @@ def _malformed_phone_refusal(number: str, *, extension_suffix: str, region: str 
     try:
         shown = format_phone(_to_e164(plus + digits, region=region))
     except Refusal as refusal:
-        has_invalid_chars = re.search(
-            "[^0-9]", re.sub(_PHONE_SEPARATOR, "", number.removeprefix("+"))
-        )
-        return Refusal("answers-phone-odd") if has_invalid_chars else refusal
+        without_separators = re.sub(_PHONE_SEPARATOR, "", number.removeprefix("+"))
+        if re.search("[^0-9]", without_separators):
+            return Refusal("answers-phone-odd")
+        return refusal
     suggestion = shown + extension_suffix
     return Refusal("answers-number-fix", suggestion=suggestion, field="phone", number=shown)
 
@@ -104,7 +107,10 @@ def _to_e164(number: str, *, region: str | None) -> str:
 
 
 def format_phone(number: str) -> str:
-    """Use the international format, except for 8 800 numbers, which are free only in Russia."""
+    """Format a stored number for people to read, in the international format.
+
+    A Russian toll-free number is written "8 800 ...", since it is free only within Russia.
+    """
     formatted = phonenumbers.format_number(
         phonenumbers.parse(number), phonenumbers.PhoneNumberFormat.INTERNATIONAL
     )
@@ -161,6 +167,6 @@ def _fix_email_typos(value: str) -> str:
 
 
 def _latinise_if_mixed(segment: re.Match[str]) -> str:
-    return (
-        segment[0].translate(_CYRILLIC_TO_LATIN) if _MIXED_SCRIPTS.match(segment[0]) else segment[0]
-    )
+    if _MIXED_SCRIPTS.match(segment[0]):
+        return segment[0].translate(CYRILLIC_TO_LATIN_LOOKALIKES)
+    return segment[0]

@@ -8,6 +8,7 @@ import re
 from dataclasses import asdict, dataclass
 from difflib import SequenceMatcher
 from itertools import accumulate
+from typing import NamedTuple
 
 from bot.lib.parsing.text import normalise_text, utf16_length
 
@@ -17,7 +18,7 @@ _BIDI_CONTROLS = re.compile("[\u202a-\u202e\u2066-\u2069]")
 """Characters that change the direction of text and can disguise it."""
 
 _MIN_SHARE_KEPT = 0.6
-"""Of the words of a text, for a new version to count as a correction and not a new text."""
+"""The share of its words that a text must keep to count as corrected and not as rewritten."""
 
 _ATTRIBUTE = re.compile(r"([a-zA-Z-]+)(?:=\"([^\"]*)\")?")
 _ALLOWED_TAGS = frozenset({"b", "i", "u", "s", "code", "pre", "blockquote"})
@@ -48,7 +49,9 @@ class RichText:
             fields = json.loads(text)
         except RecursionError:
             fields = None
-        if not isinstance(fields, dict) or not all(isinstance(v, str) for v in fields.values()):
+        if not isinstance(fields, dict) or not all(
+            isinstance(value, str) for value in fields.values()
+        ):
             raise ValueError(text)
         return cls(fields.get("html", ""), fields.get("file", ""))
 
@@ -60,16 +63,19 @@ def sanitise_html(markup: str) -> str:
     Sanitising twice changes nothing.
     """
     output: list[str] = []
-    open_tags: list[tuple[str, str]] = []
+    open_tags: list[tuple[str, str]] = []  # (name as written, sanitised tag or "")
     end = 0
     for tag in _TAG.finditer(markup):
         output.append(_escape_text(markup[end : tag.start()]))
         end = tag.end()
-        if not tag[1]:
-            open_tags.append((tag[2].lower(), _sanitise_opening_tag(tag[2].lower(), tag[3])))
-            output.append(open_tags[-1][1])
-        elif tag[2].lower() in {name for name, _ in open_tags}:
-            output += _close_tags(open_tags, tag[2].lower())
+        is_closing = bool(tag[1])
+        name = tag[2].lower()
+        if not is_closing:
+            opening = _sanitise_opening_tag(name, attributes=tag[3])
+            open_tags.append((name, opening))
+            output.append(opening)
+        elif any(name == open_name for open_name, _ in open_tags):
+            output += _close_tags(open_tags, name)
     output.append(_escape_text(markup[end:]))
     return "".join([*output, *_close_tags(open_tags, "")])
 
@@ -84,40 +90,75 @@ def keep_formatting(markup: str, corrected: str) -> str:
 
     A text that was rewritten rather than corrected gets no tags.
     """
-    old_tokens, new_tokens = _tokens(strip_html(markup)), _tokens(corrected)
+    old_tokens = _split_tokens(strip_html(markup))
+    new_tokens = _split_tokens(corrected)
     matcher = SequenceMatcher(None, old_tokens, new_tokens)
-    old_at, new_at = ([0, *accumulate(map(len, tokens))] for tokens in (old_tokens, new_tokens))
-    spans = [
-        (kind == "equal", old_at[start], old_at[end], new_at[new_start], new_at[new_end])
-        for kind, start, end, new_start, new_end in matcher.get_opcodes()
-    ]
-    is_correction = spans and matcher.ratio() >= _MIN_SHARE_KEPT
+    spans = _list_spans(matcher, old_tokens, new_tokens)
+    if not spans or matcher.ratio() < _MIN_SHARE_KEPT:
+        return sanitise_html(html.escape(corrected, quote=False))
+
     output: list[str] = []
-    markup_end = old_position = copied = 0
-    for tag in _TAG.finditer(markup) if is_correction else ():
+    markup_end = 0
+    old_position = 0  # in the old text without its tags
+    copied_chars = 0
+    for tag in _TAG.finditer(markup):
         old_position += len(html.unescape(markup[markup_end : tag.start()]))
-        position = max(copied, _moved(old_position, spans, is_closing=bool(tag[1])))
-        output += [html.escape(corrected[copied:position], quote=False), tag[0]]
-        markup_end, copied = tag.end(), position
-    return sanitise_html("".join([*output, html.escape(corrected[copied:], quote=False)]))
+        position = max(copied_chars, _map_position(old_position, spans, is_closing=bool(tag[1])))
+        output.append(html.escape(corrected[copied_chars:position], quote=False))
+        output.append(tag[0])
+        markup_end = tag.end()
+        copied_chars = position
+    output.append(html.escape(corrected[copied_chars:], quote=False))
+    return sanitise_html("".join(output))
 
 
-def _tokens(text: str) -> list[str]:
+class _Span(NamedTuple):
+    """A stretch of the old text, and what it became in the new one. Positions count characters."""
+
+    is_unchanged: bool
+    old_start: int
+    old_end: int
+    new_start: int
+    new_end: int
+
+
+def _split_tokens(text: str) -> list[str]:
     return re.findall(r"\w+|\W", text)
 
 
-def _moved(position: int, spans: list[tuple[bool, int, int, int, int]], *, is_closing: bool) -> int:
-    """Return where a place between two characters is now. Words added at a tag stay outside it.
+def _list_spans(
+    matcher: SequenceMatcher[str], old_tokens: list[str], new_tokens: list[str]
+) -> list[_Span]:
+    old_offsets = list(accumulate(map(len, old_tokens), initial=0))
+    new_offsets = list(accumulate(map(len, new_tokens), initial=0))
+    return [
+        _Span(
+            is_unchanged=kind == "equal",
+            old_start=old_offsets[old_start],
+            old_end=old_offsets[old_end],
+            new_start=new_offsets[new_start],
+            new_end=new_offsets[new_end],
+        )
+        for kind, old_start, old_end, new_start, new_end in matcher.get_opcodes()
+    ]
 
-    A span is (whether it is unchanged, its old start and end, its new start and end).
-    """
+
+def _map_position(position: int, spans: list[_Span], *, is_closing: bool) -> int:
+    """Return where a tag of the old text goes in the new one. Words added at it stay outside."""
     places = []
-    for is_unchanged, start, end, new_start, new_end in spans:
-        if position in {start, end}:
-            places.append(new_end if position == end else new_start)
-        elif start < position < end:
-            edge = new_end if is_closing else new_start
-            places.append(new_start + position - start if is_unchanged else edge)
+    for span in spans:
+        if not span.old_start <= position <= span.old_end:
+            continue
+        if position == span.old_end:
+            places.append(span.new_end)
+        elif position == span.old_start:
+            places.append(span.new_start)
+        elif span.is_unchanged:
+            places.append(span.new_start + position - span.old_start)
+        elif is_closing:
+            places.append(span.new_end)
+        else:
+            places.append(span.new_start)
     return places[0] if is_closing else places[-1]
 
 
@@ -127,14 +168,18 @@ def html_to_text_with_urls(markup: str) -> str:
 
 
 def _link_as_text(link: re.Match[str]) -> str:
-    url, label = link[1], link[2]
-    return label if strip_html(label) == html.unescape(url) else f"{label} ({url})"
+    url, label = link.groups()
+    if strip_html(label) == html.unescape(url):
+        return label
+    return f"{label} ({url})"
 
 
 def html_text_length(markup: str) -> int:
     """Return the length without tags in UTF-16 units, as Telegram counts; 0 if all is invisible."""
-    text = strip_html(markup).strip() if normalise_text(strip_html(markup)) else ""
-    return utf16_length(text)
+    text = strip_html(markup)
+    if not normalise_text(text):
+        return 0
+    return utf16_length(text.strip())
 
 
 def _escape_text(text: str) -> str:
@@ -146,7 +191,9 @@ def _close_tags(open_tags: list[tuple[str, str]], until: str) -> list[str]:
     output = []
     while open_tags:
         name, opening = open_tags.pop()
-        output.append(f"</{opening.strip('<>').partition(' ')[0]}>" if opening else "")
+        if opening:
+            sanitised_name = opening.strip("<>").partition(" ")[0]
+            output.append(f"</{sanitised_name}>")
         if name == until:
             break
     return output

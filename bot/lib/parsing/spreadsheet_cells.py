@@ -10,38 +10,36 @@ from bot.lib.parsing.tax_numbers import INN_LENGTHS, has_inn_checksum
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
+from bot.lib.vocabulary.organisations import FOREIGN_LEGAL_FORMS
+from bot.lib.vocabulary.people import JOB_TITLE_QUALIFIERS, JOB_TITLES, NAME_PARTICLES
+from bot.lib.vocabulary.spreadsheets import FORMULA_ERRORS, PLACEHOLDERS
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
-_FORMULA_ERROR = re.compile(r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}")
+_FORMULA_ERROR = re.compile(FORMULA_ERRORS)
 _VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
 _NUMBER_BOUNDARY = re.compile(r"(?<=\d) *[\r\n]+(?= *[\d+(])|(?<=\d-\d\d-\d\d) +(?=[\d+(])")
 _JOB_TITLE = re.compile(
-    r"\b(?i:(?:(?:ген|генеральн\w+|исполнительн\w+|главн\w+|\w+ческ(?:ий|ого)|финансов\w+"
-    r"|зам|заместитель|и\. ?(?-i:о)|врио)[. ]+){0,3}"
-    r"(?:(?:генди|ди|про)?ректора?|руководител[ья]|председател[ья]|президент|врач|инженер))\b"
-    r"(?: [а-яё]+\b)*"
+    rf"\b(?i:(?:(?:{JOB_TITLE_QUALIFIERS})[. ]+){{0,3}}(?:{JOB_TITLES}))\b"
+    rf"(?: [{CYRILLIC_LOWER}]+\b)*"
 )
-_WHOLE_NAME = re.compile(r"\s*(?:[A-ZА-ЯЁ][\w.-]*+,?\s*){1,3}")
+"""A title with the lower-case words that follow it: «директор по развитию» (of development)."""
+_WHOLE_NAME = re.compile(rf"\s*(?:[A-Z{CYRILLIC_UPPER}][\w.-]*+,?\s*){{1,3}}")
 CONTACT_PATTERNS = {
     "phone": re.compile(r"(?<![\w@.+-])\+?\(?\d(?:[ ()-]{0,2}\d){9,11}(?![\w@])"),
     "email": re.compile(r"[\w.+'-]{1,64}@[\w.-]{1,250}\w"),
 }
-"""Find a telephone number with its area code, or an address, among other text; by column key."""
+"""Patterns that find a telephone number or an address among other text, by column key."""
 _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
 
-_PLACEHOLDER = re.compile(
-    r"[-–—?]*|н/д|n/a|нет( данных| сведений| информации)?|не ?(указан|назначен|известн)[аоы]?"
-    r"|отсутствует|уточняется|вакансия|vacant|none|unknown|no data|not specified"
-    r"|контактное лицо|contact person"
-)
+_PLACEHOLDER = re.compile(PLACEHOLDERS)
 _NAME_WORD = re.compile(r"[^\s.,]+")
-_NAME_PARTICLES = frozenset({"оглы", "кызы", "van", "von", "de", "der", "al"})
 _MAX_NAME_WORDS = 4
-_FOREIGN_LEGAL_FORM = re.compile(r"\b(?:Ltd|Inc|GmbH|Corp|PLC)\b", re.IGNORECASE)
+_FOREIGN_LEGAL_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b", re.IGNORECASE)
 
 
 def is_placeholder(cell: str) -> bool:
-    """Return whether a cell is empty or stands for no value, as «—» and «нет данных» do."""
+    """Return whether a cell is empty or stands for no value, as "—" and "no data" do."""
     return _PLACEHOLDER.fullmatch(normalise_text(cell).casefold().removesuffix(".")) is not None
 
 
@@ -56,10 +54,16 @@ def looks_like_organisation(text: str) -> bool:
 
 def looks_like_person(text: str, *, min_words: int = 2) -> bool:
     """Return whether a text is a few capitalised words or initials, and no organisation."""
-    words = [word for word in _NAME_WORD.findall(text) if word not in _NAME_PARTICLES]
+    words = [word for word in _NAME_WORD.findall(text) if word not in NAME_PARTICLES]
     are_names = all(word[0].isupper() and re.sub("['’-]", "", word).isalpha() for word in words)
     has_length = min_words <= len(words) <= _MAX_NAME_WORDS
     return are_names and has_length and not (looks_like_organisation(text) or has_job_title(text))
+
+
+def names_a_person(cell: str, *, min_words: int = 2) -> bool:
+    """Return whether a cell has a person's name, perhaps with a job title or contact details."""
+    name, _position = split_first_person(cell)
+    return looks_like_person(name, min_words=min_words)
 
 
 def has_job_title(text: str) -> bool:
@@ -90,13 +94,17 @@ def restore_leading_zero(cell: str, lengths: Sequence[int]) -> str:
     if not number.isdecimal() or len(number) + 1 not in lengths:
         return cell
     restored = f"0{number}"
-    return restored if len(restored) not in INN_LENGTHS or has_inn_checksum(restored) else cell
+    if len(restored) in INN_LENGTHS and not has_inn_checksum(restored):
+        return cell
+    return restored
 
 
 def split_inn_and_kpp(cell: str) -> tuple[str, str]:
     """Split a cell such as "5499000018/549901001" into (INN, KPP); otherwise return (cell, "")."""
     match = _INN_AND_KPP.fullmatch(cell)
-    return (match[1], match[2]) if match else (cell, "")
+    if match is None:
+        return cell, ""
+    return match[1], match[2]
 
 
 def separate_phones(cell: str) -> str:
@@ -105,12 +113,19 @@ def separate_phones(cell: str) -> str:
 
 
 def split_first_person(cell: str) -> tuple[str, str]:
-    """Return the first (name, job title or "") of a cell like «Директор Ким Олег, 2-11-00»."""
+    """Return the name and job title of the first person in a cell, like «Директор Ким Олег, 2-11».
+
+    The title is "" if there is none, or if it may belong to somebody earlier in the cell.
+    """
     title = _JOB_TITLE.search(cell)
     rest = re.sub(r"[^\S\n]+", " ", _JOB_TITLE.sub(";", cell)).strip(" \n,;:–—-")
     parts = [rest] if _WHOLE_NAME.fullmatch(rest) else _VALUE_SEPARATOR.split(rest)
-    two_capitals = (part for part in parts if sum(map(str.isupper, part)) > 1)
-    name = next(two_capitals, parts[0]).strip(" (–—-")
+    name = parts[0]
+    for part in parts:
+        if sum(map(str.isupper, part)) > 1:  # a name has at least two capitals
+            name = part
+            break
+    name = name.strip(" (–—-")
     if name and title and normalise_heading(cell[: title.start()]) in normalise_heading(name):
         return name, title[0]
     return name or cell, ""

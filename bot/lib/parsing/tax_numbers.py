@@ -10,35 +10,35 @@ from stdnum.ru import inn
 
 from bot.lib.parsing.text import normalise_text
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.alphabet import CYRILLIC_TO_KPP_LOOKALIKES, LETTERS_THAT_LOOK_LIKE_DIGITS
+from bot.lib.vocabulary.organisations import INN_LABEL, KPP_LABEL, OGRN_LABEL
 
-INN_LENGTHS = (10, 12)  # organisation, entrepreneur
-_OGRN_LENGTHS = (13, 15)
+_ORGANISATION_INN_DIGITS = 10
+_ENTREPRENEUR_INN_DIGITS = 12
+INN_LENGTHS = (_ORGANISATION_INN_DIGITS, _ENTREPRENEUR_INN_DIGITS)
+
+_ORGANISATION_OGRN_DIGITS = 13
+_ENTREPRENEUR_OGRN_DIGITS = 15
+_OGRN_LENGTHS = (_ORGANISATION_OGRN_DIGITS, _ENTREPRENEUR_OGRN_DIGITS)
 _OGRN = re.compile("[15][0-9]{12}|3[0-9]{14}")
-_OGRN_FIRST_DIGITS = {13: "15", 15: "3"}
+_OGRN_FIRST_DIGITS = {_ORGANISATION_OGRN_DIGITS: "15", _ENTREPRENEUR_OGRN_DIGITS: "3"}
+
 _KPP_LENGTH = 9
 _KPP = re.compile("[0-9]{4}[0-9A-Z]{2}[0-9]{3}")
 
-_LOOKALIKE_DIGITS = str.maketrans(
-    {
-        letter: digit
-        for digit, letters in {
-            "0": "OoОоDQ",
-            "1": "IlІіi|!",
-            "2": "Zz",
-            "3": "ЗзЭэ",
-            "4": "Чч",
-            "5": "SsЅѕ",
-            "6": "Ббb",
-            "8": "BВв",
-            "9": "gq",
-        }.items()
-        for letter in letters
-    }
-)
-# In positions 5 and 6 of a KPP, О and З usually mean digits (01, 43), not letters.
-_CYRILLIC_TO_KPP_CHARS = str.maketrans("АВЕКМНОРСТУХЗ", "ABEKMH0PCTYX3")
 _SPACING = re.compile("[\\s_\\-\u2010-\u2015\u2212]")
-_LABEL = re.compile("^(?:ИНН|INN|ОГРН(?:ИП)?|OGRN(?:IP)?|КПП|KPP)?[:=№#.]*", re.IGNORECASE)
+_LABEL = re.compile(f"^(?:{INN_LABEL}|{OGRN_LABEL}|{KPP_LABEL})?[:=№#.]*", re.IGNORECASE)
+
+
+def _map_lookalikes_to_digits() -> dict[int, str]:
+    table = {}
+    for digit, letters in LETTERS_THAT_LOOK_LIKE_DIGITS.items():
+        for letter in letters:
+            table[ord(letter)] = digit
+    return table
+
+
+_LOOKALIKE_DIGITS = _map_lookalikes_to_digits()
 
 
 def parse_inn(text: str) -> str:
@@ -97,15 +97,15 @@ def is_valid_ogrn(number: str) -> bool:
     """
     if not _OGRN.fullmatch(number):
         return False
-    return int(number[:-1]) % (len(number) - 2) % 10 == int(number[-1])
+    modulus = 11 if len(number) == _ORGANISATION_OGRN_DIGITS else 13
+    return int(number[:-1]) % modulus % 10 == int(number[-1])
 
 
 def check_ogrn_matches_inn(ogrn: str, inn: str) -> None:
     """Raise Refusal if one parsed number is an entrepreneur's and the other an organisation's."""
-    lengths = (len(ogrn), len(inn))
-    if lengths == (_OGRN_LENGTHS[0], INN_LENGTHS[1]):
+    if len(ogrn) == _ORGANISATION_OGRN_DIGITS and len(inn) == _ENTREPRENEUR_INN_DIGITS:
         raise Refusal("answers-ogrn-needs-entrepreneur")
-    if lengths == (_OGRN_LENGTHS[1], INN_LENGTHS[0]):
+    if len(ogrn) == _ENTREPRENEUR_OGRN_DIGITS and len(inn) == _ORGANISATION_INN_DIGITS:
         raise Refusal("answers-ogrn-needs-organisation")
 
 
@@ -127,7 +127,9 @@ def parse_kpp(text: str) -> str:
     )
     if len(compact) != _KPP_LENGTH:
         raise Refusal("answers-kpp-length", count=len(compact))
-    raise Refusal("answers-kpp-shape" if number.strip("0") else "answers-kpp-zeros")
+    if not number.strip("0"):
+        raise Refusal("answers-kpp-zeros")
+    raise Refusal("answers-kpp-shape")
 
 
 def is_valid_kpp(number: str) -> bool:
@@ -137,16 +139,16 @@ def is_valid_kpp(number: str) -> bool:
 
 def _guess_kpp(compact: str) -> str:
     """Replace look-alike letters with digits, or with Latin letters in positions 5 and 6."""
-    letters = compact[4:6].upper().translate(_CYRILLIC_TO_KPP_CHARS)
+    letters = compact[4:6].upper().translate(CYRILLIC_TO_KPP_LOOKALIKES)
     return fix_lookalike_digits(compact[:4]) + letters + fix_lookalike_digits(compact[6:])
 
 
 def _parse_digits(text: str, *, field: str, is_valid: Callable[[str], bool]) -> str:
     """Return the digits; refuse other characters, suggesting a valid correction if there is one."""
     compact = _strip_label_and_spacing(text)
-    groups = re.findall("[0-9]+", compact)
-    if [compact] == groups:
+    if re.fullmatch("[0-9]+", compact):
         return compact
+    groups = re.findall("[0-9]+", compact)
     if not groups:
         raise Refusal("answers-number-absent", field=field)
     _refuse_if_correctable([fix_lookalike_digits(compact), *groups], is_valid=is_valid, field=field)
@@ -156,9 +158,9 @@ def _parse_digits(text: str, *, field: str, is_valid: Callable[[str], bool]) -> 
 def _refuse_if_correctable(
     candidates: list[str], *, is_valid: Callable[[str], bool], field: str
 ) -> None:
-    number = next(filter(is_valid, candidates), None)
-    if number is not None:
-        raise Refusal("answers-number-fix", suggestion=number, field=field, number=number)
+    for number in candidates:
+        if is_valid(number):
+            raise Refusal("answers-number-fix", suggestion=number, field=field, number=number)
 
 
 def _strip_label_and_spacing(text: str) -> str:

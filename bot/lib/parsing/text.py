@@ -9,6 +9,12 @@ from functools import partial
 from itertools import groupby, islice
 
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.alphabet import (
+    CYRILLIC_BASIC_LOWER,
+    CYRILLIC_LOWER,
+    CYRILLIC_UPPER,
+    KEYBOARD_ROWS,
+)
 
 _MAX_COMBINING_MARKS = 3  # enough for real text; more would overlap the neighbouring lines
 _HIDDEN_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Co"})
@@ -18,8 +24,8 @@ _INVISIBLE = re.compile(
     "[\u034f\u115f\u1160\u17b4\u17b5\u180b-\u180f\u2065\u2800\u3164\ufe00-\ufe0f\uffa0\ufdd0-\ufdef"
     "\ufff0-\ufff8\ufffe\uffff\U0001fffe-\U0001ffff\U0002fffe-\U0002ffff\U000e0000-\U0010ffff]"
 )
-_SIMPLE_TEXT = re.compile("[\\s -~А-яЁё«»„“”’№–—…]*")
-"""The fast path: common characters, none of them invisible or combining."""
+_SIMPLE_TEXT = re.compile(rf"[\s -~{CYRILLIC_UPPER}{CYRILLIC_LOWER}«»„“”’№–—…]*")
+"""A text of common characters only, none invisible or combining, which allows a fast path."""
 
 _SKIN_TONES = re.compile("[\U0001f3fb-\U0001f3ff]")
 _REGIONAL_INDICATORS = re.compile("[\U0001f1e6-\U0001f1ff]")
@@ -29,11 +35,13 @@ MAX_MESSAGE_UTF16_UNITS = 4096
 """Telegram's limit. Its clients split a longer text into several messages."""
 
 _REPETITION = re.compile(r"(.{1,3})\1{2,}|(.)\2+|.")
-_KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
 _MIN_KEYBOARD_RUN_CHARS = 4
 
 _LIST_MARKER = re.compile(
-    r"^(?:[•·▪●*—]|[–-](?!\d+(?:$|(?:[.,]\d+)? ?%))|\d\d?(?:\)|\.(?=\D))|[a-zа-я]\)) ?"
+    r"^(?:[•·▪●*—]"
+    r"|[–-](?!\d+(?:$|(?:[.,]\d+)? ?%))"
+    r"|\d\d?(?:\)|\.(?=\D))"
+    rf"|[a-z{CYRILLIC_BASIC_LOWER}]\)) ?"
 )
 """A bullet or an item's number, but not a minus sign or the start of "1.5" or "12.03"."""
 
@@ -62,8 +70,10 @@ def _limit_combining_marks(word: str) -> str:
     """Drop combining marks at the start of a word and beyond the limit on one character."""
     result = ""
     for are_marks, run in groupby(word, key=_is_combining_mark):
-        allowed = _MAX_COMBINING_MARKS if result else 0
-        result += "".join(islice(run, allowed if are_marks else None))
+        if not are_marks:
+            result += "".join(run)
+        elif result:
+            result += "".join(islice(run, _MAX_COMBINING_MARKS))
     return result
 
 
@@ -79,6 +89,14 @@ def visible_length(text: str) -> int:
     return len(text) - modifiers - len(_REGIONAL_INDICATORS.findall(text)) // 2
 
 
+def has_letters(text: str) -> bool:
+    return any(character.isalpha() for character in text)
+
+
+def count_letters(text: str) -> int:
+    return sum(character.isalpha() for character in text)
+
+
 def parse_line(text: str, *, limit: int) -> str:
     """Normalise text to one line; raise Refusal if it is empty or over `limit` characters."""
     return _validate_length(normalise_text(text), limit=limit)
@@ -88,7 +106,9 @@ def _validate_length(text: str, *, limit: int) -> str:
     count = visible_length(text)
     if not count:
         raise Refusal("answers-empty")
-    excess = max(count - limit, utf16_length(text) - limit * 5 // 4 - 4)
+    # Accents and emoji take more room in a message than they show, so that room is limited too.
+    max_utf16_units = limit * 5 // 4 + 4
+    excess = max(count - limit, utf16_length(text) - max_utf16_units)
     if excess > 0:
         raise Refusal("answers-too-long", limit=limit, excess=excess)
     return text
@@ -116,7 +136,8 @@ def _parse_paragraph(text: str, *, limit: int) -> str:
 
 def strip_list_markers(lines: Iterable[str]) -> list[str]:
     """Return the items of a pasted list without bullets, numbers and trailing separators."""
-    return [item for line in lines if (item := _LIST_MARKER.sub("", line).rstrip(" ,;"))]
+    items = [_LIST_MARKER.sub("", line).rstrip(" ,;") for line in lines]
+    return [item for item in items if item]
 
 
 def reject_gibberish(parse: Callable[[str], str]) -> Callable[[str], str]:
@@ -126,7 +147,7 @@ def reject_gibberish(parse: Callable[[str], str]) -> Callable[[str], str]:
         value = parse(text)
         letters = "".join(filter(str.isalpha, value.casefold()))
         is_keyboard_run = len(letters) >= _MIN_KEYBOARD_RUN_CHARS and any(
-            letters in row for row in _KEYBOARD_ROWS
+            letters in row for row in KEYBOARD_ROWS
         )
         if not letters or is_keyboard_run or _REPETITION.fullmatch(letters):
             raise Refusal("answers-nonsense", typed=value[:_MAX_QUOTED_CHARS])
@@ -142,7 +163,7 @@ def name_parser(limit: int) -> Callable[[str], str]:
 
 def _parse_name(text: str, *, limit: int) -> str:
     cleaned = parse_line(text, limit=limit)
-    if not any(map(str.isalpha, cleaned)):
+    if not has_letters(cleaned):
         raise Refusal("answers-name-letters")
     return cleaned
 
@@ -153,7 +174,7 @@ def reason_parser(limit: int) -> Callable[[str], str]:
 
     def validate(text: str) -> str:
         value = parse(text)
-        if not any(map(str.isalpha, value)):
+        if not has_letters(value):
             raise Refusal("answers-reason-words")
         return value
 

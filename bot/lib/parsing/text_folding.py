@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import re
 
+from bot.lib.vocabulary.alphabet import YE, YO
+
 
 def fold_case(text: str) -> str:
     """Return the text in lower case, with «е» for «ё»."""
-    return text.casefold().replace("ё", "е")
+    # Every search folds all texts, and `replace` is many times faster than `translate`.
+    return text.casefold().replace(YO, YE)
 
 
 def fold_words(text: str) -> list[str]:

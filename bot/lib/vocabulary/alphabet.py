@@ -4,6 +4,35 @@ CYRILLIC_LOWER = "а-яё"
 """For a character class of a regular expression. The letter ё lies outside the range а-я."""
 CYRILLIC_UPPER = "А-ЯЁ"
 """The same in capitals."""
+CYRILLIC_BASIC_LOWER = "а-я"
+"""The lower-case letters without ё, for text in which ё has become е or cannot occur."""
+CYRILLIC_BASIC_LETTERS = "А-я"
+"""The capitals and the lower-case letters, without Ё and ё."""
 
 YO_TO_YE = str.maketrans("ёЁ", "еЕ")
 """For `str.translate`. Most people write е for ё, so the two must compare as equal."""
+YO = "ё"
+YE = "е"
+
+KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
+"""The rows of letters on a Russian and an English keyboard."""
+
+CYRILLIC_TO_LATIN_LOOKALIKES = str.maketrans("АВЕКМНОРСТУХаеорсухіѕ", "ABEKMHOPCTYXaeopcyxis")
+"""For `str.translate`: replaces Cyrillic letters with the Latin ones that look the same."""
+FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES = str.maketrans("abcehkmoptxy", "авсенкмортху")
+"""The reverse, for text that was put in lower case: "b" stands for B, which looks like В."""
+CYRILLIC_TO_KPP_LOOKALIKES = str.maketrans("АВЕКМНОРСТУХЗ", "ABEKMH0PCTYX3")
+"""For positions 5 and 6 of a KPP, which may be Latin letters. О and З there mean 0 and 3."""
+
+LETTERS_THAT_LOOK_LIKE_DIGITS = {
+    "0": "OoОоDQ",
+    "1": "IlІіi|!",
+    "2": "Zz",
+    "3": "ЗзЭэ",
+    "4": "Чч",
+    "5": "SsЅѕ",
+    "6": "Ббb",
+    "8": "BВв",
+    "9": "gq",
+}
+"""The Latin and Cyrillic letters that people and scanners put in place of each digit."""

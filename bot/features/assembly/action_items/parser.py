@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.features.people.models import OrganisationDetails
-from bot.lib.parsing.date_words import DAY_OFFSETS, MONTHS, WEEKDAYS
 from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.dates import DAY_OFFSETS, MONTHS, WEEKDAYS
 
 ALL_PARTICIPANTS_ALIASES = frozenset(
     {

@@ -18,7 +18,7 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell, Widget
 from bot.framework.forms.questions import NO, YES
 from bot.framework.screen import Text
-from bot.lib.parsing.date_words import tokenise
+from bot.lib.parsing.date_tokens import tokenise
 from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
 from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
 from bot.lib.parsing.text_folding import fold_case

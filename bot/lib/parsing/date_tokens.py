@@ -1,0 +1,150 @@
+"""Splits a Russian or English date and time phrase into tokens, which `datetimes` interprets."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+
+from bot.lib.parsing.text_folding import fold_case
+from bot.lib.vocabulary import dates as words
+from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
+
+_SUBSTITUTIONS = tuple(
+    (re.compile(pattern), replacement)
+    for pattern, replacement in (
+        # Punctuation that means nothing, and the many kinds of hyphen.
+        (r"[«»\"“”„()\[\]!?]| [–—-] ", " "),
+        (r"[‐-―−]", "-"),
+        # ISO 8601, with and without an offset: "2016-07-05t10:00+07:00".
+        (r"(-[0-9]{2})t([0-9]{2}:[0-9:]{2,5})([+-][0-9]{2}:[0-9]{2}|z)$", r"\1 \2 utc\3"),
+        (r"(?<=-[0-9]{2})t(?=[0-9]{2}:)", " "),
+        # Missing spaces: "10am", "5 July,10:00".
+        (r"(?<=[0-9])(?=[ap]\.?m\b)", " "),
+        (rf"([0-9] ?(?:{words.YEAR_IN_A_DATE})\.?|,)(?=[0-9]|{words.AT_AFTER_YEAR} )", r"\1 "),
+        (rf"\b(?:{words.STARTING})\b:?", " "),
+        (r"\b(?:tonight|this evening)\b", "today evening"),
+        (r"\s+", " "),
+    )
+)
+"""(pattern, replacement) pairs that bring a phrase to a regular form, applied in this order."""
+
+
+def _any_of(options: Iterable[str]) -> str:
+    """Return a pattern for any of the words. The longest come first, so "june" beats "jun"."""
+    return "|".join(sorted(options, key=len, reverse=True))
+
+
+_ON = rf"(?:(?:{words.BEFORE_DATE}) )?(?:the )?"
+_OPTIONAL_AT = rf"(?:(?:{words.BEFORE_TIME}) ?)?"
+_AT = rf"(?:{words.ONLY_BEFORE_TIME}) ?"
+
+_RUSSIAN_ORDINAL = rf"-?(?:{words.RUSSIAN_ORDINAL_ENDING})"
+_ORDINAL = rf"(?:{_RUSSIAN_ORDINAL}|{words.ENGLISH_ORDINAL_ENDING})"
+_DAY = rf"(?P<day>[0-9]{{1,2}}){_ORDINAL}?"
+_DAY_DOT_MONTH = r"(?P<day>[0-9]{1,2})\.(?P<month>0?[1-9]|1[0-2])"
+_MONTH_NAME = rf"(?P<word>{_any_of(words.MONTHS)})"
+_YEAR = rf"(?P<year>[0-9]{{4}}|[0-9]{{2}})(?: ?(?:{words.YEAR}))?"
+# Two digits after a month name could be the hour, so they are a year only before «г.» ("year").
+_YEAR_AFTER_MONTH_NAME = (
+    rf"(?:,? ?(?P<year>[0-9]{{4}}|[0-9]{{2}}(?= ?{words.YEAR_LETTER}))(?![:0-9])"
+    rf"(?: ?(?:{words.YEAR})(?![{CYRILLIC_BASIC_LOWER}]))?)?"
+)
+_WEEK_QUALIFIER = rf"(?P<qualifier>{_any_of(words.WEEK_QUALIFIERS)})"
+_COUNT = rf"(?P<count>[0-9]{{1,3}}|{_any_of(words.NUMBER_WORDS)})"
+
+_HOUR = r"(?P<hour>[0-9]{1,2})"
+# After a hyphen, accept only minutes that cannot be an hour: «10-12» is usually a range.
+_MINUTE = (
+    r"(?:[:.]|-(?=00|2[5-9]|[3-5]))(?P<minute>[0-9]{2})(?::00)?"
+    rf"(?: ?{words.RUSSIAN_HOURS})?"
+)
+_O_CLOCK = rf"(?:{words.O_CLOCK})"
+_MINUTE_AFTER_O_CLOCK = (
+    rf"(?P<minute>[0-9]{{2}})(?: ?{words.MINUTES}|(?<={words.HOUR_LETTER}[0-9]{{2}}))"
+)
+
+_RANGE_START = (
+    rf"(?:(?:{words.FROM}) |{_OPTIONAL_AT}){_HOUR}"
+    rf"(?:(?P<gap>[:.-])(?P<minute>[0-9]{{2}}))?(?: ?{_O_CLOCK}\.?)?"
+)
+_UNTIL = rf" (?:{words.UNTIL}) "
+_RANGE_END = rf"(?P<end>[0-9]{{1,2}})(?:[:.-](?P<end_minute>[0-9]{{2}}))?(?: ?{_O_CLOCK})?"
+_AM_OR_PM = rf"(?:{words.AM_OR_PM})"
+
+_TOKEN_PATTERNS = (
+    # "msk", "utc+7"
+    ("zone", rf"(?:{words.BEFORE_ZONE} )?(?P<place>{_any_of(words.ZONES)})"),
+    ("zone", r"(?:utc|gmt)(?: ?(?P<offset>[+-][0-9]{1,2}(?::?[0-9]{2})?|z))?"),
+    # "in the morning", "next Friday", "of this week"
+    ("part", rf"(?:in the |at )?(?P<part>{_any_of(words.PARTS_OF_DAY)}|[ap]\.m)"),
+    ("weekday", rf"{_ON}(?:{_WEEK_QUALIFIER}\.? )?(?P<weekday>{_any_of(words.WEEKDAYS)})"),
+    ("week", rf"(?:(?:{words.BEFORE_WEEK}) )?(?P<week>{words.THIS_OR_NEXT}) (?:{words.WEEK})"),
+    # "2016-07-05", "5.07.2016", "25/07"
+    ("date", rf"{_ON}(?P<year>[0-9]{{4}})(?P<mark>[./-])(?P<month>[0-9]{{1,2}})(?P=mark){_DAY}"),
+    ("date", rf"{_ON}{_DAY}(?P<mark>[.-])(?P<month>[0-9]{{1,2}})(?P=mark){_YEAR}"),
+    ("date", rf"{_ON}(?P<first>[0-9]{{1,2}})/(?P<second>[0-9]{{1,2}})(?:/{_YEAR})?"),
+    # "5 July", "July the 5th"
+    ("date", rf"{_ON}{_DAY} ?(?:of )?{_MONTH_NAME}\.?{_YEAR_AFTER_MONTH_NAME}"),
+    ("date", rf"{_ON}{_MONTH_NAME}\.? (?:the )?{_DAY}{_YEAR_AFTER_MONTH_NAME}"),
+    # «5 числа», "the 5th"
+    ("date", rf"{_ON}(?P<number>[0-9]{{1,2}})(?:{_RUSSIAN_ORDINAL})? {words.DAY_OF_MONTH}"),
+    ("date", rf"{_ON}(?P<number>[0-9]{{1,2}}){_ORDINAL}"),
+    # "in two weeks", "tomorrow"
+    ("date", rf"(?:{words.IN_DURATION}) (?:{_COUNT} )?(?P<unit>{_any_of(words.DURATION_UNITS)})"),
+    ("date", rf"{_ON}(?P<shift>{_any_of(words.DAY_OFFSETS)})"),
+    # "at 5.07" is a time, "5.07" a date, and "5.30", which cannot be a date, a time again.
+    ("time", rf"{_AT}{_HOUR}{_MINUTE}"),
+    ("date", rf"(?!(?:{words.AT}) ){_ON}{_DAY_DOT_MONTH}"),
+    ("time", rf"{_OPTIONAL_AT}{_HOUR}{_MINUTE}"),
+    # «10 ч 30 мин», "10 o'clock", "at 10"
+    ("time", rf"{_OPTIONAL_AT}{_HOUR} ?{_O_CLOCK}\.? ?{_MINUTE_AFTER_O_CLOCK}"),
+    ("time", rf"{_OPTIONAL_AT}{_HOUR} ?{_O_CLOCK}"),
+    ("time", rf"{_AT}(?P<hour>[0-9]{{1,2}}|{words.ONE_O_CLOCK})"),
+    # Noon, midnight, and a number alone.
+    ("time", rf"{_OPTIONAL_AT}(?:12 )?(?P<noon>{words.NOON})"),
+    ("time", rf"{_OPTIONAL_AT}(?:12 )?(?P<midnight>{words.MIDNIGHT})"),
+    ("time", rf"{_OPTIONAL_AT}(?P<bare>[0-9]{{1,4}})"),
+    # Ranges, such as "from 10 am to 4 pm" and "10:00-16:00".
+    (
+        "time",
+        (
+            rf"{_RANGE_START} (?P<part>{_AM_OR_PM})(?:{_UNTIL}|[ -])"
+            rf"{_RANGE_END} (?P<end_part>{words.AM_OR_PM})"
+        ),
+    ),
+    ("time", rf"{_RANGE_START}(?:{_UNTIL}|[ -](?=\d+(?P=gap))){_RANGE_END}(?!.*\b{_AM_OR_PM})"),
+)
+"""(token kind, pattern) pairs, in order of preference."""
+_BOUNDARY = r"\.?(?=[ ,;]|$)"
+
+
+def tokenise(text: str) -> dict[str, str]:
+    """Split a date or time phrase into named tokens; return {} if any part is not recognised.
+
+    The keys are the token kinds (date, weekday, week, time, part, zone) and the named groups of
+    their patterns, such as "day" and "hour".
+    their patterns. For example, "5 July at 10" gives
+    {"date": "5 july", "day": "5", "word": "july", "time": "at 10", "hour": "10"}.
+    """
+    normalised = fold_case(text)
+    for pattern, replacement in _SUBSTITUTIONS:
+        normalised = pattern.sub(replacement, normalised)
+    return _match_tokens(normalised.strip(" .,;"), {}) or {}
+
+
+def _match_tokens(rest: str, tokens: Mapping[str, str]) -> dict[str, str] | None:
+    """Match at most one token of each kind, backtracking until all text is consumed."""
+    if not rest:
+        return dict(tokens)
+    for kind, pattern in _TOKEN_PATTERNS:
+        if kind in tokens:
+            continue
+        match = re.match(pattern + _BOUNDARY, rest)
+        if match is None:
+            continue
+        groups = {name: value for name, value in match.groupdict().items() if value is not None}
+        remainder = rest[match.end() :].lstrip(" ,;")
+        result = _match_tokens(remainder, {**tokens, kind: match[0], **groups})
+        if result is not None:
+            return result
+    return None

@@ -1,0 +1,197 @@
+"""The Russian and English words of dates and times, such as «в пятницу в 10 утра», "Friday 10am".
+
+All words are in lower case and spell ё as е. A Russian word is listed in each grammatical case in
+which people type it, and its English counterparts follow it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import StrEnum
+from typing import TypeVar
+
+_Meaning = TypeVar("_Meaning")
+
+
+class Week(StrEnum):
+    """The week that a word before a weekday points to."""
+
+    THIS = "this"
+    NEXT = "next"
+    NEAREST = "nearest"
+
+
+class DurationUnit(StrEnum):
+    """The units to which all durations are reduced: a week is 7 days, and a year 12 months."""
+
+    MINUTE = "minute"
+    DAY = "day"
+    MONTH = "month"
+
+
+def _expand_synonyms(meanings: Mapping[str, _Meaning]) -> dict[str, _Meaning]:
+    """Turn {"may|мая": 5} into {"may": 5, "мая": 5}."""
+    by_word = {}
+    for synonyms, meaning in meanings.items():
+        for word in synonyms.split("|"):
+            by_word[word] = meaning
+    return by_word
+
+
+# Words and their meanings
+
+MONTHS = _expand_synonyms(
+    {
+        "января|январь|янв|january|jan": 1,
+        "февраля|февраль|фев|февр|february|feb": 2,
+        "марта|март|мар|march|mar": 3,
+        "апреля|апрель|апр|april|apr": 4,
+        "мая|май|may": 5,
+        "июня|июнь|июн|june|jun": 6,
+        "июля|июль|июл|july|jul": 7,
+        "августа|август|авг|august|aug": 8,
+        "сентября|сентябрь|сен|сент|september|sep|sept": 9,
+        "октября|октябрь|окт|october|oct": 10,
+        "ноября|ноябрь|ноя|нояб|november|nov": 11,
+        "декабря|декабрь|дек|december|dec": 12,
+    }
+)
+"""The number of each month, by its name or abbreviation."""
+
+WEEKDAYS = _expand_synonyms(
+    {
+        "понедельник|понедельника|понедельнику|пн|monday|mon": 0,
+        "вторник|вторника|вторнику|вт|tuesday|tues|tue": 1,
+        "среда|среду|среды|среде|ср|wednesday|wed": 2,
+        "четверг|четверга|четвергу|чт|thursday|thurs|thur|thu": 3,
+        "пятница|пятницу|пятницы|пятнице|пт|friday|fri": 4,
+        "суббота|субботу|субботы|субботе|сб|saturday|sat": 5,
+        "воскресенье|воскресенья|воскресенью|вс|sunday|sun": 6,
+    }
+)
+"""The number of each day of the week. Monday is 0, as in `date.weekday`."""
+
+WEEK_QUALIFIERS = _expand_synonyms(
+    {
+        "эту|этот|это|этой|this": Week.THIS,
+        "следующую|следующий|следующее|следующей|следующего|следующему|след": Week.NEXT,
+        "будущей|next": Week.NEXT,
+        "ближайшую|ближайший|ближайшее|ближайшей|ближайшего|ближайшему|coming": Week.NEAREST,
+    }
+)
+"""The words that say which week is meant, as in "next Friday"."""
+
+DAY_OFFSETS = _expand_synonyms(
+    {
+        "позавчера": -2,
+        "вчера|yesterday": -1,
+        "сегодня|today": 0,
+        "завтра|tomorrow": 1,
+        "послезавтра|day after tomorrow": 2,
+    }
+)
+"""The days from today. «Позавчера» is the day before yesterday."""
+
+DURATION_UNITS = _expand_synonyms(
+    {
+        "минуту|минуты|минут|мин|minute|minutes|min": (DurationUnit.MINUTE, 1),
+        "полчаса|half an hour": (DurationUnit.MINUTE, 30),
+        "час|часа|часов|hour|hours": (DurationUnit.MINUTE, 60),
+        "день|дня|дней|day|days": (DurationUnit.DAY, 1),
+        "неделю|недели|недель|week|weeks": (DurationUnit.DAY, 7),
+        "месяц|месяца|месяцев|month|months": (DurationUnit.MONTH, 1),
+        "полгода|half a year": (DurationUnit.MONTH, 6),
+        "год|года|лет|year|years": (DurationUnit.MONTH, 12),
+    }
+)
+"""The length of each unit of time, as (smaller unit, how many of them)."""
+
+NUMBER_WORDS = _expand_synonyms(
+    {
+        "один|одну|одна|a|an|one": 1,
+        "два|две|two": 2,
+        "три|three": 3,
+        "четыре|four": 4,
+        "пять|five": 5,
+        "шесть|six": 6,
+        "семь|seven": 7,
+        "восемь|eight": 8,
+        "девять|nine": 9,
+        "десять|ten": 10,
+    }
+)
+"""The numbers that people spell out, as in "in two weeks"."""
+
+PARTS_OF_DAY = _expand_synonyms(
+    {
+        "утра|утром": frozenset(range(3, 12)),
+        "дня|днем|afternoon": frozenset(range(12, 18)),
+        "вечера|вечером|evening": frozenset(range(16, 24)),
+        "ночи|ночью|night": frozenset({22, 23, *range(6)}),
+        "morning": frozenset(range(1, 12)),
+        "am": frozenset(range(12)),
+        "pm": frozenset(range(12, 24)),
+    }
+)
+"""The hours (0 to 23) that each word can refer to. «Утра» and «утром» mean "in the morning"."""
+
+ZONES = _expand_synonyms({"нск|nsk": "Asia/Novosibirsk", "мск|msk": "Europe/Moscow"})
+"""The time zones that people name: Novosibirsk time and Moscow time."""
+
+ONE_O_CLOCK = "час"
+"""The word "hour". Without a number, «в час» means "at one o'clock"."""
+EVERY_OTHER_DAY = "через день"
+"""Literally "in a day", which some people mean as tomorrow and others as the day after."""
+
+# Alternatives for regular expressions. Each must be put into a group before use.
+
+BEFORE_DATE = "во?|на|ко?|до|on|by|at|for"
+"""The prepositions before a date: «в» (on), «на» (for), «к» (by), «до» (until)."""
+BEFORE_TIME = "во?|ко?|до|на|at|by|for|@"
+"""The same before a time of day."""
+ONLY_BEFORE_TIME = "во?|с|at|from|@"
+"""The prepositions after which a number is certainly a time: «в» (at), «с» (from)."""
+AT = "во?|at"
+FROM = "с|from"
+UNTIL = "до|по|to|till|until"
+IN_DURATION = "через|in"
+"""The preposition of "in two weeks"."""
+BEFORE_WEEK = "на|of"
+"""The preposition of «в среду на этой неделе», "Wednesday of this week"."""
+BEFORE_ZONE = "по"
+"""The preposition of «по мск», "by Moscow time"."""
+AT_AFTER_YEAR = "в"
+"""The "at" that is often typed without a space before it: «5 июля 2016г.в 10:00»."""
+
+THIS_OR_NEXT = "этой|следующей|будущей|this|next"
+"""The entries of WEEK_QUALIFIERS that can stand before WEEK."""
+WEEK = "неделе|week"
+STARTING = "начало|starting"
+NOON = "полдень|noon|midday"
+MIDNIGHT = "полночь|midnight"
+AM_OR_PM = r"[ap]\.?m|утра|дня|вечера"
+"""The words that follow an hour: in the morning, in the afternoon, in the evening."""
+
+RUSSIAN_ORDINAL_ENDING = "го|е|ое|му"
+"""The endings of «5-го» and «5-е», which both mean "5th"."""
+GENITIVE_ORDINAL_ENDING = "го"
+"""The only one of them that is used in the date of a document."""
+ENGLISH_ORDINAL_ENDING = "st|nd|rd|th"
+DAY_OF_MONTH = "числ(?:а|о|у)"
+"""The word for a day of the month: «5 числа» is "on the 5th"."""
+
+YEAR = "года|год|г"
+"""The word "year", which follows the number, and its abbreviation."""
+YEAR_IN_A_DATE = "года|г"
+"""Only the forms of YEAR that are correct after a day and a month."""
+YEAR_WITH_FULL_STOP = r"года|год|г\.?"
+YEAR_LETTER = "г"
+"""The first letter of every form of YEAR."""
+
+O_CLOCK = "часов|часа|час|ч|o.?clock"
+RUSSIAN_HOURS = "ч(?:ас(?:а|ов)?)?"
+"""The word "hours" and its abbreviation, as in «10:00 часов»."""
+HOUR_LETTER = "ч"
+"""The "h" of «10ч30», which is 10:30."""
+MINUTES = "мин(?:уты|ут)?"
+"""The word "minutes" and its abbreviation."""

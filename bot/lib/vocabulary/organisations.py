@@ -1,0 +1,303 @@
+"""The words in the names and details of organisations: legal forms, and labels such as «ИНН».
+
+Russia identifies an organisation by three numbers: the taxpayer number (ИНН, INN), the state
+registration number (ОГРН, OGRN) and the tax registration reason code (КПП, KPP).
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+# Legal forms
+
+
+@dataclass(frozen=True)
+class LegalFormName:
+    """The abbreviated and the full spelling of a legal form."""
+
+    id: str
+    """The stored id of the legal form; "" if the spelling does not determine it."""
+    abbreviation: str
+    full_name: str
+
+
+_STATE = "государственное"  # "state"
+_EDUCATIONAL = "образовательное учреждение"  # "educational institution"
+
+# Companies: limited liability; public, non-public, closed, open and plain joint-stock; and an
+# individual entrepreneur.
+_COMPANY_FORMS = (
+    LegalFormName("ooo", "ООО", "Общество с ограниченной ответственностью"),
+    LegalFormName("pao", "ПАО", "Публичное акционерное общество"),
+    LegalFormName("nao", "НАО", "Непубличное акционерное общество"),
+    LegalFormName("nao", "ЗАО", "Закрытое акционерное общество"),
+    LegalFormName("", "ОАО", "Открытое акционерное общество"),
+    LegalFormName("nao", "АО", "Акционерное общество"),
+    LegalFormName("ip", "ИП", "Индивидуальный предприниматель"),
+    LegalFormName("ooo", "LLC", "Limited Liability Company"),
+    LegalFormName("pao", "PJSC", "Public Joint Stock Company"),
+    LegalFormName("nao", "JSC", "Joint Stock Company"),
+)
+_INSTITUTION_FORMS = (
+    # Federal institutions: for research, for higher and other education; autonomous and budgetary
+    # ones; and a federal unitary enterprise.
+    LegalFormName("fgbnu", "ФГБНУ", f"Федеральное {_STATE} бюджетное научное учреждение"),
+    LegalFormName(
+        "fgbou", "ФГБОУ ВО", f"Федеральное {_STATE} бюджетное {_EDUCATIONAL} высшего образования"
+    ),
+    LegalFormName("fgbou", "ФГБОУ", f"Федеральное {_STATE} бюджетное {_EDUCATIONAL}"),
+    LegalFormName(
+        "other", "ФГАОУ ВО", f"Федеральное {_STATE} автономное {_EDUCATIONAL} высшего образования"
+    ),
+    LegalFormName("other", "ФГАОУ", f"Федеральное {_STATE} автономное {_EDUCATIONAL}"),
+    LegalFormName("other", "ФГАУ", f"Федеральное {_STATE} автономное учреждение"),
+    LegalFormName("fgbu", "ФГБУН", f"Федеральное {_STATE} бюджетное учреждение науки"),
+    LegalFormName("fgbu", "ФГБУ", f"Федеральное {_STATE} бюджетное учреждение"),
+    LegalFormName("other", "ФГУП", f"Федеральное {_STATE} унитарное предприятие"),
+    # Regional ones: for health care, for vocational education; autonomous and budgetary ones; and
+    # a unitary enterprise.
+    LegalFormName("gbuz", "ГБУЗ", f"{_STATE} бюджетное учреждение здравоохранения"),
+    LegalFormName("other", "ГАУЗ", f"{_STATE} автономное учреждение здравоохранения"),
+    LegalFormName("gapou", "ГАПОУ", f"{_STATE} автономное профессиональное {_EDUCATIONAL}"),
+    LegalFormName("other", "ГБПОУ", f"{_STATE} бюджетное профессиональное {_EDUCATIONAL}"),
+    LegalFormName("gau", "ГАУ", f"{_STATE} автономное учреждение"),
+    LegalFormName("other", "ГБУ", f"{_STATE} бюджетное учреждение"),
+    LegalFormName("other", "ГУП", f"{_STATE} унитарное предприятие"),
+    # Municipal ones: a unitary enterprise, a budgetary and an autonomous institution.
+    LegalFormName("other", "МУП", "Муниципальное унитарное предприятие"),
+    LegalFormName("other", "МБУ", "Муниципальное бюджетное учреждение"),
+    LegalFormName("other", "МАУ", "Муниципальное автономное учреждение"),
+)
+_OTHER_FORMS = (
+    # An autonomous non-profit organisation and a non-profit partnership.
+    LegalFormName("ano", "АНО", "Автономная некоммерческая организация"),
+    LegalFormName("other", "НП", "Некоммерческое партнёрство"),
+    # Associations of gardeners, of home owners and of property owners.
+    LegalFormName("other", "СНТ", "Садоводческое некоммерческое товарищество"),
+    LegalFormName("other", "ТСЖ", "Товарищество собственников жилья"),
+    LegalFormName("other", "ТСН", "Товарищество собственников недвижимости"),
+    # An association, a union and a foundation.
+    LegalFormName("association", "Ассоциация", "Ассоциация"),
+    LegalFormName("association", "Союз", "Союз"),
+    LegalFormName("fund", "Фонд", "Фонд"),
+)
+# A ministry, a department, a government, an administration and a mayor's office.
+_AUTHORITY_WORDS = (
+    "Министерство",
+    "Департамент",
+    "Правительство",
+    "Администрация",
+    "Мэрия",
+    "Ministry",
+    "Government of",
+    "City Hall",
+)
+_AUTHORITY_FORMS = tuple(LegalFormName("authority", word, word) for word in _AUTHORITY_WORDS)
+
+LEGAL_FORM_NAMES = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS, *_AUTHORITY_FORMS)
+"""All known spellings. They are tried in this order, so one comes before any that begins it."""
+
+FOREIGN_LEGAL_FORMS = "Ltd|Inc|GmbH|Corp|PLC"
+"""A pattern for the abbreviations that end the names of foreign companies."""
+
+# Comparing names, which are in lower case by then
+
+COMMON_FORM_ABBREVIATIONS = frozenset(
+    "ооо ао пао нао зао оао ип ано фгбу фгбну фгбоу гбуз гау гапоу llc jsc".split()  # noqa: SIM905
+)
+"""The abbreviations of LEGAL_FORM_NAMES that are set aside when two names are compared."""
+
+ABBREVIATION_BY_SPELT_OUT_FORM = {
+    "общество с ограниченной ответственностью": "ооо",
+    "публичное акционерное общество": "пао",
+    "непубличное акционерное общество": "нао",
+    "закрытое акционерное общество": "зао",
+    "открытое акционерное общество": "оао",
+    "акционерное общество": "ао",
+    "индивидуальный предприниматель": "ип",
+    "автономная некоммерческая организация": "ано",
+}
+"""The full spellings of the Russian companies above, and of an autonomous non-profit."""
+
+EQUIVALENT_FORMS = {
+    "ooo": "ооо",  # typed in Latin letters
+    "llc": "ооо",
+    "пао": "ао",
+    "нао": "ао",
+    "зао": "ао",
+    "оао": "ао",
+    "jsc": "ао",
+}
+"""The abbreviations that count as another one. A joint-stock company may have changed its kind."""
+
+# Labels in pasted company details
+
+
+class Label(StrEnum):
+    """The kind of value that a label introduces; NONE is free text, such as a letterhead."""
+
+    NONE = "none"
+    INN = "inn"
+    INN_KPP = "inn_kpp"
+    KPP = "kpp"
+    OGRN = "ogrn"
+    FULL_NAME = "full_name"
+    SHORT_NAME = "short_name"
+    LEGAL_ADDRESS = "legal_address"
+    ADDRESS = "address"
+    OTHER_ADDRESS = "other_address"
+    HEAD = "head"
+    PHONE = "phone"
+    EMAIL = "email"
+    BANK = "bank"
+    OTHER = "other"
+
+
+# "Of the organisation" (enterprise, company...), "in Russian", "according to the charter", and a
+# remark in brackets.
+_LABEL_SUFFIX = (
+    r"(?:\s+(?:организации|предприятия|юридического\s+лица|учреждения|компании|общества|фирмы))?"
+    r"(?:\s+(?:на\s+русском\s+языке|по\s+уставу|(?:в\s+соответствии|согласно)[^:\n\t]*))?"
+    r"(?:\s*\([^)\n]*\))?"
+)
+_IN_FOREIGN_LANGUAGE = r"\s+на\s+(?:английском|иностранном)\s+языке"  # or "in English"
+_ACTING = r"(?:(?:и\.\s?о\.|врио)\s*)?"  # as in "acting director"
+# Deputy, assistant, financial, commercial, technical.
+_NOT_THE_HEAD = r"(?:зам|пом|фин|ком|тех|deputy|financ|commercial|technical)\w{0,9}"
+_NAME_WORD = r"(?:наименование|название)"  # two words for "name"
+
+UNAMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
+    # The bank's own numbers, address and telephone, and its identification code.
+    (Label.BANK, r"(?:ИНН|КПП|ОГРН|БИК|Адрес|Телефон)\s+банка"),
+    (Label.BANK, r"БИК|BIC|BIK|SWIFT(?:\s+code)?"),
+    # "Bank details", and accounts: settlement, correspondent, treasury and personal.
+    (Label.BANK, r"[рк]\s?/\s?сч?|[рк]/сч[её]т|(?:банковские|платёжные|платежные)\s+реквизиты"),
+    (Label.BANK, r"(?:расч[её]тный|корр?(?:\.|еспондентский)?|банковский)\s*сч[её]т"),
+    (Label.BANK, r"(?:единый\s+)?казначейский\s+сч[её]т|л\s?/\s?с|лицевой\s+сч[её]т"),
+    (Label.BANK, r"(?:settlement|correspondent|corr\.?|bank)\s+account|bank\s+details"),
+    # The three numbers. The long Russian phrase is "taxpayer identification number".
+    (Label.INN_KPP, r"ИНН\s*[/\\|,и]\s*КПП|INN\s*/\s*KPP"),
+    (Label.INN, r"(?:Идентификационный\s+номер\s+налогоплательщика\s*\(?)?ИНН"),
+    (Label.INN, r"INN|TIN|Tax(?:payer)?\s+(?:ID|identification\s+number|number)"),
+    (Label.KPP, r"КПП|KPP|Tax\s+registration\s+reason\s+code"),
+    (Label.OGRN, r"ОГРН(?:ИП)?|OGRN(?:IP)?|PSRN|(?:State\s+)?registration\s+number"),
+    # Statistical codes.
+    (Label.OTHER, r"ОК(?:ПО|ВЭД|ТМО|АТО|ОГУ|ФС|ОПФ)(?:\s*-?\s*2)?|OKPO|OKVED"),
+    # "Email address".
+    (Label.EMAIL, r"(?:Адрес\s+)?эл(?:ектронн(?:ая|ой)|\.)?\s*почт[аы]|E-?mail"),
+    # "Acting on the basis of", which follows the head's name in a contract, and "fax".
+    (Label.OTHER, r"(?:действующ\w+|действует)\s+на\s+основании|Факс|Fax"),
+    # "Telephone", perhaps "of the head" or "of the organisation", and "mobile".
+    (Label.PHONE, r"Тел(?:ефон(?:ы)?)?(?:\.?\s*/\s*факс)?(?:\s+(?:руководителя|организации))?"),
+    (Label.PHONE, r"Phone(?:\s+number)?|Tel(?:ephone)?|Моб(?:ильный)?"),
+)
+"""(kind, pattern) of the words that count as labels anywhere in the text."""
+
+AMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
+    # "Name of the bank", perhaps "of the payee" or "of the payer".
+    (
+        Label.BANK,
+        rf"(?:(?:полное\s+)?{_NAME_WORD}\s+)?банк(?:а)?(?:\s+(?:получател[ья]|плательщика))?",
+    ),
+    # "Details", "payee", "supplier", "buyer": headings, after which free text follows.
+    (Label.NONE, r"реквизиты|получатель(?:\s+платежа)?|поставщик|покупатель"),
+    # "Servicing bank".
+    (Label.BANK, r"обслуживающий\s+банк|(?:beneficiary\s+)?bank(?:\s+name)?"),
+    # The name in a foreign language.
+    (
+        Label.OTHER,
+        rf"(?:\w+\s+)?(?:фирменное\s+)?{_NAME_WORD}(?:\s+организации)?{_IN_FOREIGN_LANGUAGE}",
+    ),
+    # "Abbreviated name", "short name".
+    (
+        Label.SHORT_NAME,
+        rf"(?:сокр(?:ащ[её]нное|\.)|краткое)(?:\s+фирменное)?\s+{_NAME_WORD}{_LABEL_SUFFIX}",
+    ),
+    (Label.SHORT_NAME, r"(?:short|abbreviated)\s+(?:company\s+)?name"),
+    # "Name", perhaps "full", "official" or "full and abbreviated".
+    (
+        Label.FULL_NAME,
+        (
+            r"(?:(?:полное|полн\.|официальное|фирменное)\s+){0,2}(?:и\s+сокращ[её]нное\s+)?"
+            rf"{_NAME_WORD}{_LABEL_SUFFIX}"
+        ),
+    ),
+    # "Organisation", "enterprise", "customer", "contractor".
+    (
+        Label.FULL_NAME,
+        r"(?:(?:full|legal|company)\s+){1,3}name|организация|предприятие|заказчик|исполнитель",
+    ),
+    # "Legal address", perhaps "and actual" or "and postal"; "location"; "registered address".
+    (
+        Label.LEGAL_ADDRESS,
+        (
+            r"юр(?:идический|\.)?(?:\s*(?:/|и|,)\s*(?:фактический|почтовый))*\s*адрес"
+            rf"{_LABEL_SUFFIX}(?:\s*/\s*\w+\s+адрес)?"
+        ),
+    ),
+    (Label.LEGAL_ADDRESS, r"(?:адрес\s*)?\(?место\s*нахождени[ея]\)?|адрес\s+регистрации"),
+    (Label.LEGAL_ADDRESS, r"(?:legal|registered)(?:\s+office)?\s+address"),
+    # "Actual address", "postal address".
+    (Label.OTHER_ADDRESS, r"(?:факт|почт)(?:ический|овый|\.)?(?:\s*[/и,]\s*\w+)?\s*адрес"),
+    (Label.OTHER_ADDRESS, r"(?:postal|mailing|actual|business)\s+address"),
+    # "Website", "contact person".
+    (Label.OTHER, r"адрес\s+сайта|(?:официальный\s+)?сайт|web-?site|контактное\s+лицо"),
+    # Directors who are not the head.
+    (Label.OTHER, r"(?:зам|фин|комм?|техн?)\.\s*(?:ген\.\s*)?директора?"),
+    (Label.OTHER, rf"{_NOT_THE_HEAD} (?:генерального )?(?:директора?|director)(?= ?:)"),
+    # "Address".
+    (Label.ADDRESS, rf"адрес{_LABEL_SUFFIX}|address"),
+    # "Chief accountant", "date of...", "main kind of (activity)".
+    (
+        Label.OTHER,
+        r"(?:(?:главный|гл\.)\s*)?бухгалтер|chief\s+accountant|дата\s+\w+|основной\s+вид",
+    ),
+    # "Head", perhaps "full name of the" or "position of the".
+    (
+        Label.HEAD,
+        (
+            r"(?:(?:Ф\.?\s?И\.?\s?О\.?|должность)(?:\s*(?:,|и)\s*\S+)?\s+)?руководител[ья]"
+            rf"{_LABEL_SUFFIX}"
+        ),
+    ),
+    # "General director", "executive director", "managing director".
+    (Label.HEAD, rf"{_ACTING}(?:ген|исп|управляющ)[а-я]{{0,12}}[.-]?\s*дир(?:ектора?|\.|-р)?"),
+    # "Director", "chief physician", "rector".
+    (Label.HEAD, rf"{_ACTING}(?:директор|гл(?:ав(?:ный|ного)?)?\.?\s*врач|ректор)а?"),
+    # "President", "chair of the board", "minister", "manager".
+    (Label.HEAD, r"президент|пред(?:седатель|\.)(?:\s*(?:правления|совета))?|министр|управляющий"),
+    (
+        Label.HEAD,
+        r"chief\s+executive(?:\s+officer)?|CEO|(?:(?:general|gen\.|managing)\s+)?director|head|president",
+    ),
+)
+"""(kind, pattern) of ordinary words, which are labels only if they start a line or precede ":"."""
+
+# Alternatives for regular expressions. Each must be put into a group before use.
+
+INN_LABEL = "ИНН|INN"
+OGRN_LABEL = "ОГРН(?:ИП)?|OGRN(?:IP)?"
+"""The ending ИП marks the number of an individual entrepreneur."""
+KPP_LABEL = "КПП|KPP"
+BANK = r"банка?\b|bank"
+PARTY_CLAUSE_START = r"в лице|именуем\w+|hereinafter"
+"""The words after a party's name in a contract: "represented by", "referred to as"."""
+BEFORE_SHORT_NAME = r"далее(?: по тексту)?|сокр(?:ащ[её]нно|\.)|кратко|short name"
+"""The words between a full and a short name: "hereinafter", "abbreviated", "in short"."""
+NAMED_AFTER = r"им\.?|имени"
+"""The word "named after": the person who follows it is part of an institution's name."""
+
+# Words that say little
+
+GENERIC_OFFER_WORDS = (
+    # Services, products, goods, equipment, production, materials, articles, works, company.
+    "услуги продукция товары оборудование производство материалы изделия работы компания"
+    # System, solutions, technologies, development, supply, sale, medical, modern, various.
+    " система решения технологии разработка поставка продажа медицинский современный различный"
+    " services products equipment production materials works systems solutions technologies"
+    " development supply medical supplier manufacturer contractor partner"
+    # Supplier, manufacturer, contractor, partner.
+    " поставщик производитель подрядчик партнер"
+)
+"""Space-separated words that are on too many cards to tell one partner from another."""

@@ -1,0 +1,119 @@
+"""The words in lists of participants: column headings, and what people write in cells.
+
+All are in lower case unless said otherwise. Column keys are those of the import, `COLUMNS` in
+`bot.features.people.spreadsheets.models`.
+"""
+
+from __future__ import annotations
+
+# Headings, without punctuation: "E-mail" is "e mail".
+
+_HEADING_PHRASES = {
+    # Short name, name, organisation, participant, company, enterprise, counterparty.
+    "short_name": (
+        "краткое название, краткое наименование, сокращенное наименование, наименование, "
+        "название, организация, участник, компания, предприятие, short name, name, "
+        "organisation, organization, company, наименование организации, название организации, "
+        "наименование участника, наименование предприятия, участники, контрагент, "
+        "member, participant, institution, affiliation"
+    ),
+    "full_name": "полное название, полное наименование, full name",
+    # The three numbers of an organisation; the long phrase is "taxpayer identification number".
+    "inn": "инн, inn, tax id, идентификационный номер налогоплательщика",
+    "ogrn": "огрн, огрнип, ogrn",
+    "kpp": "кпп, kpp",
+    # Legal form, form of ownership.
+    "legal_form": (
+        "правовая форма, организационно правовая форма, форма собственности, опф, legal form"
+    ),
+    "cluster_role": "роль в кластере, роль, role in the cluster, role",
+    # Specialisation, kind of activity, profile, what they do.
+    "specialisation": (
+        "специализация, вид деятельности, деятельность, профиль, чем занимаются, чем занимается, "
+        "что делают, что делает, specialisation, specialization, what they do"
+    ),
+    # Offers, what they offer; needs, what they are looking for.
+    "offers": "предложения, предлагает, предлагают, что предлагают, offers",
+    "needs": "потребности, нужно, ищет, ищут, что нужно, что ищут, needs",
+    # Address, legal address, location.
+    "address": "адрес, юридический адрес, местонахождение, address",
+    # Participation, vote, right to vote.
+    "status": "участие, голос, право голоса, takes part, vote",
+    # Contact person, full name, representative, person in charge, who, whom to talk to, head,
+    # director, surname.
+    "name": (
+        "контактное лицо, контакт, контакты, фио, ф и о, представитель, ответственный, "
+        "ответственное лицо, кто от них, от них, кто, с кем говорить, "
+        "contact person, contact, representative, руководитель, директор, director, ceo, фамилия, "
+        "person, first name"
+    ),
+    # Position, works as.
+    "position": "должность, кем работает, кем, position, job title, contact position, title",
+    # Telephone, contact telephone, mobile.
+    "phone": (
+        "телефон, тел, контактный телефон, мобильный телефон, моб, телефоны, телефона, phone, "
+        "telephone, tel, mobile, contact phone, contact number"
+    ),
+    # Mail, email, email address.
+    "email": (
+        "почта, электронная почта, адрес электронной почты, эл почта, e mail, email, mail, "
+        "contact email, contact e mail"
+    ),
+    # Role of the representative.
+    "role": "роль представителя, role of the person",
+}
+HEADING_SYNONYMS = {key: tuple(words.split(", ")) for key, words in _HEADING_PHRASES.items()}
+"""Recognised Russian and English headings by column key; of two exact matches the first wins."""
+
+NAME_HEADING_WORDS = "наименование|название|name"
+"""A pattern for the words that mean the name of a thing, not of a person."""
+NAME_PART_HEADINGS = frozenset({"имя", "отчество", "last name", "surname"})
+"""The headings of columns that continue a person's name: given name, patronymic, surname."""
+ORGANISATION_HEADINGS = "(organi[sz]ation|company|institution|affiliation)( name)?"
+"""A pattern for the English headings beside which "Name" means the person's name."""
+JOB_TITLE_HEADINGS = ("директор", "director", "ceo")
+"""The headings that are just as likely to be a value in the column of positions."""
+
+# Cells
+
+VOTING_SYNONYMS = ("да", "yes", "голосует", "votes")
+"""What people write for an organisation that votes."""
+OBSERVING_SYNONYMS = ("нет", "no", "без права голоса", "наблюдает", "observes")
+"""What they write for an observer. The long phrase is "without the right to vote"."""
+CORE_MANUFACTURER_SYNONYMS = ("ядро", "производитель", "core", "manufacturer")
+MAIN_REPRESENTATIVE_SYNONYMS = ("основной", "главный", "главный представитель", "main")
+"""Two words for "main", and "main representative"."""
+CONTACT_SYNONYMS = ("контакт", "contact")
+
+YES_OR_NO = "да|нет|yes|no"
+RUSSIAN_NO = "нет"
+"""The word "no", which also stands for "there is none" in a column of any kind."""
+
+PLACEHOLDERS = (
+    # Dashes; "n/a"; "no", "no data"; "not specified", "not appointed", "unknown".
+    r"[-–—?]*|н/д|n/a|нет( данных| сведений| информации)?|не ?(указан|назначен|известн)[аоы]?"
+    # "Absent", "being clarified", "vacancy".
+    r"|отсутствует|уточняется|вакансия|vacant|none|unknown|no data|not specified"
+    # "Contact person", written in place of a name.
+    r"|контактное лицо|contact person"
+)
+"""A pattern for the cells that stand for no value."""
+
+FORMULA_ERRORS = r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}"
+"""A pattern for a failed formula, in its own case: "#REF!", «#Н/Д» (N/A), «Ошибка:502» (error)."""
+TOTAL_LABELS = r"(итого|всего)\b|total[\d ]*$"
+"""A pattern for the start of a row of totals."""
+RUSSIAN_TOP_LEVEL_DOMAIN = "рф"
+"""The Cyrillic counterpart of .ru."""
+
+# Lines of a pasted list. These are alternatives for regular expressions, to be put into a group.
+
+LIST_TITLE_WORDS = "список|реестр|перечень|участники|list of"
+"""The first word of a title: list, register, index, participants."""
+PASTED_EMAIL_LABEL = r"e-?mail|эл\. ?почта|почта"
+"""The words "email" and "mail"."""
+PASTED_INN_LABEL = "инн|inn"
+PASTED_KPP_AFTER_INN = "/кпп"
+"""The end of the label «ИНН/КПП», after which both numbers follow."""
+PASTED_OGRN_LABEL = "огрн(?:ип)?|ogrn"
+PASTED_KPP_LABEL = "кпп|kpp"
