@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-TELEGRAM, EMAIL = "telegram", "email"
+TELEGRAM = "telegram"
+EMAIL = "email"
 
 
 class Address(NamedTuple):

@@ -12,7 +12,7 @@ Label = TypeVar("Label")
 Tone = Literal["accent", "muted", "good", "bad"]
 
 WIDTH_PIXELS = 720
-"""Twice the width of a phone's screen."""
+"""The width of a chart: twice that of a phone's screen."""
 HEADER_PIXELS = 100
 LINE_PIXELS = 26
 """The height of one line of a label."""
@@ -25,11 +25,13 @@ NODE_PIXELS = 38
 
 
 class Bar(NamedTuple, Generic[Label]):
+    """A horizontal bar from `start` to `end`, in the units of the axis."""
+
     label: Label
     start: int
     end: int
     note: Label
-    """Written beside the bar. Says in words what its length and colour show."""
+    """The text beside the bar, which says in words what its length and colour show."""
     tone: Tone
 
     @property
@@ -75,7 +77,7 @@ class Chart(Generic[Label]):
     """What the bars are compared with: a threshold, or today."""
     grid: tuple[Line[Label], ...] = ()
     is_wide: bool = False
-    """Twice as wide, with the labels beside the bars instead of above them. Not for a map."""
+    """Whether it is twice as wide, with the labels beside the bars, not above. Not for a map."""
     nodes: tuple[Node[Label], ...] = ()
     arcs: tuple[Arc, ...] = ()
     legend: tuple[Label, ...] = ()
@@ -83,7 +85,9 @@ class Chart(Generic[Label]):
 
     def row_height(self, bar: Bar[Label]) -> int:
         label_height = LINE_PIXELS * len(bar.label_lines)
-        return label_height + LINE_PIXELS if self.is_wide else label_height + BAR_PIXELS
+        if self.is_wide:
+            return label_height + LINE_PIXELS
+        return label_height + BAR_PIXELS
 
     def as_wide(self) -> Chart[Label]:
         return replace(self, is_wide=True)
@@ -93,12 +97,17 @@ class Chart(Generic[Label]):
         """The width and height of the picture in pixels."""
         height = HEADER_PIXELS + sum(map(self.row_height, self.bars)) + FOOTER_PIXELS
         height += NODE_PIXELS * len(self.nodes) + LINE_PIXELS * len(self.legend)
-        return WIDTH_PIXELS * (2 if self.is_wide else 1), height
+        width = 2 * WIDTH_PIXELS if self.is_wide else WIDTH_PIXELS
+        return width, height
 
     def content_hash(self) -> str:
         return hashlib.sha256(repr(self).encode()).hexdigest()
 
     def translate(self, to_text: Callable[[Label], str]) -> Chart[str]:
+        """Return the chart with each label turned into a string. The result is not wide."""
+        marker = None
+        if self.marker:
+            marker = Line(self.marker.position, to_text(self.marker.label))
         return Chart(
             to_text(self.title),
             to_text(self.alt_text),
@@ -106,7 +115,7 @@ class Chart(Generic[Label]):
                 Bar(to_text(bar.label), bar.start, bar.end, to_text(bar.note), bar.tone)
                 for bar in self.bars
             ),
-            Line(self.marker.position, to_text(self.marker.label)) if self.marker else None,
+            marker,
             tuple(Line(line.position, to_text(line.label)) for line in self.grid),
             nodes=tuple(Node(to_text(node.label), node.tone) for node in self.nodes),
             arcs=self.arcs,
@@ -116,11 +125,12 @@ class Chart(Generic[Label]):
 
 def load_chart(fields: dict[str, Any]) -> Chart[str]:
     """Restore a translated chart from its fields, decoded from JSON."""
+    marker = Line(*fields["marker"]) if fields["marker"] else None
     return Chart(
         fields["title"],
         fields["alt_text"],
         tuple(Bar(*bar) for bar in fields["bars"]),
-        Line(*fields["marker"]) if fields["marker"] else None,
+        marker,
         tuple(Line(*line) for line in fields["grid"]),
         nodes=tuple(Node(*node) for node in fields["nodes"]),
         arcs=tuple(Arc(*arc) for arc in fields["arcs"]),

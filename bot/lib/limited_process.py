@@ -27,9 +27,9 @@ from bot.lib.threads import run_in_thread
 MAX_MEMORY_BYTES = 1024**3
 MAX_OUTPUT_BYTES = 64 * 1024**2
 MAX_CPU_SECONDS = 30
-"""Processor time, so that a busy machine delays a result but does not change it."""
+"""The default limit. It counts processor time, so a busy machine only delays a result."""
 HANG_TIMEOUT_SECONDS = 600
-"""Wall time. It only ends a child that hangs without using the processor."""
+"""The limit of wall time, which only ends a child that hangs without using the processor."""
 
 _LIMIT_EXIT_CODES = {-signal.SIGABRT, -signal.SIGKILL, -signal.SIGXCPU, -signal.SIGSEGV}
 _INHERITED_VARIABLES = ("LD_LIBRARY_PATH", "PATH", "LANG", "LC_ALL", "TMPDIR")
@@ -107,10 +107,14 @@ async def _read_result(process: subprocess.Popen[bytes], output: asyncio.StreamR
         match json.loads(await output.readline() or "null"):
             case {"result": result}:
                 return result
+            case {"error": "MemoryError" as name}:
+                raise LimitExceededError(name)
             case {"error": name}:
-                raise (LimitExceededError if name == "MemoryError" else ProcessFailedError)(name)
+                raise ProcessFailedError(name)
     exit_code = await run_in_thread(process.wait)
-    raise (LimitExceededError if exit_code in _LIMIT_EXIT_CODES else ProcessFailedError)(exit_code)
+    if exit_code in _LIMIT_EXIT_CODES:
+        raise LimitExceededError(exit_code)
+    raise ProcessFailedError(exit_code)
 
 
 def child_environment() -> dict[str, str]:

@@ -29,7 +29,7 @@ def call_for_future(function: Callable[[], T]) -> T:
 
 
 async def await_for_future(function: Callable[[], Awaitable[T]]) -> T:
-    """Like `call_for_future`, for the body of a task. The task can still be cancelled."""
+    """Await the body of a task, with the exceptions of `call_for_future`. It can be cancelled."""
     task = asyncio.current_task()
     try:
         return await function()
@@ -40,7 +40,7 @@ async def await_for_future(function: Callable[[], Awaitable[T]]) -> T:
 
 
 async def run_in_thread(function: Callable[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-    """Like `asyncio.to_thread`, with the exceptions of `call_for_future`."""
+    """Run a function as `asyncio.to_thread` does, with the exceptions of `call_for_future`."""
     return await asyncio.to_thread(call_for_future, partial(function, *args, **kwargs))  # noqa: TID251
 
 
@@ -99,4 +99,6 @@ class StallDetector:
         """Return a message for `/readyz` while a block is over the limit, else []."""
         now = time.monotonic()
         since = max(self._progress_at, min(self._started_at, default=now))
-        return [f"the {self._name} is stuck"] if now - since > self.limit_seconds else []
+        if now - since > self.limit_seconds:
+            return [f"the {self._name} is stuck"]
+        return []

@@ -14,7 +14,7 @@ QUIET_HOURS_END = time(9)
 
 
 MIN_LEAD_TIME = timedelta(hours=1)
-"""A message that waits for the end of quiet hours must still come this long before its event."""
+"""How long before its event a message must still come, if it waits for the end of quiet hours."""
 
 _DAY = timedelta(days=1)
 
@@ -64,7 +64,9 @@ class WorkCalendar:
 
     def next_sending_time(self, at: datetime) -> datetime:
         """Return `at` itself outside quiet hours, and otherwise their end."""
-        return self.next_working_day_at(QUIET_HOURS_END, after=at) if self.is_quiet(at) else at
+        if self.is_quiet(at):
+            return self.next_working_day_at(QUIET_HOURS_END, after=at)
+        return at
 
     def next_working_day_at(self, local_time: time, *, after: datetime) -> datetime:
         """Return the first `local_time` on a working day that is strictly later than `after`."""
@@ -78,5 +80,5 @@ class WorkCalendar:
 
 @lru_cache
 def _load_holidays(country: str, year: int) -> HolidayBase:
-    """One complete year: a calendar that expands on demand could not be shared by threads."""
+    """Load one complete year. A calendar that expands on demand could not be shared by threads."""
     return country_holidays(country, years=year, expand=False)

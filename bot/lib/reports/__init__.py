@@ -1,0 +1,10 @@
+"""Readers and writers of files: Word documents, spreadsheets, charts, calendars and QR codes.
+
+A feature describes a document (`docx_model`, `layout`) or a chart (`bot.lib.chart`) as plain data.
+`render_process` hands that data to a child process, `render_worker`, in which `docx_writer` or
+`chart_writer` makes the file. That work would otherwise hold the GIL and delay every reply.
+`chart_cache` keeps the recent pictures.
+
+`spreadsheet_reader` reads uploaded files, and `spreadsheet_writer`, `ical`, `html_page` and `qr`
+write the other formats in the calling process.
+"""

@@ -16,7 +16,7 @@ from bot.lib.limited_process import HANG_TIMEOUT_SECONDS
 from bot.lib.reports import render_process
 
 MAX_CACHED_CHARTS = 64
-"""A picture takes up to 300 KB."""
+"""How many pictures are kept. Each takes up to 300 KB."""
 MESSAGE_WAIT_SECONDS = 4.0
 RETRY_AFTER_SECONDS = 60.0
 
@@ -25,10 +25,13 @@ log = structlog.get_logger("veche.reports")
 
 @dataclass(frozen=True)
 class Drawing:
+    """A chart's picture, which may still be in the making."""
+
     chart: Chart[str]
     png: Future[bytes | None]
-    """The result is None if drawing failed."""
+    """The picture, or None if drawing failed."""
     requested_at: float
+    """A reading of `time.monotonic`."""
 
     @property
     def age_seconds(self) -> float:
@@ -71,7 +74,9 @@ class ChartCache:
         """Return the PNG of a recently requested chart, or None."""
         with self._lock:
             drawing = self._drawings.get(content_hash)
-        return await drawing.wait(HANG_TIMEOUT_SECONDS) if drawing else None
+        if drawing is None:
+            return None
+        return await drawing.wait(HANG_TIMEOUT_SECONDS)
 
     async def png_for_message(self, chart: Chart[str]) -> bytes | None:
         """Return the PNG or None. All recipients together wait at most MESSAGE_WAIT_SECONDS."""

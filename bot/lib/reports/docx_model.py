@@ -54,7 +54,7 @@ class Paragraph:
     spans: tuple[Span, ...]
     style: Style = Style.TEXT
     is_numbered: bool = True
-    """False turns off the automatic numbering of a list or agenda item style."""
+    """Whether it has the automatic number that a list or agenda item style gives it."""
     keep_with_next: bool = False
     """Whether it stays on the same page as the next block."""
 

@@ -37,6 +37,8 @@ from bot.lib.reports.docx_model import (
     TitlePage,
     paragraph,
 )
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
+from bot.lib.vocabulary.dates import YEAR_LETTER
 
 TEMPLATE_PATH = Path(__file__).parent / "styles_template.docx"
 
@@ -44,7 +46,7 @@ TEXT_WIDTH = Mm(165)
 """The page width between the margins."""
 
 MAX_UNSPLIT_ROW_CHARS = 1_000
-"""A longer table row may break across pages."""
+"""The length above which a table row may break across pages."""
 
 MAX_PROPERTY_CHARS = 255
 """Word's limit for the title and author properties."""
@@ -61,24 +63,31 @@ _CHANGE_PROPERTIES = {
         (Removed, '<w:strike/><w:color w:val="A00000"/>'),
     )
 }
-"""Copied into each run: a comparison has thousands, and `Run.font` is too slow for them."""
+"""The formatting of changed text, to copy into each run: `Run.font` is too slow for thousands."""
 
 _INVALID_XML_CHARS = re.compile("[^\t\n\r\x20-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
+_INITIAL = rf"[{CYRILLIC_UPPER}]\."
 _UNBREAKABLE_SPACES = re.compile(
-    r"(?<=№) (?=\d)| (?=[—–] )|(?<=\d) (?=\w+ \d{4}\b)|(?<=\d) (?=г\.|%)"
-    r"|(?<=\d) (?=\d{3}\b)| (?=[А-ЯЁ]\.\s?[А-ЯЁ]\.)|(?<=\b[А-ЯЁ]\.) (?=[А-ЯЁ]\.)"
+    r"(?<=№) (?=\d)"  # after the number sign
+    r"| (?=[—–] )"  # before a dash
+    r"|(?<=\d) (?=\w+ \d{4}\b)"  # between a day and its month
+    rf"|(?<=\d) (?={YEAR_LETTER}\.|%)"  # before the abbreviation of "year", or a per cent sign
+    r"|(?<=\d) (?=\d{3}\b)"  # between groups of digits
+    rf"| (?={_INITIAL}\s?{_INITIAL})"  # before initials
+    rf"|(?<=\b{_INITIAL}) (?={_INITIAL})"  # between initials
 )
-"""Spaces inside a date or a number, before initials, a number's sign and a dash."""
+"""The spaces at which a line must not break."""
 
 
 def build_docx(document: Document) -> bytes:
     """Return the DOCX file, built in this process. Equal documents give identical bytes."""
-    file, content = docx.Document(str(TEMPLATE_PATH)), BytesIO()
+    file = docx.Document(str(TEMPLATE_PATH))
     _set_properties(file, document)
     is_landscape = False
     for block, next_block in zip(document.blocks, (*document.blocks[1:], None), strict=True):
-        if is_landscape != (isinstance(block, Picture) and block.is_landscape):
-            is_landscape = not is_landscape
+        needs_landscape = isinstance(block, Picture) and block.is_landscape
+        if needs_landscape != is_landscape:
+            is_landscape = needs_landscape
             _start_section(file, is_landscape=is_landscape)
         precedes_signature = (
             isinstance(next_block, Paragraph) and next_block.style is Style.SIGNATURE
@@ -94,6 +103,7 @@ def build_docx(document: Document) -> bytes:
             _add_table(file, block, precedes_signature=precedes_signature)
             gap = paragraph(style=Style.GAP, keep_with_next=precedes_signature)
             _add_paragraph(file, gap)  # Word merges adjacent tables
+    content = BytesIO()
     file.save(content)
     return _reset_zip_timestamps(content)
 
@@ -120,7 +130,7 @@ def _add_paragraph(file: DocxFile, block: Paragraph) -> None:
 
 
 def _set_style(docx_paragraph: DocxParagraph, style: Style) -> None:
-    """Set it by id: `Paragraph.style` searches all styles each time, a quarter of the work."""
+    """Set a style by its id, because `Paragraph.style` slowly searches all styles each time."""
     docx_paragraph.paragraph_format.element.style = style.value
 
 
@@ -139,8 +149,14 @@ def _start_section(file: DocxFile, *, is_landscape: bool) -> None:
     section = file.add_section()
     _set_style(file.paragraphs[-1], Style.GAP)  # it holds the break, and must not overflow the page
     section.different_first_page_header_footer = False
-    section.orientation = WD_ORIENTATION.LANDSCAPE if is_landscape else WD_ORIENTATION.PORTRAIT
-    section.page_width, section.page_height = sorted((Mm(210), Mm(297)), reverse=is_landscape)
+    if is_landscape:
+        section.orientation = WD_ORIENTATION.LANDSCAPE
+        section.page_width = Mm(297)
+        section.page_height = Mm(210)
+    else:
+        section.orientation = WD_ORIENTATION.PORTRAIT
+        section.page_width = Mm(210)
+        section.page_height = Mm(297)
 
 
 def _add_title_page(file: DocxFile, block: TitlePage) -> None:
@@ -149,7 +165,8 @@ def _add_title_page(file: DocxFile, block: TitlePage) -> None:
     for line in block.subtitles:
         _add_paragraph(file, paragraph(line, style=Style.SUBTITLE))
     author, title, *_ = file.paragraphs
-    author.runs[0].font.size, title.runs[0].font.size = Pt(14), Pt(22)
+    author.runs[0].font.size = Pt(14)
+    title.runs[0].font.size = Pt(22)
     title.paragraph_format.space_before = Mm(85)
     _start_section(file, is_landscape=False)
 
@@ -177,11 +194,17 @@ def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> Non
         _set_style(cell.paragraphs[0], Style.CELL)
         cell.paragraphs[0].add_run()
     header = [column.header for column in block.columns]
-    _fill_last_table(file, [[row[index] for index in visible] for row in (header, *block.rows)])
+    visible_rows = []
+    for texts in (header, *block.rows):
+        visible_rows.append([texts[index] for index in visible])
+    _fill_last_table(file, visible_rows)
     if any(block.columns[index].is_filled_by_hand for index in visible):
         for row in table.rows[1:]:
             row.height = HANDWRITING_ROW_HEIGHT
-    for index in {0, len(block.rows)} if precedes_signature else {0}:
+    rows_kept_with_next = {0}
+    if precedes_signature:
+        rows_kept_with_next.add(len(block.rows))
+    for index in rows_kept_with_next:
         for cell in table.rows[index].cells:
             cell.paragraphs[0].paragraph_format.keep_with_next = True
 

@@ -12,7 +12,7 @@ CALENDAR_DOWNLOAD = "calendar"
 CALENDAR_FILE_NAME = "meeting.ics"
 
 _NO_ORGANISER_EMAIL = "noreply@veche.invalid"
-"""RFC 5546 requires an ORGANIZER even if the cluster has no mailbox."""
+"""The organiser's address if the cluster has no mailbox: RFC 5546 requires one."""
 
 
 @dataclass(frozen=True)
@@ -21,7 +21,7 @@ class CalendarEvent:
 
     uid: str
     version: int
-    """A higher version replaces the entry with the same `uid` in the user's calendar."""
+    """The revision. A higher one replaces the entry with the same `uid` in the user's calendar."""
     starts_at: datetime
     ends_at: datetime
     created_at: datetime
@@ -32,7 +32,7 @@ class CalendarEvent:
     organiser_name: str
     organiser_email: str | None
     attendee_email: str | None
-    """With an attendee the file is an invitation (REQUEST); without, a published event."""
+    """Who is invited. With an attendee the file is an invitation; without, a published event."""
     is_cancelled: bool = False
 
 
@@ -49,19 +49,25 @@ def render_ical(event: CalendarEvent) -> str:
     if event.attendee_email:
         _add_attendee(entry, event.attendee_email)
     entry.add("summary", event.title)
-    entry.add("status", "CANCELLED" if event.is_cancelled else "CONFIRMED")
+    status = "CANCELLED" if event.is_cancelled else "CONFIRMED"
+    entry.add("status", status)
     if event.place or event.link:
         entry.add("location", event.place or event.link)
     if event.link:
         entry.add("url", event.link)
-    if description := "\n\n".join(filter(None, (event.link, event.description))):
-        entry.add("description", description)
+    paragraphs = [text for text in (event.link, event.description) if text]
+    if paragraphs:
+        entry.add("description", "\n\n".join(paragraphs))
 
     file = icalendar.Calendar()
     file.add("version", "2.0")
     file.add("prodid", "-//Veche//Meetings//RU")
-    method = "REQUEST" if event.attendee_email else "PUBLISH"
-    file.add("method", "CANCEL" if event.is_cancelled else method)
+    if event.is_cancelled:
+        file.add("method", "CANCEL")
+    elif event.attendee_email:
+        file.add("method", "REQUEST")
+    else:
+        file.add("method", "PUBLISH")
     file.add_component(entry)
     content: bytes = file.to_ical(sorted=False)
     return content.decode()
@@ -76,7 +82,7 @@ def with_attendee(text: str, email: str) -> bytes:
 
 
 def _add_attendee(entry: icalendar.Component, email: str) -> None:
-    """Organisations reply through the bot, not through a calendar."""
+    """Add an attendee whom the calendar will not ask to reply: organisations do that in the bot."""
     entry.add("attendee", f"mailto:{email}", {"RSVP": "FALSE"})
 
 

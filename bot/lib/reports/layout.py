@@ -60,4 +60,6 @@ def table_section(
     key: str, widths: Mapping[str, int], rows: Sequence[Sequence[str]], translate: Translate
 ) -> list[Block]:
     """Return the heading with locale key `key` and a `translated_table`; [] without rows."""
-    return [heading(translate(key)), translated_table(widths, rows, translate)] if rows else []
+    if not rows:
+        return []
+    return [heading(translate(key)), translated_table(widths, rows, translate)]

@@ -16,6 +16,8 @@ from enum import StrEnum
 
 import python_calamine as calamine
 
+from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LETTERS
+
 MAX_UNPACKED_BYTES = 256 * 1024 * 1024
 
 _ZIP_MAGIC = b"PK\x03\x04"
@@ -32,10 +34,12 @@ _WRAPPED_NUMBER = re.compile(r'^="([^"]*)"$|^(\d{8,})[.,]0+$')
 """How exports write identifiers and phones: `="0549900018"` or `5499000018.0`."""
 
 _EXACT_INTEGER_LIMIT = 10**15
-"""Excel stores integers below this without losing digits."""
+"""The bound below which Excel stores an integer without losing digits."""
 
 _MAX_CELL_CHARS = 32_767
 """Excel's limit."""
+
+_RUSSIAN_LETTERS = re.compile(f"[{CYRILLIC_BASIC_LETTERS}]{{3}}")
 
 Row = tuple[int, tuple[str, ...]]
 """The 1-based row number and the row's cells."""
@@ -77,14 +81,14 @@ def _read_workbook(content: bytes) -> Iterator[tuple[str, list[Row]]]:
         for sheet in book.sheets_metadata:
             if sheet.visible is calamine.SheetVisibleEnum.Visible:
                 cells = book.get_sheet_by_name(sheet.name)
-                yield sheet.name, list(_non_empty_rows(cells.iter_rows() if cells.height else ()))
+                rows = cells.iter_rows() if cells.height else ()
+                yield sheet.name, list(_non_empty_rows(rows))
     except calamine.PasswordError:
         raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
     except calamine.CalamineError:
-        is_protected = _ENCRYPTION_MARKER in content
-        raise UnreadableSpreadsheetError(
-            UnreadableReason.PROTECTED if is_protected else UnreadableReason.BROKEN
-        ) from None
+        if _ENCRYPTION_MARKER in content:
+            raise UnreadableSpreadsheetError(UnreadableReason.PROTECTED) from None
+        raise UnreadableSpreadsheetError(UnreadableReason.BROKEN) from None
 
 
 def _check_unpacked_size(content: bytes) -> None:
@@ -112,20 +116,22 @@ def _cell_text(cell: object) -> str:
     """Format a cell as Excel displays it; calamine returns every number as a float."""
     if isinstance(cell, float) and cell.is_integer() and abs(cell) < _EXACT_INTEGER_LIMIT:
         return str(int(cell))
+    if isinstance(cell, datetime) and (cell.hour or cell.minute):
+        return f"{cell:%d.%m.%Y %H:%M}"
     if isinstance(cell, date):
-        has_time = isinstance(cell, datetime) and (cell.hour or cell.minute)
-        return f"{cell:%d.%m.%Y %H:%M}" if has_time else f"{cell:%d.%m.%Y}"
+        return f"{cell:%d.%m.%Y}"
     return _FORMULA_ESCAPE.sub("", _WRAPPED_NUMBER.sub(r"\1\2", str(cell)[:_MAX_CELL_CHARS]))
 
 
 def _read_csv(content: bytes) -> Iterator[list[str]]:
-    """Detect the encoding and separator: Russian Excel writes cp1251 and semicolons."""
+    """Yield the rows in any likely encoding and separator: Russian Excel writes cp1251 and ";"."""
     text = _decode(content)
     if "\0" in text:
         raise UnreadableSpreadsheetError(UnreadableReason.BROKEN)
     first_line, _, rest = text.partition("\n")
-    if first_line.strip().strip('"').lower().startswith("sep="):
-        separator = first_line.strip().strip('"')[4:5] or ";"
+    directive = first_line.strip().strip('"')
+    if directive.lower().startswith("sep="):
+        separator = directive[4:5] or ";"
         yield []  # keeps the row numbers aligned with the file
         text = rest
     else:
@@ -140,27 +146,42 @@ def _escape_stray_quotes(text: str, separator: str) -> str:
     """Quote each cell that is not properly quoted, or `csv` would read `"Лад" ООО` as `Лад ООО`."""
     ends = re.escape(separator) + r"\r\n"
     cell = re.compile(rf'"(?:[^"]|"")*+" *(?![^{ends}])|(?P<bare>[^{ends}]+)')
-    return cell.sub(lambda m: '"' + m[0].replace('"', '""') + '"' if m["bare"] else m[0], text)
+    return cell.sub(_quote_if_bare, text)
+
+
+def _quote_if_bare(cell: re.Match[str]) -> str:
+    if not cell["bare"]:
+        return cell[0]
+    escaped = cell[0].replace('"', '""')
+    return f'"{escaped}"'
 
 
 def _split_rows(text: str, separator: str) -> Iterator[list[str]]:
     lines = io.StringIO(text, newline="").readlines()
     # If every line is a whole row, an unpaired quote must not join it to the next one.
     counts = {line.count(separator) for line in lines if line.strip()}
-    blocks = [[line] for line in lines] if len(counts) == 1 and all(counts) else [lines]
-    for block in blocks:
-        yield from csv.reader(block, delimiter=separator)
+    if len(counts) == 1 and 0 not in counts:
+        for line in lines:
+            yield from csv.reader([line], delimiter=separator)
+    else:
+        yield from csv.reader(lines, delimiter=separator)
 
 
 def _decode(content: bytes) -> str:
-    bom_encoding = next(
-        (name for bom, name in _ENCODING_BY_BOM.items() if content.startswith(bom)), ""
-    )
+    """Decode Unicode, or else the Windows or DOS encoding that gives more Russian words."""
+    encoding = "utf-8"
+    for bom, bom_encoding in _ENCODING_BY_BOM.items():
+        if content.startswith(bom):
+            encoding = bom_encoding
     try:
-        return content.decode(bom_encoding or "utf-8")
+        return content.decode(encoding)
     except UnicodeDecodeError:
-        readings = (content.decode(encoding, "replace") for encoding in ("cp1251", "cp866"))
-        return max(readings, key=lambda text: len(re.findall("[А-я]{3}", text[:_SAMPLE_CHARS])))
+        readings = [content.decode("cp1251", "replace"), content.decode("cp866", "replace")]
+        return max(readings, key=_count_russian_letter_runs)
+
+
+def _count_russian_letter_runs(text: str) -> int:
+    return len(_RUSSIAN_LETTERS.findall(text[:_SAMPLE_CHARS]))
 
 
 def _separator_score(text: str, separator: str) -> int:

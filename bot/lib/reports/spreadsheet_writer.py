@@ -29,11 +29,12 @@ PRINTED_PAGE_CHARS = 175
 """The column widths that landscape A4 holds at MIN_PRINT_SCALE_PERCENT."""
 
 SPARE_ROWS = 1_000
-"""Drop-down lists extend this far below the data, for rows that people add."""
+"""How far drop-down lists extend below the data, for rows that people add."""
 
 _FORMULA_PREFIXES = ("=", "+", "-", "@")
 _MAX_PLAIN_DIGITS = 11
-"""Excel shows longer numbers from a CSV file in scientific notation."""
+"""The longest number from a CSV file that Excel does not show in scientific notation."""
+_A4_PAPER = 9
 
 
 @dataclass(frozen=True)
@@ -49,12 +50,13 @@ class Table:
     choices_title: str = ""
     """The name of the extra sheet that holds `choices`."""
     is_grid: bool = False
-    """A matrix of short texts: a column of names, then narrow columns with rotated headings."""
+    """Whether it is a matrix: a column of names, then narrow columns with rotated headings."""
 
 
 def render_xlsx(table: Table) -> bytes:
     """Return an XLSX file with a frozen, filterable header. Text never becomes a formula."""
-    buffer, widths = BytesIO(), [_column_width(table, index) for index in range(len(table.header))]
+    widths = [_column_width(table, index) for index in range(len(table.header))]
+    buffer = BytesIO()
     with Workbook(buffer, {"in_memory": True}) as book:
         book.set_properties({"title": table.title, "created": _naive(table.created_at)})
         sheet = book.add_worksheet(table.title[:MAX_SHEET_NAME_CHARS])
@@ -77,10 +79,9 @@ def _write_list(book: Any, sheet: Any, table: Table, widths: list[int]) -> None:
     header_format = book.add_format({"bold": True, "bottom": 1})
     for column, heading in enumerate(table.header):
         sheet.write_string(0, column, heading, header_format)
-    datetime_format, date_format = (
-        book.add_format({"num_format": pattern, "align": "left", "valign": "top"})
-        for pattern in (DATETIME_FORMAT, DATE_FORMAT)
-    )
+    top_left = {"align": "left", "valign": "top"}
+    datetime_format = book.add_format({"num_format": DATETIME_FORMAT, **top_left})
+    date_format = book.add_format({"num_format": DATE_FORMAT, **top_left})
     text_format = book.add_format({"num_format": "@", "text_wrap": True, "valign": "top"})
     for number, row in enumerate(table.rows, start=1):
         lines = max(map(_estimate_line_count, row, widths))
@@ -97,15 +98,19 @@ def _write_list(book: Any, sheet: Any, table: Table, widths: list[int]) -> None:
 
 def _write_grid(book: Any, sheet: Any, table: Table) -> None:  # noqa: ANN401 - xlsxwriter has no types
     ruled = {"num_format": "@", "border": 1, "border_color": "#98a8b8", "text_wrap": True}
-    name_format, heading_format, cell_format = (
-        book.add_format(ruled | extra)
-        for extra in ({}, {"rotation": 90, "align": "center"}, {"align": "center"})
-    )
+    name_format = book.add_format(ruled)
+    heading_format = book.add_format({**ruled, "rotation": 90, "align": "center"})
+    cell_format = book.add_format({**ruled, "align": "center"})
     sheet.freeze_panes(1, 1)
     sheet.set_row(0, GRID_HEADER_POINTS)
     for number, row in enumerate((table.header, *table.rows)):
         for column, cell in enumerate(row):
-            style = name_format if column == 0 else cell_format if number else heading_format
+            if column == 0:
+                style = name_format
+            elif number == 0:
+                style = heading_format
+            else:
+                style = cell_format
             sheet.write_string(number, column, cell or "", style)
 
 
@@ -114,7 +119,7 @@ def _set_print_layout(sheet: Any, title: str, width_chars: int) -> None:  # noqa
 
     Columns that would be too small to read on one page continue on others, after the first column.
     """
-    sheet.set_paper(9)
+    sheet.set_paper(_A4_PAPER)
     sheet.set_landscape()
     if width_chars <= PRINTED_PAGE_CHARS:
         sheet.fit_to_pages(1, 0)
@@ -169,9 +174,12 @@ def _naive(value: datetime) -> datetime:
 def _column_width(table: Table, column: int) -> int:
     if table.is_grid and column:
         return GRID_COLUMN_CHARS
-    cells = (table.header[column], *(row[column] for row in table.rows))
-    texts = (DATETIME_FORMAT if isinstance(cell, date) else cell or "" for cell in cells)
-    longest = max(len(line) for text in texts for line in text.split("\n"))
+    longest = 0
+    for row in (table.header, *table.rows):
+        cell = row[column]
+        text = DATETIME_FORMAT if isinstance(cell, date) else cell or ""
+        for line in text.split("\n"):
+            longest = max(longest, len(line))
     return min(max(longest + 2, MIN_COLUMN_CHARS), MAX_COLUMN_CHARS)
 
 
