@@ -60,6 +60,13 @@ class Language(StrEnum):
     EN = "en"
 
 
+LANGUAGE_LABELS: dict[Language, Text] = {
+    Language.RU: Text("language-ru"),
+    Language.EN: Text("language-en"),
+}
+"""The name of each language, in that language."""
+
+
 class MissingTextError(KeyError):
     """A locale key is not defined, or a variable of its message was not supplied."""
 
