@@ -17,7 +17,6 @@ from bot.features.people.callbacks import (
     ShowImport,
 )
 from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
-from bot.features.people.spreadsheets.headers import HEADING_SYNONYMS
 from bot.features.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
 from bot.features.people.spreadsheets.parser import parse_pasted, parse_sheets
 from bot.features.people.spreadsheets.rules import Register, plan_import
@@ -26,6 +25,7 @@ from bot.framework.callbacks import CallbackCodec, ShowPage
 from bot.framework.i18n import Language, Translator
 from bot.framework.rendering import Renderer
 from bot.lib.reports.spreadsheet_reader import UnreadableSpreadsheetError, read_sheets
+from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
 from tests.support.steps.spreadsheets import participants_xlsx
 
 TEXTS = Translator(ZoneInfo("UTC"))

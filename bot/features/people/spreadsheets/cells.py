@@ -7,9 +7,10 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import partial
 
+from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.organisations.rules import CLUSTER_ROLES, LEGAL_FORMS
-from bot.features.people.spreadsheets.models import COLUMNS, Entry, Note
+from bot.features.people.spreadsheets.models import COLUMNS, Entry, Note, NoteKind
 from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import spreadsheet_cells as repairs
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
@@ -24,36 +25,45 @@ from bot.lib.parsing.text import (
 )
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.spreadsheets import (
+    CONTACT_SYNONYMS,
+    CORE_MANUFACTURER_SYNONYMS,
+    MAIN_REPRESENTATIVE_SYNONYMS,
+    OBSERVING_SYNONYMS,
+    VOTING_SYNONYMS,
+)
 
 Spellings = Mapping[str, Mapping[str, str]]
-"""{column key: {case-folded text of a cell: stored value}}."""
+"""How choices are written, as {column key: {case-folded text of a cell: stored value}}."""
 
 CHOICES: Mapping[str, Mapping[str, str]] = {
-    "legal_form": {form: f"legal-form-{form}" for form in LEGAL_FORMS},
-    "cluster_role": {role: f"cluster-role-{role}" for role in CLUSTER_ROLES},
+    "legal_form": {form: LEGAL_FORM_LABELS[form].key for form in LEGAL_FORMS},
+    "cluster_role": {role: CLUSTER_ROLE_LABELS[role].key for role in CLUSTER_ROLES},
     "status": {
         OrganisationStatus.VOTES: "sheet-status-votes",
         OrganisationStatus.OBSERVES: "sheet-status-observes",
     },
-    "role": {role: f"sheet-role-{role.name.lower()}" for role in ListingRole},
-}
-"""{column key: {stored value: locale key of its label}}."""
-
-_CHOICE_SYNONYMS: Mapping[str, Mapping[str, str]] = {
-    "status": {
-        **dict.fromkeys(("да", "yes", "голосует", "votes"), OrganisationStatus.VOTES),
-        **dict.fromkeys(
-            ("нет", "no", "без права голоса", "наблюдает", "observes"), OrganisationStatus.OBSERVES
-        ),
-    },
-    "cluster_role": dict.fromkeys(
-        ("ядро", "производитель", "core", "manufacturer"), "core_manufacturer"
-    ),
     "role": {
-        **dict.fromkeys(("основной", "главный", "главный представитель", "main"), ListingRole.MAIN),
-        **dict.fromkeys(("контакт", "contact"), ListingRole.CONTACT),
+        ListingRole.MAIN: "sheet-role-main",
+        ListingRole.REPRESENTATIVE: "sheet-role-representative",
+        ListingRole.CONTACT: "sheet-role-contact",
     },
 }
+"""The columns with a fixed set of values, as {column key: {stored value: key of its label}}."""
+
+_CHOICE_SYNONYMS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
+    "status": {
+        OrganisationStatus.VOTES: VOTING_SYNONYMS,
+        OrganisationStatus.OBSERVES: OBSERVING_SYNONYMS,
+    },
+    "cluster_role": {"core_manufacturer": CORE_MANUFACTURER_SYNONYMS},
+    "role": {
+        ListingRole.MAIN: MAIN_REPRESENTATIVE_SYNONYMS,
+        ListingRole.CONTACT: CONTACT_SYNONYMS,
+    },
+}
+"""What people write besides the labels, as {column key: {stored value: its synonyms}}."""
+
 _MAX_NAME_CHARS = 100
 _MAX_QUOTED_CHARS = 40
 _PARSERS: Mapping[str, Callable[[str], str]] = {
@@ -77,20 +87,25 @@ _NOT_IN_A_NAME = re.compile(r"[@«]|\d[\d ()-]{4}")
 def excerpt(text: str) -> str:
     """Return the start of a cell as one line, for quoting it."""
     line = normalise_text(text[: 2 * _MAX_QUOTED_CHARS])
-    return line if len(line) <= _MAX_QUOTED_CHARS else f"{line[:_MAX_QUOTED_CHARS].rstrip()}…"
+    if len(line) <= _MAX_QUOTED_CHARS:
+        return line
+    return f"{line[:_MAX_QUOTED_CHARS].rstrip()}…"
 
 
 def list_choice_spellings(texts: Translator) -> Spellings:
     """Return the labels of CHOICES in every language, and their synonyms."""
-    return {
-        column: {
-            fold_case(texts.for_language(language)(label)): value
-            for value, label in labels.items()
-            for language in Language
-        }
-        | dict(_CHOICE_SYNONYMS.get(column, {}))
-        for column, labels in CHOICES.items()
-    }
+    spellings = {}
+    for column, labels in CHOICES.items():
+        value_by_spelling = {}
+        for value, label in labels.items():
+            for language in Language:
+                translate = texts.for_language(language)
+                value_by_spelling[fold_case(translate(label))] = value
+        for value, synonyms in _CHOICE_SYNONYMS.get(column, {}).items():
+            for synonym in synonyms:
+                value_by_spelling[synonym] = value
+        spellings[column] = value_by_spelling
+    return spellings
 
 
 class RowParser:
@@ -104,14 +119,18 @@ class RowParser:
     def find_choice(self, column: str, cell: str) -> str | None:
         """Return the stored value that a cell of one of the CHOICES columns stands for."""
         choice = self._choices[column].get(fold_case(normalise_text(cell)))
-        return choice or (find_legal_form(cell) if column == "legal_form" else "") or None
+        if choice is None and column == "legal_form":
+            return find_legal_form(cell) or None
+        return choice
 
     def parse(self, row: int, typed: Mapping[str, str]) -> Entry:
         """Parse the non-empty cells of a row, given by column key. Never raises."""
         cells = _with_derived_cells(typed)
         values: dict[str, str] = {}
         notes = []
-        for column in (column for column in COLUMNS if column in cells):
+        for column in COLUMNS:
+            if column not in cells:
+                continue
             cell = cells[column]
             try:
                 values[column], is_altered = self._parse_cell(column, cell, values)
@@ -119,18 +138,24 @@ class RowParser:
                 notes.append(_explain(column, cell, refusal))
                 continue
             if is_altered:
-                notes.append(
-                    Note("read-as", column, {"cell": excerpt(cell), "value": values[column]})
-                )
-        contacts = [cells[key] for key in ("phone", "email", "name") if key in cells]
-        for column, pattern in repairs.CONTACT_PATTERNS.items():
-            match = pattern.search("; ".join(contacts)[:MAX_MESSAGE_UTF16_UNITS])
-            if match and column not in cells:
-                with suppress(Refusal):
-                    values[column] = self._parsers[column](match[0])
-        if "status" in cells:
+                details = {"cell": excerpt(cell), "value": values[column]}
+                notes.append(Note(NoteKind.READ_AS, column, details))
+        values.update(self._find_misplaced_contacts(cells))
+        if "status" in cells:  # a status that was not understood must not give the vote
             values.setdefault("status", OrganisationStatus.OBSERVES)
         return Entry(row, values, notes, normalise_text(typed.get("name", "")[:_MAX_NAME_CHARS]))
+
+    def _find_misplaced_contacts(self, cells: Mapping[str, str]) -> dict[str, str]:
+        """Return a telephone or an address that has no cell, but is written in a related one."""
+        contacts = [cells[key] for key in ("phone", "email", "name") if key in cells]
+        text = "; ".join(contacts)[:MAX_MESSAGE_UTF16_UNITS]
+        found = {}
+        for column, pattern in repairs.CONTACT_PATTERNS.items():
+            match = pattern.search(text)
+            if match and column not in cells:
+                with suppress(Refusal):
+                    found[column] = self._parsers[column](match[0])
+        return found
 
     def _parse_cell(self, column: str, cell: str, values: Mapping[str, str]) -> tuple[str, bool]:
         """Return the value, and whether it is not simply what the cell says."""
@@ -139,18 +164,17 @@ class RowParser:
         if repairs.is_formula_error(cell):
             raise Refusal("import-note-formula")
         if column in CHOICES:
-            choice = self.find_choice(column, cell) or ("other" if column == "legal_form" else "")
-            if not choice:
-                raise Refusal("form-choose-button")
-            return choice, False
+            return self._parse_choice(column, cell), False
         parse = self._parsers[column]
         if column == "name":
-            name = parse(repairs.split_first_person(cell)[0])
+            typed_name, _position = repairs.split_first_person(cell)
+            name = parse(typed_name)
             if _NOT_IN_A_NAME.search(name):
                 raise Refusal("answers-name-letters")
             return name, name != normalise_text(cell)
         if column in {"phone", "email"}:
-            cell = repairs.separate_phones(cell) if column == "phone" else cell
+            if column == "phone":
+                cell = repairs.separate_phones(cell)
             with suppress(Refusal):
                 return parse(cell), False
             return repairs.parse_first_valid(cell, parse), True
@@ -160,36 +184,51 @@ class RowParser:
             check_ogrn_matches_inn(value, values.get("inn", ""))
         return value, restored != cell
 
+    def _parse_choice(self, column: str, cell: str) -> str:
+        if choice := self.find_choice(column, cell):
+            return choice
+        if column == "legal_form":
+            return "other"
+        raise Refusal("form-choose-button")
+
 
 def _with_derived_cells(typed: Mapping[str, str]) -> dict[str, str]:
     """Add a short name that fits a button, and a position that is written with the name."""
     cells = dict(typed)
-    if position := repairs.split_first_person(cells.get("name", ""))[1]:
+    _name, position = repairs.split_first_person(cells.get("name", ""))
+    if position:
         cells.setdefault("position", position)
     name = cells.get("short_name") or cells.get("full_name", "")
+    if not name:
+        return cells
+
     plain = normalise_text(name)
-    short = plain if len(cells.keys() & {"short_name", "full_name"}) > 1 else ""
-    if not 0 < visible_length(short) <= _MAX_NAME_CHARS:
+    has_both_names = "short_name" in cells and "full_name" in cells
+    short = plain
+    if not (has_both_names and 0 < visible_length(plain) <= _MAX_NAME_CHARS):
         short = abbreviate_legal_form(plain)
     if visible_length(short) > _MAX_NAME_CHARS:
         short = short[: _MAX_NAME_CHARS - 1].rpartition(" ")[0] + "…"
     if len(short) < len(plain):
-        return {"full_name": name, **cells, "short_name": short}
-    return {**cells, "short_name": name} if name else cells
+        cells.setdefault("full_name", name)
+        cells["short_name"] = short
+    else:
+        cells["short_name"] = name
+    return cells
 
 
 def _explain(column: str, cell: str, refusal: Refusal) -> Note:
     """Turn a parser's refusal into a note that says how to correct the cell."""
     values = {"cell": excerpt(cell)}
     if repairs.is_formula_error(cell):
-        return Note("formula", column, values)
+        return Note(NoteKind.FORMULA, column, values)
     if repairs.is_scientific_notation(cell):
-        return Note("rounded", column, values)
+        return Note(NoteKind.ROUNDED, column, values)
     if refusal.suggestion:
-        return Note("typo", column, {**values, "value": refusal.suggestion})
+        return Note(NoteKind.TYPO, column, {**values, "value": refusal.suggestion})
     if refusal.key.endswith("-checksum"):
-        return Note("checksum", column, values)
+        return Note(NoteKind.CHECKSUM, column, values)
     if refusal.key.startswith("answers-too-long"):
-        return Note("too-long", column, values)
+        return Note(NoteKind.TOO_LONG, column, values)
     expected = "country_code" if refusal.key == "answers-phone-no-country" else column
-    return Note("invalid", column, {**values, "expected": expected})
+    return Note(NoteKind.INVALID, column, {**values, "expected": expected})

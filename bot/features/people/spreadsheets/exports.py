@@ -10,7 +10,7 @@ from bot.features.people import callbacks
 from bot.features.people.models import Listing, Organisation
 from bot.features.people.spreadsheets import views
 from bot.features.people.spreadsheets.cells import CHOICES
-from bot.features.people.spreadsheets.models import COLUMNS
+from bot.features.people.spreadsheets.models import COLUMNS, IDENTITY_COLUMNS
 from bot.framework.feature import Feature
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
@@ -30,12 +30,15 @@ _CONTACT_COLUMNS = ("name", "position", "phone", "email")
 
 @routes.page(callbacks.ExportParticipants, path="/spreadsheets", menu=("menu-tables", 11))
 def show_exports(request: Request) -> Screen:
+    def to_row(name: str) -> Row:
+        return Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name))
+
     names = sorted(request.app.features.exports, key=lambda name: name != "participants")
     directory = Button(Text("menu-participants"), callbacks.ShowDirectory())
     return screen(
         Heading(Text("tables")),
         Text("tables-details"),
-        Table(names, lambda name: Row(Text(f"table-{name}"), link=callbacks.DownloadExport(name))),
+        Table(names, to_row),
         buttons=[views.import_button(), directory.as_back()],
         source=callbacks.ExportParticipants(),
     )
@@ -61,35 +64,41 @@ def participants_table(context: Context, language: Language) -> Sheet:
 
     Each further person has a row that repeats what identifies the organisation.
     """
-    translate, rows = _translator(context, language), []
+    translate = _translator(context, language)
+    rows = []
     for organisation, people in _list_participants(context):
-        first = {**vars(organisation.details), "status": organisation.status}
-        first |= vars(people[0]) if people else {}
-        rows.append(_to_cells(COLUMNS, first, translate))
-        identity = {key: first[key] for key in ("short_name", "inn", "ogrn")}
-        rows += [_to_cells(COLUMNS, identity | vars(each), translate) for each in people[1:]]
-    choices = {
-        COLUMNS.index(column): tuple(translate(Text(label)) for label in labels.values())
-        for column, labels in CHOICES.items()
-    }
-    title, choices_title = translate(Text("table-participants")), translate(Text("sheet-values"))
+        values = {**vars(organisation.details), "status": organisation.status}
+        if people:
+            values.update(vars(people[0]))
+        rows.append(_to_cells(COLUMNS, values, translate))
+        identity = {key: values[key] for key in IDENTITY_COLUMNS}
+        for listing in people[1:]:
+            rows.append(_to_cells(COLUMNS, identity | vars(listing), translate))
+
+    choices = {}
+    for column, labels in CHOICES.items():
+        choices[COLUMNS.index(column)] = tuple(translate(Text(label)) for label in labels.values())
+    title = translate(Text("table-participants"))
+    choices_title = translate(Text("sheet-values"))
     header = _to_headings(COLUMNS, translate)
     return Sheet(title, header, tuple(rows), context.local_now, choices, choices_title)
 
 
 def organisation_tasks_table(context: Context, language: Language) -> Sheet:
     """Return a row per open task, with its deadline and the organisation's first person."""
-    translate, participants = _translator(context, language), _list_participants(context)
+    translate = _translator(context, language)
+    participants = _list_participants(context)
     header = _to_headings(["short_name"], translate)
     header += (translate(Text("table-task")), translate(Text("table-until")))
     header += _to_headings(_CONTACT_COLUMNS, translate)
     tasks = list_organisation_tasks(context, [organisation.id for organisation, _ in participants])
     rows = []
     for organisation, people in participants:
-        contact = _to_cells(_CONTACT_COLUMNS, vars(people[0]) if people else {}, translate)
+        first_person = vars(people[0]) if people else {}
+        contact = _to_cells(_CONTACT_COLUMNS, first_person, translate)
         for task in tasks[organisation.id]:
             text = translate(task.text)
-            deadline = task.deadline and task.deadline.astimezone(context.app.zone)
+            deadline = task.deadline.astimezone(context.app.zone) if task.deadline else None
             rows.append((organisation.name, text[:1].upper() + text[1:], deadline, *contact))
     return Sheet(translate(Text("table-tasks")), header, tuple(rows), context.local_now)
 
@@ -100,8 +109,11 @@ def _translator(context: Context, language: Language) -> Translate:
 
 def _list_participants(context: Context) -> list[tuple[Organisation, list[Listing]]]:
     people = context.store.listings.list_by_organisation()
-    organisations = context.store.organisations.list_all()
-    return [(each, people.get(each.id, [])) for each in organisations if each.is_participant]
+    participants = []
+    for organisation in context.store.organisations.list_all():
+        if organisation.is_participant:
+            participants.append((organisation, people.get(organisation.id, [])))
+    return participants
 
 
 def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...]:
@@ -111,12 +123,13 @@ def _to_headings(columns: Sequence[str], translate: Translate) -> tuple[str, ...
 def _to_cells(
     columns: Sequence[str], values: dict[str, str | None], translate: Translate
 ) -> tuple[str | None, ...]:
-    def to_cell(column: str) -> str | None:
+    cells = []
+    for column in columns:
         value = values.get(column)
-        is_worded = column in CHOICES or column == "phone"
-        return translate(views.cell_text(column, value)) if value and is_worded else value
-
-    return tuple(map(to_cell, columns))
+        if value and (column in CHOICES or column == "phone"):
+            value = translate(views.cell_text(column, value))
+        cells.append(value)
+    return tuple(cells)
 
 
 FEATURE = routes.feature(

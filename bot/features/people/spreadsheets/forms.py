@@ -7,7 +7,13 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import replace
 
-from bot.features.people.spreadsheets.models import COLUMNS, Import, Layout, ParsedList
+from bot.features.people.spreadsheets.models import (
+    COLUMNS,
+    HEADING_TEXT_KEYS,
+    Import,
+    Layout,
+    ParsedList,
+)
 from bot.features.people.spreadsheets.parser import MAX_ROWS
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
@@ -20,8 +26,14 @@ EXTENSIONS = (".xlsx", ".xls", ".xlsm", ".ods", ".csv")
 MAX_PASTED_CHARS = 60_000
 
 SOURCE = "import_source"
-_SHEET, _HEADER, _COLUMN = "import_sheet", "import_header", "import_column"
-_MEANING, _EXCLUDED = "import_meaning", "import_excluded"
+_SHEET = "import_sheet"
+_HEADER = "import_header"
+_COLUMN = "import_column"
+_MEANING = "import_meaning"
+_EXCLUDED = "import_excluded"
+
+_MEANINGS = ("", *COLUMNS)
+"""The column keys by their number in the picker; "" leaves the column out."""
 _ROW_RANGE = re.compile(r"([0-9]{1,7})(?: ?[-–—] ?([0-9]{1,7}))?")
 
 
@@ -66,7 +78,9 @@ def _options(
 
 @_options
 def _list_sheets(parsed: ParsedList, _translate: Callable[[str], str]) -> dict[int, str]:
-    return dict(enumerate(parsed.sheet_names, start=1)) if parsed.sheet_names[1:] else {}
+    if len(parsed.sheet_names) <= 1:
+        return {}
+    return dict(enumerate(parsed.sheet_names, start=1))
 
 
 @_options
@@ -82,17 +96,21 @@ def _list_columns(parsed: ParsedList, _translate: Callable[[str], str]) -> dict[
 
 @_options
 def _list_meanings(_parsed: ParsedList, translate: Callable[[str], str]) -> dict[int, str]:
-    labels = ["import-leave-out", *(f"sheet-heading-{key}" for key in COLUMNS)]
-    return dict(enumerate(map(translate, labels)))
+    options = {0: translate("import-leave-out")}
+    for number, column in enumerate(COLUMNS, start=1):
+        options[number] = translate(HEADING_TEXT_KEYS[column])
+    return options
 
 
 def _parse_row_numbers(text: str) -> str:
     """Normalise «3, 7–9» to "3, 7, 8, 9"."""
     ranges = [range(int(first), int(last or first) + 1) for first, last in _ROW_RANGE.findall(text)]
-    is_valid = all(ranges) and 0 < sum(map(len, ranges)) <= MAX_ROWS
-    if not is_valid or _ROW_RANGE.sub("", text).strip(" ,;.\n"):
+    has_backward_range = not all(ranges)
+    has_other_text = bool(_ROW_RANGE.sub("", text).strip(" ,;.\n"))
+    if has_backward_range or has_other_text or not 0 < sum(map(len, ranges)) <= MAX_ROWS:
         raise Refusal("import-row-numbers")
-    return ", ".join(map(str, sorted(set().union(*ranges))))
+    numbers = set().union(*ranges)
+    return ", ".join(str(number) for number in sorted(numbers))
 
 
 LAYOUT_FORM = Form(
@@ -110,8 +128,10 @@ LAYOUT_FORM = Form(
 
 
 def layout_answers(pending: Import, parsed: ParsedList) -> Answers:
+    """Return the answers of LAYOUT_FORM that describe how the list is read now."""
+    sheet = str(parsed.sheet) if len(parsed.sheet_names) > 1 else ""
     return {
-        _SHEET: str(parsed.sheet) if parsed.sheet_names[1:] else "",
+        _SHEET: sheet,
         _HEADER: str(parsed.header_row),
         _EXCLUDED: ", ".join(map(str, pending.layout.excluded_rows)),
     }
@@ -124,6 +144,6 @@ def apply_layout_answers(pending: Import, parsed: ParsedList, answers: Answers) 
         return Layout(sheet)
     columns = list(pending.layout.columns)
     if answers.get(_COLUMN):
-        columns.append((int(answers[_COLUMN]), ("", *COLUMNS)[int(answers[_MEANING])]))
+        columns.append((int(answers[_COLUMN]), _MEANINGS[int(answers[_MEANING])]))
     excluded = [int(number) for number in re.findall("[0-9]+", answers[_EXCLUDED])]
     return Layout(sheet, int(answers[_HEADER]), columns, excluded)

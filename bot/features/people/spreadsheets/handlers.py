@@ -50,14 +50,17 @@ def _start(request: Request, message: RichText) -> Screen:
 
 def _receive_unasked_file(request: Request, message: FreeMessage) -> Screen | None:
     is_list = message.file_name.lower().endswith(forms.EXTENSIONS)
-    return _start(request, message.content) if is_list and request.actor.is_organiser else None
+    if is_list and request.actor.is_organiser:
+        return _start(request, message.content)
+    return None
 
 
 def _receive_more_lines(
     request: Request, callback: callbacks.ShowImport, message: FreeMessage
 ) -> Screen | None:
     """Add the next part of a pasted list. A short remark or question is left to others."""
-    pending, text = _load(request, callback.import_id), strip_html(message.content.html)
+    pending = _load(request, callback.import_id)
+    text = strip_html(message.content.html)
     if pending.file:
         return None
     follows_long_part = len(pending.messages[-1]) > MAX_MESSAGE_UTF16_UNITS // 2
@@ -97,9 +100,11 @@ def change_layout(request: Request, import_id: int, answers: Answers) -> Screen:
 @routes.button(callbacks.AnswerAboutAddress, refresh=show_import)
 def answer_about_address(request: Request, import_id: int, digest: int, enabled: int) -> Screen:
     pending = _load(request, import_id)
-    questions = services.make_plan(request, pending).questions
-    answers = {each.address: bool(enabled) for each in questions if each.digest == digest}
-    pending = replace(pending, shared_mailboxes={**pending.shared_mailboxes, **answers})
+    shared_mailboxes = dict(pending.shared_mailboxes)
+    for question in services.make_plan(request, pending).questions:
+        if question.digest == digest:
+            shared_mailboxes[question.address] = bool(enabled)
+    pending = replace(pending, shared_mailboxes=shared_mailboxes)
     request.store.imports.save(pending)
     return replace(services.show(request, pending), edit_in_place=True)
 

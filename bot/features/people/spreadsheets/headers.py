@@ -1,7 +1,7 @@
 """Finds the header of a list and the meaning of its columns.
 
 A heading that is exactly a known one decides. One that only contains a known word, such as
-«Наименование региона» or «Адрес сайта», counts only if the cells below it agree.
+"Name of the region" or "Address of the website", counts only if the cells below it agree.
 """
 
 from __future__ import annotations
@@ -10,7 +10,8 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from itertools import islice, starmap, zip_longest
+from itertools import islice, zip_longest
+from typing import NamedTuple
 
 from bot.features.people.spreadsheets.cells import CHOICES, RowParser
 from bot.features.people.spreadsheets.models import NAME_COLUMNS, PERSON_COLUMNS
@@ -19,66 +20,36 @@ from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form
 from bot.lib.parsing.phone_and_email import looks_like_phone
 from bot.lib.parsing.spreadsheet_cells import normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
+from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.reports.spreadsheet_reader import Row
-
-_HEADING_PHRASES = {
-    "short_name": (
-        "краткое название, краткое наименование, сокращенное наименование, наименование, "
-        "название, организация, участник, компания, предприятие, short name, name, "
-        "organisation, organization, company, наименование организации, название организации, "
-        "наименование участника, наименование предприятия, участники, контрагент, "
-        "member, participant, institution, affiliation"
-    ),
-    "full_name": "полное название, полное наименование, full name",
-    "inn": "инн, inn, tax id, идентификационный номер налогоплательщика",
-    "ogrn": "огрн, огрнип, ogrn",
-    "kpp": "кпп, kpp",
-    "legal_form": (
-        "правовая форма, организационно правовая форма, форма собственности, опф, legal form"
-    ),
-    "cluster_role": "роль в кластере, роль, role in the cluster, role",
-    "specialisation": (
-        "специализация, вид деятельности, деятельность, профиль, чем занимаются, чем занимается, "
-        "что делают, что делает, specialisation, specialization, what they do"
-    ),
-    "offers": "предложения, предлагает, предлагают, что предлагают, offers",
-    "needs": "потребности, нужно, ищет, ищут, что нужно, что ищут, needs",
-    "address": "адрес, юридический адрес, местонахождение, address",
-    "status": "участие, голос, право голоса, takes part, vote",
-    "name": (
-        "контактное лицо, контакт, контакты, фио, ф и о, представитель, ответственный, "
-        "ответственное лицо, кто от них, от них, кто, с кем говорить, "
-        "contact person, contact, representative, руководитель, директор, director, ceo, фамилия, "
-        "person, first name"
-    ),
-    "position": "должность, кем работает, кем, position, job title, contact position, title",
-    "phone": (
-        "телефон, тел, контактный телефон, мобильный телефон, моб, телефоны, телефона, phone, "
-        "telephone, tel, mobile, contact phone, contact number"
-    ),
-    "email": (
-        "почта, электронная почта, адрес электронной почты, эл почта, e mail, email, mail, "
-        "contact email, contact e mail"
-    ),
-    "role": "роль представителя, role of the person",
-}
-HEADING_SYNONYMS = {key: tuple(words.split(", ")) for key, words in _HEADING_PHRASES.items()}
-"""Recognised Russian and English headings by column key; of two exact matches the first wins."""
+from bot.lib.vocabulary.people import HEAD_WORDS
+from bot.lib.vocabulary.spreadsheets import (
+    HEADING_SYNONYMS,
+    JOB_TITLE_HEADINGS,
+    NAME_HEADING_WORDS,
+    NAME_PART_HEADINGS,
+    ORGANISATION_HEADINGS,
+    RUSSIAN_NO,
+    RUSSIAN_TOP_LEVEL_DOMAIN,
+    YES_OR_NO,
+)
 
 MAX_COLUMNS = 200
 _SAMPLE_ROWS = 30
 """How many rows are searched for the header, and how many below it are compared with it."""
 _SAMPLE_CHARS = 200
 
-_NAME_WORD = re.compile(r"\b(наименование|название|name)\b", re.IGNORECASE)
-_NAME_PARTS = frozenset({"имя", "отчество", "last name", "surname"})
-_ORGANISATION_HEADING = re.compile("(organi[sz]ation|company|institution|affiliation)( name)?")
-_JOB_TITLES = ("директор", "director", "ceo")
-_HEAD_WORD = re.compile("руководител|директор|director", re.IGNORECASE)
+_NAME_WORD = re.compile(rf"\b({NAME_HEADING_WORDS})\b", re.IGNORECASE)
+_ORGANISATION_HEADING = re.compile(ORGANISATION_HEADINGS)
+_HEAD_WORD = re.compile(HEAD_WORDS, re.IGNORECASE)
+_EMAIL = repairs.CONTACT_PATTERNS["email"]
 _EMAIL_OR_LONG_NUMBER = re.compile(r"\w@\w|\d{6}")
-_LINK = re.compile(r"(?:https?://|www\.|@)\S+|[\w.+@-]+\.(?:[a-z]{2,10}|рф)(?:/\S*)?")
-_YES_OR_NO = re.compile("да|нет|yes|no", re.IGNORECASE)
+_LINK = re.compile(
+    r"(?:https?://|www\.|@)\S+"
+    rf"|[\w.+@-]+\.(?:[a-z]{{2,10}}|{RUSSIAN_TOP_LEVEL_DOMAIN})(?:/\S*)?"
+)
+_YES_OR_NO = re.compile(YES_OR_NO, re.IGNORECASE)
 _DATE = re.compile(r"\d\d?[./]\d\d?[./]\d{2,4}|\d{4}-\d\d-\d\d")
 _SHAPES = {
     "inn": re.compile(r"(?<!\d)\d{9,12}(?!\d)|\dE\+"),
@@ -87,32 +58,49 @@ _SHAPES = {
     "phone": re.compile(r"\d(?:[ ()-]*\d){4}"),
     "email": re.compile(r"\w ?@"),
 }
+"""What a cell must contain to pass for a value of its column, valid or not."""
+_ORGANISATION_INN_DIGITS = 10
 
 
 @dataclass(frozen=True)
 class Header:
+    """The headings of a list's columns. It is empty if the list has none."""
+
     rows: tuple[int, ...] = ()
     """The numbers of the rows that it takes: none, one or two."""
     titles: Sequence[str] = ()
-    """As shown to the user."""
+    """The headings as they are shown to the user."""
     headings: Sequence[str] = ()
-    """As compared with the known ones; they differ from the titles under a merged heading."""
+    """The headings to compare with the known ones. They differ from the titles if merged."""
 
 
 @dataclass(frozen=True, order=True)
 class _Match:
+    """One possible meaning of a heading. Sorting puts the likelier ones first."""
+
     is_inexact: bool
+    """Whether the heading only contains a known one."""
     rank: tuple[int, int]
-    """Lower is better: earlier in the heading, then longer."""
+    """The order among equally exact matches: earlier in the heading, then longer, is lower."""
     key: str
+    """The key of the column."""
     is_one_word: bool
+
+
+class _Sign(NamedTuple):
+    """A test by which the cells of a column give away its meaning."""
+
+    key: str
+    test: Callable[[str], object]
+    needs_empty_heading: bool = False
+    """Whether the test is too weak to overrule a heading, even an unknown one."""
 
 
 def find_header(rows: Sequence[Row], row_number: int | None = None) -> Header:
     """Return the header that starts at `row_number` (0: there is none), or else guess it.
 
     The guess is the row with the most known headings. Failing that it is the first of the fullest
-    rows if that says «наименование» or the like; otherwise there is no header.
+    rows if that says "name" or the like; otherwise there is no header.
     """
     if row_number is not None:
         return _header_at(rows, row_number)
@@ -121,23 +109,31 @@ def find_header(rows: Sequence[Row], row_number: int | None = None) -> Header:
     if headers:
         return max(headers, key=lambda header: _count_known(header.headings))
     number, cells = max(top, key=lambda row: sum(map(bool, row[1])))
-    return _header_at(top, number if any(map(_NAME_WORD.search, cells)) else 0)
+    if any(map(_NAME_WORD.search, cells)):
+        return _header_at(top, number)
+    return Header()
 
 
 def has_known_headings(row: Sequence[str]) -> bool:
-    """One inexact match is not enough: «Компания Вектор» is a name. «Директор» may be a value."""
-    is_email = repairs.CONTACT_PATTERNS["email"].search
-    if any(is_email(cell[:_SAMPLE_CHARS]) or is_valid_inn(cell) for cell in row):
+    """Return whether a row looks like a header: it has one exact heading, or two inexact ones.
+
+    One inexact match is not enough, since "Company Vector" is a name. "Director" does not count,
+    since it may be somebody's position.
+    """
+    if any(_EMAIL.search(cell[:_SAMPLE_CHARS]) or is_valid_inn(cell) for cell in row):
         return False
-    cells = [cell for cell in row if not normalise_heading(cell).endswith(_JOB_TITLES)]
-    has_exact_match = any(not match.is_inexact for cell in cells for match in _list_matches(cell))
-    return has_exact_match or _count_known(cells) > 1
+    cells = [cell for cell in row if not normalise_heading(cell).endswith(JOB_TITLE_HEADINGS)]
+    for cell in cells:
+        if any(not match.is_inexact for match in _list_matches(cell)):
+            return True
+    return _count_known(cells) > 1
 
 
 def _header_at(rows: Sequence[Row], number: int) -> Header:
     """Read the headings of a row, and of the next if it subdivides merged headings."""
     by_number = dict(rows)
-    upper, lower = by_number.get(number, ()), by_number.get(number + 1, ())
+    upper = by_number.get(number, ())
+    lower = by_number.get(number + 1, ())
     if not upper:
         return Header()
     pairs = list(zip_longest(upper, lower, fillvalue=""))
@@ -146,28 +142,36 @@ def _header_at(rows: Sequence[Row], number: int) -> Header:
     is_data = any(map(_looks_like_data, lower)) or (has_name_below and _count_known(lower) <= 1)
     if is_data or not is_subdivided or not has_known_headings(lower):
         return Header((number,), upper, upper)
-    titles, group = [], ""
+
+    titles = []
+    headings = []
+    merged_heading = ""
     for above, below in pairs:
-        group = above or group
-        titles.append(f"{group} {below}" if below else above)
-    return Header((number, number + 1), titles, [*starmap(_pick_heading, pairs)])
+        merged_heading = above or merged_heading
+        title = f"{merged_heading} {below}" if below else above
+        titles.append(title)
+        headings.append(_pick_heading(above, below))
+    return Header((number, number + 1), titles, headings)
 
 
 def _pick_heading(above: str, below: str) -> str:
-    """The lower heading decides, unless it repeats the upper, as «ФИО» under «Руководитель»."""
+    """Choose the lower heading, unless it only repeats the upper: "Full name" under "Director"."""
     if _best_key(above) == _best_key(below) == "name":
         return above
-    return below if _best_key(below) else f"{above} {below}"
+    if _best_key(below):
+        return below
+    return f"{above} {below}"
 
 
 def match_columns(rows: Sequence[Row], header: Header, parser: RowParser) -> dict[int, str]:
     """Return column keys by column number, from 1, going by the headings and the cells.
 
-    «Имя» and «Отчество» that follow the column of a person's name share its key.
+    "Given name" and "Patronymic" that follow the column of a person's name share its key.
     """
     body = [cells for number, cells in rows if number > max(header.rows, default=0)][:_SAMPLE_ROWS]
     table = islice(zip_longest(header.headings, *body, fillvalue=""), MAX_COLUMNS)
-    headings, samples = {}, {}
+    headings = {}
+    samples = {}
     for number, (heading, *cells) in enumerate(table, start=1):
         headings[number] = heading
         samples[number] = [_sample(cell) for cell in cells]
@@ -175,44 +179,47 @@ def match_columns(rows: Sequence[Row], header: Header, parser: RowParser) -> dic
         for number, heading in headings.items():  # beside "Company", "Name" is the person's
             if normalise_heading(heading) in {"name", "full name"}:
                 headings[number] = "person"
-    matches = {
-        number: match
-        for number, heading in headings.items()
-        if (match := _find_fitting_match(heading, samples[number], parser))
-    }
+
+    matches = {}
+    for number, heading in headings.items():
+        if match := _find_fitting_match(heading, samples[number], parser):
+            matches[number] = match
     keys = _assign_keys(matches, headings, samples)
     for number, heading in headings.items():
-        if keys.get(number - 1) == "name" and normalise_heading(heading) in _NAME_PARTS:
+        if keys.get(number - 1) == "name" and normalise_heading(heading) in NAME_PART_HEADINGS:
             keys[number] = "name"
-    unknown = {n: cells for n, cells in samples.items() if n not in matches and n not in keys}
+
+    recognised = {*matches, *keys}
+    unknown = {number: cells for number, cells in samples.items() if number not in recognised}
     return _with_guesses(keys, unknown, headings, parser)
 
 
 def _find_fitting_match(heading: str, cells: Sequence[str], parser: RowParser) -> _Match | None:
+    """Return the likeliest meaning of a heading that its cells do not contradict."""
     for match in _list_matches(heading):
         if match.is_inexact:
             if not any(cells) or _is_mostly(cells, partial(_fits, match, parser)):
                 return match
-        elif match.key == "cluster_role":  # a bare «Роль» may be the person's
-            if not _is_mostly(cells, lambda cell: parser.find_choice("role", cell)):
+        elif match.key == "cluster_role":  # a bare "Role" may be the person's
+            if not _is_mostly(cells, partial(parser.find_choice, "role")):
                 return match
         elif match.key not in {"address", "name"} or not _is_mostly(cells, _LINK.fullmatch):
             return match
     return None
 
 
-def _fits(match: _Match, parser: RowParser, cell: str) -> object:
-    """Return a true value if a cell could be of the kind that its heading hints at."""
+def _fits(match: _Match, parser: RowParser, cell: str) -> bool:
+    """Return whether a cell could be of the kind that its heading hints at."""
     if match.key in CHOICES:
-        is_vague = match.is_one_word and _YES_OR_NO.fullmatch(cell)  # «Участие в выставке»
-        return not is_vague and parser.find_choice(match.key, cell)
+        # "Participation in the exhibition", with yes and no below it, is not the status.
+        is_vague = match.is_one_word and _YES_OR_NO.fullmatch(cell)
+        return not is_vague and parser.find_choice(match.key, cell) is not None
     if match.key in _SHAPES:
         is_link = match.key != "email" and _LINK.fullmatch(cell)
-        return not (is_link or _DATE.match(cell)) and _SHAPES[match.key].search(cell)
+        return not (is_link or _DATE.match(cell)) and bool(_SHAPES[match.key].search(cell))
     if match.key == "name":
-        return repairs.looks_like_person(repairs.split_first_person(cell)[0], min_words=1)
-    has_words = any(map(str.isalpha, cell))
-    return has_words and not (_LINK.fullmatch(cell) or _YES_OR_NO.fullmatch(cell))
+        return repairs.names_a_person(cell, min_words=1)
+    return has_letters(cell) and not (_LINK.fullmatch(cell) or _YES_OR_NO.fullmatch(cell))
 
 
 def _assign_keys(
@@ -221,30 +228,40 @@ def _assign_keys(
     """Give each key to an exact heading, or else to the column whose cells suit it best."""
 
     def preference(number: int) -> tuple[bool, int, tuple[int, int]]:
-        match, distinct = matches[number], set(filter(None, samples[number]))
-        score = len(distinct)  # regions and banks repeat; participants do not
-        if match.key in NAME_COLUMNS:
-            score += sum(map(repairs.looks_like_organisation, distinct))
-        elif match.key == "inn":
-            score += sum(len(cell) == len("5499000018") for cell in distinct)  # not a person's
-        elif match.key in PERSON_COLUMNS:
-            score = bool(distinct)
-        return match.is_inexact, -score if match.is_inexact else 0, match.rank
+        match = matches[number]
+        score = _score_cells(match.key, samples[number]) if match.is_inexact else 0
+        return match.is_inexact, -score, match.rank
 
     ranked = sorted(matches, key=preference)
     people = [number for number in ranked if matches[number].key == "name"]
     keys: dict[int, str] = {}
+    name_column = None
     for number in ranked:
         match = matches[number]
+        if match.key in keys.values():
+            continue
         if match.key in PERSON_COLUMNS and _is_about_another_person(number, people, headings):
             continue
-        names = next((samples[other] for other in keys if keys[other] in NAME_COLUMNS), None)
-        is_second_name = names and match.is_inexact and match.key in NAME_COLUMNS
-        if names and is_second_name and not _are_same_names(names, samples[number]):
-            continue
-        if match.key not in keys.values():
-            keys[number] = match.key
+        if match.key in NAME_COLUMNS:
+            if name_column is None:
+                name_column = number
+            elif match.is_inexact and not _are_same_names(samples[name_column], samples[number]):
+                continue
+        keys[number] = match.key
     return keys
+
+
+def _score_cells(key: str, cells: Sequence[str]) -> int:
+    """Return how well the cells suit a column key; higher is better."""
+    distinct = {cell for cell in cells if cell}
+    if key in PERSON_COLUMNS:
+        return 1 if distinct else 0
+    score = len(distinct)  # regions and banks repeat; participants do not
+    if key in NAME_COLUMNS:
+        score += sum(map(repairs.looks_like_organisation, distinct))
+    elif key == "inn":
+        score += sum(len(cell) == _ORGANISATION_INN_DIGITS for cell in distinct)  # not a person's
+    return score
 
 
 def _with_guesses(
@@ -253,73 +270,118 @@ def _with_guesses(
     headings: Mapping[int, str],
     parser: RowParser,
 ) -> dict[int, str]:
-    """Add the columns whose cells say what they are. The weaker signs need an empty heading."""
-    is_email = repairs.CONTACT_PATTERNS["email"].search
-    signs: list[tuple[str, Callable[[str], object], bool]] = [
-        ("short_name", repairs.looks_like_organisation, False),
-        ("inn", is_valid_inn, False),
-        ("ogrn", lambda cell: cell.isdecimal() and is_valid_ogrn(cell), False),
-        ("email", lambda cell: is_email(cell) and " " not in cell, False),
-        ("role", lambda cell: parser.find_choice("role", cell), False),
-        (
-            "status",
-            lambda c: not _YES_OR_NO.fullmatch(c) and parser.find_choice("status", c),
-            False,
-        ),
-        ("short_name", lambda cell: any(map(str.isalpha, cell)) and not is_email(cell), True),
-        ("name", lambda cell: repairs.looks_like_person(repairs.split_first_person(cell)[0]), True),
-        ("phone", lambda cell: looks_like_phone(cell) and not _DATE.match(cell), True),
-        ("position", repairs.has_job_title, True),
-    ]
+    """Return the known keys, and those of the unknown columns whose cells say what they are."""
+    signs = (
+        _Sign("short_name", repairs.looks_like_organisation),
+        _Sign("inn", is_valid_inn),
+        _Sign("ogrn", is_valid_ogrn),
+        _Sign("email", _is_only_email),
+        _Sign("role", partial(parser.find_choice, "role")),
+        _Sign("status", partial(_names_a_status, parser)),
+        _Sign("short_name", _has_words_without_email, needs_empty_heading=True),
+        _Sign("name", repairs.names_a_person, needs_empty_heading=True),
+        _Sign("phone", _is_phone_not_date, needs_empty_heading=True),
+        _Sign("position", repairs.has_job_title, needs_empty_heading=True),
+    )
     keys = dict(known)
-    for key, is_of_kind, is_weak in signs:
+    for sign in signs:
+        if _is_taken(sign.key, keys):
+            continue
         for number, cells in unknown.items():
-            taken = {*keys.values(), *(NAME_COLUMNS if NAME_COLUMNS & {*keys.values()} else ())}
-            is_free = number not in keys and key not in taken
-            if is_free and not (is_weak and headings[number]) and _is_mostly(cells, is_of_kind):
-                keys[number] = key
+            if number in keys or (sign.needs_empty_heading and headings[number]):
+                continue
+            if _is_mostly(cells, sign.test):
+                keys[number] = sign.key
+                break
     return keys
+
+
+def _is_taken(key: str, keys: Mapping[int, str]) -> bool:
+    """Return whether a column has this key. Either of an organisation's names takes both keys."""
+    if key in NAME_COLUMNS:
+        return not NAME_COLUMNS.isdisjoint(keys.values())
+    return key in keys.values()
+
+
+def _is_only_email(cell: str) -> bool:
+    return " " not in cell and bool(_EMAIL.search(cell))
+
+
+def _names_a_status(parser: RowParser, cell: str) -> bool:
+    return not _YES_OR_NO.fullmatch(cell) and parser.find_choice("status", cell) is not None
+
+
+def _has_words_without_email(cell: str) -> bool:
+    return has_letters(cell) and not _EMAIL.search(cell)
+
+
+def _is_phone_not_date(cell: str) -> bool:
+    return looks_like_phone(cell) and not _DATE.match(cell)
 
 
 def _are_same_names(first: Sequence[str], second: Sequence[str]) -> bool:
     """Return whether two columns hold the short and the full names of the same organisations."""
-
-    def words(name: str) -> set[str]:
-        return {w for w in fold_words(abbreviate_legal_form(name)) if not is_abbreviation(w)}
-
-    def is_acronym(short: str, full: str) -> bool:
-        initials = "".join(word[0] for word in fold_words(full) if len(word) > 1)
-        return any(len(word) > 1 and word in initials for word in words(short))
-
     pairs = [(one, other) for one, other in zip(first, second, strict=True) if one and other]
-    alike = sum(bool(words(a) & words(b)) or is_acronym(a, b) or is_acronym(b, a) for a, b in pairs)
-    return 2 * alike >= len(pairs)
+    alike_count = sum(_are_alike(one, other) for one, other in pairs)
+    return 2 * alike_count >= len(pairs)
+
+
+def _are_alike(one: str, other: str) -> bool:
+    share_a_word = not _proper_words(one).isdisjoint(_proper_words(other))
+    return share_a_word or _is_acronym(one, other) or _is_acronym(other, one)
+
+
+def _proper_words(name: str) -> set[str]:
+    """Return the words of an organisation's name without its legal form."""
+    return {word for word in fold_words(abbreviate_legal_form(name)) if not is_abbreviation(word)}
+
+
+def _is_acronym(short: str, full: str) -> bool:
+    initials = "".join(word[0] for word in fold_words(full) if len(word) > 1)
+    return any(len(word) > 1 and word in initials for word in _proper_words(short))
 
 
 def _is_about_another_person(
     number: int, people: Sequence[int], headings: Mapping[int, str]
 ) -> bool:
-    """A column belongs to the head if it says so, or else to the nearest person on its left.
+    """Return whether a column, such as a telephone, is not about the person who is imported.
 
+    It belongs to the head if its heading says so, or else to the nearest person on its left.
     `people` are the numbers of the columns with people's names, the imported one first.
     """
     if len(people) <= 1:
         return False
     if _HEAD_WORD.search(headings[number]):
         return not _HEAD_WORD.search(headings[people[0]])
-    return people[0] != max((other for other in people if other <= number), default=min(people))
+    on_the_left = [other for other in people if other <= number]
+    owner = max(on_the_left, default=min(people))
+    return owner != people[0]
 
 
 def _sample(cell: str) -> str:
+    """Return the start of a cell, or "" if it says nothing about the meaning of its column."""
     text = cell[:_SAMPLE_CHARS].strip()
     is_blank = repairs.is_placeholder(text) and not _YES_OR_NO.fullmatch(text)
-    return "" if is_blank or repairs.is_formula_error(text) else text
+    if is_blank or repairs.is_formula_error(text):
+        return ""
+    return text
 
 
 def _is_mostly(cells: Sequence[str], test: Callable[[str], object]) -> bool:
-    """Return whether at least half of the filled cells pass. «нет» counts only if it passes."""
-    passed = [bool(test(cell)) for cell in cells if cell and (cell.lower() != "нет" or test(cell))]
-    return any(passed) and 2 * sum(passed) >= len(passed)
+    """Return whether at least half of the filled cells pass the test, and at least one does.
+
+    A Russian "no" may stand for a missing value in any column, so it never counts as a failure.
+    """
+    passed = 0
+    failed = 0
+    for cell in cells:
+        if not cell:
+            continue
+        if test(cell):
+            passed += 1
+        elif cell.lower() != RUSSIAN_NO:
+            failed += 1
+    return passed > 0 and passed >= failed
 
 
 def _looks_like_data(cell: str) -> bool:
@@ -327,27 +389,28 @@ def _looks_like_data(cell: str) -> bool:
 
 
 def _count_known(cells: Sequence[str]) -> int:
-    return len(set(filter(None, map(_best_key, cells))))
+    """Count the different column keys that the cells stand for."""
+    return len({_best_key(cell) for cell in cells} - {""})
 
 
 def _best_key(cell: str) -> str:
-    return next((match.key for match in _list_matches(cell)), "")
+    matches = _list_matches(cell)
+    return matches[0].key if matches else ""
 
 
 def _list_matches(cell: str) -> list[_Match]:
     """Return what a heading may mean, the most likely first. An exact match is the only one."""
     heading = normalise_heading(cell[:_SAMPLE_CHARS])
-    matches = sorted(
-        _Match(
-            heading != synonym,
-            (-1, order) if heading == synonym else (offset, -len(synonym)),
-            key,
-            " " not in synonym,
-        )
-        for key, synonyms in HEADING_SYNONYMS.items()
-        for order, synonym in enumerate(synonyms)
-        if (offset := f" {heading} ".find(f" {synonym} ")) >= 0
-    )
+    matches = []
+    for key, synonyms in HEADING_SYNONYMS.items():
+        for order, synonym in enumerate(synonyms):
+            offset = f" {heading} ".find(f" {synonym} ")
+            if offset < 0:
+                continue
+            is_inexact = heading != synonym
+            rank = (offset, -len(synonym)) if is_inexact else (-1, order)
+            matches.append(_Match(is_inexact, rank, key, is_one_word=" " not in synonym))
     if not matches or _looks_like_data(cell):
         return []
+    matches.sort()
     return matches if matches[0].is_inexact else matches[:1]

@@ -6,27 +6,96 @@ import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from datetime import datetime, timedelta
+from enum import StrEnum
+from typing import Any
 
 NAME_COLUMNS = frozenset({"short_name", "full_name"})
-"""A list needs one of these."""
+"""The columns with an organisation's names. A list needs one of them."""
+IDENTITY_COLUMNS = ("short_name", "inn", "ogrn")
+"""The columns that the row of a further person repeats, to say whose person it is."""
 
 ORGANISATION_COLUMNS = (
-    *("short_name", "full_name", "inn", "ogrn", "kpp", "legal_form", "cluster_role"),
-    *("specialisation", "offers", "needs", "address"),
+    "short_name",
+    "full_name",
+    "inn",
+    "ogrn",
+    "kpp",
+    "legal_form",
+    "cluster_role",
+    "specialisation",
+    "offers",
+    "needs",
+    "address",
 )
 PERSON_COLUMNS = ("name", "position", "phone", "email", "role")
 COLUMNS = (*ORGANISATION_COLUMNS, "status", *PERSON_COLUMNS)
 """The keys of all supported columns, in the order of the export."""
 
+HEADING_TEXT_KEYS = {
+    "short_name": "sheet-heading-short_name",
+    "full_name": "sheet-heading-full_name",
+    "inn": "sheet-heading-inn",
+    "ogrn": "sheet-heading-ogrn",
+    "kpp": "sheet-heading-kpp",
+    "legal_form": "sheet-heading-legal_form",
+    "cluster_role": "sheet-heading-cluster_role",
+    "specialisation": "sheet-heading-specialisation",
+    "offers": "sheet-heading-offers",
+    "needs": "sheet-heading-needs",
+    "address": "sheet-heading-address",
+    "status": "sheet-heading-status",
+    "name": "sheet-heading-name",
+    "position": "sheet-heading-position",
+    "phone": "sheet-heading-phone",
+    "email": "sheet-heading-email",
+    "role": "sheet-heading-role",
+}
+"""The locale key of each column's heading."""
+
 IMPORT_TTL = timedelta(days=7)
+
+
+class Fault(StrEnum):
+    """Why a list gave no entries although it was not unreadable (see `UnreadableReason`)."""
+
+    EMPTY = "empty"
+    NO_NAMES = "no_names"
+    """No column has the names of organisations."""
+    LOST = "lost"
+    """The file could not be downloaded."""
+
+
+class NoteKind(StrEnum):
+    """What a note says: that a cell was altered or left out, or that a row was."""
+
+    READ_AS = "read-as"
+    """The cell was repaired, or only a part of it was taken."""
+
+    # The cell is left out because it cannot be parsed.
+    FORMULA = "formula"
+    ROUNDED = "rounded"
+    TYPO = "typo"
+    CHECKSUM = "checksum"
+    TOO_LONG = "too-long"
+    INVALID = "invalid"
+
+    # The value is left out because of what the register already holds.
+    KEPT = "kept"
+    ADDRESS_NOT_ADDED = "address-not-added"
+    ENDED = "ended"
+
+    # The whole row is left out.
+    NO_NAME = "no-name"
+    FORMER = "former"
+    REPEATED = "repeated"
+    NOT_AN_ORGANISATION = "as-is"
 
 
 @dataclass(frozen=True)
 class Note:
     """A remark about a row, shown in the preview."""
 
-    key: str
-    """The locale key, without the prefix `import-note-`."""
+    key: NoteKind
     column: str = ""
     """The key of the column that it concerns, or ""."""
     values: Mapping[str, str] = field(default_factory=dict)
@@ -46,6 +115,14 @@ class Entry:
     typed_name: str = ""
     """The person's name as the cell has it, by which an exported person is found again."""
 
+    @classmethod
+    def from_fields(cls, fields: dict[str, Any]) -> Entry:
+        """Restore an entry from its fields, decoded from JSON."""
+        notes = [
+            Note(NoteKind(note["key"]), note["column"], note["values"]) for note in fields["notes"]
+        ]
+        return cls(**fields | {"notes": notes})
+
 
 @dataclass(frozen=True)
 class Layout:
@@ -54,7 +131,7 @@ class Layout:
     sheet: int | None = None
     """The position among the visible, non-empty sheets, from 1."""
     header_row: int | None = None
-    """0 if there are no headings."""
+    """The number of the row with the headings; 0 if there are none."""
     columns: Sequence[tuple[int, str]] = ()
     """The user's corrections, oldest first: (column number, key or "" to leave it out)."""
     excluded_rows: Sequence[int] = ()
@@ -63,7 +140,8 @@ class Layout:
         """Apply the corrections to keys by column number. A key leaves its former columns."""
         keys = dict(guessed)
         for number, key in self.columns:
-            keys = {other: old for other, old in keys.items() if other != number and old != key}
+            keys.pop(number, None)
+            keys = {other: old_key for other, old_key in keys.items() if old_key != key}
             if key:
                 keys[number] = key
         return keys
@@ -74,7 +152,7 @@ class Column:
     """A column of the list as it was understood."""
 
     number: int
-    """Counted from 1."""
+    """Its position, counted from 1."""
     title: str
     """The start of its heading, or else of its first value."""
     key: str | None
@@ -87,7 +165,7 @@ class ParsedList:
 
     entries: Sequence[Entry] = ()
     fault: str = ""
-    """Why there are no entries, as in the locale key `import-unreadable-<fault>`, or ""."""
+    """Why there are no entries: a `Fault` or an `UnreadableReason`; "" if there are some."""
     sheet: int = 0
     """The sheet that was read, from 1; 0 if none could be."""
     header_row: int = 0
@@ -105,10 +183,7 @@ class ParsedList:
     def from_json(cls, text: str) -> ParsedList:
         fields = json.loads(text)
         fields["columns"] = [Column(**column) for column in fields["columns"]]
-        fields["entries"] = [
-            Entry(**entry | {"notes": [Note(**note) for note in entry["notes"]]})
-            for entry in fields["entries"]
-        ]
+        fields["entries"] = [Entry.from_fields(entry) for entry in fields["entries"]]
         return cls(**fields)
 
 
@@ -125,11 +200,11 @@ class Import:
     """A pasted list, in the parts in which it arrived."""
     layout: Layout
     parsed: ParsedList | None
-    """None while the file waits to be read."""
+    """What was read from it; None while the file waits to be read."""
     shared_mailboxes: Mapping[str, bool]
     """The answers to "the same person, or a shared mailbox?", by lower-case address."""
     revision: int
-    """Grows whenever the list has to be read again."""
+    """A counter that grows whenever the list has to be read again."""
 
 
 @dataclass(frozen=True)

@@ -10,19 +10,22 @@ from bot.features.people.spreadsheets import pasted
 from bot.features.people.spreadsheets.cells import RowParser, excerpt
 from bot.features.people.spreadsheets.headers import MAX_COLUMNS, Header, find_header, match_columns
 from bot.features.people.spreadsheets.models import (
+    IDENTITY_COLUMNS,
     NAME_COLUMNS,
     PERSON_COLUMNS,
     Column,
+    Fault,
     Layout,
     ParsedList,
 )
 from bot.lib.parsing.spreadsheet_cells import is_placeholder, normalise_heading, split_inn_and_kpp
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.reports.spreadsheet_reader import Row, UnreadableReason
+from bot.lib.vocabulary.spreadsheets import TOTAL_LABELS
 
 MAX_ROWS = 5000
 _HEADER_CHOICES = 10
-_TOTAL_LABEL = re.compile(r"(итого|всего)\b|total[\d ]*$")
+_TOTAL_LABEL = re.compile(TOTAL_LABELS)
 
 
 def parse_sheets(
@@ -37,12 +40,18 @@ def parse_sheets(
     `known_keys` are the column keys, by number, of rows that have no header.
     """
     tables = dict(enumerate(sheets.values(), start=1))
-    sheet = layout.sheet or max(tables, key=lambda n: _score(tables[n], parser), default=0)
+    sheet = layout.sheet or max(
+        tables, key=lambda number: _score(tables[number], parser), default=0
+    )
     if sheet not in tables:
-        return ParsedList(fault="empty")
+        return ParsedList(fault=Fault.EMPTY)
     rows = tables[sheet]
-    header = find_header(rows, layout.header_row or 0 if known_keys else layout.header_row)
+    header_row = layout.header_row
+    if header_row is None and known_keys:
+        header_row = 0
+    header = find_header(rows, header_row)
     keys = layout.override(known_keys or match_columns(rows, header, parser))
+
     body: list[Row] = []
     skipped: list[Row] = []
     for number, cells in rows:
@@ -51,13 +60,20 @@ def parse_sheets(
             body.append((number, cells))
         elif number not in header.rows:
             skipped.append((number, cells))
-    fault = "" if body else "empty"
+
+    fault = ""
+    entries = []
     if NAME_COLUMNS.isdisjoint(keys.values()):
-        fault = "no_names"
+        fault = Fault.NO_NAMES
     elif len(rows) > MAX_ROWS:
-        fault, skipped = UnreadableReason.TOO_LARGE, []
+        fault = UnreadableReason.TOO_LARGE
+        skipped = []
+    elif not body:
+        fault = Fault.EMPTY
+    else:
+        entries = [parser.parse(number, values) for number, values in _extract_rows(keys, body)]
     return ParsedList(
-        entries=[] if fault else [parser.parse(*row) for row in _extract_rows(keys, body)],
+        entries=entries,
         fault=fault,
         sheet=sheet,
         header_row=min(header.rows, default=0),
@@ -74,10 +90,12 @@ def parse_pasted(messages: Sequence[str], layout: Layout, parser: RowParser) -> 
     if rows := pasted.split_table(text):
         return parse_sheets({"": rows}, layout, parser)
     rows = pasted.split_lines(text)
-    return parse_sheets({"": rows} if rows else {}, layout, parser, pasted.LINE_KEYS)
+    sheets = {"": rows} if rows else {}
+    return parse_sheets(sheets, layout, parser, pasted.LINE_KEYS)
 
 
 def _score(rows: Sequence[Row], parser: RowParser) -> tuple[bool, bool]:
+    """Rank a sheet by whether it has a heading for names, and then a column of INNs."""
     header = find_header(rows)
     keys = match_columns(rows, header, parser).values()
     return bool(header.rows and NAME_COLUMNS.intersection(keys)), "inn" in keys
@@ -85,7 +103,7 @@ def _score(rows: Sequence[Row], parser: RowParser) -> tuple[bool, bool]:
 
 def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: Header) -> bool:
     """Rule out column numbers, a repeated header, totals and remarks."""
-    filled = list(filter(None, map(str.strip, cells)))
+    filled = [cell.strip() for cell in cells if cell.strip()]
     if all(re.fullmatch(r"\d{1,2}", cell) for cell in filled) or cells == header.titles:
         return False
     values = _extract_values(keys, cells)
@@ -95,28 +113,47 @@ def _is_organisation_row(cells: Sequence[str], keys: Mapping[int, str], header: 
 
 
 def _extract_rows(keys: Mapping[int, str], body: Sequence[Row]) -> list[tuple[int, dict[str, str]]]:
-    """A row with only a person continues the organisation above, as under merged cells."""
+    """Return the number of each row, and its cells by column key.
+
+    A row with only a person continues the organisation above it, as under merged cells.
+    """
     rows: list[tuple[int, dict[str, str]]] = []
     for number, cells in body:
         values = _extract_values(keys, cells)
         is_only_person = not cells[0] and values.keys() <= set(PERSON_COLUMNS)
-        if is_only_person and rows and number - rows[-1][0] <= 1:
-            above = rows[-1][1]
-            values |= {key: above[key] for key in (*NAME_COLUMNS, "inn", "ogrn") if key in above}
+        if is_only_person and rows:
+            number_above, values_above = rows[-1]
+            if number - number_above <= 1:
+                values |= _pick_identity(values_above)
         rows.append((number, values))
     return rows
 
 
+def _pick_identity(values: Mapping[str, str]) -> dict[str, str]:
+    return {key: values[key] for key in ("full_name", *IDENTITY_COLUMNS) if key in values}
+
+
 def _extract_values(keys: Mapping[int, str], cells: Sequence[str]) -> dict[str, str]:
-    """Return a row's filled cells by column key. A status or a role may read like a placeholder."""
+    """Return a row's filled cells by column key. Columns that share a key are joined."""
     values: dict[str, str] = {}
     for number, cell in enumerate(cells, start=1):
         key = keys.get(number)
-        if key and (not is_placeholder(cell) or (key in {"status", "role"} and cell.strip(" -–—"))):
-            values[key] = f"{values[key]} {cell}" if key in values else cell
+        if not key or _is_blank(key, cell):
+            continue
+        if key in values:
+            values[key] += f" {cell}"
+        else:
+            values[key] = cell
     inn, kpp = split_inn_and_kpp(values.get("inn", ""))
     values |= {"inn": inn, "kpp": values.get("kpp") or kpp}
     return {key: cell for key, cell in values.items() if cell}
+
+
+def _is_blank(key: str, cell: str) -> bool:
+    """Return whether a cell has no value. For a status or a role, even "no" may be one."""
+    if key in {"status", "role"} and cell.strip(" -–—"):
+        return False
+    return is_placeholder(cell)
 
 
 def _describe_columns(
@@ -125,9 +162,15 @@ def _describe_columns(
     """Yield the columns that have a heading or a value."""
     table = zip_longest(header.titles, *(cells for _, cells in body), fillvalue="")
     for number, cells in enumerate(islice(table, MAX_COLUMNS), start=1):
-        if title := next(filter(None, map(excerpt, cells)), ""):
-            yield Column(number, title, keys.get(number))
+        for cell in cells:
+            if title := excerpt(cell):
+                yield Column(number, title, keys.get(number))
+                break
 
 
 def _summarise(rows: Iterable[Row]) -> list[tuple[int, str]]:
-    return [(number, excerpt("; ".join(filter(None, cells)))) for number, cells in rows]
+    summaries = []
+    for number, cells in rows:
+        text = "; ".join(cell for cell in cells if cell)
+        summaries.append((number, excerpt(text)))
+    return summaries

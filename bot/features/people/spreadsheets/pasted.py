@@ -8,30 +8,57 @@ from contextlib import suppress
 from itertools import pairwise
 
 from bot.features.people.spreadsheets.headers import has_known_headings
+from bot.features.people.spreadsheets.models import IDENTITY_COLUMNS
 from bot.lib.parsing import spreadsheet_cells as shapes
 from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
 from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
 from bot.lib.parsing.tax_numbers import is_valid_inn
-from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, utf16_length
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, has_letters, utf16_length
 from bot.lib.reports.spreadsheet_reader import Row, UnreadableSpreadsheetError, read_sheets
+from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
+from bot.lib.vocabulary.organisations import NAMED_AFTER
+from bot.lib.vocabulary.people import PHONE_LABEL, SHORT_EXTENSION_LABEL
+from bot.lib.vocabulary.spreadsheets import (
+    LIST_TITLE_WORDS,
+    PASTED_EMAIL_LABEL,
+    PASTED_INN_LABEL,
+    PASTED_KPP_AFTER_INN,
+    PASTED_KPP_LABEL,
+    PASTED_OGRN_LABEL,
+)
 
 _LINE_COLUMNS = ("short_name", "inn", "ogrn", "kpp", "name", "position", "phone", "email", "rest")
 LINE_KEYS = dict(enumerate(_LINE_COLUMNS[:-1], start=1))
 """The keys of the columns of `split_lines`. One more holds whatever was not recognised."""
 
+_Part = tuple[str, str]
+"""A piece of a line: its column key, or "rest" if it was not recognised, and its text."""
+_NumberedRow = tuple[int, dict[str, str]]
+"""The number of a line, and the texts of a row by column key."""
+
+_MOBILE_DIGITS = 10
+_MAX_INN_DIGITS = 12
 _MAX_HEADER_ROW = 5
 _MARKER = re.compile(r"^ *(?:\d{1,4}(?:\)|\.(?!\d))|[•·▪●*–—-])[ \t]*", re.MULTILINE)
+"""The number or bullet at the start of a line."""
 _VALUE = re.compile(
-    r"(?:(?i:e-?mail|эл\. ?почта|почта)[ :]*+)?<?(?P<email>[\w.+'-]{1,64}@[\w.-]{1,250}\w)>?"
-    r"|(?i:инн|inn)(?i:/кпп)?[ :№]*(?P<inn>\d{5,14}(?: ?/ ?\d{9})?)"
-    r"|(?i:огрн(?:ип)?|ogrn)[ :№]*(?P<ogrn>\d+)|(?i:кпп|kpp)[ :№]*(?P<kpp>\d+)"
+    rf"(?:(?i:{PASTED_EMAIL_LABEL})[ :]*+)?<?(?P<email>[\w.+'-]{{1,64}}@[\w.-]{{1,250}}\w)>?"
+    rf"|(?i:{PASTED_INN_LABEL})(?i:{PASTED_KPP_AFTER_INN})?[ :№]*"
+    r"(?P<inn>\d{5,14}(?: ?/ ?\d{9})?)"
+    rf"|(?i:{PASTED_OGRN_LABEL})[ :№]*(?P<ogrn>\d+)"
+    rf"|(?i:{PASTED_KPP_LABEL})[ :№]*(?P<kpp>\d+)"
     r"|(?<![\w+])(?P<digits>\d{10}|\d{12,13}|\d{15})(?![\w@])"
-    r"|(?:\b(?i:телефон|тел|моб|phone|tel)[.: ]*)?(?P<phone>(?<![\w+])\+?\(?\d"
-    r"(?:[ ()-]{0,2}\d){6,11}(?!\w)(?:,? \(?(?i:доб|ext)\.? ?\d+\)?)?)"
+    rf"|(?:\b(?i:{PHONE_LABEL})[.: ]*)?"
+    r"(?P<phone>(?<![\w+])\+?\(?\d(?:[ ()-]{0,2}\d){6,11}(?!\w)"
+    rf"(?:,? \(?(?i:{SHORT_EXTENSION_LABEL}|ext)\.? ?\d+\)?)?)"
 )
+"""An address or a number with its label, in a group named after its column, or bare "digits"."""
 _PIECE = re.compile(r"""(?:«[^«»]*»|"[^"]*"|(?! [-–] | {2})[^,;|\t:—])+""")
-_TITLE = re.compile(r"^(?:список|реестр|перечень|участники|list of)\b|:$", re.IGNORECASE)
-_POSITION = re.compile(r"[a-zа-я]{3}|C[A-Z]O$")
+"""The text between two separators. A separator in quotes does not count."""
+_TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
+_POSITION = re.compile(rf"[a-z{CYRILLIC_BASIC_LOWER}]{{3}}|C[A-Z]O$")
+"""The start of what may be a job title after a name: a word in lower case, or "CEO", "CTO"."""
+_NAMED_AFTER = re.compile(rf"\b({NAMED_AFTER}) ")
 _AFTER_QUOTE = re.compile(r'(?<=[»"])[ .]+\(?(?=\w)')
 
 
@@ -39,24 +66,31 @@ def join_messages(messages: Sequence[str]) -> str:
     """Join the parts of a paste. Telegram cuts it between lines, or anywhere at its limit."""
     text = messages[0]
     for previous, message in pairwise(messages):
-        *earlier, tail = text.split("\n")
-        head = message.partition("\n")[0]
-        is_full = utf16_length(previous) >= MAX_MESSAGE_UTF16_UNITS - 1  # less a trimmed space
-        is_cut = is_full or (tail.endswith(".") and head[:1].islower())
-        has_too_much = any(
-            (tail + head).count(sign) > max((line.count(sign) for line in earlier), default=0)
-            for sign in "\t;@«"
-        )
-        if not is_cut or has_too_much or re.match(r"\d+[.)] ", head):
-            text += "\n"
-        elif utf16_length(previous) == MAX_MESSAGE_UTF16_UNITS - 1:
-            text += "\t" if "\t" in "".join(earlier) and _lacks_cell(earlier, tail + head) else " "
-        text += message
+        text += _guess_separator(text, previous, message) + message
     return text
 
 
-def _lacks_cell(lines: Sequence[str], line: str) -> bool:
-    return line.count("\t") < max(other.count("\t") for other in lines)
+def _guess_separator(text: str, previous: str, message: str) -> str:
+    """Return what Telegram dropped between `previous`, the end of `text`, and the next message."""
+    *earlier_lines, tail = text.split("\n")
+    head = message.partition("\n")[0]
+    is_full = utf16_length(previous) >= MAX_MESSAGE_UTF16_UNITS - 1  # less a trimmed space
+    is_cut = is_full or (tail.endswith(".") and head[:1].islower())
+    if not is_cut or re.match(r"\d+[.)] ", head):
+        return "\n"
+
+    joined = tail + head
+    for sign in "\t;@«":
+        if joined.count(sign) > _max_count(earlier_lines, sign):  # too much for one line
+            return "\n"
+    if utf16_length(previous) != MAX_MESSAGE_UTF16_UNITS - 1:
+        return ""
+    lacks_cell = joined.count("\t") < _max_count(earlier_lines, "\t")
+    return "\t" if lacks_cell else " "
+
+
+def _max_count(lines: Sequence[str], sign: str) -> int:
+    return max((line.count(sign) for line in lines), default=0)
 
 
 def split_table(text: str) -> list[Row]:
@@ -64,8 +98,8 @@ def split_table(text: str) -> list[Row]:
     with suppress(UnreadableSpreadsheetError):
         rows = read_sheets(text.encode()).get("", [])
         for _, cells in rows[:_MAX_HEADER_ROW]:
-            has_firm = any(map(shapes.looks_like_organisation, cells))
-            if len(cells) > 1 and has_known_headings(cells) and not has_firm:
+            has_organisation = any(map(shapes.looks_like_organisation, cells))
+            if len(cells) > 1 and has_known_headings(cells) and not has_organisation:
                 return rows
         unmarked = _MARKER.sub("", text)
         rows = read_sheets(unmarked.encode()).get("", [])
@@ -81,10 +115,11 @@ def split_lines(text: str) -> list[Row]:
     A further person of a line gets a row of their own with the same number. A line without an
     organisation belongs to the one above.
     """
-    rows: list[tuple[int, dict[str, str]]] = []
+    rows: list[_NumberedRow] = []
     lines = [(number, line) for number, line in enumerate(text.splitlines(), 1) if line.strip()]
     is_numbered = sum(bool(_MARKER.match(line)) for _, line in lines) > 1
-    has_begun = is_below_bare_firm = False
+    has_begun = False
+    organisation_lacks_person = False
     for (number, raw_line), (_, next_line) in pairwise([*lines, (0, "")]):
         line = _MARKER.sub("", raw_line).strip().rstrip(",;")
         parts = list(_split_line(line))
@@ -94,69 +129,88 @@ def split_lines(text: str) -> list[Row]:
             rows.append((number, {"rest": line}))
         elif parts:
             has_contacts = bool(keys & {"email", "phone", "position"} or _VALUE.match(next_line))
-            parts = _with_organisation(
-                line, parts, expects_person=is_below_bare_firm and has_contacts
-            )
-            if parts[0][0] == "short_name":
+            expects_person = organisation_lacks_person and has_contacts
+            parts = _with_organisation(line, parts, expects_person=expects_person)
+            first_key, first_text = parts[0]
+            if first_key == "short_name":
                 is_bare = keys.isdisjoint({"name", "email", "phone"})
-                is_below_bare_firm = is_bare and shapes.looks_like_organisation(parts[0][1])
+                organisation_lacks_person = is_bare and shapes.looks_like_organisation(first_text)
             _add_parts(rows, number, parts)
             has_begun = True
-    return [(number, tuple(row.get(key, "") for key in _LINE_COLUMNS)) for number, row in rows]
+    return [(number, _to_cells(row)) for number, row in rows]
 
 
-def _split_line(line: str) -> Iterator[tuple[str, str]]:
-    """Yield (column key or "rest", text) for the parts of a line, in order."""
+def _to_cells(row: dict[str, str]) -> tuple[str, ...]:
+    return tuple(row.get(key, "") for key in _LINE_COLUMNS)
+
+
+def _split_line(line: str) -> Iterator[_Part]:
+    """Yield the parts of a line, in order."""
     position = 0
     for value in _VALUE.finditer(line):
         yield from _split_words(line[position : value.start()])
-        position, key = value.end(), str(value.lastgroup)
+        position = value.end()
+        key = str(value.lastgroup)
         text = value[key]
         if key == "digits":
-            is_phone = len(text) == len("9130000001") and text[0] == "9" and not is_valid_inn(text)
-            key = "phone" if is_phone else "ogrn" if len(text) > len("540000000018") else "inn"
+            key = _classify_digits(text)
         yield key, text
     yield from _split_words(line[position:])
 
 
-def _split_words(text: str) -> Iterator[tuple[str, str]]:
+def _classify_digits(digits: str) -> str:
+    """Return the column key of a number without a label. Russian mobile numbers start with 9."""
+    if len(digits) == _MOBILE_DIGITS and digits.startswith("9") and not is_valid_inn(digits):
+        return "phone"
+    if len(digits) > _MAX_INN_DIGITS:
+        return "ogrn"
+    return "inn"
+
+
+def _split_words(text: str) -> Iterator[_Part]:
+    """Yield the organisations, people and job titles in a text without numbers and addresses."""
     for piece in _PIECE.findall(text):
         words = piece.strip(" -–/")
-        words = words.strip("() ") if words.count("(") != words.count(")") else words
-        if not any(map(str.isalpha, words)):
+        if words.count("(") != words.count(")"):
+            words = words.strip("() ")
+        if not has_letters(words):
             continue
         if shapes.looks_like_organisation(words):
             yield from _split_off_person(words)
-        elif shapes.looks_like_person(shapes.split_first_person(words.strip("()"))[0]):
+        elif shapes.names_a_person(words.strip("()")):
             name, position = shapes.split_first_person(words.strip("()"))
-            yield from [("name", name), *([("position", position)] if position else [])]
+            yield "name", name
+            if position:
+                yield "position", position
+        elif shapes.has_job_title(words):
+            yield "position", words
         else:
-            yield "position" if shapes.has_job_title(words) else "rest", words
+            yield "rest", words
 
 
-def _split_off_person(words: str) -> Iterator[tuple[str, str]]:
+def _split_off_person(words: str) -> Iterator[_Part]:
     """Separate a person who follows an organisation with nothing but a space between them."""
+    # The person may begin after the last quote, at a full name, or after the last opening bracket.
     starts = [match.end() for match in _AFTER_QUOTE.finditer(words)][-1:]
     if not starts and detect_legal_form(words) != "ip":
         starts = [match.start() for match in NAME_WITH_PATRONYMIC.finditer(words)]
     starts += [match.end() for match in re.finditer(r" \(", words)][-1:]
     for start in starts:
-        name, person = words[:start].rstrip(" ("), words[start:].rstrip(")")
-        is_in_honour = re.search(r"\b(им\.?|имени) ", words[:start])
-        is_person = shapes.looks_like_person(shapes.split_first_person(person)[0])
-        if is_person and not is_in_honour and len(name.split()) > 1:
-            yield from [("short_name", name), *_split_words(person)]
+        name = words[:start].rstrip(" (")
+        person = words[start:].rstrip(")")
+        is_part_of_name = _NAMED_AFTER.search(words[:start])
+        if shapes.names_a_person(person) and not is_part_of_name and len(name.split()) > 1:
+            yield "short_name", name
+            yield from _split_words(person)
             return
     yield "short_name", words
 
 
-def _is_title(line: str, parts: Sequence[tuple[str, str]]) -> bool:
+def _is_title(line: str, parts: Sequence[_Part]) -> bool:
     return bool(_TITLE.search(line)) or has_known_headings([text for _, text in parts])
 
 
-def _with_organisation(
-    line: str, parts: list[tuple[str, str]], *, expects_person: bool
-) -> list[tuple[str, str]]:
+def _with_organisation(line: str, parts: list[_Part], *, expects_person: bool) -> list[_Part]:
     """Put the organisation first. Without a legal form to go by, it is what begins the line."""
     keys = [key for key, _ in parts]
     first_key, first = parts[0]
@@ -174,21 +228,21 @@ def _with_organisation(
     return parts
 
 
-def _add_parts(
-    rows: list[tuple[int, dict[str, str]]], number: int, parts: Sequence[tuple[str, str]]
-) -> None:
+def _add_parts(rows: list[_NumberedRow], number: int, parts: Sequence[_Part]) -> None:
     """Fill the last row, starting a new one for an organisation or for another person."""
     previous_key = ""
     for index, (part_key, text) in enumerate(parts):
-        row = rows[-1][1] if rows else {}
         is_position = part_key == "rest" and previous_key == "name" and _POSITION.match(text)
-        key = previous_key = "position" if is_position else part_key
+        key = "position" if is_position else part_key
+        previous_key = key
         if not rows or (key == "short_name" and index == 0):
             rows.append((number, {key: text}))
-        elif key in {"name", "email"} and key in row:
-            firm = {each: row[each] for each in row if each in {"short_name", "inn", "ogrn"}}
-            rows.append((number, {**firm, key: text}))
-        elif key in row:
-            row["rest"] = f"{row.get('rest', '')}, {text}".removeprefix(", ")
-        else:
+            continue
+        _number, row = rows[-1]
+        if key not in row:
             row[key] = text
+        elif key in {"name", "email"}:
+            identity = {column: row[column] for column in IDENTITY_COLUMNS if column in row}
+            rows.append((number, {**identity, key: text}))
+        else:
+            row["rest"] = f"{row.get('rest', '')}, {text}".removeprefix(", ")

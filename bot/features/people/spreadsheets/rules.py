@@ -30,6 +30,7 @@ from bot.features.people.spreadsheets.models import (
     EndedListing,
     Entry,
     Note,
+    NoteKind,
 )
 from bot.lib.parsing.legal_forms import find_legal_form
 from bot.lib.parsing.text_folding import fold_words
@@ -52,12 +53,12 @@ class Register:
     """What the cluster knows before the import."""
 
     organisations: Sequence[Organisation] = ()
-    """Present, former and merged ones."""
+    """All organisations: present, former and merged ones."""
     listings: Mapping[int, Sequence[Listing]] = field(default_factory=dict)
-    """By organisation id."""
+    """The present listings, by organisation id."""
     ended: Sequence[EndedListing] = ()
     holders: Mapping[str, Holder] = field(default_factory=dict)
-    """By lower-case address."""
+    """Who already has the addresses of the list, by lower-case address."""
 
 
 @dataclass
@@ -69,7 +70,7 @@ class PersonPlan:
     details: ListingDetails
     role: ListingRole | None
     listing: Listing | None = None
-    """None for somebody new."""
+    """Their present listing; None for somebody new."""
     is_shared_mailbox: bool = False
 
     @property
@@ -88,28 +89,33 @@ class OrganisationPlan:
     """An organisation of the list, as it will be after the import."""
 
     organisation: Organisation
-    """A new one has a provisional id."""
+    """The organisation after the import. A new one has a provisional id."""
     stored: Organisation | None
+    """The organisation as it is now; None for a new one."""
     people: list[PersonPlan]
     rows: list[Entry] = field(default_factory=list)
     notes: list[tuple[int, Note]] = field(default_factory=list)
-    """Each with the number of its row."""
+    """The remarks for the preview, each with the number of its row."""
 
     @property
     def filled(self) -> list[str]:
         """The fields that an existing organisation gains."""
-        old, new = vars((self.stored or self.organisation).details), vars(self.organisation.details)
+        if self.stored is None:
+            return []
+        old = vars(self.stored.details)
+        new = vars(self.organisation.details)
         return [key for key in ORGANISATION_COLUMNS if old[key] != new[key]]
 
     @property
     def is_completed(self) -> bool:
+        """Whether it exists already, and gains a field, a person or a person's field."""
         gains_people = any(person.filled or not person.listing for person in self.people)
         return bool(self.stored and (self.filled or gains_people))
 
     def note_kept(self, row: int, column: str, kept: str | None, cell: str | None) -> None:
         """Note that a value stays although the row has a really different one."""
         if kept and cell and fold_words(kept) != fold_words(cell):
-            self.notes.append((row, Note("kept", column, {"value": kept, "cell": cell})))
+            self.notes.append((row, Note(NoteKind.KEPT, column, {"value": kept, "cell": cell})))
 
 
 @dataclass(frozen=True)
@@ -118,52 +124,55 @@ class AddressQuestion:
 
     address: str
     names: Sequence[str]
-    """The holder's first, who is the person if they are all one."""
+    """The names given for it. If they are all one person's, the first one is used."""
     holder: Holder
     is_shared: bool
 
     @property
     def digest(self) -> int:
-        """Stands for the address in a button."""
+        """A short number that stands for the address in a button."""
         return _digest(self.address)
 
 
 @dataclass(frozen=True)
 class Plan:
+    """What importing a list would do."""
+
     organisations: Sequence[OrganisationPlan]
-    """In the order of the list."""
+    """The organisations, in the order of the list."""
     skipped: Sequence[tuple[int, Note]]
     """The rows that are left out, each with its number and the reason."""
     questions: Sequence[AddressQuestion]
 
     @property
     def new(self) -> list[OrganisationPlan]:
-        return [each for each in self.organisations if not each.stored]
+        return [plan for plan in self.organisations if not plan.stored]
 
     @property
     def completed(self) -> list[OrganisationPlan]:
-        return [each for each in self.organisations if each.is_completed]
+        return [plan for plan in self.organisations if plan.is_completed]
 
     @property
     def unchanged(self) -> list[OrganisationPlan]:
-        return [each for each in self.organisations if each.stored and not each.is_completed]
+        return [plan for plan in self.organisations if plan.stored and not plan.is_completed]
 
     @property
     def new_people_count(self) -> int:
-        return sum(not person.listing for each in self.organisations for person in each.people)
+        count = 0
+        for plan in self.organisations:
+            count += sum(person.listing is None for person in plan.people)
+        return count
 
     @property
     def fingerprint(self) -> int:
         """A number by which the button that imports the list detects an outdated preview."""
-        changes = [
-            (
-                each.stored and each.stored.id,
-                each.organisation.details,
-                each.organisation.status,
-                [(person.details, person.role, person.is_shared_mailbox) for person in each.people],
-            )
-            for each in (*self.new, *self.completed)
-        ]
+        changes = []
+        for plan in (*self.new, *self.completed):
+            stored_id = plan.stored.id if plan.stored else None
+            people = [
+                (person.details, person.role, person.is_shared_mailbox) for person in plan.people
+            ]
+            changes.append((stored_id, plan.organisation.details, plan.organisation.status, people))
         return _digest(repr(changes))
 
 
@@ -181,8 +190,8 @@ def plan_import(
     """
     plans, skipped = _group_by_organisation(entries, register)
     ended = defaultdict(list)
-    for each in register.ended:
-        ended[each.organisation_id].append(each)
+    for listing in register.ended:
+        ended[listing.organisation_id].append(listing)
     for plan in plans:
         for entry in plan.rows:
             _plan_person(plan, entry, ended[plan.organisation.id], register.holders)
@@ -198,8 +207,8 @@ def plan_import(
     return Plan(plans, skipped, list(questions.values()))
 
 
-class _Finder:
-    """Gives `find_same` only the organisations that can be the same, so long lists stay quick."""
+class _OrganisationIndex:
+    """Finds the same organisation without comparing a row with all of them, which would be slow."""
 
     def __init__(self, organisations: Sequence[Organisation]) -> None:
         self.by_id: dict[int, Organisation] = {}
@@ -213,9 +222,11 @@ class _Finder:
             self._ids_by_key[key].add(organisation.id)
 
     def find(self, details: OrganisationDetails) -> Organisation | None:
-        """A merged duplicate stands for the organisation that remained."""
-        ids = set().union(*(self._ids_by_key[key] for key in sameness_keys(details)))
-        found = find_same(details, (self.by_id[id_] for id_ in ids))
+        """Return the same organisation or, if that was merged, the one that remained."""
+        candidate_ids: set[int] = set()
+        for key in sameness_keys(details):
+            candidate_ids |= self._ids_by_key[key]
+        found = find_same(details, [self.by_id[candidate_id] for candidate_id in candidate_ids])
         while found and found.merged_into_id:
             found = self.by_id.get(found.merged_into_id)
         return found
@@ -224,37 +235,44 @@ class _Finder:
 def _group_by_organisation(
     entries: Sequence[Entry], register: Register
 ) -> tuple[list[OrganisationPlan], list[tuple[int, Note]]]:
-    finder, plans, skipped = _Finder(register.organisations), dict[int, OrganisationPlan](), []
-    first_free_id = max(finder.by_id, default=0) + 1
+    """Return a plan for each organisation of the list, and the rows that are left out."""
+    index = _OrganisationIndex(register.organisations)
+    first_free_id = max(index.by_id, default=0) + 1
+    plans: dict[int, OrganisationPlan] = {}
+    skipped = []
     for entry in entries:
         if "short_name" not in entry.values:
             skipped.append((entry.row, _explain_missing_name(entry)))
             continue
         details = _to_details(entry)
-        name, same = details.short_name, finder.find(details)
+        name = details.short_name
+        same = index.find(details)
         if same is None:
             same = Organisation(first_free_id + len(plans), details, OrganisationStatus.VOTES)
             plans[same.id] = OrganisationPlan(same, None, [])
         elif not same.is_participant:
-            skipped.append((entry.row, Note("former", values={"cell": name})))
+            skipped.append((entry.row, Note(NoteKind.FORMER, values={"cell": name})))
             continue
         elif same.id not in plans:
             listings = register.listings.get(same.id, ())
-            people = [PersonPlan(0, each.details, each.role, each) for each in listings]
+            people = [PersonPlan(0, listing.details, listing.role, listing) for listing in listings]
             plans[same.id] = OrganisationPlan(same, same, people)
         plan = plans[same.id]
         if _repeats_number(entry, plan):
-            skipped.append((entry.row, Note("repeated", values={"cell": name, "name": same.name})))
+            note = Note(NoteKind.REPEATED, values={"cell": name, "name": same.name})
+            skipped.append((entry.row, note))
             continue
         _add_row(plan, entry, details)
-        finder.put(plan.organisation)
+        index.put(plan.organisation)
     return list(plans.values()), skipped
 
 
 def _explain_missing_name(entry: Entry) -> Note:
-    invalid_name = (note for note in entry.notes if note.column in NAME_COLUMNS)
+    for note in entry.notes:
+        if note.column in NAME_COLUMNS:
+            return note
     cells = [*entry.values.values(), *(note.values["cell"] for note in entry.notes)]
-    return next(invalid_name, Note("no-name", values={"cell": ", ".join(cells[:2])}))
+    return Note(NoteKind.NO_NAME, values={"cell": ", ".join(cells[:2])})
 
 
 def _to_details(entry: Entry) -> OrganisationDetails:
@@ -267,8 +285,12 @@ def _has_same_name(one: OrganisationDetails, other: OrganisationDetails) -> bool
 
 
 def _repeats_number(entry: Entry, plan: OrganisationPlan) -> bool:
-    """A row with an earlier row's INN or OGRN under another name was probably copied from it."""
-    details, known = _to_details(entry), plan.organisation.details
+    """Return whether a row has an earlier row's INN or OGRN under another name.
+
+    Such a row was probably copied from the earlier one, and its number left unchanged.
+    """
+    details = _to_details(entry)
+    known = plan.organisation.details
     if not plan.rows or _has_same_name(details, known):
         return False
     first = _to_details(plan.rows[0])
@@ -276,6 +298,7 @@ def _repeats_number(entry: Entry, plan: OrganisationPlan) -> bool:
 
 
 def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails) -> None:
+    """Fill the organisation's empty fields from a row, and note the values that differ."""
     known = plan.organisation.details
     plan.rows.append(entry)
     plan.notes += [(entry.row, note) for note in entry.notes]
@@ -292,21 +315,25 @@ def _add_row(plan: OrganisationPlan, entry: Entry, details: OrganisationDetails)
 
 
 def _apply_defaults(plan: OrganisationPlan) -> None:
-    """Infer a new organisation's legal form, and from that whether it is a public authority."""
+    """Infer a new organisation's legal form, and from that its role and status, unless given."""
     details = plan.organisation.details
-    is_entrepreneur = organisation_rules.is_entrepreneur_inn(details.inn)
-    form = details.legal_form or (
-        organisation_rules.ENTREPRENEUR if is_entrepreneur else find_legal_form(details.short_name)
-    )
-    role = details.cluster_role or ("authority" if form == "authority" else None)
-    stated = (
-        OrganisationStatus(row.values["status"]) for row in plan.rows if "status" in row.values
-    )
-    plan.organisation = replace(
-        plan.organisation,
-        details=replace(details, legal_form=form or None, cluster_role=role),
-        status=next(stated, organisation_rules.default_status(role)),
-    )
+    form = details.legal_form
+    if not form and organisation_rules.is_entrepreneur_inn(details.inn):
+        form = organisation_rules.ENTREPRENEUR
+    if not form:
+        form = find_legal_form(details.short_name) or None
+
+    role = details.cluster_role
+    if not role and form == "authority":
+        role = "authority"
+
+    status = organisation_rules.default_status(role)
+    for row in plan.rows:
+        if "status" in row.values:
+            status = OrganisationStatus(row.values["status"])
+            break
+    details = replace(details, legal_form=form, cluster_role=role)
+    plan.organisation = replace(plan.organisation, details=details, status=status)
 
 
 def _plan_person(
@@ -316,49 +343,64 @@ def _plan_person(
     holders: Mapping[str, Holder],
 ) -> None:
     """Add the row's person to the plan, or complete the one with the same name or address."""
-    name, position, phone, email = map(entry.values.get, _LISTED_FIELDS)
-    if any(each.details.name == entry.typed_name for each in plan.people):
+    name = entry.values.get("name")
+    position = entry.values.get("position")
+    phone = entry.values.get("phone")
+    email = entry.values.get("email")
+    if any(person.details.name == entry.typed_name for person in plan.people):
         name = entry.typed_name
     if not (name or email or phone):
         return
     role = ListingRole(entry.values["role"]) if "role" in entry.values else None
     new = PersonPlan(entry.row, ListingDetails(name, email, position, phone), role)
     is_mailbox = new.address in holders and holders[new.address].is_shared_mailbox
-    at_address = [each for each in plan.people if email and each.address == new.address]
-    if is_mailbox and at_address and name:
-        new.details, at_address = replace(new.details, email=None), []
+    at_address = [person for person in plan.people if email and person.address == new.address]
+    if is_mailbox and at_address and name:  # the mailbox is listed already, so add only the name
+        new.details = replace(new.details, email=None)
+        at_address = []
+
     if known := _find_person(plan.people, new, at_address):
         _complete_person(plan, known, new)
-    elif any(
-        _is_named(each.name, name) or (email and not at_address and each.email == new.address)
-        for each in ended
-    ):
-        plan.notes.append((entry.row, Note("ended", values={"cell": name or email or ""})))
-    else:
-        plan.people.append(new)
+        return
+    for former in ended:
+        has_same_address = email and not at_address and former.email == new.address
+        if _is_named(former.name, name) or has_same_address:
+            note = Note(NoteKind.ENDED, values={"cell": name or email or ""})
+            plan.notes.append((entry.row, note))
+            return
+    plan.people.append(new)
 
 
 def _is_named(one: str | None, other: str | None) -> bool:
+    """Return whether both names are known and are the same."""
     return bool(one and other and is_same_name(one, other))
 
 
 def _find_person(
     people: Sequence[PersonPlan], new: PersonPlan, at_address: Sequence[PersonPlan]
 ) -> PersonPlan | None:
-    """Another name at the same address is nobody's match yet: staff are asked about it."""
-    name, phone = new.details.name, new.details.phone
+    """Return the one of `people` who is the same as `new`, by name, address or else telephone.
+
+    Somebody with another name at the same address is no match yet: staff are asked about that.
+    """
+    name = new.details.name
+    phone = new.details.phone
     if not (name or new.address):
-        return next((each for each in people if each.details.phone == phone), None)
-    namesakes = [each for each in people if _is_named(each.details.name, name)]
-    nameless = [each for each in at_address if not (name and each.details.name)]
-    return max(
-        [*namesakes, *nameless],
-        key=lambda each: (each.address == new.address, each.details.phone == phone),
-        default=None,
-    )
+        for person in people:
+            if person.details.phone == phone:
+                return person
+        return None
+
+    def likeness(person: PersonPlan) -> tuple[bool, bool]:
+        return person.address == new.address, person.details.phone == phone
+
+    namesakes = [person for person in people if _is_named(person.details.name, name)]
+    nameless = [person for person in at_address if not (name and person.details.name)]
+    return max([*namesakes, *nameless], key=likeness, default=None)
 
 
 def _complete_person(plan: OrganisationPlan, known: PersonPlan, new: PersonPlan) -> None:
+    """Fill the empty fields of `known` from `new`, and note the values that differ."""
     details = new.details
     for column in _LISTED_FIELDS:
         if column != "name" or not _is_named(known.details.name, details.name):
@@ -368,10 +410,11 @@ def _complete_person(plan: OrganisationPlan, known: PersonPlan, new: PersonPlan)
     plan.note_kept(new.row, "role", known.role, new.role)
     if details.email and not known.address and known.listing and known.listing.has_signed_in:
         values = {"cell": details.email, "name": known.details.name or ""}
-        plan.notes.append((new.row, Note("address-not-added", values=values)))
+        plan.notes.append((new.row, Note(NoteKind.ADDRESS_NOT_ADDED, values=values)))
         details = replace(details, email=None)
     known.details = listing_rules.fill_missing(known.details, details)
-    known.row, known.role = known.row or new.row, known.role or new.role
+    known.row = known.row or new.row
+    known.role = known.role or new.role
 
 
 def _ask_about_addresses(
@@ -389,44 +432,65 @@ def _ask_about_addresses(
                 claims[person.address].append((plan, person))
     for address, claimants in claims.items():
         holder = holders.get(address, Holder(None))
-        names = [holder.name] if holder.name else []
-        for _, person in claimants:
-            name = person.details.name or ""
-            is_claim = not person.listing or person.filled
-            if is_claim and not any(is_same_name(name, other) for other in names):
-                names.append(name)
-        if len(names) > 1 and not holder.is_shared_mailbox:
-            (plan, first), *others = claimants
-            is_renaming = not others and any(
-                each.listing and each is not first and each.address == address
-                for each in plan.people
-            )
-            is_one = is_renaming or all(_agree(*pair) for pair in combinations(names, 2))
-            yield AddressQuestion(address, names, holder, answers.get(address, not is_one))
+        names = _list_distinct_names(holder, [person for _plan, person in claimants])
+        if len(names) <= 1 or holder.is_shared_mailbox:
+            continue
+        is_renaming = len(claimants) == 1 and _is_listed_under_another_name(*claimants[0])
+        is_one_person = is_renaming or all(
+            _agree(one, other) for one, other in combinations(names, 2)
+        )
+        yield AddressQuestion(address, names, holder, answers.get(address, not is_one_person))
+
+
+def _list_distinct_names(holder: Holder, claimants: Sequence[PersonPlan]) -> list[str]:
+    """Return the holder's name, and each other one that the import would give to their address."""
+    names = [holder.name] if holder.name else []
+    for person in claimants:
+        name = person.details.name or ""
+        is_claim = not person.listing or person.filled
+        if is_claim and not any(is_same_name(name, other) for other in names):
+            names.append(name)
+    return names
+
+
+def _is_listed_under_another_name(plan: OrganisationPlan, person: PersonPlan) -> bool:
+    """Return whether the organisation already has another listing with this person's address."""
+    return any(
+        other.listing and other is not person and other.address == person.address
+        for other in plan.people
+    )
 
 
 def _agree(one: str, other: str) -> bool:
     """Return whether one name is the other, shortened: «Орлова А.П.» and «Анна Орлова»."""
+    for surname, *given_names in _list_readings(one):
+        for other_surname, *other_given_names in _list_readings(other):
+            if surname == other_surname and all(
+                map(_is_same_or_initial, given_names, other_given_names)
+            ):
+                return True
+    return False
 
-    def list_readings(name: str) -> list[list[str]]:
-        """The surname, which is the first word or the last, and then the given names."""
-        words = fold_words(name)
-        return [each for each in (words, words[-1:] + words[:-1]) if each and len(each[0]) > 1]
 
-    return any(
-        surname == other_surname
-        and all(a in {b, b[0]} or a[0] == b for a, b in zip(given, other_given, strict=False))
-        for surname, *given in list_readings(one)
-        for other_surname, *other_given in list_readings(other)
-    )
+def _list_readings(name: str) -> list[list[str]]:
+    """Return the words of a name with the surname first. It may be the first word or the last."""
+    words = fold_words(name)
+    readings = [words, words[-1:] + words[:-1]]
+    return [reading for reading in readings if reading and len(reading[0]) > 1]
+
+
+def _is_same_or_initial(one: str, other: str) -> bool:
+    return one in {other, other[0]} or one[0] == other
 
 
 def _apply_answers(
     plan: OrganisationPlan, questions: Mapping[str, AddressQuestion], holders: Mapping[str, Holder]
 ) -> None:
+    """Mark the shared mailboxes, and make one person of the names that are said to be one."""
     first_at: dict[str, PersonPlan] = {}
     for person in list(plan.people):
-        holder, question = holders.get(person.address), questions.get(person.address)
+        holder = holders.get(person.address)
+        question = questions.get(person.address)
         first = first_at.setdefault(person.address, person)
         if person.listing and "email" not in person.filled:
             continue
@@ -434,7 +498,7 @@ def _apply_answers(
             person.is_shared_mailbox = bool(holder and holder.is_shared_mailbox)
         elif question.is_shared and not question.holder.is_organiser:
             person.is_shared_mailbox = True
-        elif question.is_shared:
+        elif question.is_shared:  # an organiser keeps their address, so the others get none
             if person.details.name and not _is_named(question.holder.name, person.details.name):
                 person.details = replace(person.details, email=None)
         elif first is not person and not person.listing:
@@ -445,14 +509,18 @@ def _apply_answers(
 
 
 def _assign_roles(plan: OrganisationPlan) -> None:
-    """The first new person is the main representative, unless there is one or a role says so."""
-    main = next((each for each in plan.people if each.role is ListingRole.MAIN), None)
-    for person in (each for each in plan.people if not each.listing):
+    """Give each new person a role. The first becomes the main representative if nobody else is."""
+    mains = [person for person in plan.people if person.role is ListingRole.MAIN]
+    main = mains[0] if mains else None
+    for person in plan.people:
+        if person.listing:
+            continue
         is_nobody = not person.details.name and (person.is_shared_mailbox or not person.address)
         if is_nobody and (person.is_shared_mailbox or not person.role):
             person.role = ListingRole.CONTACT
         elif person.role is None and main is None:
-            main, person.role = person, ListingRole.MAIN
+            person.role = ListingRole.MAIN
+            main = person
         elif person.role in {None, ListingRole.MAIN} and person is not main:
             plan.note_kept(person.row, "role", ListingRole.REPRESENTATIVE, person.role)
             person.role = ListingRole.REPRESENTATIVE

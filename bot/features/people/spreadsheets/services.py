@@ -10,7 +10,7 @@ from bot.features.people.listings.rules import is_same_name
 from bot.features.people.organisations import services as organisations
 from bot.features.people.spreadsheets import rules, views
 from bot.features.people.spreadsheets.cells import RowParser, list_choice_spellings
-from bot.features.people.spreadsheets.models import Entry, Import, ParsedList
+from bot.features.people.spreadsheets.models import Entry, Fault, Import, ParsedList
 from bot.features.people.spreadsheets.parser import parse_pasted
 from bot.features.people.spreadsheets.rules import Holder, PersonPlan, Plan
 from bot.framework.messages import MessageKind
@@ -22,7 +22,9 @@ from bot.lib.address import email_address
 
 def _current_preview(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
     pending = context.store.imports.get(subject.id)
-    return pending.parsed is not None and show(context, pending)
+    if pending.parsed is None:
+        return False
+    return show(context, pending)
 
 
 LIST_READ = MessageKind("list read", before_send=_current_preview)
@@ -46,8 +48,10 @@ def save_parse_result(context: Context, queued: Import, parsed: ParsedList) -> N
     The queued message holds no rows: the preview is made when it is sent. Of a file that did not
     arrive, the download worker has told the sender.
     """
-    if context.store.imports.save_parsed(queued, parsed) and parsed.fault != "lost":
-        sender, notice = context.store.people.get(queued.sent_by), views.reading_screen(queued)
+    is_saved = context.store.imports.save_parsed(queued, parsed)
+    if is_saved and parsed.fault != Fault.LOST:
+        sender = context.store.people.get(queued.sent_by)
+        notice = views.reading_screen(queued)
         context.notify(sender, notice, kind=LIST_READ, key=str(queued.revision), about=queued)
 
 
@@ -62,7 +66,8 @@ def show(context: Context, pending: Import) -> Screen:
 
 def make_plan(context: Context, pending: Import) -> Plan:
     """Compare the list with the participants as they are now, without changing anything."""
-    store, entries = context.store, pending.parsed.entries if pending.parsed else ()
+    store = context.store
+    entries = pending.parsed.entries if pending.parsed else ()
     register = rules.Register(
         [*store.organisations.list_all(), *store.imports.list_merged_organisations()],
         store.listings.list_by_organisation(),
@@ -73,14 +78,18 @@ def make_plan(context: Context, pending: Import) -> Plan:
 
 
 def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holder]:
-    store, holders = context.store, {}
-    organiser_ids = store.organisers.list_ids()
+    """Return the people who already have the addresses of these entries, by lower-case address."""
+    organiser_ids = context.store.organisers.list_ids()
+    holders = {}
     for entry in entries:
-        name, email = entry.values.get("name"), entry.values.get("email")
-        person = store.people.find_by_address(email_address(email)) if email else None
-        if email is None or person is None:
+        name = entry.values.get("name")
+        email = entry.values.get("email")
+        if not email:
             continue
-        is_same = not (name and person.name) or is_same_name(name or "", person.name or "")
+        person = context.store.people.find_by_address(email_address(email))
+        if person is None:
+            continue
+        is_same = not name or not person.name or is_same_name(name, person.name)
         if is_same or listings.find_other_holder(context, name, email):
             holders[email.lower()] = Holder(
                 person.name,
@@ -94,23 +103,30 @@ def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holde
 def apply_plan(request: Request, plan: Plan) -> None:
     """Add and complete organisations and people. Only somebody who loses an address is told."""
     people: list[tuple[int, PersonPlan]] = []
-    for each in plan.organisations:
-        details, status = each.organisation.details, each.organisation.status
-        if each.stored:
-            organisation_id = each.stored.id
-            organisations.update_details(request, each.stored, details)
+    for planned in plan.organisations:
+        details = planned.organisation.details
+        if planned.stored:
+            organisation_id = planned.stored.id
+            organisations.update_details(request, planned.stored, details)
         else:
+            status = planned.organisation.status
             organisation_id = organisations.add_organisation(request, details, status)
-        people += [(organisation_id, person) for person in each.people]
+        people += [(organisation_id, person) for person in planned.people]
     # An address becomes a shared mailbox with its second name, so the nameless rows wait for that.
-    people.sort(key=lambda pair: pair[1].is_shared_mailbox and not pair[1].details.name)
+    people.sort(key=lambda pair: _is_nameless_mailbox(pair[1]))
     for organisation_id, person in people:
         _save_person(request, organisation_id, person)
     request.audit("participants imported", new=len(plan.new), completed=len(plan.completed))
 
 
+def _is_nameless_mailbox(person: PersonPlan) -> bool:
+    return person.is_shared_mailbox and not person.details.name
+
+
 def _save_person(request: Request, organisation_id: int, person: PersonPlan) -> None:
-    listing, details, is_shared = person.listing, person.details, person.is_shared_mailbox
+    listing = person.listing
+    details = person.details
+    is_shared = person.is_shared_mailbox
     if listing is None:
         listings.list_person(
             request, organisation_id, person.role, details, is_shared_mailbox=is_shared

@@ -2,18 +2,68 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 
 from bot.features.people import callbacks
 from bot.features.people.spreadsheets.cells import CHOICES, excerpt
-from bot.features.people.spreadsheets.models import Import, Note, ParsedList
-from bot.features.people.spreadsheets.rules import AddressQuestion, OrganisationPlan, Plan
+from bot.features.people.spreadsheets.models import (
+    HEADING_TEXT_KEYS,
+    Fault,
+    Import,
+    Note,
+    NoteKind,
+    ParsedList,
+)
+from bot.features.people.spreadsheets.rules import (
+    AddressQuestion,
+    OrganisationPlan,
+    PersonPlan,
+    Plan,
+)
 from bot.framework.phones import phone_text
-from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Heading,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    Value,
+    screen,
+)
+from bot.lib.reports.spreadsheet_reader import UnreadableReason
 
 _MAX_LISTED = 5
-"""Names at one address, and columns that are left out."""
+"""How many names at one address, or columns that are left out, are shown."""
+
+_FAULT_TEXTS: dict[str, Text] = {
+    UnreadableReason.BROKEN: Text("import-unreadable-broken"),
+    UnreadableReason.PROTECTED: Text("import-unreadable-protected"),
+    UnreadableReason.TOO_LARGE: Text("import-unreadable-too_large"),
+    Fault.EMPTY: Text("import-unreadable-empty"),
+    Fault.NO_NAMES: Text("import-unreadable-no_names"),
+    Fault.LOST: Text("import-unreadable-lost"),
+}
+_NOTE_TEXT_KEYS = {
+    NoteKind.READ_AS: "import-note-read-as",
+    NoteKind.FORMULA: "import-note-formula",
+    NoteKind.ROUNDED: "import-note-rounded",
+    NoteKind.TYPO: "import-note-typo",
+    NoteKind.CHECKSUM: "import-note-checksum",
+    NoteKind.TOO_LONG: "import-note-too-long",
+    NoteKind.INVALID: "import-note-invalid",
+    NoteKind.KEPT: "import-note-kept",
+    NoteKind.ADDRESS_NOT_ADDED: "import-note-address-not-added",
+    NoteKind.ENDED: "import-note-ended",
+    NoteKind.NO_NAME: "import-note-no-name",
+    NoteKind.FORMER: "import-note-former",
+    NoteKind.REPEATED: "import-note-repeated",
+    NoteKind.NOT_AN_ORGANISATION: "import-note-as-is",
+}
 
 
 def import_button() -> Button:
@@ -29,7 +79,10 @@ def _layout_button(pending: Import) -> Button:
 
 
 def _more_lines(pending: Import) -> TextInput | None:
-    return None if pending.file else TextInput(callbacks.ShowImport(pending.id))
+    """Let the user go on typing a pasted list, which may not fit one message."""
+    if pending.file:
+        return None
+    return TextInput(callbacks.ShowImport(pending.id))
 
 
 def reading_screen(pending: Import) -> Screen:
@@ -45,15 +98,15 @@ def reading_screen(pending: Import) -> Screen:
 
 
 def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
+    buttons = [import_button().as_primary()]
+    if parsed.sheet:
+        buttons.append(_layout_button(pending))
+    buttons.append(_discard_button(pending))
     return screen(
         Heading(Text("import-preview")),
-        Text(f"import-unreadable-{parsed.fault}"),
+        _FAULT_TEXTS[parsed.fault],
         _describe_layout(parsed),
-        buttons=[
-            import_button().as_primary(),
-            _layout_button(pending) if parsed.sheet else None,
-            _discard_button(pending),
-        ],
+        buttons=buttons,
         source=callbacks.ShowImport(pending.id),
         text_input=_more_lines(pending),
     )
@@ -61,31 +114,36 @@ def unreadable_screen(pending: Import, parsed: ParsedList) -> Screen:
 
 def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
     """Show how the list was read, and what importing it adds, completes and leaves out."""
-    not_rows = [(row, Note("as-is", values={"cell": text})) for row, text in parsed.skipped]
-    skipped = sorted([*plan.skipped, *not_rows], key=lambda pair: pair[0])
+    skipped = list(plan.skipped)
+    for row, text in parsed.skipped:
+        skipped.append((row, Note(NoteKind.NOT_AN_ORGANISATION, values={"cell": text})))
+    skipped.sort(key=lambda pair: pair[0])
     counts = _count(plan) | {"unchanged": len(plan.unchanged), "skipped": len(skipped)}
-    has_changes = bool(plan.new or plan.completed)
-    confirm = Button(Text("import-confirm"), callbacks.ConfirmImport(pending.id, plan.fingerprint))
-    with_notes = [each for each in plan.unchanged if each.notes]
-    return screen(
-        Heading(Text("import-preview")),
-        Text("import-counts", counts),
-        _describe_layout(parsed) if pending.file or parsed.header_row else None,
+    unchanged_with_notes = [planned for planned in plan.unchanged if planned.notes]
+    new_with_notes_first = sorted(plan.new, key=lambda planned: not planned.notes)
+
+    blocks: list[Block] = [Heading(Text("import-preview")), Text("import-counts", counts)]
+    if pending.file or parsed.header_row:
+        blocks.append(_describe_layout(parsed))
+    blocks += [
         Table(plan.questions, partial(_question_row, pending), caption=Text("import-shared")),
         Table(skipped, lambda pair: Row(_note_text(*pair)), caption=Text("import-skipped")),
-        Table(with_notes, _organisation_row, caption=Text("import-unchanged")),
+        Table(unchanged_with_notes, _organisation_row, caption=Text("import-unchanged")),
         Table(plan.completed, _organisation_row, caption=Text("import-completed")),
-        Table(
-            sorted(plan.new, key=lambda each: not each.notes),
-            _organisation_row,
-            caption=Text("import-new"),
-        ),
-        Text("import-what-follows" if has_changes else "import-nothing-new"),
-        buttons=[
-            confirm.as_primary() if has_changes else None,
-            _layout_button(pending),
-            _discard_button(pending),
-        ],
+        Table(new_with_notes_first, _organisation_row, caption=Text("import-new")),
+    ]
+
+    buttons = []
+    if plan.new or plan.completed:
+        blocks.append(Text("import-what-follows"))
+        confirm = callbacks.ConfirmImport(pending.id, plan.fingerprint)
+        buttons.append(Button(Text("import-confirm"), confirm).as_primary())
+    else:
+        blocks.append(Text("import-nothing-new"))
+    buttons += [_layout_button(pending), _discard_button(pending)]
+    return screen(
+        *blocks,
+        buttons=buttons,
         source=callbacks.ShowImport(pending.id),
         text_input=_more_lines(pending),
     )
@@ -93,11 +151,12 @@ def preview_screen(pending: Import, parsed: ParsedList, plan: Plan) -> Screen:
 
 def result_screen(plan: Plan, unwelcomed_count: int) -> Screen:
     not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
-    label = Text.of("welcome-everybody", count=unwelcomed_count)
-    welcome = Button(label, callbacks.WelcomeEverybody())
-    first, *others = [welcome, not_joined] if unwelcomed_count else [not_joined]
-    directory = Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back()
-    buttons = [first.as_primary(), *others, directory]
+    if unwelcomed_count:
+        label = Text.of("welcome-everybody", count=unwelcomed_count)
+        buttons = [Button(label, callbacks.WelcomeEverybody()).as_primary(), not_joined]
+    else:
+        buttons = [not_joined.as_primary()]
+    buttons.append(Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back())
     return screen(Text("import-done", _count(plan)), buttons=buttons)
 
 
@@ -112,44 +171,57 @@ def _describe_layout(parsed: ParsedList) -> Facts:
         if column.key
     )
     unused = [column.title for column in parsed.columns if not column.key]
-    has_sheets = parsed.sheet and len(parsed.sheet_names) > 1
-    return Facts(
-        {
-            "import-sheet": parsed.sheet_names[parsed.sheet - 1] if has_sheets else None,
-            "import-columns": Text.of("import-column-lines", lines=used) if used else None,
-            "import-unused": _enumerate(unused) or None,
-        }
-    )
+    facts: dict[str, Value] = {}
+    if parsed.sheet and len(parsed.sheet_names) > 1:
+        facts["import-sheet"] = parsed.sheet_names[parsed.sheet - 1]
+    if used:
+        facts["import-columns"] = Text.of("import-column-lines", lines=used)
+    if unused:
+        facts["import-unused"] = _join_first(unused)
+    return Facts(facts)
 
 
-def _enumerate(texts: list[str]) -> str:
-    return "; ".join(texts[:_MAX_LISTED]) + ("; …" if texts[_MAX_LISTED:] else "")
+def _join_first(texts: Sequence[str]) -> str:
+    joined = "; ".join(texts[:_MAX_LISTED])
+    if len(texts) > _MAX_LISTED:
+        return f"{joined}; …"
+    return joined
 
 
 def _question_row(pending: Import, question: AddressQuestion) -> Row:
-    holder, name = question.holder, question.names[0]
-    shared = "somebody-else" if holder.is_organiser else "shared"
-    now, other = (shared, "one-person") if question.is_shared else ("one-person", shared)
+    """Show how an address with several names is treated, with a button for the other answer."""
+    holder = question.holder
+    name = question.names[0]
+    warning = None
+    if not question.is_shared:
+        state = Text.of("import-is-one-person", name=name)
+        switch_key = "import-make-somebody-else" if holder.is_organiser else "import-make-shared"
+    elif holder.is_organiser:
+        state = Text.of("import-is-somebody-else", name=name)
+        switch_key = "import-make-one-person"
+    else:
+        state = Text.of("import-is-shared", name=name)
+        switch_key = "import-make-one-person"
+        if holder.has_signed_in:
+            warning = Text.of("import-is-taken-away", name=name)
     answer = callbacks.AnswerAboutAddress(pending.id, question.digest, int(not question.is_shared))
-    is_taken_away = now == "shared" and holder.has_signed_in
     return Row(
-        Text.of("import-shared-row", email=question.address, names=_enumerate([*question.names])),
-        [
-            Text.of(f"import-is-{now}", name=name),
-            Text.of("import-is-taken-away", name=name) if is_taken_away else None,
-        ],
-        buttons=[Button(Text(f"import-make-{other}"), answer)],
+        Text.of("import-shared-row", email=question.address, names=_join_first(question.names)),
+        [state, warning],
+        buttons=[Button(Text(switch_key), answer)],
     )
 
 
 def _organisation_row(plan: OrganisationPlan) -> Row:
-    organisation, lines = plan.organisation, list(_describe_changes(plan))
-    title = Text.of(
-        "import-organisation",
-        name=organisation.name,
-        inn=organisation.details.inn and Text.of("import-inn", inn=organisation.details.inn),
-        status=None if plan.stored or organisation.votes else Text("sheet-status-observes"),
-    )
+    organisation = plan.organisation
+    inn = None
+    if organisation.details.inn:
+        inn = Text.of("import-inn", inn=organisation.details.inn)
+    status = None
+    if plan.stored is None and not organisation.votes:
+        status = Text("sheet-status-observes")
+    title = Text.of("import-organisation", name=organisation.name, inn=inn, status=status)
+    lines = list(_describe_changes(plan))
     lines += [_note_text(row, note) for row, note in plan.notes]
     return Row(title, lines)
 
@@ -159,39 +231,52 @@ def _describe_changes(plan: OrganisationPlan) -> Iterator[Text]:
         value = _value_text(column, getattr(plan.organisation.details, column))
         yield Text.of("import-filled", column=heading(column), value=value)
     for person in plan.people:
-        details = person.details
         if person.listing is None:
-            known = [details.name, details.position, details.email]
-            yield Text.of(
-                "import-person",
-                details=", ".join(filter(None, known)) or Text("person-nameless"),
-                phone=details.phone and phone_text(details.phone),
-                role=_value_text("role", str(person.role)),
-            )
+            yield _describe_new_person(person)
+            continue
+        name = person.listing.name or person.listing.email
         for column in person.filled:
-            value = _value_text(column, getattr(details, column))
-            name = person.listing and (person.listing.name or person.listing.email)
+            value = _value_text(column, getattr(person.details, column))
             yield Text.of("import-filled-person", column=heading(column), name=name, value=value)
 
 
+def _describe_new_person(person: PersonPlan) -> Text:
+    details = person.details
+    known = [text for text in (details.name, details.position, details.email) if text]
+    phone = phone_text(details.phone) if details.phone else None
+    return Text.of(
+        "import-person",
+        details=", ".join(known) or Text("person-nameless"),
+        phone=phone,
+        role=_value_text("role", str(person.role)),
+    )
+
+
 def _note_text(row: int, note: Note) -> Text:
-    values: dict[str, object] = {**note.values, "column": note.column and heading(note.column)}
-    for key in ("value", "cell") if note.key == "kept" else ("value",):
-        if key in note.values:
-            values[key] = _value_text(note.column, note.values[key])
-    return Text.of("import-row", row=row, text=Text(f"import-note-{note.key}", values))
+    column = heading(note.column) if note.column else ""
+    values: dict[str, object] = {**note.values, "column": column}
+    if "value" in note.values:
+        values["value"] = _value_text(note.column, note.values["value"])
+    if note.key is NoteKind.KEPT:  # its cell was valid, so it is a stored value too
+        values["cell"] = _value_text(note.column, note.values["cell"])
+    return Text.of("import-row", row=row, text=Text(_NOTE_TEXT_KEYS[note.key], values))
 
 
 def _value_text(column: str, value: str) -> Text:
-    return cell_text(column, value if column in {"email", "name"} else excerpt(value))
+    """Format a value as `cell_text` does, cutting a long one unless it is a name or an address."""
+    if column not in {"email", "name"}:
+        value = excerpt(value)
+    return cell_text(column, value)
 
 
 def heading(column: str) -> Text:
-    return Text(f"sheet-heading-{column}")
+    return Text(HEADING_TEXT_KEYS[column])
 
 
 def cell_text(column: str, value: str) -> Text:
     """Format a stored value as a choice's label, a telephone number or plain text."""
     if label := CHOICES.get(column, {}).get(value):
         return Text(label)
-    return phone_text(value) if column == "phone" else Text.of("as-is", text=value)
+    if column == "phone":
+        return phone_text(value)
+    return Text.of("as-is", text=value)

@@ -9,12 +9,12 @@ import pytest
 
 from bot.features.people.models import ListingRole, OrganisationStatus
 from bot.features.people.spreadsheets.cells import CHOICES, RowParser, list_choice_spellings
-from bot.features.people.spreadsheets.headers import HEADING_SYNONYMS
 from bot.features.people.spreadsheets.models import COLUMNS, Entry, Layout, ParsedList
 from bot.features.people.spreadsheets.parser import MAX_ROWS, parse_pasted, parse_sheets
 from bot.features.people.spreadsheets.pasted import join_messages
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
+from bot.lib.vocabulary.spreadsheets import HEADING_SYNONYMS
 
 INN = "5499000018"
 OTHER_INN = "5499000025"
