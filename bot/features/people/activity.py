@@ -13,6 +13,30 @@ from bot.framework.screen import Button, Heading, Row, Screen, ShortTime, Table,
 
 routes = Routes(Permission.READ)
 
+_ACT_TEXT_KEYS = {
+    Act.ORGANISATION_ADDED: "activity-organisation_added",
+    Act.ORGANISATION_RENAMED: "activity-organisation_renamed",
+    Act.ORGANISATION_DELETED: "activity-organisation_deleted",
+    Act.ORGANISATIONS_MERGED: "activity-organisations_merged",
+    Act.STATUS_CHANGED: "activity-status_changed",
+    Act.PERSON_LISTED: "activity-person_listed",
+    Act.PERSON_RENAMED: "activity-person_renamed",
+    Act.ROLE_CHANGED: "activity-role_changed",
+    Act.LISTING_ENDED: "activity-listing_ended",
+    Act.INVITATION_TAKEN: "activity-invitation_taken",
+    Act.ORGANISER_ADDED: "activity-organiser_added",
+    Act.ORGANISER_REMOVED: "activity-organiser_removed",
+    Act.RULES_CHANGED: "activity-rules_changed",
+    Act.BODY_ADDED: "activity-body_added",
+    Act.BODY_RENAMED: "activity-body_renamed",
+    Act.BODY_RULES_CHANGED: "activity-body_rules_changed",
+    Act.BODY_JOINED: "activity-body_joined",
+    Act.BODY_ELECTED: "activity-body_elected",
+    Act.BODY_LEFT: "activity-body_left",
+    Act.BODY_DISSOLVED: "activity-body_dissolved",
+    Act.BODY_DELETED: "activity-body_deleted",
+}
+
 
 def record(
     context: Context,
@@ -31,8 +55,11 @@ def record(
         listing: Stands for its organisation and its person.
         value: The new status or role, or an organisation's earlier name.
     """
+    listing_id = None
     if listing:
-        organisation_id, person_id = listing.organisation_id, listing.person_id
+        listing_id = listing.id
+        organisation_id = listing.organisation_id
+        person_id = listing.person_id
     context.store.activity.add(
         act,
         context.actor_id or None,
@@ -40,22 +67,29 @@ def record(
         organisation_id=organisation_id,
         other_id=other_id,
         person_id=person_id,
-        listing_id=listing.id if listing else None,
+        listing_id=listing_id,
         value=value,
     )
-    details = {
-        "organisation": organisation_id,
-        "into": other_id,
-        "person": context.store.people.get(person_id).ref if person_id else None,
-        "value": None if act is Act.ORGANISATION_RENAMED else value,
-    }
-    context.audit(act.replace("_", " "), **{key: each for key, each in details.items() if each})
+
+    details: dict[str, int | str] = {}
+    if organisation_id:
+        details["organisation"] = organisation_id
+    if other_id:
+        details["into"] = other_id
+    if person_id:
+        details["person"] = context.store.people.get(person_id).ref
+    if value and act is not Act.ORGANISATION_RENAMED:  # the journal holds no names
+        details["value"] = value
+    context.audit(act.replace("_", " "), **details)
 
 
 def record_for_body(
     context: Context, act: Act, body_id: int, name: str | None, organisation_ids: Collection[int]
 ) -> None:
-    """As `record`, with one entry for each of these organisations, or a single one for none."""
+    """Journal an act on a body, and show it once for each organisation, or once if none is given.
+
+    An election is shown without an actor, since it is not the act of whoever made it final.
+    """
     ids = sorted(organisation_ids)
     actor_id = None if act is Act.BODY_ELECTED else context.actor_id or None
     context.store.activity.add_each(act, actor_id, context.now, ids or [None], name)
@@ -66,7 +100,7 @@ def record_for_body(
 def show_activity(request: Request) -> Screen:
     def to_row(entry: Activity) -> Row:
         text = Text.of(
-            f"activity-{entry.act}",
+            _ACT_TEXT_KEYS[entry.act],
             organisation=entry.organisation,
             other=entry.other_organisation,
             person=entry.person or Text("person-nameless"),
@@ -77,9 +111,10 @@ def show_activity(request: Request) -> Screen:
         return Row(text, [Text.of(by_key, at=when, name=entry.actor)])
 
     entries = request.store.activity.list_all()
+    log = Table(entries, to_row) if entries else Text("activity-none")
     return screen(
         Heading(Text("activity-log")),
-        Table(entries, to_row) if entries else Text("activity-none"),
+        log,
         buttons=[Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back()],
         source=callbacks.ShowActivity(),
     )

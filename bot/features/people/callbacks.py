@@ -285,7 +285,7 @@ class Admission(StrEnum):
     NEW_VOTER = "v"
     NEW_OBSERVER = "o"
     EXISTING = "e"
-    """Completes the one that is already there."""
+    """Add no organisation, but complete the one that is already there."""
 
 
 class AcceptApplication(Callback, tag="apa"):

@@ -15,12 +15,12 @@ class Person:
     ref: str
     """A random pseudonym for the journal; it survives erasure."""
     name: str | None
-    """None if it was never given, and after erasure."""
+    """Their name; None if it was never given, and after erasure."""
     language: str
-    """Either "ru" or "en"."""
+    """The language of their messages, "ru" or "en"."""
     has_signed_in: bool = False
     is_shared_mailbox: bool = False
-    """It stands for an address that several people read, and has no name."""
+    """Whether the record stands for an address that several people read. It then has no name."""
 
     @property
     def person_id(self) -> int:
@@ -41,6 +41,8 @@ class Organiser:
 
 
 class OrganisationStatus(StrEnum):
+    """How an organisation takes part in the cluster."""
+
     VOTES = "votes"
     OBSERVES = "observes"
     FORMER = "former"
@@ -60,14 +62,14 @@ class OrganisationDetails:
     kpp: str | None = None
     """Tax registration reason code (КПП)."""
     full_name: str
-    """The same as `short_name` if no other was given."""
+    """The official name; the same as `short_name` if no other was given."""
     short_name: str
     legal_form: str | None = None
     cluster_role: str | None = None
     specialisation: str | None = None
     offers: str | None = None
     needs: str | None = None
-    """One on each line."""
+    """What it is looking for, one need on each line."""
     partner_contact: str | None = None
     """Whom other participants should call or write to. Every member sees it."""
     cluster_share: str | None = None
@@ -83,7 +85,7 @@ class Organisation:
     details: OrganisationDetails
     status: OrganisationStatus
     status_reason: str | None = None
-    """For staff and the organisation itself."""
+    """Why it has its status. Only staff and the organisation itself see this."""
     merged_into_id: int | None = None
     deleted_at: datetime | None = None
 
@@ -102,6 +104,8 @@ class Organisation:
 
 
 class ListingRole(StrEnum):
+    """What a listed person may do for their organisation."""
+
     MAIN = "main"
     """Votes, and lists and removes colleagues. An organisation has at most one."""
     REPRESENTATIVE = "representative"
@@ -112,7 +116,7 @@ class ListingRole(StrEnum):
 
 @dataclass(frozen=True)
 class PowerOfAttorney:
-    """Any of its fields may be missing. Veche records it and does not check it."""
+    """A representative's authority, which Veche records but does not check. Fields may be empty."""
 
     number: str | None = None
     issued: date | None = None
@@ -133,7 +137,7 @@ class ListingDetails:
     email: str | None = None
     position: str | None = None
     phone: str | None = None
-    """In E.164, with any extension."""
+    """The telephone number in E.164, with any extension."""
     power: PowerOfAttorney | None = None
 
 
@@ -157,7 +161,7 @@ class Listing:
     """The id of whoever listed the person."""
     listed_at: datetime
     has_signed_in: bool
-    """For staff only, like `channel`: a member must learn nothing by listing an address."""
+    """Whether the person has ever signed in. Like `channel`, this is shown only to staff."""
     channel: str
     """Where messages go: "telegram", "email", or "none" if no address works."""
 
@@ -172,7 +176,9 @@ class Listing:
     @property
     def scans(self) -> list[str]:
         """The reference of the scanned power of attorney, if there is one."""
-        return [self.power.scan] if self.power and self.power.scan else []
+        if self.power and self.power.scan:
+            return [self.power.scan]
+        return []
 
     @property
     def details(self) -> ListingDetails:
@@ -185,7 +191,7 @@ class Invitation:
 
     id: int
     listing_id: int
-    """Once it is taken, the taker's listing."""
+    """The listing that it moves or, once it is taken, the taker's listing."""
     made_by: int
     expires_at: datetime
     taken_at: datetime | None
@@ -207,7 +213,7 @@ class KnownPerson:
 
 
 class Act(StrEnum):
-    """A kind of entry in the activity log, worded by the message `activity-<value>`."""
+    """A kind of entry in the activity log."""
 
     ORGANISATION_ADDED = "organisation_added"
     ORGANISATION_RENAMED = "organisation_renamed"
@@ -222,7 +228,7 @@ class Act(StrEnum):
     ORGANISER_ADDED = "organiser_added"
     ORGANISER_REMOVED = "organiser_removed"
     RULES_CHANGED = "rules_changed"
-    """Those of the general assembly."""
+    """The rules of the general assembly were changed."""
     BODY_ADDED = "body_added"
     BODY_RENAMED = "body_renamed"
     BODY_RULES_CHANGED = "body_rules_changed"

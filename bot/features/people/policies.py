@@ -15,8 +15,10 @@ def may_manage_people(context: Context, person_id: int, organisation_id: int) ->
     store = context.store
     if person_id in store.organisers.list_ids():
         return True
-    own = find_listing(store.listings.list_for(organisation_id), person_id)
-    return bool(own and own.is_main and store.organisations.get(organisation_id).is_participant)
+    listing = find_listing(store.listings.list_for(organisation_id), person_id)
+    if listing is None or not listing.is_main:
+        return False
+    return store.organisations.get(organisation_id).is_participant
 
 
 def _is_own_participant(request: Request, organisation: Organisation) -> bool:
@@ -25,6 +27,7 @@ def _is_own_participant(request: Request, organisation: Organisation) -> bool:
 
 
 def _acts_for(request: Request, organisation: Organisation) -> bool:
+    """Return whether the user represents it; raise a Refusal that explains it to a mere contact."""
     may_act = request.may_act_for(organisation.id)
     if not may_act and _is_own_participant(request, organisation):
         raise Refusal("organisation-contact-only")

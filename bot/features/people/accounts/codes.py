@@ -29,30 +29,35 @@ def redeem_code(context: Context, requester: str, text: str) -> str | Refusal:
     The proof opens an address that was stopped or has bounced.
     The refusal of a wrong code is returned, because raising it would roll the attempt back.
     """
-    accounts, code = context.store.accounts, rules.find_code(text)
+    accounts = context.store.accounts
+    code = rules.find_code(text)
     pending = accounts.list_codes(requester, context.now)
     if not pending:
         return Refusal("code-expired")
     if not code:
         return Refusal("code-format", digits=rules.CODE_DIGITS)
-    for each in pending:
-        if hmac.compare_digest(each.code_hash, _hash_code(context, code)):
+    for issued in pending:
+        if hmac.compare_digest(issued.code_hash, _hash_code(context, code)):
             accounts.delete_codes_of(requester)
-            context.store.email_stops.lift(each.email)
-            return each.email
+            context.store.email_stops.lift(issued.email)
+            return issued.email
     accounts.spend_attempt(requester)
-    attempts_left = max(each.attempts_left for each in pending) - 1
-    return Refusal("code-wrong", left=attempts_left) if attempts_left else Refusal("code-used-up")
+    attempts_left = max(issued.attempts_left for issued in pending) - 1
+    if attempts_left:
+        return Refusal("code-wrong", left=attempts_left)
+    return Refusal("code-used-up")
 
 
 def revoke_codes(context: Context, texts: Iterable[str]) -> list[str]:
     """Cancel and return those of these texts that are codes: somebody else can now read them."""
-    delete = context.store.accounts.delete_code
-    return [
-        text for text in texts if delete(_hash_code(context, "".join(filter(str.isdigit, text))))
-    ]
+    revoked = []
+    for text in texts:
+        digits = "".join(character for character in text if character.isdigit())
+        if context.store.accounts.delete_code(_hash_code(context, digits)):
+            revoked.append(text)
+    return revoked
 
 
 def _hash_code(context: Context, code: str) -> str:
-    """The key is outside the database, since a plain hash of eight digits hides nothing."""
+    """Hash a code with a key from outside the database: a plain hash of 8 digits hides nothing."""
     return context.app.hash_address(f"sign-in code {code}")

@@ -29,14 +29,17 @@ routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowAccount)
 
 @routes.page(callbacks.ShowAccount, path="/account", setting=("menu-account", 89))
 def show_account(request: Request) -> Screen:
-    app, store, person_id = request.app, request.store, request.actor.id
+    app = request.app
+    store = request.store
+    person_id = request.actor.id
+    bot_url = app.start_link(EMAIL_START_CODE) if app.identity.link else ""
     return views.account_screen(
         store.people.get(person_id).name,
         store.people.list_identities(person_id),
         channels=app.channels,
         removable=_list_removable(request),
         has_sessions=store.sessions.is_signed_in(person_id, request.now),
-        bot_url=app.start_link(EMAIL_START_CODE) if app.identity.link else "",
+        bot_url=bot_url,
     )
 
 
@@ -76,7 +79,9 @@ def _send_code(request: Request, email: str) -> Screen:
         return home.prepend(Text.of("account-email-already", email=Linkified(email)))
     is_within_limits = services.send_code(request, email)
     question = show_code_question(request)
-    return question if is_within_limits else question.prepend(Text("code-only-if-known"))
+    if is_within_limits:
+        return question
+    return question.prepend(Text("code-only-if-known"))
 
 
 def open_email_question(request: Request, code: str) -> Screen | None:
@@ -129,7 +134,9 @@ def take_other_text(
     if "@" in text:
         return _send_code(request, parse_email(text).lower())
     is_number = any(map(str.isdecimal, text)) and len(text.split()) <= rules.CODE_DIGITS
-    return _enter_code(request, text) if is_number or message.is_from_field else None
+    if is_number or message.is_from_field:
+        return _enter_code(request, text)
+    return None
 
 
 def _enter_code(request: Request, text: str) -> Screen:
@@ -163,7 +170,8 @@ def _confirm_removal(request: Request, channel: callbacks.Channel) -> Confirmati
 def remove_address(request: Request, channel: callbacks.Channel) -> Screen:
     """Remove an address. A browser that does so stays signed in, under the other one."""
     addresses = services.list_addresses(request, request.actor.id)
-    removed, [remaining] = addresses.pop(channel), addresses.values()
+    removed = addresses.pop(channel)
+    [remaining] = addresses.values()
     if removed == request.actor.address:
         session_end = request.now + rules.SESSION_TTL
         request.store.sessions.attach(request.sender.session, remaining, session_end)

@@ -11,6 +11,7 @@ from hashlib import sha256
 
 from bot.features.people.models import Person
 from bot.lib.address import Address
+from bot.lib.vocabulary.people import SIGN_IN_CODE_LABEL
 
 CODE_DIGITS = 8
 CODE_ATTEMPTS = 5
@@ -25,13 +26,13 @@ SESSION_TTL = timedelta(days=30)
 SESSION_TTL_BEFORE_CONSENT = timedelta(days=1)
 
 CONSENT_VERSION = "2027-03"
-"""Any change to the consent text in `locales/` needs a new version (152-FZ, art. 9)."""
+"""The version of the consent text in `locales/`. Any change needs a new one (152-FZ, art. 9)."""
 
 CODE_BYTES = 16
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
 _LABELLED_CODE = re.compile(
-    r"(?:одноразовый код|one-time code)\W{0,10}([0-9]{8})(?![0-9])", re.IGNORECASE
+    rf"(?:{SIGN_IN_CODE_LABEL})\W{{0,10}}([0-9]{{8}})(?![0-9])", re.IGNORECASE
 )
 """A code as the locale message `code-email-code` words it."""
 _SPACED_NUMBER = re.compile(r"[0-9]+(?:[ \t–-]+[0-9]+)*")
@@ -59,7 +60,7 @@ class Identity:
     channel: str
     address: str
     verified_at: datetime | None
-    """None for an address that others have listed, until its owner proves it."""
+    """When its owner proved it; None for an address that others have only listed."""
     unreachable_since: datetime | None
     """When delivery to the address began to fail; None while it works."""
 
@@ -71,7 +72,7 @@ class Consent:
     version: str
     language: str
     sha256: str
-    """Of the exact text that was shown."""
+    """The hash of the exact text that was shown."""
     agreed_at: datetime
 
 
@@ -86,6 +87,8 @@ class SignInCode:
 
 @dataclass(frozen=True)
 class Session:
+    """A browser that has proved an address."""
+
     address: Address | None
     """The address that the browser acts under; None until its owner has consented."""
 
@@ -122,7 +125,10 @@ def find_code(text: str) -> str:
         return labelled[1]
     joined = [re.sub(r"\D", "", number) for number in _SPACED_NUMBER.findall(text)]
     candidates = [*re.findall("[0-9]+", text), *joined]
-    return next((digits for digits in candidates if len(digits) == CODE_DIGITS), "")
+    for digits in candidates:
+        if len(digits) == CODE_DIGITS:
+            return str(digits)
+    return ""
 
 
 def is_bare_code(text: str) -> bool:

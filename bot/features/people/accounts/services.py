@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import secrets
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime, timedelta
+from typing import NamedTuple
 
 from bot.features.people.accounts import codes, rules, views
 from bot.features.people.listings.services import call_listing_hooks, move_listings_and_tasks
@@ -25,6 +27,14 @@ CODES_PER_ADDRESS = 12
 CODES_PER_MAILBOX = 3
 CODES_FOR_ALL_OUTSIDERS = 60
 CODE_LIMIT_WINDOW = timedelta(hours=1)
+
+
+class _Limit(NamedTuple):
+    """How many events of one kind, with one key, are allowed within CODE_LIMIT_WINDOW."""
+
+    kind: str
+    key: str
+    max_events: int
 
 
 def as_current_actor(request: Request, address: Address | None = None) -> Request:
@@ -49,7 +59,8 @@ def open_session(context: Context, session: str, address: Address) -> bool:
 
     `session` is the hash of the browser's token. The person's other address is told.
     """
-    facts, sessions = context.store.people.find_role_facts(address), context.store.sessions
+    sessions = context.store.sessions
+    facts = context.store.people.find_role_facts(address)
     if facts is None:
         sessions.add(session, None, context.now + rules.SESSION_TTL_BEFORE_CONSENT)
         return False
@@ -60,7 +71,8 @@ def open_session(context: Context, session: str, address: Address) -> bool:
 
 def create_website_link(request: Request) -> str:
     """Return a URL that signs the user in once, within `WEBSITE_LINK_TTL`."""
-    token, expires_at = secrets.token_urlsafe(24), request.now + rules.WEBSITE_LINK_TTL
+    token = secrets.token_urlsafe(24)
+    expires_at = request.now + rules.WEBSITE_LINK_TTL
     request.store.sessions.add_link(rules.hash_text(token), request.actor.address, expires_at)
     return f"{request.app.public_url}{rules.WEBSITE_LINK_PATH}{token}"
 
@@ -79,20 +91,22 @@ def send_code(request: Request, email: str) -> bool:
     Raises:
         Refusal: If this user, or all users for this address, asked too often.
     """
-    address, own_address = email_address(email), request.actor.address
+    address = email_address(email)
+    own_address = request.actor.address
     hash_address = request.app.hash_address
-    if not _charge(
-        request,
-        ("code from", hash_address(own_address.value), CODES_PER_REQUESTER),
-        ("code to address", hash_address(address.value), CODES_PER_ADDRESS),
-    ):
-        raise Refusal("code-too-many")
-    shared_limits = [
-        ("code to mailbox", hash_address(canonical_mailbox(address.value)), CODES_PER_MAILBOX)
+    strict_limits = [
+        _Limit("code from", hash_address(own_address.value), CODES_PER_REQUESTER),
+        _Limit("code to address", hash_address(address.value), CODES_PER_ADDRESS),
     ]
+    if not _count_if_allowed(request, strict_limits):
+        raise Refusal("code-too-many")
+
+    mailbox_hash = hash_address(canonical_mailbox(address.value))
+    shared_limits = [_Limit("code to mailbox", mailbox_hash, CODES_PER_MAILBOX)]
     if is_outsider(request.store, own_address):
-        shared_limits.append(("code from outsider", "", CODES_FOR_ALL_OUTSIDERS))
-    is_within_limits = _charge(request, *shared_limits)
+        shared_limits.append(_Limit("code from outsider", "", CODES_FOR_ALL_OUTSIDERS))
+    is_within_limits = _count_if_allowed(request, shared_limits)
+
     code = codes.issue_code(request, requester_of(request), address.value)
     if is_within_limits or request.store.people.find_by_address(address):
         requester = views.address_text(own_address, request.sender.name)
@@ -102,13 +116,14 @@ def send_code(request: Request, email: str) -> bool:
     return is_within_limits
 
 
-def _charge(context: Context, *limits: tuple[str, str, int]) -> bool:
-    """Count an event against each (kind, key, limit); count nothing if one of them is reached."""
+def _count_if_allowed(context: Context, limits: Sequence[_Limit]) -> bool:
+    """Count an event against each limit; if one is reached, count nothing and return False."""
     events = context.store.rate_limits
-    if any(events.count(kind, key, context.now) >= limit for kind, key, limit in limits):
-        return False
-    for kind, key, _ in limits:
-        events.add(kind, key, context.now + CODE_LIMIT_WINDOW)
+    for limit in limits:
+        if events.count(limit.kind, limit.key, context.now) >= limit.max_events:
+            return False
+    for limit in limits:
+        events.add(limit.kind, limit.key, context.now + CODE_LIMIT_WINDOW)
     return True
 
 
@@ -121,12 +136,15 @@ def add_proven_email(request: Request, email: str) -> Request:
     Raises:
         Refusal: If it is a shared mailbox.
     """
-    store, address = request.store, email_address(email)
+    store = request.store
+    address = email_address(email)
     check_not_shared(request, address)
-    person, owner = store.people.get(request.actor.id), store.people.find_by_address(address)
+    person = store.people.get(request.actor.id)
+    owner = store.people.find_by_address(address)
     if owner and owner.id == person.id:
         store.accounts.verify_address(person.id, address, request.now)
         return request
+
     is_session_on_old_email = request.actor.address.channel == EMAIL
     if is_session_on_old_email:
         store.sessions.detach(request.sender.session)
@@ -137,9 +155,12 @@ def add_proven_email(request: Request, email: str) -> Request:
         person = _join(request, person, owner)
         call_listing_hooks(request)
     store.accounts.verify_address(person.id, address, request.now)
+    acting_address = request.actor.address
     if is_session_on_old_email:
         store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
-    joined = as_current_actor(request, address if is_session_on_old_email else None)
+        acting_address = address
+
+    joined = as_current_actor(request, acting_address)
     joined.audit("address added", person=person.ref, channel=EMAIL)
     notice = views.address_added_notice(
         address, views.address_text(request.actor.address, request.sender.name)
@@ -155,40 +176,56 @@ def _join(request: Request, user: Person, owner: Person) -> Person:
     A name that staff listed wins, then one that goes with a role, then one from Telegram.
     """
     store = request.store
-    listed = [each for each in (user, owner) if store.listings.list_for_person(each.id)]
     organiser_ids = store.organisers.list_ids()
-    with_role = [each for each in (user, owner) if each in listed or each.id in organiser_ids]
-    kept, absorbed = (owner, user) if with_role == [owner] else (user, owner)
-    named_by_staff = [
-        each
-        for each in listed
-        if any(own.listed_by in organiser_ids for own in store.listings.list_for_person(each.id))
-    ]
-    sources = (*named_by_staff, *with_role, kept, absorbed)
-    name = next((each.name for each in sources if each.name), None)
-    typed_names = {  # a member who listed the address must not learn whose it is
-        each.organisation_id: each.name
-        for each in store.listings.list_for_person(owner.id)
-        if each.listed_by not in organiser_ids and each.name != name
-    }
+    with_role = []
+    named_by_staff = []
+    for person in (user, owner):
+        listings = store.listings.list_for_person(person.id)
+        if listings or person.id in organiser_ids:
+            with_role.append(person)
+        if any(listing.listed_by in organiser_ids for listing in listings):
+            named_by_staff.append(person)
+
+    if with_role == [owner]:
+        survivor = owner
+        absorbed = user
+    else:
+        survivor = user
+        absorbed = owner
+    name = _first_name_given([*named_by_staff, *with_role, survivor, absorbed])
+
+    # A member who listed the address must not learn whose it is, so their card keeps its name.
+    typed_names = {}
+    for listing in store.listings.list_for_person(owner.id):
+        if listing.listed_by not in organiser_ids and listing.name != name:
+            typed_names[listing.organisation_id] = listing.name
     own_ids = store.organisations.list_ids_for_person(user.id)
-    move_listings_and_tasks(request, absorbed.id, kept.id)
-    for listing in store.listings.list_for_person(kept.id):
-        if listing.organisation_id in typed_names.keys() - own_ids:
+    move_listings_and_tasks(request, absorbed.id, survivor.id)
+    for listing in store.listings.list_for_person(survivor.id):
+        if listing.organisation_id in typed_names and listing.organisation_id not in own_ids:
             store.listings.set_name(listing.id, typed_names[listing.organisation_id])
-    store.accounts.absorb(absorbed.id, into_id=kept.id, now=request.now)
-    store.people.rename(kept.id, name)
-    store.people.set_language(kept.id, user.language)
-    request.audit("accounts joined", person=kept.ref, absorbed=absorbed.ref)
-    return store.people.get(kept.id)
+
+    store.accounts.absorb(absorbed.id, into_id=survivor.id, now=request.now)
+    store.people.rename(survivor.id, name)
+    store.people.set_language(survivor.id, user.language)
+    request.audit("accounts joined", person=survivor.ref, absorbed=absorbed.ref)
+    return store.people.get(survivor.id)
+
+
+def _first_name_given(people: Sequence[Person]) -> str | None:
+    for person in people:
+        if person.name:
+            return person.name
+    return None
 
 
 def list_addresses(context: Context, person_id: int) -> dict[str, Address]:
     """Return, by channel, the addresses that the person has proved."""
-    identities = context.store.people.list_identities(person_id)
-    return {
-        each.channel: Address(each.channel, each.address) for each in identities if each.verified_at
-    }
+    addresses = {}
+    for identity in context.store.people.list_identities(person_id):
+        if identity.verified_at:
+            addresses[identity.channel] = Address(identity.channel, identity.address)
+    return addresses
 
 
 def remove_address(request: Request, person: Person, channel: str) -> None:

@@ -77,19 +77,24 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     """Sign the user in for the first time, as the listed owner of their address if there is one."""
     if request.actor.person_id is not None:
         return request.app.show_home(request, None)
-    app, store, address = request.app, request.store, request.actor.address
+    app = request.app
+    store = request.store
+    address = request.actor.address
     if not _may_sign_in(request, code):
         return views.not_open_screen()
     if address.channel == EMAIL and not request.sender.session:  # only a code proves a mailbox
         raise Refusal("button-expired")
     services.check_not_shared(request, address)
-    person = store.people.find_by_address(address) or store.people.add(
-        ref=app.new_ref(), name=request.sender.name or None, language=language, now=request.now
-    )
+
+    person = store.people.find_by_address(address)
+    if person is None:
+        name = request.sender.name or None
+        person = store.people.add(ref=app.new_ref(), name=name, language=language, now=request.now)
     if person.name is None and request.sender.name:  # named in ORGANISERS by account alone
         store.people.rename(person.id, request.sender.name)
     store.people.set_language(person.id, language)
     store.accounts.verify_address(person.id, address, request.now)
+
     text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
     consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
     store.people.record_consent(person.id, consent)
@@ -100,11 +105,11 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
 
 def _follow_start_code(request: Request, code: str) -> Screen:
     """Show where a link leads, or else the menu. A refused link does not undo the consent."""
-    target, problem = None, Text("start-code-refused")
+    target = None
+    problem = Text("start-code-refused")
     try:
         with request.savepoint():
-            results = (handle(request, code) for handle in request.app.features.deep_links)
-            target = next(filter(None, results), None) if code else None
+            target = _open_deep_link(request, code)
     except Refusal as refusal:
         problem = refusal_text(refusal)
     if not request.app.cluster.get().is_open:
@@ -112,9 +117,20 @@ def _follow_start_code(request: Request, code: str) -> Screen:
         if request.actor.is_organiser:
             target = receive_first_organiser(request) or target
     if target is None:
-        home = request.app.show_home(request, None)
-        target = home.prepend(problem) if code else home
+        target = request.app.show_home(request, None)
+        if code:
+            target = target.prepend(problem)
     return replace(target, language=request.language)
+
+
+def _open_deep_link(request: Request, code: str) -> Screen | None:
+    """Return the screen of the first feature that recognises the code."""
+    if not code:
+        return None
+    for open_link in request.app.features.deep_links:
+        if target := open_link(request, code):
+            return target
+    return None
 
 
 FEATURE = routes.feature()

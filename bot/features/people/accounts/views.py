@@ -9,8 +9,9 @@ from bot.features.people import callbacks
 from bot.features.people.accounts import rules
 from bot.features.people.accounts.rules import Identity
 from bot.framework.app_context import AppContext
-from bot.framework.i18n import Language
+from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.framework.screen import (
+    Block,
     Button,
     Facts,
     Heading,
@@ -23,13 +24,18 @@ from bot.framework.screen import (
 )
 from bot.lib.address import EMAIL, TELEGRAM, Address
 
+_REMOVE_ADDRESS_LABELS = {
+    EMAIL: Text("account-remove-email"),
+    TELEGRAM: Text("account-remove-telegram"),
+}
+
 
 def consent_screen(app: AppContext, language: Language, code: str) -> Screen:
     """Greet a newcomer and ask for consent. The buttons carry the /start `code`."""
     agree = Button(Text("consent-agree"), callbacks.GiveConsent(language, code))
     decline = Button(Text("consent-refuse"), callbacks.DeclineConsent(language, code))
     other_languages = (
-        Button(Text(f"language-{option}"), callbacks.ShowConsent(option, code))
+        Button(LANGUAGE_LABELS[option], callbacks.ShowConsent(option, code))
         for option in Language
         if option is not language
     )
@@ -59,12 +65,14 @@ def consent_required_screen(app: AppContext) -> Screen:
 
     Consent is not requested again: only the earlier request's buttons hold the /start code.
     """
-    operator = {"operator": app.operator_name, "address": app.operator_address}
-    return screen(
-        Text("start-before-writing"),
-        Text("start-consent-above"),
-        Text("start-write-to-operator", operator) if all(operator.values()) else None,
-    )
+    blocks = [Text("start-before-writing"), Text("start-consent-above")]
+    if app.operator_name and app.operator_address:
+        blocks.append(
+            Text.of(
+                "start-write-to-operator", operator=app.operator_name, address=app.operator_address
+            )
+        )
+    return screen(*blocks)
 
 
 def not_open_screen() -> Screen:
@@ -86,42 +94,40 @@ def account_screen(
     bot_url: str,
 ) -> Screen:
     """Show a person's name and addresses. `channels` are those configured in the cluster."""
-    values = {each.channel: _identity_value(each) for each in identities}
-    email_label = Text("account-change-email" if EMAIL in values else "account-add-email")
-    removals = [
-        Button(Text(f"account-remove-{each}"), callbacks.RemoveAddress(each)).as_destructive()
-        for each in removable
-    ]
-    can_add_telegram = bot_url and TELEGRAM not in values and EMAIL in channels
-    sign_out = Button(Text("account-sign-out"), callbacks.SignOutEverywhere())
-    return screen(
-        Heading(Text("menu-account")),
-        Facts(
-            {
-                "account-name": name,
-                "account-email": values.get(EMAIL),
-                "account-telegram": values.get(TELEGRAM),
-            }
-        ),
-        Text("account-telegram-first") if len(values) > 1 else None,
-        Text("account-my-data"),
-        buttons=[
-            Button(Text("account-edit-name"), callbacks.EditOwnName()),
-            Button(email_label, callbacks.AddEmail()) if EMAIL in channels else None,
-            Button(Text("account-add-telegram"), url=bot_url) if can_add_telegram else None,
-            sign_out if has_sessions else None,
-            *removals,
-            Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive(),
-            menu_button(),
-        ],
-        source=callbacks.ShowAccount(),
-    )
+    addresses = {identity.channel: _identity_value(identity) for identity in identities}
+    facts = {
+        "account-name": name,
+        "account-email": addresses.get(EMAIL),
+        "account-telegram": addresses.get(TELEGRAM),
+    }
+    blocks: list[Block] = [Heading(Text("menu-account")), Facts(facts)]
+    if len(addresses) > 1:
+        blocks.append(Text("account-telegram-first"))
+    blocks.append(Text("account-my-data"))
+
+    buttons = [Button(Text("account-edit-name"), callbacks.EditOwnName())]
+    if EMAIL in channels:
+        email_key = "account-change-email" if EMAIL in addresses else "account-add-email"
+        buttons.append(Button(Text(email_key), callbacks.AddEmail()))
+        if bot_url and TELEGRAM not in addresses:
+            buttons.append(Button(Text("account-add-telegram"), url=bot_url))
+    if has_sessions:
+        buttons.append(Button(Text("account-sign-out"), callbacks.SignOutEverywhere()))
+    for channel in removable:
+        remove = Button(_REMOVE_ADDRESS_LABELS[channel], callbacks.RemoveAddress(channel))
+        buttons.append(remove.as_destructive())
+    buttons.append(Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive())
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowAccount())
 
 
 def _identity_value(identity: Identity) -> Value:
-    address = Linkified(identity.address)
-    value = Text.of("account-telegram-id", id=address) if identity.channel == TELEGRAM else address
-    return Text.of("account-unreachable", address=value) if identity.unreachable_since else value
+    value: Value = Linkified(identity.address)
+    if identity.channel == TELEGRAM:
+        value = Text.of("account-telegram-id", id=value)
+    if identity.unreachable_since:
+        value = Text.of("account-unreachable", address=value)
+    return value
 
 
 def address_text(address: Address, name: str = "") -> Text:
@@ -134,11 +140,14 @@ def address_text(address: Address, name: str = "") -> Text:
 
 def code_screen(email: str, *, is_on_web: bool) -> Screen:
     """Ask for the code that was sent to `email`."""
-    submit = Button(Text("code-confirm"), callbacks.EnterCode()).as_primary()
+    buttons = []
+    if is_on_web:
+        buttons.append(Button(Text("code-confirm"), callbacks.EnterCode()).as_primary())
+    buttons += [new_code_button(), menu_button()]
     return screen(
         Heading(Text("code-title")),
         Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES),
-        buttons=[submit if is_on_web else None, new_code_button(), menu_button()],
+        buttons=buttons,
         source=callbacks.EnterCode(),
         text_input=TextInput(callbacks.EnterCode(), Text("code-field")),
     )

@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from bot.features.inbox.forms import ANSWER_FORM
 from bot.features.people.applications.models import ORGANISATION_KEY
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.models import ListingDetails, OrganisationDetails
 from bot.features.people.organisations.rules import CLUSTER_ROLES, ENTREPRENEUR, is_entrepreneur_inn
 from bot.framework.forms import questions
@@ -30,6 +31,7 @@ from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_posi
 from bot.lib.parsing.phone_and_email import parse_phone
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
+    count_letters,
     line_parser,
     name_parser,
     normalise_text,
@@ -37,6 +39,7 @@ from bot.lib.parsing.text import (
     reject_gibberish,
 )
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.organisations import INN_LABEL
 
 ORGANISATION = ORGANISATION_KEY
 FULL_NAME = "applicant_full_name"
@@ -60,9 +63,10 @@ _MAX_NAME_CHARS = 100
 _MAX_SPECIALISATION_CHARS = 200
 _MAX_MESSAGE_CHARS = 1000
 _MORE_THAN_A_NAME = re.compile(r"\n|\d{9}|\d{6},")
-_ONE_NUMBER = re.compile(r"(?:ИНН|INN)?\W*((?:\w[ -]?){1,15})\W*", re.IGNORECASE)
+_ONE_NUMBER = re.compile(rf"(?:{INN_LABEL})?\W*((?:\w[ -]?){{1,15}})\W*", re.IGNORECASE)
 
 _Updates = Mapping[str, str | None]
+"""New answers by question key. None removes an answer, so that its question is asked again."""
 
 _parse_person = reject_gibberish(name_parser(_MAX_NAME_CHARS))
 _parse_short_name = reject_gibberish(name_parser(requisites.MAX_SHORT_NAME_CHARS))
@@ -72,7 +76,10 @@ _parse_full_name = reject_gibberish(name_parser(requisites.MAX_FULL_NAME_CHARS))
 def _is_number(text: str) -> bool:
     """Return whether a text is one number, perhaps mistyped with letters that look like digits."""
     match = _ONE_NUMBER.fullmatch(text)
-    return match is not None and sum(map(str.isdigit, match[1])) > sum(map(str.isalpha, match[1]))
+    if match is None:
+        return False
+    number: str = match[1]
+    return sum(character.isdigit() for character in number) > count_letters(number)
 
 
 def _read_organisation(text: str, context: ParseContext) -> _Updates:
@@ -85,7 +92,9 @@ def _read_organisation(text: str, context: ParseContext) -> _Updates:
 
 
 def _read_inn(text: str, context: ParseContext) -> _Updates:
-    return _read_details(text, context) if _has_details(text) else {INN: parse_inn(text)}
+    if _has_details(text):
+        return _read_details(text, context)
+    return {INN: parse_inn(text)}
 
 
 def _has_details(text: str) -> bool:
@@ -98,22 +107,28 @@ def _read_details(text: str, context: ParseContext) -> _Updates:
     found = requisites.extract_requisites(text)
     if not (found.inns or found.full_name):
         raise Refusal("application-not-read")
-    short_name, head = found.short_name, found.person
+    full_name = found.full_name
+    if full_name == expand_legal_form(found.short_name):  # it adds nothing to the short one
+        full_name = ""
+    head = ", ".join(part for part in (found.person.name, found.person.position) if part)
     values = {
-        ORGANISATION: short_name,
-        FULL_NAME: "" if found.full_name == expand_legal_form(short_name) else found.full_name,
+        ORGANISATION: found.short_name,
+        FULL_NAME: full_name,
         ADDRESS: found.address,
-        _HEAD: ", ".join(filter(None, (head.name, head.position))),
+        _HEAD: head,
     }
     if len(found.inns) <= 1:  # otherwise it is unclear whose numbers they are
         values |= {INN: "".join(found.inns), OGRN: found.ogrn, KPP: found.kpp}
     earlier_inn = context.answers.get(INN)
-    is_another = bool(earlier_inn and values.get(INN) and values[INN] != earlier_inn)
-    updates: dict[str, str | None] = {
-        key: value or (None if key in {ORGANISATION, INN} else "")
-        for key, value in values.items()
-        if value or is_another
-    }
+    is_another_organisation = earlier_inn and values.get(INN) and values[INN] != earlier_inn
+
+    updates: dict[str, str | None] = {}
+    for key, value in values.items():
+        if value:
+            updates[key] = value
+        elif is_another_organisation:
+            is_required = key in {ORGANISATION, INN}
+            updates[key] = None if is_required else ""
     if found.phone and not context.answers.get(PHONE):
         updates[PHONE] = found.phone
     return updates
@@ -127,8 +142,11 @@ def _parse_ogrn(text: str, context: ParseContext) -> str:
 
 def _read_name_and_position(text: str, _context: ParseContext) -> _Updates:
     person = split_name_and_position(text)
-    position = {POSITION: _parse_person(person.position)} if person.position else {}
-    return {NAME: _parse_person(person.name), **position}
+    position = _parse_person(person.position) if person.position else ""
+    updates = {NAME: _parse_person(person.name)}
+    if position:
+        updates[POSITION] = position
+    return updates
 
 
 def _suggest_head(answers: Answers) -> Suggestions:
@@ -139,7 +157,17 @@ def _suggest_head(answers: Answers) -> Suggestions:
 
 
 def _parse_phone(text: str, context: ParseContext) -> str:
-    return parse_phone(text, region="RU" if context.answers.get(IS_RUSSIAN) else None)
+    region = "RU" if context.answers.get(IS_RUSSIAN) else None
+    return parse_phone(text, region=region)
+
+
+def _choose_name_prompt(answers: Answers) -> str:
+    """Ask only for the name once the INN is known; before that, for a name, an INN or details."""
+    return "applicant_short_name" if INN in answers else ORGANISATION
+
+
+def _needs_inn(answers: Answers) -> bool:
+    return bool(answers.get(IS_RUSSIAN) or answers.get(INN))
 
 
 def _pasted(question: Question) -> Question:
@@ -153,13 +181,13 @@ APPLICATION_FORM = Form(
         replace(
             questions.text_question(ORGANISATION, _parse_short_name, Widget.TEXTAREA),
             parse_many=_read_organisation,
-            prompt_key=lambda answers: "applicant_short_name" if INN in answers else ORGANISATION,
+            prompt_key=_choose_name_prompt,
         ),
         _pasted(questions.optional_text(FULL_NAME, _parse_full_name)),
         replace(
             questions.text_question(INN, parse_inn),
             parse_many=_read_inn,
-            when=lambda answers: bool(answers.get(IS_RUSSIAN) or answers.get(INN)),
+            when=_needs_inn,
         ),
         _pasted(Question(OGRN, _parse_ogrn, optional=True, default="")),
         _pasted(questions.optional_text(KPP, parse_kpp)),
@@ -167,7 +195,7 @@ APPLICATION_FORM = Form(
         replace(
             questions.choice_question(ROLE, CLUSTER_ROLES),
             label_prefix="cluster-role",
-            display=lambda role: Text(f"cluster-role-{role}"),
+            display=lambda role: CLUSTER_ROLE_LABELS[role],
         ),
         questions.optional_text(SPECIALISATION, line_parser(_MAX_SPECIALISATION_CHARS)),
         replace(
@@ -196,14 +224,17 @@ MESSAGE_FORM = replace(ANSWER_FORM, name="application_message")
 
 def to_organisation(answers: Answers) -> OrganisationDetails:
     full_name = answers.get(FULL_NAME) or expand_legal_form(answers[ORGANISATION])
-    is_entrepreneur = is_entrepreneur_inn(answers.get(INN))
+    if is_entrepreneur_inn(answers.get(INN)):
+        legal_form = ENTREPRENEUR
+    else:
+        legal_form = detect_legal_form(full_name)
     return OrganisationDetails(
         short_name=answers[ORGANISATION],
         full_name=full_name,
         inn=answers.get(INN) or None,
         ogrn=answers.get(OGRN) or None,
         kpp=answers.get(KPP) or None,
-        legal_form=ENTREPRENEUR if is_entrepreneur else detect_legal_form(full_name) or None,
+        legal_form=legal_form or None,
         cluster_role=answers[ROLE],
         specialisation=answers.get(SPECIALISATION) or None,
         address=answers.get(ADDRESS) or None,
@@ -211,7 +242,7 @@ def to_organisation(answers: Answers) -> OrganisationDetails:
 
 
 def to_listing(answers: Answers) -> ListingDetails:
-    """There is no email: an address joins a person only by the emailed code."""
+    """Return the applicant's details. They have no email, which only the emailed code can add."""
     return ListingDetails(
         name=answers[NAME], position=answers.get(POSITION) or None, phone=answers[PHONE]
     )

@@ -40,8 +40,10 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowApplications)
 )
 def show_applications(request: Request) -> Screen:
     if not request.actor.is_organiser:
-        own = request.store.applications.find_latest(request.actor.id)
-        return show_application(request, own) if own else request.app.show_home(request, None)
+        latest = request.store.applications.find_latest(request.actor.id)
+        if latest is None:
+            return request.app.show_home(request, None)
+        return show_application(request, latest)
 
     def to_row(application: Application) -> Row:
         details = [ShortTime(application.sent_at, request.now)]
@@ -49,9 +51,10 @@ def show_applications(request: Request) -> Screen:
         return Row(application.organisation_name, details, link=link)
 
     pending = request.store.applications.list_pending()
+    listing = Table(pending, to_row) if pending else Text("applications-none")
     return screen(
         Heading(Text("menu-applications")),
-        Table(pending, to_row) if pending else Text("applications-none"),
+        listing,
         buttons=[menu_button()],
         source=callbacks.ShowApplications(),
     )
@@ -85,19 +88,16 @@ def load_earlier_answers(request: Request) -> Answers:
 def submit_application(request: Request, answers: Answers) -> Screen:
     application = services.send(request, {key: text for key, text in answers.items() if text})
     identities = request.store.people.list_identities(request.actor.id)
-    can_add_email = EMAIL in request.app.channels and all(
-        identity.channel != EMAIL for identity in identities
-    )
-    receipt = screen(
-        Text.of("application-sent", title=views.title(application)),
-        Text("application-add-email-why") if can_add_email else None,
-        buttons=[
-            Button(Text("application-add-email"), callbacks.AddEmail()) if can_add_email else None,
-            Button(Text("application-open"), callbacks.ShowApplication(application.id)),
-            menu_button(),
-        ],
-    )
-    return replace(receipt, permanent=True)
+    has_email = any(identity.channel == EMAIL for identity in identities)
+
+    blocks = [Text.of("application-sent", title=views.title(application))]
+    buttons = []
+    if EMAIL in request.app.channels and not has_email:
+        blocks.append(Text("application-add-email-why"))
+        buttons.append(Button(Text("application-add-email"), callbacks.AddEmail()))
+    buttons.append(Button(Text("application-open"), callbacks.ShowApplication(application.id)))
+    buttons.append(menu_button())
+    return replace(screen(*blocks, buttons=buttons), permanent=True)
 
 
 def start_from_message(request: Request, message: FreeMessage) -> Screen | None:
@@ -140,8 +140,9 @@ def accept(
     """Do what the button said, unless the application or its match has changed since."""
     services.check_pending(application, version)
     review = services.load_review(request, application)
-    match, is_new = review.match, admission is not Admission.EXISTING
-    if match_id != (match.id if match else 0) or (is_new and review.has_same_number):
+    match = review.match
+    is_new = admission is not Admission.EXISTING
+    if match_id != review.match_id or (is_new and review.has_same_number):
         raise Refusal("application-match-changed")
     if is_new:
         votes = admission is Admission.NEW_VOTER
@@ -187,7 +188,10 @@ def describe_listing(request: Request, application: Application, answers: Answer
 def accept_for_participant(
     request: Request, application: Application, version: int, answers: Answers
 ) -> Screen:
-    """The participant's details stay as they are: the application may describe a branch."""
+    """List the applicant for a chosen participant.
+
+    The participant's details stay as they are, because the application may describe a branch.
+    """
     if outdated := _show_if_outdated(request, application, version):
         return outdated
     accepted = services.admit(request, application, int(answers[forms.PARTICIPANT]))
@@ -225,15 +229,14 @@ def write_to_applicant(request: Request, application: Application, answers: Answ
 
 
 def list_tasks(request: Request) -> list[Task]:
-    pending = request.store.applications.list_pending() if request.actor.is_organiser else []
-    return [
-        Task(
-            None,
-            Text.of("task-application", name=each.organisation_name),
-            Button(Text("application-open"), callbacks.ShowApplication(each.id)),
-        )
-        for each in pending
-    ]
+    if not request.actor.is_organiser:
+        return []
+    tasks = []
+    for application in request.store.applications.list_pending():
+        text = Text.of("task-application", name=application.organisation_name)
+        button = Button(Text("application-open"), callbacks.ShowApplication(application.id))
+        tasks.append(Task(None, text, button))
+    return tasks
 
 
 def _has_pending(request: Request) -> bool:
@@ -241,7 +244,7 @@ def _has_pending(request: Request) -> bool:
 
 
 def _may_apply(request: Request) -> bool:
-    """Members and staff add another organisation in other ways."""
+    """Return whether to offer the form. Members and staff add an organisation in other ways."""
     return not (request.has_permission(Permission.READ) or _has_pending(request))
 
 

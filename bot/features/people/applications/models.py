@@ -13,7 +13,7 @@ ORGANISATION_KEY = "applicant_organisation"
 """The answer that holds the organisation's short name."""
 
 MAX_APPLICATIONS_PER_DAY = 3
-"""From one address. Corrections of a pending application do not count: nobody is notified."""
+"""The limit for one address. Corrections do not count, since nobody is notified of them."""
 
 ANSWERS_TTL = timedelta(days=30)
 """How long the answers and the reason for a refusal are kept after the decision."""
@@ -33,7 +33,7 @@ class Application:
     answers: Mapping[str, str]
     """The answers to the form, by question key; empty once erased."""
     version: int
-    """Increases with every correction. A decision names the version that it is about."""
+    """A counter of corrections. A decision names the version that it is about."""
     status: ApplicationStatus
     sent_at: datetime
     reason: str | None
@@ -43,7 +43,7 @@ class Application:
 
     @property
     def organisation_name(self) -> str:
-        """Empty once the answers are erased."""
+        """The organisation's short name; "" once the answers are erased."""
         return self.answers.get(ORGANISATION_KEY, "")
 
     @property
@@ -63,6 +63,11 @@ class Review:
     match: Organisation | None
     """The present or former participant that is the same organisation."""
     listings: Sequence[Listing]
-    """Those of `match`."""
+    """The people who are listed for `match`."""
     has_same_number: bool
     """Whether `match` has the same INN or OGRN, so that it cannot be a mere namesake."""
+
+    @property
+    def match_id(self) -> int:
+        """The id of `match` as a button carries it: 0 if there is none."""
+        return self.match.id if self.match else 0

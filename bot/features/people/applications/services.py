@@ -24,10 +24,18 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Facts, Screen
 from bot.lib.refusal import Refusal
 
+_CLOSED_TEXT_KEYS = {
+    ApplicationStatus.ACCEPTED: "application-is-accepted",
+    ApplicationStatus.REFUSED: "application-is-refused",
+    ApplicationStatus.WITHDRAWN: "application-is-withdrawn",
+}
+
 
 def _current_card(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
     application = context.store.applications.get(subject.id)
-    return application.is_pending and _staff_notice(context, application)
+    if not application.is_pending:
+        return False
+    return _staff_notice(context, application)
 
 
 SENT = MessageKind("application sent", before_send=_current_card)
@@ -46,11 +54,13 @@ def load_review(context: Context, application: Application) -> Review:
 
 
 def card(application: Application) -> Screen:
-    given = [q for q in forms.APPLICATION_FORM.questions if application.answers.get(q.key)]
-    return views.card(application, answer_facts(given, application.answers))
+    questions = forms.APPLICATION_FORM.questions
+    answered = [question for question in questions if application.answers.get(question.key)]
+    return views.card(application, answer_facts(answered, application.answers))
 
 
 def staff_card(context: Context, application: Application) -> Screen:
+    """Return the card with what only staff may see: any matching participant, and the decisions."""
     shown = card(application)
     if application.organisation_id:
         return shown.append_buttons(views.organisation_button(application.organisation_id))
@@ -76,7 +86,8 @@ def send(request: Request, answers: Answers) -> Application:
     Raises:
         Refusal: If it has just been accepted, or the user's address is at the daily limit.
     """
-    applications, actor = request.store.applications, request.actor
+    applications = request.store.applications
+    actor = request.actor
     latest = applications.find_latest(actor.id)
     if latest and latest.is_pending:
         if answers != latest.answers:
@@ -114,7 +125,7 @@ def _repeats(accepted: Application, answers: Answers) -> bool:
 def check_pending(application: Application, version: int | None = None) -> None:
     """Raise Refusal if it is closed, or if the applicant has corrected it since `version`."""
     if not application.is_pending:
-        raise Refusal(f"application-is-{application.status}")
+        raise Refusal(_CLOSED_TEXT_KEYS[application.status])
     if version not in {None, application.version}:
         raise Refusal("application-changed")
 
@@ -150,7 +161,8 @@ def admit(request: Request, application: Application, organisation_id: int) -> A
 
     They become its main representative only if it has none.
     """
-    store, person_id = request.store, application.person_id
+    store = request.store
+    person_id = application.person_id
     organisation = store.organisations.get(organisation_id)
     colleagues = store.listings.list_for(organisation_id)
     if all(listing.person_id != person_id for listing in colleagues):

@@ -8,25 +8,32 @@ from bot.features.inbox.views import write_button
 from bot.features.people import callbacks
 from bot.features.people.applications.models import Application, ApplicationStatus, Review
 from bot.features.people.callbacks import Admission
-from bot.features.people.models import Organisation
+from bot.features.people.listings.rules import find_listing, find_main
+from bot.features.people.models import Organisation, OrganisationStatus
 from bot.framework.screen import (
+    Block,
     Button,
     Facts,
     Heading,
     Linkified,
     Screen,
     Status,
-    StatusTone,
     Text,
     screen,
 )
 
-_TONES: dict[ApplicationStatus, StatusTone] = {
-    ApplicationStatus.PENDING: "active",
-    ApplicationStatus.ACCEPTED: "good",
-    ApplicationStatus.REFUSED: "bad",
-    ApplicationStatus.WITHDRAWN: "neutral",
+_STATUS_BADGES = {
+    ApplicationStatus.PENDING: Status(Text("application-status-pending"), "active"),
+    ApplicationStatus.ACCEPTED: Status(Text("application-status-accepted"), "good"),
+    ApplicationStatus.REFUSED: Status(Text("application-status-refused"), "bad"),
+    ApplicationStatus.WITHDRAWN: Status(Text("application-status-withdrawn"), "neutral"),
 }
+_EFFECT_ON_MATCH = {
+    OrganisationStatus.VOTES: Text("application-match-votes"),
+    OrganisationStatus.OBSERVES: Text("application-match-observes"),
+    OrganisationStatus.FORMER: Text("application-match-former"),
+}
+"""What accepting does to the status of the organisation that is already there."""
 
 
 def title(application: Application) -> Text:
@@ -37,29 +44,27 @@ def title(application: Application) -> Text:
 
 def card(application: Application, answers: Facts) -> Screen:
     """Return what the applicant and staff both see. It says nothing of other organisations."""
-    status = Status(Text(f"application-status-{application.status}"), _TONES[application.status])
     state = {
-        "application-state": status,
+        "application-state": _STATUS_BADGES[application.status],
         "application-reason": application.reason,
         "application-sent-at": application.sent_at,
     }
-    return screen(
-        Heading(title(application)),
-        Facts(state),
-        answers if application.answers else None,
-        source=callbacks.ShowApplication(application.id),
-    )
+    blocks: list[Block] = [Heading(title(application)), Facts(state)]
+    if application.answers:
+        blocks.append(answers)
+    return screen(*blocks, source=callbacks.ShowApplication(application.id))
 
 
 def applicant_buttons(application: Application, *, is_latest: bool) -> list[Button]:
-    edit = Button(Text("application-edit"), callbacks.StartApplication())
-    withdraw = Button(Text("application-withdraw"), callbacks.WithdrawApplication(application.id))
-    return [
-        *([edit] if is_latest and application.can_be_resent else []),
-        ask_button(application),
-        *([withdraw.as_destructive()] if application.is_pending else []),
-        menu_button(),
-    ]
+    buttons = []
+    if is_latest and application.can_be_resent:
+        buttons.append(Button(Text("application-edit"), callbacks.StartApplication()))
+    buttons.append(ask_button(application))
+    if application.is_pending:
+        withdraw = callbacks.WithdrawApplication(application.id)
+        buttons.append(Button(Text("application-withdraw"), withdraw).as_destructive())
+    buttons.append(menu_button())
+    return buttons
 
 
 def ask_button(application: Application) -> Button:
@@ -72,8 +77,8 @@ def organisation_button(organisation_id: int) -> Button:
 
 def describe_match(review: Review, match: Organisation) -> Text:
     """Say which organisation is already there, and what accepting does to it."""
-    main = next((listing for listing in review.listings if listing.is_main), None)
-    if any(listing.person_id == review.application.person_id for listing in review.listings):
+    main = find_main(review.listings)
+    if find_listing(review.listings, review.application.person_id):
         effect = Text("application-match-listed")
     elif main:
         effect = Text.of("application-match-colleague", main=main.name)
@@ -81,15 +86,17 @@ def describe_match(review: Review, match: Organisation) -> Text:
         effect = Text("application-match-main")
     lines = [
         Text.of("application-match", name=match.name, inn=match.details.inn or "none"),
-        Text(f"application-match-{match.status}"),
+        _EFFECT_ON_MATCH[match.status],
         effect,
     ]
     return Text.of("lines", lines=tuple(lines))
 
 
 def _accept_button(review: Review, label: str, admission: Admission) -> Button:
-    application, match_id = review.application, review.match.id if review.match else 0
-    callback = callbacks.AcceptApplication(application.id, application.version, match_id, admission)
+    application = review.application
+    callback = callbacks.AcceptApplication(
+        application.id, application.version, review.match_id, admission
+    )
     return Button(Text(label), callback)
 
 
@@ -99,19 +106,25 @@ def decision_buttons(review: Review) -> list[Button]:
         accept = _accept_button(review, "application-accept-existing", Admission.EXISTING)
     else:
         accept = _accept_button(review, "application-accept", Admission.NEW_VOTER)
-    refuse = callbacks.RefuseApplication(application.id, application.version)
-    return [
+    buttons = [
         accept.as_primary(),
         Button(Text("application-accept-as"), callbacks.ShowWaysToAccept(application.id)),
         Button(Text("application-write"), callbacks.WriteToApplicant(application.id)),
-        *([organisation_button(review.match.id)] if review.match else []),
-        Button(Text("application-refuse"), refuse).as_destructive(),
     ]
+    if review.match:
+        buttons.append(organisation_button(review.match.id))
+    refuse = callbacks.RefuseApplication(application.id, application.version)
+    buttons.append(Button(Text("application-refuse"), refuse).as_destructive())
+    return buttons
 
 
 def ways_to_accept(review: Review, *, has_participants: bool) -> Screen:
-    """A namesake can be admitted separately; a second organisation with the same number cannot."""
-    application, options = review.application, []
+    """Offer the less usual ways to accept an application.
+
+    A namesake of a participant can be admitted separately, but not one with the same INN or OGRN.
+    """
+    application = review.application
+    options = []
     if review.match is None:
         options.append(_accept_button(review, "application-as-observer", Admission.NEW_OBSERVER))
     elif not review.has_same_number:
@@ -122,10 +135,11 @@ def ways_to_accept(review: Review, *, has_participants: bool) -> Screen:
         callback = callbacks.AcceptForParticipant(application.id, application.version)
         options.append(Button(Text("application-as-person"), callback))
     back = Button(Text("form-back"), callbacks.ShowApplication(application.id))
+    blocks: list[Block] = [Heading(title(application)), Text("application-accept-how")]
+    if review.match:
+        blocks.append(Text.of("application-namesake", name=review.match.name))
     return screen(
-        Heading(title(application)),
-        Text("application-accept-how"),
-        Text.of("application-namesake", name=review.match.name) if review.match else None,
+        *blocks,
         buttons=[*(option.as_option() for option in options), back.as_back()],
         source=callbacks.ShowWaysToAccept(application.id),
     )

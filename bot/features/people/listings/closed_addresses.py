@@ -9,21 +9,16 @@ from bot.framework.screen import Button, Text
 
 
 def list_tasks(request: Request) -> list[Task]:
-    """A task lasts until its listing ends, which a corrected address does too."""
+    """Return a task for each closed address. It lasts until its listing ends or is corrected."""
     if not request.actor.is_organiser:
         return []
-    return [
-        Task(
-            None,
-            Text.of(
-                "email-stopped-task" if closed.is_stopped else "email-bounced-task",
-                organisation=closed.organisation,
-                address=closed.address,
-            ),
-            Button(Text("email-closed-open"), ShowListing(closed.listing_id)),
-        )
-        for closed in request.store.emails.list_closed_addresses()
-    ]
+    tasks = []
+    for closed in request.store.emails.list_closed_addresses():
+        key = "email-stopped-task" if closed.is_stopped else "email-bounced-task"
+        text = Text.of(key, organisation=closed.organisation, address=closed.address)
+        button = Button(Text("email-closed-open"), ShowListing(closed.listing_id))
+        tasks.append(Task(None, text, button))
+    return tasks
 
 
 FEATURE = Feature(tasks=(list_tasks,))

@@ -17,14 +17,23 @@ from bot.lib.parsing.phone_and_email import parse_email, parse_phone
 from bot.lib.parsing.text import line_parser, name_parser
 from bot.lib.refusal import Refusal
 
-NAME, EMAIL, ROLE = "listing_name", "listing_email", "listing_role"
-POSITION, PHONE = "listing_position", "listing_phone"
-HAS_POWER, POWER_NUMBER, POWER_SCAN = "listing_power", "listing_power_number", "listing_power_scan"
-POWER_DATE, POWER_UNTIL = "listing_power_date", "listing_power_until"
+NAME = "listing_name"
+EMAIL = "listing_email"
+ROLE = "listing_role"
+POSITION = "listing_position"
+PHONE = "listing_phone"
+HAS_POWER = "listing_power"
+POWER_NUMBER = "listing_power_number"
+POWER_DATE = "listing_power_date"
+POWER_UNTIL = "listing_power_until"
+POWER_SCAN = "listing_power_scan"
+
 HOLDER = "listing_holder"
-SAME_PERSON, SHARED_MAILBOX = "same_person", "shared_mailbox"
+"""The question about a known address under a new name, with the two answers below."""
+SAME_PERSON = "same_person"
+SHARED_MAILBOX = "shared_mailbox"
 KNOWN_EMAIL = "known_email"
-"""Not a question: the address for which HOLDER is asked."""
+"""An entry of the draft, not a question: the address for which HOLDER is asked."""
 
 _EMAIL = re.compile(r"(?<![^\s,;<(])[^\s,;<>()@]+@[^\s,;<>()]+")
 _PHONE = re.compile(r"\+?[0-9][0-9 ()-]{8,20}[0-9]")
@@ -97,6 +106,7 @@ REPLACEMENT_FORM = replace(LISTING_FORM, name="replacement")
 
 def to_answers(listing: Listing) -> Answers:
     power = listing.power or PowerOfAttorney()
+    has_power = YES if listing.power else NO
     values = {
         NAME: listing.name,
         EMAIL: listing.email,
@@ -104,7 +114,7 @@ def to_answers(listing: Listing) -> Answers:
         ROLE: listing.role,
         POSITION: listing.position,
         PHONE: listing.phone,
-        HAS_POWER: YES if listing.power else NO,
+        HAS_POWER: has_power,
         POWER_NUMBER: power.number,
         POWER_DATE: power.issued,
         POWER_UNTIL: power.valid_until,
@@ -115,15 +125,22 @@ def to_answers(listing: Listing) -> Answers:
 
 def from_answers(answers: Answers) -> ListingDetails:
     values = {key: value for key, value in answers.items() if value}
-    issued, valid_until = (
-        date.fromisoformat(values[key]) if key in values else None
-        for key in (POWER_DATE, POWER_UNTIL)
-    )
-    power = PowerOfAttorney(values.get(POWER_NUMBER), issued, valid_until, values.get(POWER_SCAN))
+    power = None
+    if _has_power(answers):
+        power = PowerOfAttorney(
+            number=values.get(POWER_NUMBER),
+            issued=_to_date(values.get(POWER_DATE)),
+            valid_until=_to_date(values.get(POWER_UNTIL)),
+            scan=values.get(POWER_SCAN),
+        )
     return ListingDetails(
         name=values.get(NAME),
         email=values.get(EMAIL),
         position=values.get(POSITION),
         phone=values.get(PHONE),
-        power=power if _has_power(answers) else None,
+        power=power,
     )
+
+
+def _to_date(answer: str | None) -> date | None:
+    return date.fromisoformat(answer) if answer else None

@@ -25,7 +25,7 @@ from bot.framework.records.declaration import (
 )
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
 from bot.lib.address import EMAIL, email_address
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words, fold_case
@@ -35,7 +35,10 @@ POWER_WARNING = MessageKind("power of attorney ends")
 
 
 def _list_editable(request: Request, listing: Listing) -> Collection[str]:
-    """One's own address changes only by the emailed code, and one's role only by who manages it."""
+    """Return the keys of the questions that the user may change.
+
+    One's own address changes only by the emailed code, and a role only by whoever manages people.
+    """
     keys = set(forms.to_answers(listing))
     if listing.person_id == request.actor.id:
         keys -= {forms.EMAIL}
@@ -45,7 +48,10 @@ def _list_editable(request: Request, listing: Listing) -> Collection[str]:
 
 
 def _read_answers(request: Request, answers: Answers, old: Listing | None = None) -> ListingDetails:
-    """A member must give a name, or the card would show that of whoever has the address."""
+    """Return the details, or ask a question again if a name is missing or the address is the bot's.
+
+    A member must give a name, or the card would show that of whoever has the address.
+    """
     details = forms.from_answers(answers)
     stays_nameless = old and not old.name and old.email == details.email
     if not (details.name or request.actor.is_organiser or stays_nameless):
@@ -68,6 +74,14 @@ def _is_shared_mailbox(request: Request, details: ListingDetails, answers: Answe
     return answers[forms.HOLDER] == forms.SHARED_MAILBOX
 
 
+def _is_known_mailbox(request: Request, email: str | None) -> bool:
+    """Return whether an address is already a shared mailbox. A member is never told so."""
+    if not email:
+        return False
+    holder = request.store.people.find_by_address(email_address(email))
+    return request.actor.is_organiser and holder is not None and holder.is_shared_mailbox
+
+
 def _replace(request: Request, listing: Listing, answers: Answers) -> int:
     details = _read_answers(request, answers)
     if details.email and details.email == listing.email:  # an office address stays with the office
@@ -82,13 +96,10 @@ def _replace(request: Request, listing: Listing, answers: Answers) -> int:
 
 
 def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
-    """Another address makes it another listing, unless that is a shared mailbox."""
+    """Save an edited card. Another address opens another listing, whose id is then returned."""
     details = _read_answers(request, answers, listing)
     if details.email != listing.email:
-        holder = details.email and request.store.people.find_by_address(
-            email_address(details.email)
-        )
-        is_known_mailbox = request.actor.is_organiser and holder and holder.is_shared_mailbox
+        is_known_mailbox = _is_known_mailbox(request, details.email)
         if listing.has_signed_in and (
             is_known_mailbox or _is_shared_mailbox(request, details, answers)
         ):
@@ -129,45 +140,50 @@ routes = Routes(Permission.MANAGE_PEOPLE)
 
 @routes.page(callbacks.ShowListing, permission=Permission.READ, path="/people/{}")
 def show_listing(request: Request, listing: Listing) -> Screen:
-    is_staff, is_own = request.actor.is_organiser, listing.person_id == request.actor.id
+    is_staff = request.actor.is_organiser
     organisation = request.store.organisations.get(listing.organisation_id)
-    invitation = request.store.invitations.find_taken(listing.id)
-    taken = (
-        Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
-        if invitation
-        else None
-    )
-    make_main = Button(Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD))
-    invite = Button(Text("invitation-button"), callbacks.Invite(listing.id))
-    replace = Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id))
-    manager_buttons = [
-        replace if is_staff or not is_own else None,  # nobody would be left to invite a successor
-        make_main if listing.name and not listing.is_main else None,
-        None if is_own else invite,
+    blocks: list[Block] = [
+        views.card_facts(listing, organisation.name, request.today, is_staff=is_staff)
     ]
-    staff_buttons = [
-        Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id)),
-        Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id)).as_destructive(),
-    ]
-    welcome = Button(Text("form-send-welcome"), callbacks.Welcome(listing.id)).as_primary()
+    if is_staff and services.has_typed_name(request, listing):
+        holder = request.store.people.get(listing.person_id)
+        blocks.append(Text.of("listing-address-of", name=holder.name))
+    if invitation := request.store.invitations.find_taken(listing.id):
+        blocks.append(
+            Text.of("invitation-taken-by", at=invitation.taken_at, name=invitation.taker_name)
+        )
+    return card(request, listing, *blocks, buttons=_card_buttons(request, listing, organisation))
+
+
+def _card_buttons(request: Request, listing: Listing, organisation: Organisation) -> list[Button]:
+    is_staff = request.actor.is_organiser
+    is_own = listing.person_id == request.actor.id
+    buttons = []
+
     can_be_welcomed = EMAIL in request.app.channels and listing.channel == EMAIL
-    needs_welcome = can_be_welcomed and organisation.is_participant and not listing.has_signed_in
-    is_manager = may_manage_people(request, request.actor.id, organisation.id)
-    return card(
-        request,
-        listing,
-        views.card_facts(listing, organisation.name, request.today, is_staff=is_staff),
-        Text.of("listing-address-of", name=request.store.people.get(listing.person_id).name)
-        if is_staff and services.has_typed_name(request, listing)
-        else None,
-        taken,
-        buttons=[
-            welcome if is_staff and needs_welcome else None,
-            *(manager_buttons if is_manager else []),
-            Button(Text("listing-own-addresses"), callbacks.ShowAccount()) if is_own else None,
-            *(staff_buttons if is_staff and not is_own else []),
-        ],
-    )
+    if is_staff and can_be_welcomed and organisation.is_participant and not listing.has_signed_in:
+        buttons.append(
+            Button(Text("form-send-welcome"), callbacks.Welcome(listing.id)).as_primary()
+        )
+
+    if may_manage_people(request, request.actor.id, organisation.id):
+        # A main representative who replaced themselves would leave nobody to invite the successor.
+        if is_staff or not is_own:
+            buttons.append(Button(Text("listing-replace"), callbacks.ReplaceListing(listing.id)))
+        if listing.name and not listing.is_main:
+            buttons.append(
+                Button(Text("listing-make-main"), callbacks.MakeMain(listing.id, Place.CARD))
+            )
+        if not is_own:
+            buttons.append(Button(Text("invitation-button"), callbacks.Invite(listing.id)))
+
+    if is_own:
+        buttons.append(Button(Text("listing-own-addresses"), callbacks.ShowAccount()))
+    elif is_staff:
+        buttons.append(Button(Text("merge-button"), callbacks.ChooseSamePerson(listing.id)))
+        erase = Button(Text("listing-erase"), callbacks.ErasePerson(listing.person_id))
+        buttons.append(erase.as_destructive())
+    return buttons
 
 
 def propose_role(request: Request, organisation: Organisation) -> Answers:
@@ -237,30 +253,40 @@ def filter_people(
 
 def _people_screen(request: Request, duplicate: Listing, words: str) -> Screen:
     """List the other named people once each, the most similar name first."""
-    names = {each.id: each.name for each in request.store.organisations.list_all()}
-    everybody = request.store.listings.list_by_organisation().values()
-    others = {each.person_id: each for listings in everybody for each in listings if each.name}
-    others.pop(duplicate.person_id, None)
-    matches = [each for each in others.values() if contains_words(each.name or "", words)]
-    source = callbacks.ChooseSamePerson(duplicate.id)
+    organisations = request.store.organisations.list_all()
+    names = {organisation.id: organisation.name for organisation in organisations}
+    others = {}
+    for listings in request.store.listings.list_by_organisation().values():
+        for listing in listings:
+            if listing.name and listing.person_id != duplicate.person_id:
+                others[listing.person_id] = listing
+    matches = [other for other in others.values() if contains_words(other.name or "", words)]
 
     def likeness(other: Listing) -> float:
-        pair = fold_case(other.name or ""), fold_case(duplicate.name or "")
-        return SequenceMatcher(None, *pair).ratio()
+        return SequenceMatcher(
+            None, fold_case(other.name or ""), fold_case(duplicate.name or "")
+        ).ratio()
 
     def to_row(other: Listing) -> Row:
         where = Text.of("merge-person", name=names[other.organisation_id], email=other.email)
         link = callbacks.MergePeople(duplicate.id, other.person_id)
         return Row(other.name, [where, views.describe_state(other)], link)
 
-    return screen(
+    blocks: list[Block] = [
         Heading(Text.of("merge-title", name=views.title(duplicate))),
         Text("merge-which-person"),
-        None if matches else Text("pick-no-match"),
-        Table(sorted(matches or others.values(), key=likeness, reverse=True), to_row),
+    ]
+    if not matches:
+        blocks.append(Text("pick-no-match"))
+    blocks.append(Table(sorted(matches or others.values(), key=likeness, reverse=True), to_row))
+
+    whole_list = callbacks.ChooseSamePerson(duplicate.id)
+    source = None if words and matches else whole_list  # a filtered list cannot be shown again
+    return screen(
+        *blocks,
         buttons=[Button(Text("form-back"), callbacks.ShowListing(duplicate.id)).as_back()],
-        source=None if words and matches else source,
-        text_input=TextInput(source),
+        source=source,
+        text_input=TextInput(whole_list),
     )
 
 
@@ -287,8 +313,8 @@ def warn_of_merge(request: Request, listing: Listing, person: Person) -> Confirm
 def merge_people(request: Request, listing: Listing, person: Person) -> Screen:
     moved = request.store.listings.list_for_person(listing.person_id)
     services.move_listings_and_tasks(request, listing.person_id, person.id)
-    for each in moved:
-        services.tell_of_end(request, each, successor=person.name)
+    for ended in moved:
+        services.tell_of_end(request, ended, successor=person.name)
     return show_by_id(request, listing.organisation_id).prepend(Text("merge-done"))
 
 
@@ -296,20 +322,23 @@ def merge_people(request: Request, listing: Listing, person: Person) -> Screen:
 def warn_of_power(job: JobContext) -> None:
     """Tell the holder and the main representative, once, that a power of attorney ends soon."""
     listing = job.store.listings.find(int(job.key))
-    last_day = listing.power.valid_until if listing and listing.power else None
-    if not (
-        listing and last_day and job.today <= last_day <= job.today + services.POWER_WARNING_PERIOD
-    ):
+    if listing is None or listing.power is None or listing.power.valid_until is None:
+        return
+    last_day = listing.power.valid_until
+    if not job.today <= last_day <= job.today + services.POWER_WARNING_PERIOD:
         return
     organisation = job.store.organisations.get(listing.organisation_id)
-    colleagues = job.store.listings.list_for(organisation.id) if organisation.is_participant else []
+    recipients = []
+    if organisation.is_participant:
+        colleagues = job.store.listings.list_for(organisation.id)
+        recipients = [other for other in colleagues if other.is_main or other.id == listing.id]
     notice = screen(
         Heading(Text.of("power-ends", name=views.title(listing), day=last_day)),
         Text.of("power-ends-body", organisation=organisation.name),
         buttons=[Button(Text("record-open"), callbacks.ShowListing(listing.id))],
     )
     job.notify_all(
-        [each for each in colleagues if each.is_main or each.id == listing.id],
+        recipients,
         notice,
         kind=POWER_WARNING,
         key=last_day.isoformat(),

@@ -9,6 +9,7 @@ from datetime import timedelta
 from bot.features.home.views import menu_button
 from bot.features.people import activity, callbacks
 from bot.features.people.accounts.rules import generate_link_code, hash_text
+from bot.features.people.labels import LISTING_ROLE_LABELS
 from bot.features.people.listings import services, views
 from bot.features.people.listings.handlers import show_listing
 from bot.features.people.models import Act, Invitation, Listing
@@ -29,31 +30,36 @@ routes = Routes(Permission.MANAGE_PEOPLE)
 
 def make_invitations(request: Request, listings: Sequence[Listing]) -> list[Text]:
     """Make an invitation for each listing, and return the texts to pass on, in the same order."""
-    app, codes = request.app, {listing.id: generate_link_code() for listing in listings}
+    app = request.app
+    codes = {listing.id: generate_link_code() for listing in listings}
     hashes = {listing_id: hash_text(code) for listing_id, code in codes.items()}
     request.store.invitations.add_all(hashes, request.actor.id, request.now + LIFETIME)
     request.audit("invitations made", count=len(codes))
-    organisations = request.store.organisations.get_many(each.organisation_id for each in listings)
+    organisations = request.store.organisations.get_many(
+        listing.organisation_id for listing in listings
+    )
 
-    def word(listing: Listing) -> Text:
+    texts = []
+    for listing in listings:
         code = codes[listing.id]
-        links = [app.start_link(code), *([app.web_start_link(code)] if has_site else [])]
-        return Text.of(
+        links = [app.start_link(code)]
+        if app.public_url and EMAIL in app.channels and app.web_start_link(code) not in links:
+            links.append(app.web_start_link(code))
+        text = Text.of(
             "invitation-text",
             name=views.title(listing),
             organisation=organisations[listing.organisation_id].name,
             cluster=app.cluster_name,
-            links=Linkified("\n".join(dict.fromkeys(links))),
+            links=Linkified("\n".join(links)),
             day=request.today + LIFETIME,
         )
-
-    has_site = bool(app.public_url) and EMAIL in app.channels
-    return [word(listing) for listing in listings]
+        texts.append(text)
+    return texts
 
 
 @routes.button(callbacks.Invite, refresh=show_listing)
 def invite(request: Request, listing: Listing) -> Screen:
-    """The text has no buttons, so that it can be forwarded as it is."""
+    """Make an invitation. Its text has no buttons, so that it can be forwarded as it is."""
     [text] = make_invitations(request, [listing])
     return replace(screen(Heading(Text("invitation-title")), text), permanent=True)
 
@@ -62,11 +68,14 @@ def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
     """Return an invitation that the user can take, with its listing, or raise Refusal."""
     store = request.store
     invitation = store.invitations.find(hash_text(code))
-    listing = store.listings.find(invitation.listing_id) if invitation else None
-    if listing and listing.person_id == request.actor.id:
+    if invitation is None:
+        raise Refusal("invitation-is-over")
+    listing = store.listings.find(invitation.listing_id)
+    if listing is None:
+        raise Refusal("invitation-is-over")
+    if listing.person_id == request.actor.id:
         raise Refusal("invitation-is-yours")
-    is_open = invitation and not invitation.taken_at and request.now < invitation.expires_at
-    if not (invitation and listing and is_open):
+    if invitation.taken_at or request.now >= invitation.expires_at:
         raise Refusal("invitation-is-over")
     if not may_manage_people(request, invitation.made_by, listing.organisation_id):
         raise Refusal("invitation-is-over")
@@ -74,7 +83,10 @@ def _load(request: Request, code: str) -> tuple[Invitation, Listing]:
 
 
 def open_invitation(request: Request, code: str) -> Screen | None:
-    """Ask before taking it: whoever passes a link on often tries it first."""
+    """Ask whether to take an invitation; return None for any other code.
+
+    Opening the link does not take it, because whoever passes one on often tries it first.
+    """
     if request.store.invitations.find(hash_text(code)) is None:
         return None
     try:
@@ -93,7 +105,7 @@ def show_invitation(request: Request, code: callbacks.Code) -> Screen:
             "invitation-question",
             name=views.title(listing),
             organisation=organisation.name,
-            role=Text(f"listing-role-{listing.role}"),
+            role=LISTING_ROLE_LABELS[listing.role],
         ),
         buttons=[take.as_primary(), menu_button()],
     )
@@ -104,7 +116,8 @@ def show_invitation(request: Request, code: callbacks.Code) -> Screen:
 )
 def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     """Move the listing to the user. The addresses of both people stay where they are."""
-    store, taker_id = request.store, request.actor.id
+    store = request.store
+    taker_id = request.actor.id
     invitation, listing = _load(request, code)
     if listing.name and not (request.actor.name and store.listings.has_been_listed(taker_id)):
         store.people.rename(taker_id, listing.name)  # all they had was an account's display name
@@ -115,18 +128,14 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     store.invitations.mark_taken(invitation.id, listing_id, account, request.now)
     taken = store.listings.get(listing_id)
     activity.record(request, Act.INVITATION_TAKEN, listing=taken)
-    needs_email = taken.email is None and EMAIL in request.app.channels
+
     organisation = store.organisations.get(listing.organisation_id)
-    return screen(
-        Text.of("invitation-taken", organisation=organisation.name),
-        Text("invitation-add-email") if needs_email else None,
-        buttons=[
-            Button(Text("listing-add-email"), callbacks.AddEmail()).as_primary()
-            if needs_email
-            else None,
-            menu_button(),
-        ],
-    )
+    blocks = [Text.of("invitation-taken", organisation=organisation.name)]
+    buttons = []
+    if taken.email is None and EMAIL in request.app.channels:
+        blocks.append(Text("invitation-add-email"))
+        buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()).as_primary())
+    return screen(*blocks, buttons=[*buttons, menu_button()])
 
 
 FEATURE = routes.feature(hooks=Feature(deep_links=(open_invitation,)))

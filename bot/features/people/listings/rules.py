@@ -12,11 +12,17 @@ _RANKS = {ListingRole.MAIN: 0, ListingRole.REPRESENTATIVE: 1, ListingRole.CONTAC
 
 
 def find_listing(listings: Sequence[Listing], person_id: int) -> Listing | None:
-    return next((each for each in listings if each.person_id == person_id), None)
+    for listing in listings:
+        if listing.person_id == person_id:
+            return listing
+    return None
 
 
 def find_main(listings: Sequence[Listing]) -> Listing | None:
-    return next((each for each in listings if each.is_main), None)
+    for listing in listings:
+        if listing.is_main:
+            return listing
+    return None
 
 
 def default_role(colleagues: Sequence[Listing]) -> ListingRole:
@@ -24,7 +30,7 @@ def default_role(colleagues: Sequence[Listing]) -> ListingRole:
 
 
 def higher_role(one: ListingRole, other: ListingRole) -> ListingRole:
-    return min(one, other, key=_RANKS.__getitem__)
+    return min(one, other, key=lambda role: _RANKS[role])
 
 
 def is_same_name(one: str, other: str) -> bool:
@@ -34,6 +40,5 @@ def is_same_name(one: str, other: str) -> bool:
 
 def fill_missing(old: ListingDetails, new: ListingDetails) -> ListingDetails:
     """Return `old` with its empty fields taken from `new`."""
-    return ListingDetails(
-        **{field: getattr(old, field) or getattr(new, field) for field in asdict(old)}
-    )
+    values = {field: getattr(old, field) or getattr(new, field) for field in asdict(old)}
+    return ListingDetails(**values)

@@ -14,7 +14,7 @@ from bot.features.people.models import Act, Listing, ListingDetails, ListingRole
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
 from bot.lib.address import EMAIL, email_address
 from bot.lib.refusal import Refusal
 
@@ -28,17 +28,26 @@ LISTING_ENDED = MessageKind("listing ended")
 def find_other_holder(context: Context, name: str | None, email: str | None) -> Person | None:
     """Return whoever has this address under another name. Only staff may be told."""
     holder = _find_holder(context, name, email)
-    is_other = holder and holder.name and name and not rules.is_same_name(holder.name, name)
-    return holder if is_other else None
+    if holder and holder.name and name and not rules.is_same_name(holder.name, name):
+        return holder
+    return None
 
 
 def _find_holder(context: Context, name: str | None, email: str | None) -> Person | None:
-    """Somebody who was entered under another name, and removed without signing in, is nobody."""
+    """Return the person who has this address, if any.
+
+    A record that never signed in and has no place any more counts only under the same name: with
+    another name, the address was probably a mistake or has passed to somebody else.
+    """
+    if not email:
+        return None
     store = context.store
-    holder = store.people.find_by_address(email_address(email)) if email else None
+    holder = store.people.find_by_address(email_address(email))
     if holder is None or holder.has_signed_in or store.listings.count_places(holder.id):
         return holder
-    return holder if name and rules.is_same_name(holder.name or "", name) else None
+    if name and rules.is_same_name(holder.name or "", name):
+        return holder
+    return None
 
 
 def find_or_add_person(context: Context, name: str | None, email: str | None) -> Person:
@@ -81,14 +90,19 @@ def list_person(
     Raises:
         Refusal: If an organiser's address is said to be shared.
     """
-    store, holder = request.store, _find_holder(request, details.name, details.email)
-    is_staff, is_named = request.actor.is_organiser, bool(details.name)
-    if holder and is_staff and is_named and (is_shared_mailbox or holder.is_shared_mailbox):
-        mailbox = holder if holder.is_shared_mailbox else _share_mailbox(request, holder, details)
-        add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
-        holder, details = None, replace(details, email=None)
-    elif holder and is_staff and is_named and holder.name is None:
-        store.people.rename(holder.id, details.name)
+    holder = _find_holder(request, details.name, details.email)
+    is_staff = request.actor.is_organiser
+    if holder and is_staff and details.name:
+        if is_shared_mailbox or holder.is_shared_mailbox:
+            # The mailbox is listed as a contact, and the named person without an address.
+            mailbox = (
+                holder if holder.is_shared_mailbox else _share_mailbox(request, holder, details)
+            )
+            add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
+            holder = None
+            details = replace(details, email=None)
+        elif holder.name is None:
+            request.store.people.rename(holder.id, details.name)
     person = holder or _add_person(request, details.name, details.email)
     shown_name = details.name if holder and not is_staff else None
     return add_listing(request, organisation_id, person.id, role, details, shown_name=shown_name)
@@ -176,7 +190,7 @@ def _warning_time(context: Context, last_day: date) -> datetime:
 
 
 def has_typed_name(context: Context, listing: Listing) -> bool:
-    """Return whether it shows a name that a member typed for somebody else's address.
+    """Return whether a listing shows a name that a member typed for somebody else's address.
 
     Staff who act on such a card mean the person whom it names, so the real one must be left alone.
     """
@@ -215,7 +229,7 @@ def set_role(context: Context, listing: Listing, role: ListingRole) -> None:
 
 
 def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
-    """As `set_role`, and tell the organisation."""
+    """Change a role as `set_role` does, and tell the organisation."""
     if role is listing.role:
         return
     set_role(request, listing, role)
@@ -235,24 +249,26 @@ def end_listing(context: Context, listing: Listing) -> None:
 
 
 def tell_of_end(context: Context, listing: Listing, *, successor: str | None = None) -> None:
-    """`successor` names the record that the listing has moved to, which may be the same human."""
+    """Tell a person that their listing has ended, unless they ended it or never signed in.
+
+    Args:
+        successor: The name on the record that the listing has moved to, perhaps the same human.
+    """
     if not listing.has_signed_in or listing.person_id == context.actor_id:
         return
-    store, person = context.store, context.store.people.get(listing.person_id)
-    may_add_email = listing.email is None and EMAIL in context.app.channels
-    notice = screen(
-        Heading(
-            Text.of("listing-ended", name=store.organisations.get(listing.organisation_id).name)
-        ),
-        Text.of("listing-ended-by", name=store.people.get(context.actor_id).name)
-        if context.actor_id
-        else None,
-        Text.of("listing-ended-moved", name=successor) if successor and listing.email else None,
-        Text("listing-ended-add-email") if may_add_email else None,
-        buttons=[
-            Button(Text("listing-add-email"), callbacks.AddEmail()) if may_add_email else None
-        ],
-    )
+    store = context.store
+    person = store.people.get(listing.person_id)
+    organisation = store.organisations.get(listing.organisation_id)
+    blocks: list[Block] = [Heading(Text.of("listing-ended", name=organisation.name))]
+    buttons = []
+    if context.actor_id:
+        blocks.append(Text.of("listing-ended-by", name=store.people.get(context.actor_id).name))
+    if successor and listing.email:
+        blocks.append(Text.of("listing-ended-moved", name=successor))
+    if listing.email is None and EMAIL in context.app.channels:
+        blocks.append(Text("listing-ended-add-email"))
+        buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()))
+    notice = screen(*blocks, buttons=buttons)
     send_at = context.app.calendar.next_sending_time(context.now)
     key = str(listing.id)
     context.notify(person, notice, kind=LISTING_ENDED, key=key, about=person, not_before=send_at)
@@ -296,13 +312,14 @@ def move_listing(context: Context, listing: Listing, organisation_id: int, perso
     """End a listing without a message, and open the same one for another organisation or person."""
     _end(context, listing)
     keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
+    shown_name = listing.name if keeps_name else None
     return add_listing(
         context,
         organisation_id,
         person_id,
         listing.role,
         listing.details,
-        shown_name=listing.name if keeps_name else None,
+        shown_name=shown_name,
     )
 
 
@@ -319,12 +336,9 @@ def tell_organisation(
     """Tell its people of a change. Those who have had no message yet wait for their welcome."""
     store = context.store
     contacted_ids = store.listings.list_contacted_ids([organisation_id])
+    people = store.listings.list_for(organisation_id)
     context.notify_all(
-        [
-            each
-            for each in store.listings.list_for(organisation_id)
-            if each.person_id in contacted_ids
-        ],
+        [listing for listing in people if listing.person_id in contacted_ids],
         notice,
         kind=ORGANISATION_CHANGED,
         key=context.app.new_ref(),

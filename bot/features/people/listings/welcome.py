@@ -17,12 +17,12 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
-from bot.framework.phones import phone_text
 from bot.framework.records.models import Subject
 from bot.framework.records.responses import list_organisation_tasks
 from bot.framework.request import Context, Notification, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Block,
     Button,
     Heading,
     Row,
@@ -38,11 +38,20 @@ from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
 RECIPIENTS = "welcome_recipients"
-WELCOME = MessageKind(
-    "welcome",
-    before_send=lambda context, person_id, _: not context.store.people.get(person_id).has_signed_in,
-    is_bulk=True,
+_COLUMN_TEXT_KEYS = (
+    "label-listing_name",
+    "directory-organisation",
+    "welcome-column",
+    "label-listing_email",
+    "label-listing_phone",
 )
+
+
+def _has_not_joined(context: Context, person_id: int, _subject: Subject) -> bool:
+    return not context.store.people.get(person_id).has_signed_in
+
+
+WELCOME = MessageKind("welcome", before_send=_has_not_joined, is_bulk=True)
 
 routes = Routes(Permission.MANAGE)
 
@@ -50,12 +59,12 @@ routes = Routes(Permission.MANAGE)
 def list_not_joined(context: Context) -> list[Listing]:
     """Return the participants' people who have never signed in, by the organisation's name."""
     people = context.store.listings.list_by_organisation()
-    return [
-        listing
-        for organisation_id in questions.list_participants(context)
-        for listing in people.get(organisation_id, ())
-        if not listing.has_signed_in
-    ]
+    not_joined = []
+    for organisation_id in questions.list_participants(context):
+        for listing in people.get(organisation_id, ()):
+            if not listing.has_signed_in:
+                not_joined.append(listing)
+    return not_joined
 
 
 def _list_reachable(context: Context) -> list[Listing]:
@@ -71,45 +80,58 @@ def list_unwelcomed_ids(context: Context) -> set[int]:
 
 
 def _list_recipients(context: Context) -> dict[int, str]:
-    return {
-        listing.person_id: ", ".join(filter(None, (listing.name, listing.email)))
-        for listing in _list_reachable(context)
-    }
+    labels = {}
+    for listing in _list_reachable(context):
+        labels[listing.person_id] = ", ".join(
+            part for part in (listing.name, listing.email) if part
+        )
+    return labels
 
 
 @routes.page(callbacks.ShowNotJoined, path="/not-joined")
 def show_not_joined(request: Request) -> Screen:
-    listings, names = list_not_joined(request), questions.list_participants(request)
-    welcomed, unwelcomed_ids = request.store.listings.list_welcomed(), list_unwelcomed_ids(request)
+    listings = list_not_joined(request)
+    names = questions.list_participants(request)
+    welcomed = request.store.listings.list_welcomed()
+    unwelcomed_ids = list_unwelcomed_ids(request)
 
     def to_row(listing: Listing) -> Row:
         sent_at = welcomed.get(listing.person_id)
-        sent = Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now)) if sent_at else None
-        is_reachable = listing.channel in request.app.channels
+        if listing.channel not in request.app.channels:
+            state = Text("welcome-impossible")
+        elif sent_at:
+            state = Text.of("welcome-sent-at", at=ShortTime(sent_at, request.now))
+        else:
+            state = Text("welcome-not-sent")
         details: list[Value] = [
             names[listing.organisation_id],
-            (sent or Text("welcome-not-sent")) if is_reachable else Text("welcome-impossible"),
+            state,
             listing.email,
-            phone_text(listing.phone) if listing.phone else None,
+            views.describe_phone(listing),
         ]
         return Row(views.title(listing), details, callbacks.ShowListing(listing.id))
 
-    hint_key = "not-joined-hint" if EMAIL in request.app.channels else "not-joined-hint-no-mail"
-    columns = ("label-listing_name", "directory-organisation", "welcome-column")
-    everybody = Button(
-        Text.of("welcome-everybody", count=len(unwelcomed_ids)), callbacks.WelcomeEverybody()
-    )
-    ticked = Button(Text("welcome-ticked"), callbacks.WelcomeTicked())
+    if not listings:
+        hint = Text("not-joined-nobody")
+    elif EMAIL in request.app.channels:
+        hint = Text("not-joined-hint")
+    else:
+        hint = Text("not-joined-hint-no-mail")
+
+    buttons = []
+    if unwelcomed_ids:
+        label = Text.of("welcome-everybody", count=len(unwelcomed_ids))
+        buttons.append(Button(label, callbacks.WelcomeEverybody()).as_primary())
+    if _list_reachable(request):
+        buttons.append(Button(Text("welcome-ticked"), callbacks.WelcomeTicked()))
+    if listings:
+        buttons.append(Button(Text("invitation-file"), callbacks.InviteEverybody()))
+    buttons.append(Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back())
     return screen(
         Heading(Text("not-joined")),
-        Text(hint_key if listings else "not-joined-nobody"),
-        Table(listings, to_row, (*columns, "label-listing_email", "label-listing_phone")),
-        buttons=[
-            everybody.as_primary() if unwelcomed_ids else None,
-            ticked if _list_reachable(request) else None,
-            Button(Text("invitation-file"), callbacks.InviteEverybody()) if listings else None,
-            Button(Text("menu-participants"), callbacks.ShowDirectory()).as_back(),
-        ],
+        hint,
+        Table(listings, to_row, _COLUMN_TEXT_KEYS),
+        buttons=buttons,
         source=callbacks.ShowNotJoined(),
     )
 
@@ -144,7 +166,8 @@ def _send(request: Request, person_ids: Collection[int]) -> Text:
             by_person.setdefault(listing.person_id, []).append(listing)
     if not by_person:
         raise Refusal("welcome-nobody")
-    names, key = questions.list_participants(request), request.app.new_ref()
+    names = questions.list_participants(request)
+    key = request.app.new_ref()
     tasks = list_organisation_tasks(request, names.keys())
     request.notify_each(
         Notification(
@@ -170,37 +193,38 @@ def _welcome_screen(
 ) -> Screen:
     """Lead to the emailed code, and to what their organisations have already been asked."""
     app = context.app
-    places = tuple(
-        Text.of("welcome-place", organisation=names[each.organisation_id], role=str(each.role))
-        for each in listings
-    )
-    login_url = f"{app.public_url}/login?{urlencode({'email': listings[0].email})}"
-    in_telegram = Button(Text("welcome-in-telegram"), url=app.start_link("email"))
-    by_button = {t.button.callback: t for each in listings for t in tasks[each.organisation_id]}
-    open_tasks = [*by_button.values()]
-    is_mailbox = (
-        not listings[0].name and context.store.people.get(listings[0].person_id).is_shared_mailbox
-    )
-    sign_in = [
-        Button(Text("welcome-on-website"), url=login_url).as_primary(),
-        in_telegram if app.identity.link else None,
-    ]
-    return screen(
+    places = []
+    task_by_callback = {}  # two of their organisations may have been asked the same thing
+    for listing in listings:
+        name = names[listing.organisation_id]
+        places.append(Text.of("welcome-place", organisation=name, role=str(listing.role)))
+        for task in tasks[listing.organisation_id]:
+            task_by_callback[task.button.callback] = task
+    blocks: list[Block] = [
         Heading(Text.of("welcome-title", cluster=app.cluster_name)),
-        Text.of("lines", lines=places),
-        Text("welcome-body-shared" if is_mailbox else "welcome-body"),
-        *(
-            tasks_notice(Text("task-heading"), open_tasks, now=context.now).blocks
-            if open_tasks
-            else ()
-        ),
-        buttons=[] if is_mailbox else sign_in,
-    )
+        Text.of("lines", lines=tuple(places)),
+    ]
+
+    first = listings[0]
+    buttons = []
+    if not first.name and context.store.people.get(first.person_id).is_shared_mailbox:
+        blocks.append(Text("welcome-body-shared"))
+    else:
+        blocks.append(Text("welcome-body"))
+        login_url = f"{app.public_url}/login?{urlencode({'email': first.email})}"
+        buttons.append(Button(Text("welcome-on-website"), url=login_url).as_primary())
+        if app.identity.link:
+            buttons.append(Button(Text("welcome-in-telegram"), url=app.start_link("email")))
+
+    if task_by_callback:
+        open_tasks = list(task_by_callback.values())
+        blocks.extend(tasks_notice(Text("task-heading"), open_tasks, now=context.now).blocks)
+    return screen(*blocks, buttons=buttons)
 
 
 @routes.button(callbacks.InviteEverybody, refresh=show_not_joined)
 def invite_everybody(request: Request) -> Screen:
-    """Leave out nameless listings: a shared mailbox has nobody to pass an invitation to."""
+    """Make a file of invitations. A nameless listing gets none: there is nobody to give it to."""
     listings = [listing for listing in list_not_joined(request) if listing.name]
     if not listings:
         raise Refusal("not-joined-nobody")

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.home.views import menu_button
 from bot.features.people import callbacks
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.models import Organisation, OrganisationStatus
 from bot.features.people.organisations import forms, services, views
 from bot.features.people.organisations.handlers import add_from_answers, show_organisation
@@ -17,7 +19,7 @@ from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
-_COLUMNS = (
+_COLUMN_TEXT_KEYS = (
     "directory-organisation",
     "label-organisation_cluster_role",
     "label-organisation_status",
@@ -36,44 +38,56 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
     menu=("menu-participants", 6),
 )
 def show_directory(request: Request) -> Screen:
-    """Staff also see former participants, at the end."""
-    is_staff, people = request.actor.is_organiser, request.store.listings.list_by_organisation()
-    organisations = sorted(_list_visible(request), key=lambda each: not each.is_participant)
-    row = views.staff_row if is_staff else views.member_row
-    totals = Text.of(
-        "directory-totals",
-        voting=sum(each.votes for each in organisations),
-        observing=sum(each.status is OrganisationStatus.OBSERVES for each in organisations),
-    )
-    table = Table(
-        organisations,
-        lambda each: row(each, people.get(each.id, ())),
-        columns=(*_COLUMNS, "directory-joined") if is_staff else _COLUMNS,
-    )
-    import_list = Button(Text("directory-import"), callbacks.ImportList())
-    staff_buttons = [
-        import_list if organisations else import_list.as_primary(),
-        Button(Text("organisation-new"), callbacks.NewOrganisation()),
-        Button(Text("not-joined"), callbacks.ShowNotJoined()) if organisations else None,
-        Button(Text("directory-applications"), callbacks.ShowApplications()),
-        Button(Text("directory-export"), callbacks.ExportParticipants()) if organisations else None,
-    ]
+    """List the participants. Staff also see the former ones, at the end."""
+    is_staff = request.actor.is_organiser
+    people = request.store.listings.list_by_organisation()
+    everybody = request.store.organisations.list_all()
+    organisations = [organisation for organisation in everybody if organisation.is_participant]
+    columns: Sequence[str] = _COLUMN_TEXT_KEYS
+    buttons = []
+    if is_staff:
+        organisations += [
+            organisation for organisation in everybody if not organisation.is_participant
+        ]
+        columns = (*_COLUMN_TEXT_KEYS, "directory-joined")
+        buttons = _staff_buttons(is_empty=not organisations)
+    buttons += [Button(Text("activity-log"), callbacks.ShowActivity()), menu_button()]
+
+    def to_row(organisation: Organisation) -> Row:
+        listings = people.get(organisation.id, ())
+        if is_staff:
+            return views.staff_row(organisation, listings)
+        return views.member_row(organisation, listings)
+
     return screen(
         Heading(Text("directory-list")),
-        totals if organisations else Text("directory-none"),
-        table,
-        buttons=[
-            *(staff_buttons if is_staff else []),
-            Button(Text("activity-log"), callbacks.ShowActivity()),
-            menu_button(),
-        ],
+        _describe_totals(organisations),
+        Table(organisations, to_row, columns=columns),
+        buttons=buttons,
         source=callbacks.ShowDirectory(),
     )
 
 
-def _list_visible(request: Request) -> list[Organisation]:
-    organisations = request.store.organisations.list_all()
-    return [each for each in organisations if each.is_participant or request.actor.is_organiser]
+def _describe_totals(organisations: Sequence[Organisation]) -> Text:
+    if not organisations:
+        return Text("directory-none")
+    statuses = [organisation.status for organisation in organisations]
+    return Text.of(
+        "directory-totals",
+        voting=statuses.count(OrganisationStatus.VOTES),
+        observing=statuses.count(OrganisationStatus.OBSERVES),
+    )
+
+
+def _staff_buttons(*, is_empty: bool) -> list[Button]:
+    import_list = Button(Text("directory-import"), callbacks.ImportList())
+    add = Button(Text("organisation-new"), callbacks.NewOrganisation())
+    applications = Button(Text("directory-applications"), callbacks.ShowApplications())
+    if is_empty:
+        return [import_list.as_primary(), add, applications]
+    not_joined = Button(Text("not-joined"), callbacks.ShowNotJoined())
+    export = Button(Text("directory-export"), callbacks.ExportParticipants())
+    return [import_list, add, not_joined, applications, export]
 
 
 @routes.page(
@@ -83,14 +97,18 @@ def _list_visible(request: Request) -> list[Organisation]:
     command="organisation",
 )
 def show_my_organisation(request: Request) -> Screen:
-    own = request.list_own_organisations()
-    if not own:
+    organisations = request.list_own_organisations()
+    if not organisations:
         raise Refusal("organisation-not-listed")
-    if len(own) == 1:
-        return show_organisation(request, own[0])
+    if len(organisations) == 1:
+        return show_organisation(request, organisations[0])
+
+    def to_row(organisation: Organisation) -> Row:
+        return Row(organisation.name, link=callbacks.ShowOrganisation(organisation.id))
+
     return screen(
         Heading(Text("organisation-which")),
-        Table(own, lambda each: Row(each.name, link=callbacks.ShowOrganisation(each.id))),
+        Table(organisations, to_row),
         buttons=[menu_button()],
         source=callbacks.ShowMyOrganisation(),
     )
@@ -117,7 +135,7 @@ def set_cluster_role(
         raise Refusal("button-expired")
     details = replace(organisation.details, cluster_role=cluster_role)
     services.update_details(request, organisation, details)
-    label = Text(f"cluster-role-{cluster_role}")
+    label = CLUSTER_ROLE_LABELS[cluster_role]
     done = Text.of("directory-changed", name=organisation.name, value=label)
     return show_directory(request).prepend(done)
 

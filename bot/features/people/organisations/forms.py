@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import asdict, replace
 
+from bot.features.people.labels import CLUSTER_ROLE_LABELS, LEGAL_FORM_LABELS
 from bot.features.people.models import Organisation, OrganisationDetails, OrganisationStatus
 from bot.features.people.organisations import rules
 from bot.framework.forms import questions
@@ -16,7 +18,7 @@ from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser, rea
 from bot.lib.refusal import Refusal
 
 PREFIX = "organisation_"
-"""A question's key is this and the name of its field in `OrganisationDetails`."""
+"""The start of a question's key, which the name of its field in `OrganisationDetails` follows."""
 PROFILE_FIELDS = (
     "specialisation",
     "offers",
@@ -26,7 +28,8 @@ PROFILE_FIELDS = (
     "address",
 )
 """What an organisation's own representatives may edit."""
-STATUS, REASON = "organisation_status", "organisation_reason"
+STATUS = "organisation_status"
+REASON = "organisation_reason"
 
 _parse_short_name = name_parser(100)
 
@@ -38,13 +41,20 @@ def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
     if not (name and (found.inns or found.ogrn)):
         return {f"{PREFIX}short_name": _parse_short_name(text)}
     pasted = {
-        field: getattr(found, field)
-        for field in ("full_name", "ogrn", "kpp", "legal_form", "address")
+        "full_name": found.full_name,
+        "ogrn": found.ogrn,
+        "kpp": found.kpp,
+        "legal_form": found.legal_form,
+        "address": found.address,
     }
-    pasted["inn"] = found.inns[0] if len(found.inns) == 1 else ""
-    answers = {PREFIX + field: value for field, value in pasted.items() if value}
-    missing = {key: value for key, value in answers.items() if not context.answers.get(key)}
-    return missing | {f"{PREFIX}short_name": _parse_short_name(name)}
+    if len(found.inns) == 1:
+        pasted["inn"] = found.inns[0]
+    answers = {}
+    for field, value in pasted.items():
+        if value and not context.answers.get(PREFIX + field):
+            answers[PREFIX + field] = value
+    answers[f"{PREFIX}short_name"] = _parse_short_name(name)
+    return answers
 
 
 def _parse_percent(text: str) -> str:
@@ -54,13 +64,14 @@ def _parse_percent(text: str) -> str:
     return str(int(match[1]))
 
 
-def _choice(field: str, choices: tuple[str, ...]) -> Question:
-    label_prefix = field.replace("_", "-")
+def _optional_choice(
+    field: str, choices: tuple[str, ...], labels: Mapping[str, Text], *, label_prefix: str
+) -> Question:
     return replace(
         questions.choice_question(PREFIX + field, choices, default=""),
         optional=True,
         label_prefix=label_prefix,
-        display=lambda value: Text(f"{label_prefix}-{value}"),
+        display=lambda value: labels[value],
     )
 
 
@@ -73,7 +84,9 @@ ORGANISATION_FORM = Form(
         ),
         questions.optional_text(f"{PREFIX}full_name", name_parser(300)),
         questions.optional_text(f"{PREFIX}inn", parse_inn),
-        _choice("cluster_role", rules.CLUSTER_ROLES),
+        _optional_choice(
+            "cluster_role", rules.CLUSTER_ROLES, CLUSTER_ROLE_LABELS, label_prefix="cluster-role"
+        ),
         questions.optional_text(f"{PREFIX}specialisation", line_parser(200)),
         questions.optional_text(f"{PREFIX}offers", paragraph_parser(500), Widget.TEXTAREA),
         questions.optional_text(
@@ -84,7 +97,9 @@ ORGANISATION_FORM = Form(
         questions.optional_text(f"{PREFIX}address", line_parser(300)),
         questions.optional_text(f"{PREFIX}ogrn", parse_ogrn),
         questions.optional_text(f"{PREFIX}kpp", parse_kpp),
-        _choice("legal_form", rules.LEGAL_FORMS),
+        _optional_choice(
+            "legal_form", rules.LEGAL_FORMS, LEGAL_FORM_LABELS, label_prefix="legal-form"
+        ),
     ),
 )
 
@@ -98,7 +113,7 @@ STATUS_FORM = Form(
 
 
 def to_answers(organisation: Organisation) -> Answers:
-    """A full name that only repeats the short one is shown as empty."""
+    """Return the form's answers. A full name that only repeats the short one is left empty."""
     values = asdict(organisation.details)
     if values["full_name"] == organisation.name:
         values["full_name"] = None

@@ -22,17 +22,22 @@ from bot.framework.records.declaration import (
     Removal,
 )
 from bot.framework.records.models import Audience
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 
 def _list_editable(request: Request, organisation: Organisation) -> Collection[str]:
-    profile = [forms.PREFIX + field for field in forms.PROFILE_FIELDS]
-    return forms.to_answers(organisation) if request.actor.is_organiser else profile
+    if request.actor.is_organiser:
+        return forms.to_answers(organisation)
+    return [forms.PREFIX + field for field in forms.PROFILE_FIELDS]
+
+
+def _is_relied_on(context: Context, organisation: Organisation) -> bool:
+    return context.store.organisations.is_relied_on(organisation.id)
 
 
 def _save(request: Request, organisation: Organisation, answers: Answers) -> None:
@@ -56,7 +61,7 @@ ORGANISATION = RecordType[Organisation](
     removal=Removal(
         permission=Permission.MANAGE,
         delete=services.delete,
-        is_relied_on=lambda context, each: context.store.organisations.is_relied_on(each.id),
+        is_relied_on=_is_relied_on,
     ),
     messages=Messages(audience=lambda _context, organisation: Audience([organisation.id])),
 )
@@ -66,43 +71,41 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowDirectory)
 
 @routes.page(callbacks.ShowOrganisation, permission=Permission.READ, path="/participants/{}")
 def show_organisation(request: Request, organisation: Organisation) -> Screen:
-    """Staff and its own people see everybody who is listed; others only the main representative."""
+    """Show a card. Staff and its own people see all who are listed, others only the main one."""
     people = request.store.listings.list_for(organisation.id)
-    is_staff, own = request.actor.is_organiser, find_listing(people, request.actor.id)
-    additions = [
-        hook(request, organisation.id)
-        for hook in request.app.features.participant_card
-        if organisation.is_participant
-    ]
-    extra_blocks = [block for addition in additions for block in addition.blocks]
-    extra_buttons = [button for addition in additions for button in addition.buttons]
-    facts = views.card_facts(organisation, is_insider=is_staff or own is not None)
-    if not (is_staff or own):
+    is_staff = request.actor.is_organiser
+    own_listing = find_listing(people, request.actor.id)
+    is_insider = is_staff or own_listing is not None
+
+    extra_blocks: list[Block] = []
+    extra_buttons: list[Button] = []
+    if organisation.is_participant:
+        for hook in request.app.features.participant_card:
+            addition = hook(request, organisation.id)
+            extra_blocks.extend(addition.blocks)
+            extra_buttons.extend(addition.buttons)
+
+    blocks: list[Block] = [views.card_facts(organisation, is_insider=is_insider)]
+    if not is_insider:
         main = find_main(people)
-        main_line = (
-            Text.of("directory-speaker", name=main.name, position=main.position)
-            if main and main.name
-            else None
-        )
-        return card(request, organisation, facts, main_line, *extra_blocks, buttons=extra_buttons)
+        if main and main.name:
+            blocks.append(Text.of("directory-speaker", name=main.name, position=main.position))
+        return card(request, organisation, *blocks, *extra_blocks, buttons=extra_buttons)
+
+    blocks.append(listing_views.people_table(people, request.today, is_staff=is_staff))
     add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
-    staff_buttons = [
-        Button(Text("organisation-change-status"), callbacks.ChangeStatus(organisation.id)),
-        Button(Text("merge-button"), callbacks.ChooseSurvivor(organisation.id)),
-    ]
-    may_add = is_staff or (own is not None and own.is_main)
-    return card(
-        request,
-        organisation,
-        facts,
-        listing_views.people_table(people, request.today, is_staff=is_staff),
-        None if people else Text("organisation-has-nobody"),
-        buttons=[
-            (add if people else add.as_primary()) if may_add else None,
-            *(staff_buttons if is_staff else []),
-            *extra_buttons,
-        ],
-    )
+    if not people:
+        blocks.append(Text("organisation-has-nobody"))
+        add = add.as_primary()
+    buttons = []
+    if is_staff or (own_listing is not None and own_listing.is_main):
+        buttons.append(add)
+    if is_staff:
+        buttons += [
+            Button(Text("organisation-change-status"), callbacks.ChangeStatus(organisation.id)),
+            Button(Text("merge-button"), callbacks.ChooseSurvivor(organisation.id)),
+        ]
+    return card(request, organisation, *blocks, buttons=[*buttons, *extra_buttons])
 
 
 def show_by_id(request: Request, organisation_id: int) -> Screen:
@@ -130,24 +133,31 @@ def filter_survivors(
 
 
 def _survivors_screen(request: Request, duplicate: Organisation, words: str) -> Screen:
+    """List the other participants, the most similar name first, filtered by any typed words."""
     organisations = request.store.organisations.list_all()
-    others = [each for each in organisations if each.is_participant and each.id != duplicate.id]
-    matches = [each for each in others if contains_words(each.name, words)]
-    source = callbacks.ChooseSurvivor(duplicate.id)
+    others = [other for other in organisations if other.is_participant and other.id != duplicate.id]
+    matches = [other for other in others if contains_words(other.name, words)]
 
     def to_row(survivor: Organisation) -> Row:
         return Row(
             views.describe(survivor), link=callbacks.MergeOrganisations(duplicate.id, survivor.id)
         )
 
-    return screen(
+    blocks: list[Block] = [
         Heading(Text.of("merge-title", name=duplicate.name)),
         Text("merge-which"),
-        None if matches else Text("pick-no-match"),
-        Table(rules.sort_by_likeness(duplicate.name, matches or others), to_row),
+    ]
+    if not matches:
+        blocks.append(Text("pick-no-match"))
+    blocks.append(Table(rules.sort_by_likeness(duplicate.name, matches or others), to_row))
+
+    whole_list = callbacks.ChooseSurvivor(duplicate.id)
+    source = None if words and matches else whole_list  # a filtered list cannot be shown again
+    return screen(
+        *blocks,
         buttons=[Button(Text("form-back"), callbacks.ShowOrganisation(duplicate.id)).as_back()],
-        source=None if words and matches else source,
-        text_input=TextInput(source),
+        source=source,
+        text_input=TextInput(whole_list),
     )
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, replace
+from dataclasses import asdict
 from difflib import SequenceMatcher
 from functools import lru_cache
 
@@ -14,6 +14,12 @@ from bot.features.people.models import (
     OrganisationStatus,
 )
 from bot.lib.parsing.text_folding import fold_words
+from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER, FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES
+from bot.lib.vocabulary.organisations import (
+    ABBREVIATION_BY_SPELT_OUT_FORM,
+    COMMON_FORM_ABBREVIATIONS,
+    EQUIVALENT_FORMS,
+)
 
 CLUSTER_ROLES = (
     "core_manufacturer",
@@ -28,7 +34,7 @@ CLUSTER_ROLES = (
     "authority",
     "association",
 )
-"""The roles that an organisation can have in the cluster, labelled by `cluster-role-<role>`."""
+"""The roles that an organisation can have in the cluster. Their texts are in `labels`."""
 
 ENTREPRENEUR = "ip"
 """The legal form of an individual entrepreneur."""
@@ -51,28 +57,12 @@ LEGAL_FORMS = (
     "authority",
     "other",
 )
+"""The stored ids of legal forms: mostly Russian abbreviations, such as ООО, in Latin letters."""
 
 MAX_NEEDS_CHARS = 500
 
-_ABBREVIATIONS = frozenset(
-    "ооо ао пао нао зао оао ип ано фгбу фгбну фгбоу гбуз гау гапоу llc jsc".split()  # noqa: SIM905
-)
-_SPELT_OUT_FORMS = {
-    "общество с ограниченной ответственностью": "ооо",
-    "публичное акционерное общество": "пао",
-    "непубличное акционерное общество": "нао",
-    "закрытое акционерное общество": "зао",
-    "открытое акционерное общество": "оао",
-    "акционерное общество": "ао",
-    "индивидуальный предприниматель": "ип",
-    "автономная некоммерческая организация": "ано",
-}
-_SPELT_OUT_FORM = re.compile(rf"\b({'|'.join(_SPELT_OUT_FORMS)})\b")
-_SAME_FORMS = {"ooo": "ооо", "llc": "ооо"} | dict.fromkeys(
-    ("пао", "нао", "зао", "оао", "jsc"), "ао"
-)
-"""A joint-stock company may have changed its kind; "ooo" is typed in Latin letters."""
-_LOOKALIKES = str.maketrans("abcehkmoptxy", "авсенкмортху")
+_SPELT_OUT_FORM = re.compile(rf"\b({'|'.join(ABBREVIATION_BY_SPELT_OUT_FORM)})\b")
+_CYRILLIC_LETTER = re.compile(f"[{CYRILLIC_BASIC_LOWER}]")
 _QUOTED = re.compile(r"[«\"„“](.+)[»\"“”]")
 
 
@@ -82,17 +72,35 @@ def is_entrepreneur_inn(inn: str | None) -> bool:
 
 def default_status(cluster_role: str | None) -> OrganisationStatus:
     """Return the status of a new participant: a public authority observes, all others vote."""
-    return OrganisationStatus.OBSERVES if cluster_role == "authority" else OrganisationStatus.VOTES
+    if cluster_role == "authority":
+        return OrganisationStatus.OBSERVES
+    return OrganisationStatus.VOTES
 
 
 @lru_cache(maxsize=20_000)  # an import compares every row with every organisation
 def _split_name(name: str) -> tuple[str, str]:
     """Return the legal form that a name states, or "", and the rest of it, both normalised."""
-    words = [w.translate(_LOOKALIKES) if re.search("[а-я]", w) else w for w in fold_words(name)]
-    words = _SPELT_OUT_FORM.sub(lambda match: _SPELT_OUT_FORMS[match[1]], " ".join(words)).split()
-    forms = [word for word in words if word in _ABBREVIATIONS or word in _SAME_FORMS]
-    rest = [word for word in words if word not in forms] or words
-    return _SAME_FORMS.get(forms[0], forms[0]) if forms else "", " ".join(rest)
+    folded = " ".join(_replace_lookalikes(word) for word in fold_words(name))
+    abbreviated = _SPELT_OUT_FORM.sub(
+        lambda match: ABBREVIATION_BY_SPELT_OUT_FORM[match[1]], folded
+    )
+    forms = []
+    other_words = []
+    for word in abbreviated.split():
+        if word in COMMON_FORM_ABBREVIATIONS or word in EQUIVALENT_FORMS:
+            forms.append(word)
+        else:
+            other_words.append(word)
+    if not forms:
+        return "", abbreviated
+    form = EQUIVALENT_FORMS.get(forms[0], forms[0])
+    return form, " ".join(other_words or forms)
+
+
+def _replace_lookalikes(word: str) -> str:
+    if _CYRILLIC_LETTER.search(word):
+        return word.translate(FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES)
+    return word
 
 
 def normalise_name(name: str) -> str:
@@ -109,9 +117,10 @@ def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:
     The INN decides if both have one, or else the OGRN. Otherwise a name must be the same, apart
     from case, punctuation and spaces, and the two must not state different legal forms.
     """
-    for own_number, other_number in ((one.inn, other.inn), (one.ogrn, other.ogrn)):
-        if own_number and other_number:
-            return own_number == other_number
+    if one.inn and other.inn:
+        return one.inn == other.inn
+    if one.ogrn and other.ogrn:
+        return one.ogrn == other.ogrn
     own_form, own_names = _describe_names(one.short_name, one.full_name)
     other_form, other_names = _describe_names(other.short_name, other.full_name)
     has_other_form = bool(own_form and other_form) and own_form != other_form
@@ -120,14 +129,18 @@ def is_same(one: OrganisationDetails, other: OrganisationDetails) -> bool:
 
 @lru_cache(maxsize=20_000)
 def _describe_names(short_name: str, full_name: str) -> tuple[str, frozenset[str]]:
-    forms, names = zip(_split_name(short_name), _split_name(full_name), strict=True)
-    return forms[0] or forms[1], frozenset(name.replace(" ", "") for name in names)
+    """Return the legal form that either name states, and both names without it and any spaces."""
+    short_form, short_rest = _split_name(short_name)
+    full_form, full_rest = _split_name(full_name)
+    names = frozenset({short_rest.replace(" ", ""), full_rest.replace(" ", "")})
+    return short_form or full_form, names
 
 
 def sameness_keys(details: OrganisationDetails) -> set[str]:
     """Return keys for an index: `is_same` can hold only for records that share one."""
     _form, names = _describe_names(details.short_name, details.full_name)
-    return {*names, *filter(None, (details.inn, details.ogrn))}
+    numbers = [number for number in (details.inn, details.ogrn) if number]
+    return {*names, *numbers}
 
 
 def find_same(
@@ -137,15 +150,13 @@ def find_same(
 
     Of several, one with the same INN comes first, then present participants, then the oldest.
     """
-    return min(
-        (each for each in organisations if is_same(details, each.details)),
-        key=lambda each: (
-            not (details.inn and each.details.inn == details.inn),
-            not each.is_participant,
-            each.id,
-        ),
-        default=None,
-    )
+
+    def preference(organisation: Organisation) -> tuple[bool, bool, int]:
+        has_same_inn = bool(details.inn) and organisation.details.inn == details.inn
+        return not has_same_inn, not organisation.is_participant, organisation.id
+
+    same = [other for other in organisations if is_same(details, other.details)]
+    return min(same, key=preference, default=None)
 
 
 def sort_by_likeness(name: str, organisations: Sequence[Organisation]) -> list[Organisation]:
@@ -160,12 +171,14 @@ def sort_by_likeness(name: str, organisations: Sequence[Organisation]) -> list[O
 
 
 def fill_missing(old: OrganisationDetails, new: OrganisationDetails) -> OrganisationDetails:
-    """Return `old` with its empty fields taken from `new`. A repeated short name is empty too."""
-    filled = OrganisationDetails(
-        **{field: value or getattr(new, field) for field, value in asdict(old).items()}
-    )
-    gains_full_name = old.full_name == old.short_name and new.full_name != new.short_name
-    return replace(filled, full_name=new.full_name) if gains_full_name else filled
+    """Return `old` with its empty fields taken from `new`.
+
+    A full name that only repeats the short one counts as empty.
+    """
+    values = {field: value or getattr(new, field) for field, value in asdict(old).items()}
+    if old.full_name == old.short_name and new.full_name != new.short_name:
+        values["full_name"] = new.full_name
+    return OrganisationDetails(**values)
 
 
 def correct_full_name(old: OrganisationDetails, short_name: str) -> str:
@@ -176,14 +189,17 @@ def correct_full_name(old: OrganisationDetails, short_name: str) -> str:
 
 
 def _proper_name(name: str) -> str:
+    """Return the part of a name in quotes, or else the name without its legal form."""
     if quoted := _QUOTED.search(name):
         return quoted[1]
-    return " ".join(word for word in name.split() if word.casefold() not in _ABBREVIATIONS) or name
+    words = [word for word in name.split() if word.casefold() not in COMMON_FORM_ABBREVIATIONS]
+    return " ".join(words) or name
 
 
 def split_needs(text: str | None) -> list[str]:
     """Return the needs in a text, one per line, without repeats."""
     needs: dict[str, str] = {}
-    for line in filter(None, map(str.strip, (text or "").splitlines())):
-        needs.setdefault(line.casefold(), line)
+    for line in (text or "").splitlines():
+        if need := line.strip():
+            needs.setdefault(need.casefold(), need)
     return list(needs.values())

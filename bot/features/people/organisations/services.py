@@ -6,6 +6,7 @@ from dataclasses import asdict, replace
 
 from bot.features.people import activity, callbacks
 from bot.features.people.listings import services as listings
+from bot.features.people.listings.rules import find_main
 from bot.features.people.models import (
     Act,
     ListingRole,
@@ -16,7 +17,7 @@ from bot.features.people.models import (
 from bot.features.people.organisations import rules
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Button, Heading, Text, screen
+from bot.framework.screen import Block, Button, Heading, Text, screen
 from bot.lib.refusal import Refusal
 
 
@@ -24,16 +25,20 @@ def find(context: Context, organisation_id: int) -> Organisation | None:
     """Return None for a deleted organisation; raise a Refusal that says where a merged one is."""
     organisations = context.store.organisations
     organisation = organisations.find(organisation_id)
-    if organisation and organisation.merged_into_id:
+    if organisation is None:
+        return None
+    if organisation.merged_into_id:
         survivor = organisations.get(organisation.merged_into_id)
         raise Refusal("organisation-is-merged", name=organisation.name, survivor=survivor.name)
-    return None if organisation is None or organisation.deleted_at else organisation
+    if organisation.deleted_at:
+        return None
+    return organisation
 
 
 def add_organisation(
     context: Context, details: OrganisationDetails, status: OrganisationStatus
 ) -> int:
-    """Return the new id. The caller must have looked for it with `rules.find_same`."""
+    """Add an organisation and return its id. The caller must first check `rules.find_same`."""
     organisation_id = context.store.organisations.add(details, status)
     if context.actor_id:
         subject = Subject("organisation", organisation_id)
@@ -54,7 +59,7 @@ def save_details(request: Request, old: Organisation, details: OrganisationDetai
 
 
 def update_details(request: Request, old: Organisation, details: OrganisationDetails) -> None:
-    """As `save_details`, with the history, for changes that do not come from the edit form."""
+    """Store the details and add each change to the history, which the edit form does by itself."""
     old_values = asdict(old.details)
     changed = {key: value for key, value in asdict(details).items() if value != old_values[key]}
     if not changed:
@@ -81,12 +86,13 @@ def set_status(
     if status is organisation.status:
         return
     activity.record(context, Act.STATUS_CHANGED, organisation_id=organisation.id, value=status)
-    notice = screen(
+    blocks: list[Block] = [
         Heading(Text.of("status-notice", name=organisation.name, status=str(status))),
         Text.of("status-notice-body", status=str(status)),
-        Text.of("record-reason", reason=reason) if reason else None,
-    )
-    listings.tell_organisation(context, organisation.id, notice)
+    ]
+    if reason:
+        blocks.append(Text.of("record-reason", reason=reason))
+    listings.tell_organisation(context, organisation.id, screen(*blocks))
 
 
 def delete(request: Request, organisation: Organisation) -> None:
@@ -101,8 +107,8 @@ def check_can_merge(context: Context, duplicate: Organisation, survivor: Organis
     """Raise Refusal while either is on the roll of an open ballot or a running meeting."""
     if duplicate.id == survivor.id or not survivor.is_participant:
         raise Refusal("button-expired")
-    for each in (duplicate, survivor):
-        if title := context.store.organisations.find_running_title(each.id, context.now):
+    for organisation in (duplicate, survivor):
+        if title := context.store.organisations.find_running_title(organisation.id, context.now):
             raise Refusal("merge-not-now", title=title)
 
 
@@ -113,7 +119,7 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
     """
     store = request.store
     check_can_merge(request, duplicate, survivor)
-    has_main = any(each.is_main for each in store.listings.list_for(survivor.id))
+    has_main = find_main(store.listings.list_for(survivor.id)) is not None
     for listing in store.listings.list_for(duplicate.id):
         role = ListingRole.REPRESENTATIVE if listing.is_main and has_main else listing.role
         listings.move_listing(request, replace(listing, role=role), survivor.id, listing.person_id)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.people import callbacks
+from bot.features.people.labels import CLUSTER_ROLE_LABELS, STATUS_LABELS
 from bot.features.people.listings.rules import find_main
 from bot.features.people.models import Listing, Organisation, OrganisationStatus
 from bot.features.people.organisations.rules import CLUSTER_ROLES
@@ -19,30 +20,32 @@ _TONES: dict[OrganisationStatus, StatusTone] = {
 
 
 def status_badge(status: OrganisationStatus) -> Status:
-    return Status(Text(f"organisation-status-{status}"), _TONES[status])
+    return Status(STATUS_LABELS[status], _TONES[status])
 
 
 def role_text(organisation: Organisation) -> Text | None:
     role = organisation.details.cluster_role
-    return Text(f"cluster-role-{role}") if role else None
+    return CLUSTER_ROLE_LABELS[role] if role else None
 
 
 def card_facts(organisation: Organisation, *, is_insider: bool) -> Facts:
-    """Only staff and its own people see the reason for its status and its share of output."""
+    """Return a card's facts. Only insiders see the reason for the status and the output share."""
     details = organisation.details
-    has_full_name = details.full_name != details.short_name
+    full_name = details.full_name if details.full_name != details.short_name else None
+    status_reason = organisation.status_reason if is_insider else None
+    cluster_share = details.cluster_share if is_insider else None
     return Facts(
         {
-            "label-organisation_full_name": details.full_name if has_full_name else None,
+            "label-organisation_full_name": full_name,
             "label-organisation_status": status_badge(organisation.status),
-            "label-organisation_reason": organisation.status_reason if is_insider else None,
+            "label-organisation_reason": status_reason,
             "label-organisation_cluster_role": role_text(organisation),
             "label-organisation_specialisation": details.specialisation,
             "label-organisation_offers": details.offers,
             "label-organisation_needs": details.needs,
             "label-organisation_partner_contact": details.partner_contact,
             "label-organisation_address": details.address,
-            "label-organisation_cluster_share": details.cluster_share if is_insider else None,
+            "label-organisation_cluster_share": cluster_share,
             "label-organisation_inn": details.inn,
             "label-organisation_ogrn": details.ogrn,
             "label-organisation_kpp": details.kpp,
@@ -51,35 +54,34 @@ def card_facts(organisation: Organisation, *, is_insider: bool) -> Facts:
 
 
 def describe(organisation: Organisation) -> Text:
-    """Tell it from a namesake."""
+    """Name an organisation with its INN, which tells it from a namesake."""
     inn = organisation.details.inn
-    return Text.of(
-        "organisation-with-inn" if inn else "organisation-without-inn",
-        name=organisation.name,
-        inn=inn,
-    )
+    key = "organisation-with-inn" if inn else "organisation-without-inn"
+    return Text.of(key, name=organisation.name, inn=inn)
 
 
 def member_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
     main = find_main(people)
+    main_name = main.name if main else None
     status = None if organisation.votes else status_badge(organisation.status)
     return Row(
         organisation.name,
-        [role_text(organisation), status, main.name if main else None],
+        [role_text(organisation), status, main_name],
         callbacks.ShowOrganisation(organisation.id),
     )
 
 
 def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
-    """On the web, the role, the status and the main representative can be changed in the row."""
-    has_joined = any(each.has_signed_in for each in people)
+    """Return a row in which, on the web, staff can change the role, status and main person."""
+    has_joined = any(listing.has_signed_in for listing in people)
+    joined_key = "directory-joined-yes" if has_joined else "directory-joined-no"
     return Row(
         organisation.name,
         [
             _role_choice(organisation),
             _status_choice(organisation),
             _main_choice(organisation, people),
-            Text("directory-joined-yes" if has_joined else "directory-joined-no"),
+            Text(joined_key),
         ],
         callbacks.ShowOrganisation(organisation.id),
     )
@@ -87,7 +89,7 @@ def staff_row(organisation: Organisation, people: Sequence[Listing]) -> Row:
 
 def _role_choice(organisation: Organisation) -> Value:
     options = [
-        Button(Text(f"cluster-role-{role}"), callbacks.SetClusterRole(organisation.id, role))
+        Button(CLUSTER_ROLE_LABELS[role], callbacks.SetClusterRole(organisation.id, role))
         for role in CLUSTER_ROLES
         if role != organisation.details.cluster_role
     ]
@@ -96,7 +98,7 @@ def _role_choice(organisation: Organisation) -> Value:
 
 def _status_choice(organisation: Organisation) -> Value:
     options = [
-        Button(Text(f"organisation-status-{status}"), callbacks.SetStatus(organisation.id, status))
+        Button(STATUS_LABELS[status], callbacks.SetStatus(organisation.id, status))
         for status in OrganisationStatus
         if status is not organisation.status
     ]
@@ -104,14 +106,13 @@ def _status_choice(organisation: Organisation) -> Value:
 
 
 def _main_choice(organisation: Organisation, people: Sequence[Listing]) -> Value:
-    options = [
-        Button(
-            Text.of("as-is", text=shorten_label(each.name)),
-            callbacks.MakeMain(each.id, callbacks.Place.TABLE),
-        )
-        for each in people
-        if each.name and not each.is_main
-    ]
+    options = []
+    for listing in people:
+        if listing.name and not listing.is_main:
+            label = Text.of("as-is", text=shorten_label(listing.name))
+            options.append(Button(label, callbacks.MakeMain(listing.id, callbacks.Place.TABLE)))
+    options.append(Button(Text("listing-add"), callbacks.NewListing(organisation.id)))
     main = find_main(people)
-    add = Button(Text("listing-add"), callbacks.NewListing(organisation.id))
-    return Choice(main.name or main.email if main else None, [*options, add])
+    if main is None:
+        return Choice(None, options)
+    return Choice(main.name or main.email, options)

@@ -12,7 +12,8 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
-from bot.framework.i18n import Translator, restore_links
+from bot.features.people.labels import LISTING_ROLE_LABELS
+from bot.framework.i18n import LANGUAGE_LABELS, Translator, restore_links
 from bot.framework.request import Request
 from bot.framework.screen import Text, TextFile, Value
 from bot.lib.parsing.rich_text import strip_html
@@ -22,20 +23,40 @@ from storage.sql import from_micros
 
 _OWN_ROW_COLUMNS = {"id", "person_id", "author_id", "owner_id"}
 _COUNTED_TABLES = {"activity", "changes", "drafts", "outbox"}
-"""Their rows mean nothing in print, or may hold other people's data."""
-_HIDDEN = {("listings", "name")}
-"""Typed by a member, who may have meant somebody else."""
-_VALUE_PREFIXES = {
-    "choice": "ballot-choice-",
-    "language": "language-",
-    "role": "listing-role-",
+"""The tables whose rows are only counted: they mean nothing in print, or hold others' data."""
+_HIDDEN_COLUMNS = {("listings", "name")}
+"""The (table, column) pairs left out. A member typed this name, perhaps meaning somebody else."""
+_VALUE_LABELS: dict[str, dict[str, Text]] = {
+    "choice": {
+        "for": Text("ballot-choice-for"),
+        "against": Text("ballot-choice-against"),
+        "abstain": Text("ballot-choice-abstain"),
+        "against_all": Text("ballot-choice-against_all"),
+        "secret": Text("data-choice-secret"),
+    },
+    "language": {language.value: label for language, label in LANGUAGE_LABELS.items()},
+    "role": {role.value: label for role, label in LISTING_ROLE_LABELS.items()},
 }
-"""Column -> the prefix of the messages that put its stored values into words."""
+"""The texts for stored values, by column and value."""
 
 
 def build_export(request: Request) -> TextFile:
     """Return an HTML page with the data of the user and of the accounts joined to theirs."""
-    privacy, texts = request.store.privacy, request.app.renderer.translator
+    texts = request.app.renderer.translator
+    language = request.language
+    sections = []
+    for table, paragraphs in _collect_paragraphs(request).items():
+        heading = texts.to_plain_text(_table_title(texts, table), language)
+        markup = tuple(restore_links(texts.to_html(text, language)) for text in paragraphs)
+        sections.append(PageSection(heading, markup))
+    title = texts.to_plain_text(Text("data-title"), language)
+    return TextFile("my-data.html", render_html_page(title, sections, language=language))
+
+
+def _collect_paragraphs(request: Request) -> dict[str, list[Text]]:
+    """Return the printed rows by table, and under "others" the counts of all the rest."""
+    privacy = request.store.privacy
+    texts = request.app.renderer.translator
     accounts = privacy.list_accounts(request.actor.id)
     ids = [account.id for account in accounts]
     paragraphs: dict[str, list[Text]] = {}
@@ -55,17 +76,7 @@ def build_export(request: Request) -> TextFile:
         for table, count in counts.items()
         if count
     ]
-
-    language = request.language
-    sections = [
-        PageSection(
-            texts.to_plain_text(_table_title(texts, table), language),
-            tuple(restore_links(texts.to_html(each, language)) for each in section),
-        )
-        for table, section in paragraphs.items()
-    ]
-    title = texts.to_plain_text(Text("data-title"), language)
-    return TextFile("my-data.html", render_html_page(title, sections, language=language))
+    return paragraphs
 
 
 def _table_title(texts: Translator, table: str) -> Text:
@@ -73,25 +84,25 @@ def _table_title(texts: Translator, table: str) -> Text:
 
 
 def _describe(texts: Translator, table: str, row: Mapping[str, Any]) -> tuple[Text, ...]:
+    """Return a line for each column that has a value and a label."""
     if row.get("is_unverified"):  # a forger may have written it
         return ()
-    return tuple(
-        Text.of("data-line", label=Text(label), value=_in_words(texts, column, value))
-        for column, value in row.items()
-        if value not in {None, ""} and (table, column) not in _HIDDEN
-        if (label := texts.choose_key(f"data-column-{column}", ""))
-    )
+    lines = []
+    for column, value in row.items():
+        if value in {None, ""} or (table, column) in _HIDDEN_COLUMNS:
+            continue
+        if label := texts.choose_key(f"data-column-{column}", ""):
+            lines.append(Text.of("data-line", label=Text(label), value=_in_words(column, value)))
+    return tuple(lines)
 
 
-def _in_words(texts: Translator, column: str, value: str | int) -> Value:
+def _in_words(column: str, value: str | int) -> Value:
     if column in {"at", "since"} or column.endswith("_at"):
         return from_micros(int(value))
-    if (column, value) == ("choice", "secret"):
-        return Text("data-choice-secret")
     if column == "html":
         return strip_html(str(value))
     if column == "answers":
-        return "; ".join(filter(None, json.loads(str(value)).values()))
-    prefix = _VALUE_PREFIXES.get(column)
-    key = prefix and texts.choose_key(f"{prefix}{value}", "")
-    return Text(key) if key else str(value)
+        answers = json.loads(str(value)).values()
+        return "; ".join(answer for answer in answers if answer)
+    labels = _VALUE_LABELS.get(column, {})
+    return labels.get(str(value), str(value))

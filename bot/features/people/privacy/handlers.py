@@ -11,7 +11,7 @@ from bot.framework.confirmation import Confirmation
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA, section=callbacks.ShowEverybody)
@@ -23,12 +23,11 @@ def _is_last_organiser(request: Request) -> bool:
 
 @routes.command("mydata")
 def export_my_data(request: Request) -> Screen:
-    erase = Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive()
-    return screen(
-        Heading(Text("mydata")),
-        build_export(request),
-        buttons=[None if _is_last_organiser(request) else erase, menu_button()],
-    )
+    buttons = []
+    if not _is_last_organiser(request):
+        buttons.append(Button(Text("mydata-erase"), callbacks.AskToEraseMyData()).as_destructive())
+    buttons.append(menu_button())
+    return screen(Heading(Text("mydata")), build_export(request), buttons=buttons)
 
 
 @routes.page(callbacks.AskToEraseMyData, command="forget")
@@ -50,13 +49,12 @@ def ask_to_erase_my_data(request: Request) -> Screen:
 def erase_my_data(request: Request) -> Screen:
     if _is_last_organiser(request):
         raise Refusal("erase-last-organiser")
-    store, actor = request.store, request.actor
-    erase_person(request, store.people.get(actor.id))
+    erase_person(request, request.store.people.get(request.actor.id))
     return screen(Heading(Text("erase-done")), Text("erase-done-note"))
 
 
 def _list_others(request: Request) -> list[KnownPerson]:
-    """Staff erase themselves with /forget, so an organiser always remains."""
+    """List everybody but the user, so that the last organiser cannot erase themselves here."""
     known = request.store.privacy.list_known()
     return [person for person in known if person.id != request.actor.id]
 
@@ -86,17 +84,17 @@ def show_everybody(request: Request) -> Screen:
         return Row(_title(person), [_describe(person)], buttons=[erase])
 
     people = _list_others(request)
-    return screen(
-        Heading(Text("erase-everybody")),
-        Text("erase-everybody-note" if people else "erase-everybody-none"),
-        Table(people, to_row) if people else None,
-        buttons=[menu_button()],
-        source=callbacks.ShowEverybody(),
-    )
+    blocks: list[Block] = [Heading(Text("erase-everybody"))]
+    if people:
+        blocks += [Text("erase-everybody-note"), Table(people, to_row)]
+    else:
+        blocks.append(Text("erase-everybody-none"))
+    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowEverybody())
 
 
 def warn_of_erasure(request: Request, person: Person) -> Confirmation:
-    known = next((each for each in _list_others(request) if each.id == person.id), None)
+    others = {other.id: other for other in _list_others(request)}
+    known = others.get(person.id)
     if known is None:
         raise Refusal("erase-nothing-left")
     question = Heading(Text.of("erase-person-sure", name=_title(known)))

@@ -16,16 +16,18 @@ def erase_person(context: Context, person: Person) -> None:
     Each of their organisations is told. The caller must see to it that an organiser remains.
     The message `data-what-remains` promises what this does, and has to change with it.
     """
-    store, privacy = context.store, context.store.privacy
+    store = context.store
+    privacy = store.privacy
     accounts = privacy.list_accounts(person.id)
     for account in [*accounts, *_list_records_before_invitation(context, person, accounts)]:
         listings = store.listings.list_for_person(account.id)
+        scans = []
         for listing in listings:
             end_listing(context, listing)
             _tell_colleagues(context, listing)
+            scans.extend(listing.scans)
         if store.organisers.remove(account.id, context.now):
             activity.record(context, Act.ORGANISER_REMOVED, person_id=account.id)
-        scans = [scan for each in listings for scan in each.scans]
         privacy.erase(account.id, context.now, scans=scans)
         context.audit("person erased", person=account.ref)
 
@@ -33,19 +35,23 @@ def erase_person(context: Context, person: Person) -> None:
 def _list_records_before_invitation(
     context: Context, person: Person, accounts: list[Person]
 ) -> list[Person]:
-    """An invitation leaves behind the record that staff had entered, with its name and address."""
-    invitations = context.store.invitations
-    replaced = {each for account in accounts for each in invitations.list_replaced(account.id)}
-    return [
-        each
-        for each in sorted(replaced - {*accounts}, key=lambda each: each.id)
-        if is_same_name(each.name or "", person.name or "")
-        and not context.store.listings.count_places(each.id)
-    ]
+    """Return the records that staff had entered for this person before they took an invitation.
+
+    Taking one moves only the listing, and leaves the old record with its name and address.
+    """
+    replaced: set[Person] = set()
+    for account in accounts:
+        replaced.update(context.store.invitations.list_replaced(account.id))
+    records = []
+    for record in sorted(replaced - set(accounts), key=lambda record: record.id):
+        is_namesake = is_same_name(record.name or "", person.name or "")
+        if is_namesake and not context.store.listings.count_places(record.id):
+            records.append(record)
+    return records
 
 
 def _tell_colleagues(context: Context, listing: Listing) -> None:
-    """The notice is stored, so it cannot have the name."""
+    """Tell the organisation of an erasure, without the name, because the notice is stored."""
     organisation = context.store.organisations.get(listing.organisation_id)
     text = Text.of("erase-notice", organisation=organisation.name, role=str(listing.role))
     card = Button(Text("record-open"), callbacks.ShowOrganisation(organisation.id))

@@ -28,11 +28,13 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowOrganisers)
 def _list_candidates(context: Context) -> dict[int, str]:
     """Return {person id: label} of the listed people and former organisers who can sign in."""
     has_email = EMAIL in context.app.channels
-    return {
-        each.person_id: ", ".join(filter(None, [each.name, each.organisation or each.email]))
-        for each in context.store.organisers.list_candidates()
-        if (each.name or each.email) and (each.has_signed_in or (has_email and each.email))
-    }
+    labels = {}
+    for candidate in context.store.organisers.list_candidates():
+        can_sign_in = candidate.has_signed_in or (has_email and candidate.email)
+        if can_sign_in and (candidate.name or candidate.email):
+            parts = (candidate.name, candidate.organisation or candidate.email)
+            labels[candidate.person_id] = ", ".join(part for part in parts if part)
+    return labels
 
 
 def _parse_name_and_email(text: str, context: ParseContext) -> str:
@@ -43,7 +45,8 @@ def _parse_name_and_email(text: str, context: ParseContext) -> str:
     return f"{found[listing_forms.NAME]}, {found[listing_forms.EMAIL]}"
 
 
-NEWCOMER, KNOWN = "staff_newcomer", "staff_known"
+NEWCOMER = "staff_newcomer"
+KNOWN = "staff_known"
 NEWCOMER_FORM = Form("new_organiser", (Question(NEWCOMER, _parse_name_and_email),))
 KNOWN_FORM = Form(
     "known_organiser", (questions.pick(KNOWN, options=_list_candidates),), is_irreversible=True
@@ -68,39 +71,48 @@ def _describe(organiser: Organiser) -> Text:
     setting=("menu-organisers", 20),
 )
 def show_organisers(request: Request) -> Screen:
-    """Members see only the names. Staff also see former organisers who have no other card."""
+    """List the organisers. Members see only their names; staff also get the ways to change them."""
     organisers = request.store.organisers.list_all()
-    names = Table(organisers, lambda each: Row(each.name or Text("person-nameless")))
     page = screen(
         Heading(Text("menu-organisers")), buttons=[menu_button()], source=callbacks.ShowOrganisers()
     )
     if not request.actor.is_organiser:
-        return page.append(names)
+        return page.append(Table(organisers, _name_row))
 
     def to_row(organiser: Organiser) -> Row:
-        is_own = organiser.person_id == request.actor.id
-        label = (
-            Text("staff-step-down") if is_own else Text.of("staff-remove", name=_title(organiser))
-        )
+        if len(organisers) == 1:  # the last one cannot be removed
+            return Row(_describe(organiser), buttons=[])
+        if organiser.person_id == request.actor.id:
+            label = Text("staff-step-down")
+        else:
+            label = Text.of("staff-remove", name=_title(organiser))
         remove = Button(label, callbacks.RemoveOrganiser(organiser.person_id)).as_destructive()
-        return Row(_describe(organiser), buttons=[remove] if len(organisers) > 1 else [])
+        return Row(_describe(organiser), buttons=[remove])
 
-    def to_former_row(former: Organiser) -> Row:
-        label = Text.of("staff-erase", name=_title(former))
-        erase = Button(label, callbacks.ErasePerson(former.person_id)).as_destructive()
-        return Row(_describe(former), buttons=[erase])
-
-    own_first = sorted(organisers, key=lambda each: each.person_id != request.actor.id)
+    user_first = sorted(organisers, key=lambda organiser: organiser.person_id != request.actor.id)
     former = request.store.organisers.list_former()
-    by_email = Button(Text("staff-add-by-email"), callbacks.AddOrganiser())
-    known = Button(Text("staff-add-known"), callbacks.ChooseOrganiser())
-    return page.append(
-        Table(own_first, to_row), Table(former, to_former_row, caption=Text("staff-former"))
-    ).prepend_buttons(
-        *([by_email] if EMAIL in request.app.channels else []),
-        *([known] if _list_candidates(request) else []),
-        Button(Text("staff-add-by-link"), callbacks.InviteOrganiser()),
+    page = page.append(
+        Table(user_first, to_row), Table(former, _former_row, caption=Text("staff-former"))
     )
+
+    buttons = []
+    if EMAIL in request.app.channels:
+        buttons.append(Button(Text("staff-add-by-email"), callbacks.AddOrganiser()))
+    if _list_candidates(request):
+        buttons.append(Button(Text("staff-add-known"), callbacks.ChooseOrganiser()))
+    buttons.append(Button(Text("staff-add-by-link"), callbacks.InviteOrganiser()))
+    return page.prepend_buttons(*buttons)
+
+
+def _name_row(organiser: Organiser) -> Row:
+    return Row(organiser.name or Text("person-nameless"))
+
+
+def _former_row(former: Organiser) -> Row:
+    """Offer to erase a former organiser who has no other card from which to do it."""
+    label = Text.of("staff-erase", name=_title(former))
+    erase = Button(label, callbacks.ErasePerson(former.person_id)).as_destructive()
+    return Row(_describe(former), buttons=[erase])
 
 
 def _require_email(request: Request) -> Answers:
@@ -152,10 +164,10 @@ def _add(request: Request, person: Person) -> Screen:
 
 @routes.button(callbacks.InviteOrganiser, refresh=show_organisers)
 def make_link(request: Request) -> Screen:
-    """The text has no buttons, so that it can be forwarded as it is."""
+    """Make a link that appoints an organiser. Its text has no buttons, so it can be forwarded."""
     organisers = request.store.organisers.list_all()
-    own = next(each for each in organisers if each.person_id == request.actor.id)
-    code = links.make_code(request, links.maker_of(own))
+    term_by_person = {organiser.person_id: organiser for organiser in organisers}
+    code = links.make_code(request, links.maker_of(term_by_person[request.actor.id]))
     request.audit("organiser link made")
     text = Text.of(
         "staff-link-text",
@@ -167,7 +179,10 @@ def make_link(request: Request) -> Screen:
 
 
 def take_link(request: Request, code: str) -> Screen | None:
-    """An organiser does not use a link up: whoever passes one on often tries it first."""
+    """Appoint whoever opens a valid link; return None for any other code.
+
+    An organiser does not use the link up, because whoever passes one on often tries it first.
+    """
     if not links.is_valid(request, code):
         return None
     if request.actor.is_organiser:
@@ -196,10 +211,14 @@ def _appoint_user(request: Request, code: str | None) -> Screen:
 
 
 def warn_of_removal(request: Request, person: Person) -> Confirmation:
-    """Raise Refusal for the last organiser."""
-    organisers = request.store.organisers.list_all()
-    leaving = next((each for each in organisers if each.person_id == person.id), None)
-    others = tuple(_describe(each) for each in organisers if each is not leaving)
+    """Ask to confirm a removal; raise Refusal for the last organiser or a former one."""
+    leaving = None
+    others = []
+    for organiser in request.store.organisers.list_all():
+        if organiser.person_id == person.id:
+            leaving = organiser
+        else:
+            others.append(_describe(organiser))
     if leaving is None:
         raise Refusal("staff-removed-before")
     if not others:
@@ -207,7 +226,7 @@ def warn_of_removal(request: Request, person: Person) -> Confirmation:
     if person.id != request.actor.id:
         question = Text.of("staff-remove-sure", name=_title(leaving))
         return Confirmation([Heading(question)], Text("staff-remove-yes"))
-    remaining = Text.of("staff-remaining", names=Text.of("lines", lines=others))
+    remaining = Text.of("staff-remaining", names=Text.of("lines", lines=tuple(others)))
     return Confirmation(
         [Heading(Text("staff-step-down-sure")), remaining], Text("staff-step-down-yes")
     )
@@ -219,14 +238,12 @@ def remove_organiser(request: Request, person: Person) -> Screen:
     if person.id != request.actor.id:
         done = Text.of("staff-removed", name=person.name or Text("person-nameless"))
         return show_organisers(request).prepend(done)
-    may_return = request.store.organisers.may_return(person.id)
+    if not request.store.organisers.may_return(person.id):
+        return screen(Text("staff-you-are-not"), buttons=[menu_button()])
     return screen(
         Text("staff-you-are-not"),
-        Text("staff-may-return") if may_return else None,
-        buttons=[
-            Button(Text("staff-return"), callbacks.ReturnAsOrganiser()) if may_return else None,
-            menu_button(),
-        ],
+        Text("staff-may-return"),
+        buttons=[Button(Text("staff-return"), callbacks.ReturnAsOrganiser()), menu_button()],
     )
 
 
@@ -247,7 +264,7 @@ def return_as_organiser(request: Request) -> Screen:
 
 
 def find_missing_organiser(context: Context) -> list[Problem]:
-    if any(each.has_signed_in for each in context.store.organisers.list_all()):
+    if any(organiser.has_signed_in for organiser in context.store.organisers.list_all()):
         return []
     return [Problem(Text.of("problem-no-organiser", link=context.app.entry_url or "none"))]
 

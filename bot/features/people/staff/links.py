@@ -51,9 +51,13 @@ def is_valid(context: Context, code: str) -> bool:
         payload = urlsafe_b64decode(f"{code}==")[: _EXPIRY_BYTES + _NONCE_BYTES]
     except ValueError:
         return False
-    organisers, key = context.store.organisers, _find_key(context)
-    makers = [maker_of(each) for each in organisers.list_all()] or [FIRST_START]
-    if not any(hmac.compare_digest(_sign(key, each, payload), code) for each in [CONSOLE, *makers]):
+    organisers = context.store.organisers
+    key = _find_key(context)
+    makers = [maker_of(organiser) for organiser in organisers.list_all()]
+    if not makers:
+        makers.append(FIRST_START)
+    makers.append(CONSOLE)
+    if not any(hmac.compare_digest(_sign(key, maker, payload), code) for maker in makers):
         return False
     expires_at = datetime.fromtimestamp(int.from_bytes(payload[:_EXPIRY_BYTES]), UTC)
     return context.now < expires_at and not organisers.is_code_used(code)
@@ -61,9 +65,12 @@ def is_valid(context: Context, code: str) -> bool:
 
 def list_urls(app: AppContext, code: str) -> list[str]:
     """Return the link to the bot, once its name is known, and to the site, if one can sign in."""
-    telegram = [app.start_link(code)] if app.identity.link else []
-    website = [app.web_start_link(code)] if app.public_url and EMAIL in app.channels else []
-    return telegram + website
+    urls = []
+    if app.identity.link:
+        urls.append(app.start_link(code))
+    if app.public_url and EMAIL in app.channels:
+        urls.append(app.web_start_link(code))
+    return urls
 
 
 def _find_key(context: Context) -> str:

@@ -33,11 +33,14 @@ def appoint(context: Context, person: Person, *, code: str | None = None) -> Non
     activity.record(context, Act.ORGANISER_ADDED, person_id=person.id)
     if isinstance(context, Request) and person.id != context.actor_id:
         app = context.app
-        sign_in = Button(Text("welcome-on-website"), url=f"{app.public_url}/login").as_primary()
+        if app.public_url and not person.has_signed_in:
+            button = Button(Text("welcome-on-website"), url=f"{app.public_url}/login").as_primary()
+        else:
+            button = menu_button()
         notice = screen(
             Heading(Text.of("staff-you-are-in", cluster=app.cluster_name)),
             Text.of("staff-appointed-by", name=context.actor.name or Text("person-nameless")),
-            buttons=[sign_in if app.public_url and not person.has_signed_in else menu_button()],
+            buttons=[button],
         )
         context.notify(person, notice, kind=APPOINTED, key=context.app.new_ref(), about=person)
 
@@ -71,7 +74,8 @@ def apply_setting(context: Context, addresses: Sequence[Address]) -> None:
 
 
 def _find_or_add_holder(context: Context, address: Address) -> Person:
-    people, app = context.store.people, context.app
+    people = context.store.people
+    app = context.app
     if holder := people.find_by_address(address):
         return holder
     person = people.add(
