@@ -1,4 +1,8 @@
-"""Resolves "For which organisation?" for any route that has `acting`."""
+"""Finds the organisation for which a user acts, on any route that declares `acting`.
+
+Most people are listed for one organisation and are never asked. Somebody with several gets the
+question "For which organisation?". Staff may pick any, and the action is then marked as entered.
+"""
 
 from __future__ import annotations
 
@@ -9,7 +13,7 @@ from typing import TYPE_CHECKING, Annotated
 from bot.framework.callbacks import Callback
 from bot.framework.policies import decode_and_authorise
 from bot.framework.request import Request
-from bot.framework.screen import Button, Heading, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
 from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
@@ -17,7 +21,7 @@ if TYPE_CHECKING:
     from bot.features.people.models import Organisation
 
 FIELD = "acting_for"
-"""The name of the callback's field, which is 0 until it is resolved, and of the parameter."""
+"""The name of the callback's field and the handler's parameter. The field is 0 until resolved."""
 
 
 @dataclass(frozen=True)
@@ -50,29 +54,34 @@ class PickOrganisation(Callback, tag="for"):
 def list_candidates(
     request: Request, acting: Acting, concerned_ids: Collection[int] | None
 ) -> list[ActingFor]:
-    """Return those for which the user may act: their own first, then for staff all others."""
-    own = [
-        organisation
-        for organisation in request.list_own_organisations()
-        if acting.by_contacts or request.may_act_for(organisation.id)
-    ]
-    others: list[Organisation] = []
-    if request.actor.is_organiser and acting.with_former:
-        concerned = request.store.organisations.get_many(concerned_ids or ()).values()
-        others = sorted(concerned, key=lambda each: each.name)
-    elif request.actor.is_organiser:
-        others = [each for each in request.store.organisations.list_all() if each.is_participant]
+    """Return the organisations for which the user may act: their own, then for staff all others.
 
-    def convert(organisations: Sequence[Organisation], *, is_entered: bool) -> list[ActingFor]:
-        return [
-            ActingFor(each.id, each.name, is_entered)
-            for each in organisations
-            if concerned_ids is None or each.id in concerned_ids
-        ]
+    `concerned_ids` narrows the result to these organisations; None does not narrow it.
+    """
+    candidates = []
+    for organisation in request.list_own_organisations():
+        if acting.by_contacts or request.may_act_for(organisation.id):
+            candidates.append(ActingFor(organisation.id, organisation.name, is_entered=False))
 
-    own_ids = {organisation.id for organisation in own}
-    foreign = [organisation for organisation in others if organisation.id not in own_ids]
-    return convert(own, is_entered=False) + convert(foreign, is_entered=True)
+    if request.actor.is_organiser:
+        own_ids = {candidate.organisation_id for candidate in candidates}
+        for organisation in _list_for_staff(request, acting, concerned_ids):
+            if organisation.id not in own_ids:
+                candidates.append(ActingFor(organisation.id, organisation.name, is_entered=True))
+
+    if concerned_ids is None:
+        return candidates
+    return [candidate for candidate in candidates if candidate.organisation_id in concerned_ids]
+
+
+def _list_for_staff(
+    request: Request, acting: Acting, concerned_ids: Collection[int] | None
+) -> list[Organisation]:
+    if acting.with_former:
+        concerned = request.store.organisations.get_many(concerned_ids or ())
+        return sorted(concerned.values(), key=lambda organisation: organisation.name)
+    organisations = request.store.organisations.list_all()
+    return [organisation for organisation in organisations if organisation.is_participant]
 
 
 def resolve(candidates: Sequence[ActingFor], chosen_id: int) -> ActingFor | None:
@@ -81,12 +90,17 @@ def resolve(candidates: Sequence[ActingFor], chosen_id: int) -> ActingFor | None
     Raises:
         Refusal: If the user may not act for the chosen organisation, or for any.
     """
-    if chosen_id:
-        candidates = [each for each in candidates if each.organisation_id == chosen_id]
     if not candidates:
         raise Refusal("acting-for-nobody")
-    own = [each for each in candidates if chosen_id or not each.is_entered]
-    return own[0] if len(own) == 1 else None
+    if chosen_id:
+        for candidate in candidates:
+            if candidate.organisation_id == chosen_id:
+                return candidate
+        raise Refusal("acting-for-nobody")
+    own_candidates = [candidate for candidate in candidates if not candidate.is_entered]
+    if len(own_candidates) == 1:
+        return own_candidates[0]
+    return None
 
 
 def show_picker(request: Request, callback: PickOrganisation, words: str = "") -> Screen:
@@ -96,18 +110,25 @@ def show_picker(request: Request, callback: PickOrganisation, words: str = "") -
     if route.list_acting is None:
         raise Refusal("button-expired")
     candidates = route.list_acting(request, action)
-    matches = [each for each in candidates if contains_words(each.name, words)]
+    matches = [candidate for candidate in candidates if contains_words(candidate.name, words)]
 
     def to_row(candidate: ActingFor) -> Row:
         return Row(candidate.name, link=replace(action, **{FIELD: candidate.organisation_id}))
 
+    blocks: list[Block] = [Heading(Text("acting-which"))]
+    if any(candidate.is_entered for candidate in candidates):
+        blocks.append(Text("acting-entered"))
+    if matches:
+        blocks.append(Table(matches, to_row))
+    else:
+        blocks.append(Text("pick-no-match"))
+        blocks.append(Table(candidates, to_row))
+
+    buttons = []
     origin = route.read_only_handler(request, action).source
-    return screen(
-        Heading(Text("acting-which")),
-        Text("acting-entered") if any(each.is_entered for each in candidates) else None,
-        None if matches else Text("pick-no-match"),
-        Table(matches or candidates, to_row),
-        buttons=[Button(Text("form-back"), origin).as_back() if origin else None],
-        source=None if words and matches else callback,
-        text_input=TextInput(callback),
-    )
+    if origin:
+        buttons.append(Button(Text("form-back"), origin).as_back())
+
+    # The callback does not hold the words, so it cannot show a filtered list again.
+    source = None if words and matches else callback
+    return screen(*blocks, buttons=buttons, source=source, text_input=TextInput(callback))

@@ -16,6 +16,7 @@ from bot.framework.problems import Problem
 from bot.framework.rendering import Renderer
 from bot.framework.screen import Text
 from bot.lib.address import TELEGRAM
+from bot.lib.vocabulary.alphabet import NOUN_ENDING_LETTERS
 from bot.lib.work_calendar import WorkCalendar
 
 
@@ -44,7 +45,10 @@ class AppContext:
     """Process-wide configuration and services, available to handlers as `request.app`."""
 
     cluster: CurrentCluster
-    """Organisers can change it at any time, so do not keep what the properties below return."""
+    """The cluster's description, which organisers can change at any time.
+
+    Read the properties below, such as `zone`, whenever you need them, and do not keep their values.
+    """
     renderer: Renderer
     features: Feature
     """All features, merged into one."""
@@ -55,7 +59,10 @@ class AppContext:
     hash_address: Callable[[str], str]
     """Hashes an address with a secret of this installation."""
     read_file_content: Callable[[str], bytes | None]
-    """Returns a stored file by its SHA-256, or None if it is lost. Blocks: for a `LazyFile`."""
+    """Returns a stored file by its SHA-256, or None if it is lost.
+
+    It blocks, so call it only from a `LazyFile`, which is rendered outside the transaction.
+    """
     signing_key: Callable[[str], str]
     """Returns the installation's secret key, given the hash of the last restore's journal entry."""
     identity: BotIdentity
@@ -119,12 +126,15 @@ class AppContext:
     def find_menu_entry(self, text: str, language: Language) -> MenuEntry | None:
         """Return the menu entry whose label the user typed, or None.
 
-        Case, final punctuation and the word ending are ignored: «собрание?» finds «Собрания».
-        Permissions are not checked.
+        Case, final punctuation and the word ending are ignored: «собрание?» (meeting) finds
+        «Собрания» (Meetings). Permissions are not checked.
         """
-        stem, translate = _stem(text), self.renderer.translator.to_plain_text
-        labels = ((entry, translate(Text(entry.label), language)) for entry in self.features.menu)
-        return next((entry for entry, label in labels if _stem(label) == stem), None)
+        typed_stem = _stem(text)
+        for entry in self.features.menu:
+            label = self.renderer.translator.to_plain_text(Text(entry.label), language)
+            if _stem(label) == typed_stem:
+                return entry
+        return None
 
     def in_default_language(self, text: Text) -> str:
         """Translate to plain text in the cluster's language, for titles stored for everybody."""
@@ -132,4 +142,4 @@ class AppContext:
 
 
 def _stem(text: str) -> str:
-    return text.strip(" .!?").lower().rstrip("аеийоыяs")
+    return text.strip(" .!?").lower().rstrip(NOUN_ENDING_LETTERS)

@@ -57,7 +57,6 @@ class ShowMoreButtons(Callback, tag="more"):
     """Shows the last `count` buttons of the screen with this encoded `Screen.source`."""
 
     count: int
-
     source: Annotated[str, 44]
 
 
@@ -95,19 +94,23 @@ class CallbackCodec:
         """Return the button data; raise ValueError for an unregistered type or invalid value."""
         if self._types.get(callback.TAG) is not type(callback):
             raise ValueError(f"{type(callback).__name__} is not routed")
-        hints = callback.FIELD_TYPES
-        parts = [_encode_field(getattr(callback, name), hint) for name, hint in hints.items()]
-        return ":".join([callback.TAG, *parts])
+        parts = [callback.TAG]
+        for name, hint in callback.FIELD_TYPES.items():
+            parts.append(_encode_field(getattr(callback, name), hint))
+        return ":".join(parts)
 
     def decode(self, data: str) -> Callback:
         """Parse button data, ignoring the permanent mark; raise UnknownCallbackError if invalid."""
         data = data.removeprefix(_PERMANENT_PREFIX)
-        tag, *_ = data.split(":", 1)
+        tag = data.partition(":")[0]
         callback_type = self._types.get(tag)
         if callback_type is None:
             raise UnknownCallbackError
         hints = callback_type.FIELD_TYPES
-        parts = data.split(":", len(hints) or 1)[1:]
+        # The last field may itself contain colons. Split at least once, so that data with fields
+        # is refused for a type that has none.
+        max_splits = max(len(hints), 1)
+        parts = data.split(":", max_splits)[1:]
         if len(parts) != len(hints):
             raise UnknownCallbackError
         try:
@@ -117,7 +120,7 @@ class CallbackCodec:
         return callback_type(*values)
 
     def find(self, data: str) -> Callback | None:
-        """Like `decode`, but return None for invalid data."""
+        """Parse button data like `decode`, but return None if it is invalid."""
         try:
             return self.decode(data)
         except UnknownCallbackError:
@@ -126,7 +129,9 @@ class CallbackCodec:
 
 def mark_permanent(data: str) -> str:
     """Prefix callback data so that pressing the button does not replace its message. Idempotent."""
-    return data if is_marked_permanent(data) else _PERMANENT_PREFIX + data
+    if is_marked_permanent(data):
+        return data
+    return _PERMANENT_PREFIX + data
 
 
 def is_marked_permanent(data: str) -> bool:
@@ -147,7 +152,10 @@ def max_encoded_bytes(callback_type: type[Callback]) -> int:
 
 
 def _str_byte_limit(hint: Any) -> int | None:  # noqa: ANN401 - a type hint can be any object
-    return int(get_args(hint)[1]) if get_origin(hint) is Annotated else None
+    """Return 44 for `Annotated[str, 44]`, and None for the other kinds of field."""
+    if get_origin(hint) is not Annotated:
+        return None
+    return int(get_args(hint)[1])
 
 
 def _max_field_bytes(hint: Any) -> int:  # noqa: ANN401 - a type hint can be any object
@@ -166,7 +174,7 @@ def _encode_field(value: Any, hint: Any) -> str:  # noqa: ANN401 - int, StrEnum 
         raise ValueError(value)
     part = _to_base36(value) if hint is int else str(value)
     if type(value) is not hint:  # an integer in range or a member of the enum is always valid
-        _decode_field(part, hint)
+        _decode_field(part, hint)  # raises ValueError for what could not be read back
     return part
 
 

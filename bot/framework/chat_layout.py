@@ -1,4 +1,10 @@
-"""Lays out translated blocks and buttons as a chat message that fits a phone."""
+"""Lays out translated blocks and buttons as a chat message that fits a phone.
+
+A keyboard has at most six rows, apart from the options of a ballot or poll, and no view has to
+count them. A list gets the rows that the screen's buttons leave, but at least its
+`Table.min_chat_rows`. Buttons that then find no room go under "More", the last ones first, and
+labels that are too wide are shortened.
+"""
 
 from __future__ import annotations
 
@@ -12,19 +18,25 @@ from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, Ren
 from bot.framework.screen import ButtonKind
 
 BAR_CHARS = 8
+"""The length of a bar that is drawn with characters."""
 MAX_ROWS = 6
-"""Of buttons. Only a ballot's options may add to them."""
+"""The most rows of buttons in a message. Only a ballot's options may add to them."""
 MAX_LABEL_WIDTH = 36
-"""What a phone 390 px wide shows of a button that is alone in its row; see `label_width`."""
+"""The characters that a phone 390 px wide shows on a button that is alone in its row."""
 MAX_OTHER_BUTTONS = 5
-"""Buttons of a card besides the primary one, options and list rows. "More" and "Back" count."""
+"""The most buttons on a card besides the primary one, options and list rows.
+
+"More" and "Back" count among them.
+"""
 MAX_ITEMS_PER_PAGE = 30
 _FIXED_OPTION_ROWS = 3
-"""Options below this many rows are the first to go under "More"."""
+"""The rows of options that always stay. Further ones are the first to go under "More"."""
 _NUMBERS_PER_ROW = 5
 _MORE = RenderedButton("More…", "", kind=ButtonKind.BACK)
-_ARROWS = (RenderedButton("←", ""), RenderedButton("→", ""))
-"""Like `_MORE`, they stand for the real buttons while rows are counted."""
+"""A stand-in for the translated "More" button, used while rows are counted."""
+_EARLIER = RenderedButton("←", "")
+_LATER = RenderedButton("→", "")
+"""Stand-ins for the buttons that turn pages, used in the same way."""
 _GROUP_BY_KIND: dict[str, int] = {
     ButtonKind.OPTION: 0,
     ButtonKind.PRIMARY: 1,
@@ -58,12 +70,14 @@ def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str,
                 lines = [f"{_text_bar(row.styles[0])} {row.cells[0]}" for row in block.rows]
             case "text" | "chart":
                 lines = [block.html]
-        paragraphs.append("\n".join(lines))
-    return "\n\n".join(filter(None, paragraphs)), keyboard
+        paragraph = "\n".join(lines)
+        if paragraph:
+            paragraphs.append(paragraph)
+    return "\n\n".join(paragraphs), keyboard
 
 
 def _text_bar(share: Style) -> str:
-    """Only nothing is empty, and only the whole is full."""
+    """Draw a share as "■■■□□□□□". Rounding never makes a bar empty or full."""
     filled = round(BAR_CHARS * share.done / max(share.total, share.done, 1))
     if 0 < share.done < share.total:
         filled = min(max(filled, 1), BAR_CHARS - 1)
@@ -72,31 +86,50 @@ def _text_bar(share: Style) -> str:
 
 def _lay_out_table(table: RenderedBlock, max_rows: int) -> tuple[list[str], list[ButtonRow]]:
     """Return text lines and keyboard rows, numbered if the labels alone are ambiguous."""
-    first_labels = [row.buttons[0].label for row in table.rows if row.buttons]
-    add_title = bool(table.columns) or _has_duplicates(first_labels)
-    buttons = [_row_buttons(row, add_title=add_title) for row in table.rows]
-    if not table.columns and _are_cut_alike([row[0].label for row in buttons if row]):
-        # Titles that are cut before they differ add nothing to the numbers.
-        buttons = [_row_buttons(row, add_title=False) for row in table.rows]
-    labels = [shorten_label(button.label) for row in buttons for button in row]
+    buttons_by_row = _list_buttons_by_row(table)
+    labels = []
+    for buttons in buttons_by_row:
+        labels += [shorten_label(button.label) for button in buttons]
     is_numbered = table.is_numbered or _has_duplicates(labels)
-    texts = [_row_text(table, row) for row in table.rows]
-    numbers = [f"{row.number}. " if is_numbered else "" for row in table.rows]
+
     keyboard: list[ButtonRow] = []
-    for number, row_buttons in zip(numbers, buttons, strict=True):
-        keyboard += wrap_buttons([each._replace(label=number + each.label) for each in row_buttons])
-    if len(keyboard) > max_rows and not any(row.buttons for row in table.rows):
-        is_numbered, numbers = True, [f"{row.number}. " for row in table.rows]
+    for row, buttons in zip(table.rows, buttons_by_row, strict=True):
+        prefix = f"{row.number}. " if is_numbered else ""
+        keyboard += wrap_buttons(
+            [button._replace(label=prefix + button.label) for button in buttons]
+        )
+    has_only_links = not any(row.buttons for row in table.rows)
+    if len(keyboard) > max_rows and has_only_links:
+        is_numbered = True
         keyboard = _number_grid(table.rows)
-    lines = [f"<b>{table.html}</b>"] if table.html else []
+
+    lines = []
+    if table.html:
+        lines.append(f"<b>{table.html}</b>")
+    texts = [_row_text(table, row) for row in table.rows]
     # A plain choice among short titles is not repeated above its buttons, unless it has a caption.
     is_plain_choice = labels == [html_to_plain_text(text) for text in texts]
     if is_numbered or table.html or not is_plain_choice or len(keyboard) > max_rows:
-        lines += [f"{number or '• '}{text}" for number, text in zip(numbers, texts, strict=True)]
+        for row, text in zip(table.rows, texts, strict=True):
+            marker = f"{row.number}." if is_numbered else "•"
+            lines.append(f"{marker} {text}")
     return lines, keyboard[: max(max_rows, 0)]
 
 
+def _list_buttons_by_row(table: RenderedBlock) -> list[Sequence[RenderedButton]]:
+    """Return each row's buttons, with the row's title in the label where that tells them apart."""
+    first_labels = [row.buttons[0].label for row in table.rows if row.buttons]
+    add_title = bool(table.columns) or _has_duplicates(first_labels)
+    buttons_by_row = [_row_buttons(row, add_title=add_title) for row in table.rows]
+    titled_labels = [buttons[0].label for buttons in buttons_by_row if buttons]
+    if not table.columns and _are_cut_alike(titled_labels):
+        # Titles that are cut before they differ add nothing to the numbers.
+        return [_row_buttons(row, add_title=False) for row in table.rows]
+    return buttons_by_row
+
+
 def _number_grid(rows: Sequence[RenderedRow]) -> list[ButtonRow]:
+    """Return the rows' links as buttons that carry only their numbers, five in a row."""
     links = [RenderedButton(str(row.number), row.link) for row in rows if row.link]
     starts = range(0, len(links), _NUMBERS_PER_ROW)
     return [tuple(links[start : start + _NUMBERS_PER_ROW]) for start in starts]
@@ -104,8 +137,8 @@ def _number_grid(rows: Sequence[RenderedRow]) -> list[ButtonRow]:
 
 def _row_text(table: RenderedBlock, row: RenderedRow) -> str:
     if table.columns:
-        return " · ".join(filter(None, row.cells[: table.main_columns]))
-    return "\n".join(filter(None, row.cells))
+        return " · ".join(cell for cell in row.cells[: table.main_columns] if cell)
+    return "\n".join(cell for cell in row.cells if cell)
 
 
 def _row_buttons(row: RenderedRow, *, add_title: bool) -> Sequence[RenderedButton]:
@@ -123,10 +156,13 @@ def _row_buttons(row: RenderedRow, *, add_title: bool) -> Sequence[RenderedButto
 
 def _are_cut_alike(labels: Sequence[str]) -> bool:
     """Return whether a label is cut before the place where it differs from another."""
-    shown = [shorten_label(label) for label in labels]
-    starts = [label.rstrip("…") for label in shown if label.endswith("…")]
-    is_ambiguous = any(sum(each.startswith(start) for each in shown) > 1 for start in starts)
-    return is_ambiguous or _has_duplicates(shown)
+    shortened = [shorten_label(label) for label in labels]
+    for label in shortened:
+        if label.endswith("…"):
+            start = label.rstrip("…")
+            if sum(other.startswith(start) for other in shortened) > 1:
+                return True
+    return _has_duplicates(shortened)
 
 
 def _has_duplicates(labels: Sequence[str]) -> bool:
@@ -151,10 +187,14 @@ def split_into_pages(
 
     if len(heights) <= MAX_ITEMS_PER_PAGE and sum(heights) <= count_free_rows(is_paged=False):
         return [range(len(heights))]
-    room, pages, start = count_free_rows(is_paged=True), [], 0
+
+    free_rows = count_free_rows(is_paged=True)
+    pages = []
+    start = 0
     while start < len(heights):
-        totals = accumulate(heights[start : start + MAX_ITEMS_PER_PAGE])
-        end = start + max(sum(total <= room for total in totals), 1)
+        running_heights = accumulate(heights[start : start + MAX_ITEMS_PER_PAGE])
+        fitting_count = sum(height <= free_rows for height in running_heights)
+        end = start + max(fitting_count, 1)  # an item that is too high gets a page of its own
         pages.append(range(start, end))
         start = end
     return pages or [range(0)]
@@ -162,8 +202,10 @@ def split_into_pages(
 
 def list_movable(buttons: Sequence[RenderedButton]) -> list[RenderedButton]:
     """Return the buttons that can go under "More", the last one first. One way back stays."""
-    options = [each for each in _of_kind(buttons, ButtonKind.OPTION) if not each.is_ballot_option]
-    fixed_count = sum(map(len, [*wrap_buttons(options)][:_FIXED_OPTION_ROWS]))
+    all_options = _of_kind(buttons, ButtonKind.OPTION)
+    options = [option for option in all_options if not option.is_ballot_option]
+    fixed_rows = list(wrap_buttons(options))[:_FIXED_OPTION_ROWS]
+    fixed_count = sum(len(row) for row in fixed_rows)
     return [
         *_of_kind(buttons, ButtonKind.SECONDARY, ButtonKind.SECTION),
         *_of_kind(buttons, ButtonKind.DESTRUCTIVE),
@@ -177,22 +219,34 @@ def find_overflow(
 ) -> list[RenderedButton]:
     """Return the buttons that go under "More" to leave `list_rows` free; [] if all fit.
 
-    If no choice is enough, as beside a ballot's many options, the keyboard is as low as it can be.
+    As few as possible are moved. If moving all is not enough, as beside a ballot's many options,
+    the result gives the keyboard with the fewest rows.
     """
     movable = list_movable(buttons)
-    most_kept = len(movable)
-    if _of_kind(buttons, ButtonKind.BACK):  # the menu has none, and fills its rows
-        room = MAX_OTHER_BUTTONS - 1 - len(_of_kind(buttons, ButtonKind.FALLBACK))
-        if sum(button.kind != ButtonKind.OPTION for button in movable) > room:
-            others = _of_kind(buttons, ButtonKind.SECONDARY, ButtonKind.SECTION)
-            most_kept = min(room - 1, len(others))
-    overflows = [movable[kept:] for kept in range(most_kept, -1, -1)]
+    max_visible = _count_allowed_on_card(buttons, movable)
+    overflows = [movable[visible_count:] for visible_count in range(max_visible, -1, -1)]
 
-    def count_excess(overflow: Sequence[RenderedButton]) -> int:
-        return count_rows(buttons, overflow, is_paged=is_paged) + list_rows - MAX_ROWS
+    def count_needed_rows(overflow: Sequence[RenderedButton]) -> int:
+        return count_rows(buttons, overflow, is_paged=is_paged) + list_rows
 
-    fitting = next((overflow for overflow in overflows if count_excess(overflow) <= 0), None)
-    return min(overflows, key=count_excess) if fitting is None else fitting
+    for overflow in overflows:
+        if count_needed_rows(overflow) <= MAX_ROWS:
+            return overflow
+    return min(overflows, key=count_needed_rows)
+
+
+def _count_allowed_on_card(
+    buttons: Sequence[RenderedButton], movable: Sequence[RenderedButton]
+) -> int:
+    """Return how many of the movable buttons MAX_OTHER_BUTTONS lets stay in view."""
+    if not _of_kind(buttons, ButtonKind.BACK):  # the menu has none, and may fill its rows
+        return len(movable)
+    fallback_count = len(_of_kind(buttons, ButtonKind.FALLBACK))
+    free_places = MAX_OTHER_BUTTONS - fallback_count - 1  # one place is for "Back"
+    if sum(button.kind != ButtonKind.OPTION for button in movable) <= free_places:
+        return len(movable)
+    secondary = _of_kind(buttons, ButtonKind.SECONDARY, ButtonKind.SECTION)
+    return min(free_places - 1, len(secondary))  # and one for "More"
 
 
 def count_rows(
@@ -203,8 +257,10 @@ def count_rows(
 ) -> int:
     """Return the rows that a screen's own buttons take when `overflow` is under "More"."""
     visible = [button for button in buttons if button not in overflow]
-    earlier, later = (_ARROWS[:1], _ARROWS[1:]) if is_paged else ((), ())
-    return len(lay_out_buttons(visible, [_MORE] if overflow else [], earlier, later))
+    more = [_MORE] if overflow else []
+    if is_paged:
+        return len(lay_out_buttons(visible, more, [_EARLIER], [_LATER]))
+    return len(lay_out_buttons(visible, more))
 
 
 def lay_out_buttons(
@@ -217,15 +273,25 @@ def lay_out_buttons(
 
     `more`, `earlier` and `later` have one button or none. They share the last row with "Back".
     """
-    groups: list[list[RenderedButton]] = [[] for _ in {*_GROUP_BY_KIND.values()}]
     fallback = _of_kind(buttons, ButtonKind.FALLBACK)
-    for button in (*fallback, *more, *(each for each in buttons if each not in fallback)):
-        marked = button._replace(label=f"✓ {button.label}") if button.is_chosen else button
-        groups[_GROUP_BY_KIND[button.kind]].append(marked)
-    *rows, last_rows = [[*wrap_buttons(group)] for group in groups]
+    others = [button for button in buttons if button not in fallback]
+    groups: list[list[RenderedButton]] = [[] for _ in set(_GROUP_BY_KIND.values())]
+    for button in (*fallback, *more, *others):
+        groups[_GROUP_BY_KIND[button.kind]].append(_tick_if_chosen(button))
+
+    rows: list[ButtonRow] = []
+    for group in groups[:-1]:
+        rows += wrap_buttons(group)
+    last_rows = list(wrap_buttons(groups[-1]))
     if earlier or later:
         last_rows = _add_arrows(last_rows, earlier, later)
-    return [row for group in (*rows, last_rows) for row in group]
+    return rows + last_rows
+
+
+def _tick_if_chosen(button: RenderedButton) -> RenderedButton:
+    if button.is_chosen:
+        return button._replace(label=f"✓ {button.label}")
+    return button
 
 
 def _add_arrows(
@@ -233,7 +299,8 @@ def _add_arrows(
 ) -> list[ButtonRow]:
     """Put the arrows around the first row that has room for them, or else in a row above."""
     for index, row in enumerate(rows):
-        if _fits_in_row(with_arrows := (*earlier, *row, *later)):
+        with_arrows = (*earlier, *row, *later)
+        if _fits_in_row(with_arrows):
             return [*rows[:index], with_arrows, *rows[index + 1 :]]
     return [(*earlier, *later), *rows]
 
@@ -247,16 +314,27 @@ def wrap_buttons(buttons: Sequence[RenderedButton]) -> Iterator[ButtonRow]:
 
     A ballot's options go three in a row if they can, which leaves more room for its question.
     """
+    remaining = _shorten_labels(buttons)
+    while remaining:
+        max_count = 3 if remaining[0].is_ballot_option else 2
+        fitting_counts = [
+            count for count in range(1, max_count + 1) if _fits_in_row(remaining[:count])
+        ]
+        row_length = max(fitting_counts)
+        yield tuple(remaining[:row_length])
+        remaining = remaining[row_length:]
+
+
+def _shorten_labels(buttons: Sequence[RenderedButton]) -> list[RenderedButton]:
+    """Cut each long label at its end or, if that would make two alike, in its middle."""
     labels = [shorten_label(button.label) for button in buttons]
-    buttons = [
-        button._replace(label=label if labels.count(label) == 1 else _cut_middle(button.label))
-        for button, label in zip(buttons, labels, strict=True)
-    ]
-    while buttons:
-        most = 3 if buttons[0].is_ballot_option else 2
-        count = max(count for count in range(1, most + 1) if _fits_in_row(buttons[:count]))
-        yield tuple(buttons[:count])
-        buttons = buttons[count:]
+    shortened = []
+    for button, label in zip(buttons, labels, strict=True):
+        if labels.count(label) == 1:
+            shortened.append(button._replace(label=label))
+        else:
+            shortened.append(button._replace(label=_cut_middle(button.label)))
+    return shortened
 
 
 def _fits_in_row(row: Sequence[RenderedButton]) -> bool:
@@ -265,7 +343,9 @@ def _fits_in_row(row: Sequence[RenderedButton]) -> bool:
 
 def max_label_width(buttons_in_row: int) -> int:
     """Return how many characters of each label a phone shows in a row of this many buttons."""
-    return MAX_LABEL_WIDTH if buttons_in_row == 1 else MAX_LABEL_WIDTH // buttons_in_row - 2
+    if buttons_in_row == 1:
+        return MAX_LABEL_WIDTH
+    return MAX_LABEL_WIDTH // buttons_in_row - 2
 
 
 @lru_cache(maxsize=1024)  # each label is measured for every layout that is tried
@@ -278,15 +358,19 @@ def shorten_label(title: str) -> str:
     """Cut a title to MAX_LABEL_WIDTH, ellipsis included, so that it fits on a button.
 
     The cut is between words, unless that loses over half of the room. A short suffix in
-    brackets, such as «(повторное)», is preserved.
+    brackets, such as «(повторное)» (repeated), is preserved.
     """
     if label_width(title) <= MAX_LABEL_WIDTH:
         return title
     name, bracket, tail = title.rpartition(" (")
-    suffix = f"{bracket}{tail}" if name and label_width(tail) <= MAX_LABEL_WIDTH // 2 else ""
-    room = _count_fitting(title, MAX_LABEL_WIDTH - label_width(f"…{suffix}"))
-    space = title.rfind(" ", room // 2, room + 1)
-    return f"{title[: space if space > 0 else room].rstrip(' ,:;—')}…{suffix}"
+    ending = "…"
+    if name and label_width(tail) <= MAX_LABEL_WIDTH // 2:
+        ending += bracket + tail
+    length = _count_fitting(title, MAX_LABEL_WIDTH - label_width(ending))
+    last_space = title.rfind(" ", length // 2, length + 1)
+    if last_space > 0:
+        length = last_space
+    return title[:length].rstrip(" ,:;—") + ending
 
 
 def _cut_middle(title: str) -> str:

@@ -1,4 +1,8 @@
-"""Asks "Are you sure?" for any button whose route has `confirm`."""
+"""Asks "Are you sure?" for any button whose route has `confirm`.
+
+The "Yes" button carries a checksum of the warning. If the warning would read differently by the
+time of the press, because the situation has changed, the user is asked again.
+"""
 
 from __future__ import annotations
 
@@ -24,7 +28,7 @@ class Confirmation:
 
 class Confirm(Callback, tag="yes"):
     digest: int
-    """Of the confirmation that was shown."""
+    """The CRC-32 of the confirmation that was shown."""
     action: Annotated[str, 44]
     """The encoded callback."""
 

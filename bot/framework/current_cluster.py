@@ -1,4 +1,9 @@
-"""The copy in memory of the cluster's description, which pages and workers read without a query."""
+"""The copy in memory of the cluster's description, which is read without a query.
+
+The description is the cluster's name, time zone, country, language, data operator and logo. It is
+stored in the row `cluster_settings`, and `request.app` reads this copy, which changes at the
+commit.
+"""
 
 from __future__ import annotations
 
@@ -11,21 +16,26 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 _uncommitted: ContextVar[ClusterSettings] = ContextVar("uncommitted cluster settings")
-"""Only the transaction that sets it sees it: `Database` runs each in a context of its own."""
+"""The description that the current transaction has saved but not yet committed.
+
+No other transaction sees it, because `Database` runs each in a context of its own.
+"""
 
 
 class CurrentCluster:
     """Holds the stored description or, until that has been read, the settings' initial values."""
 
     def __init__(self, initial: ClusterSettings) -> None:
-        self._initial = self._committed = initial
+        self._initial = initial
+        self._committed = initial
 
     def get(self) -> ClusterSettings:
         return _uncommitted.get(self._committed)
 
     def load(self, store: Store) -> None:
         """Read the stored description; the initial one serves until an organiser has signed in."""
-        stored, initial = store.cluster_settings.get(), self._initial
+        initial = self._initial
+        stored = store.cluster_settings.get()
         if not stored.has_had_organiser:
             stored = initial
         self._committed = replace(

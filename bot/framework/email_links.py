@@ -1,4 +1,8 @@
-"""What the link of an email may do without a session: use declared routes on its own subject."""
+"""What an emailed link may do without a session.
+
+Each button of an email is a link that is signed for one subject, such as a meeting. It reaches only
+routes that declare `allows_email_link`, only for that subject, and never with the rights of staff.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +20,7 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 NO_SUBJECT = Subject("", 0)
-"""That of a link which can only stop the mail or ask for a sign-in code."""
+"""The subject of a link that can only stop the mail or ask for a sign-in code."""
 
 
 def subject_of(callback: Callback) -> Subject:
@@ -57,8 +61,12 @@ def load_link_actor(
         return Actor(address, link_subject=subject)
     roles = {Role.PERSON}
     for organisation in store.organisations.list_for_person(person.id):
-        if organisation.is_participant:
-            roles.add(Role.REPRESENTATIVE if organisation.votes else Role.OBSERVER)
+        if not organisation.is_participant:
+            continue
+        if organisation.votes:
+            roles.add(Role.REPRESENTATIVE)
+        else:
+            roles.add(Role.OBSERVER)
     if store.meetings.list_ids_of_guest(person.id):
         roles.add(Role.GUEST)
     return Actor(

@@ -24,9 +24,7 @@ if TYPE_CHECKING:
     from bot.features.assembly.models import Ballot, Outcome
     from bot.framework.acting import ActingFor
     from bot.framework.records.declaration import RecordType
-    from bot.lib.reports.spreadsheet_writer import (
-        Table,  # bot.lib.reports is not imported at run time
-    )
+    from bot.lib.reports.spreadsheet_writer import Table
 
 Handler = Callable[[Request, Any], Screen]
 """Answers a `Command` or a `Callback`; raises Refusal to reject it."""
@@ -53,11 +51,11 @@ class SourceEmail:
     message_id: str
     subject: str
     is_unverified: bool
-    """The sender may be forged."""
+    """Whether the sender's address may be forged."""
     file_names: tuple[str, ...] = ()
-    """Those of the message's files, which are saved only once the inbox has taken it."""
+    """The names of the message's files, which are saved only once the inbox has taken it."""
     rejected_names: tuple[str, ...] = ()
-    """The attachments that are too large, too many or disguised."""
+    """The names of attachments that are too large, too many or disguised."""
 
 
 @dataclass(frozen=True)
@@ -77,10 +75,10 @@ class FreeMessage:
     content: RichText
     file_name: str = ""
     quote: Quote | None = None
-    """Set for a reply to a notice, and for every email."""
+    """The notice that it replies to. Every email has one, even if it is empty."""
     email: SourceEmail | None = None
     forwarded_from: str | None = None
-    """The name of the original author."""
+    """The name of the original author of a forwarded message."""
     is_from_field: bool = False
     """Whether the text was typed into the web field of a `TextInput`, so its purpose is certain."""
 
@@ -125,7 +123,7 @@ class Route:
     It answers a callback that was refused, came from an outdated screen or was delivered twice.
     """
     required_channel: str = ""
-    """Hide the route's buttons unless this channel is configured; "" always shows them."""
+    """The channel without which the route's buttons are hidden; "" always shows them."""
     path: str = ""
     """The address of the page, with "{}" for each field of the callback."""
     section: type[Callback] | None = None
@@ -136,12 +134,13 @@ class Route:
     authorise: Callable[[Request, Any], object] | None = None
     """Raises Refusal unless the user may press it; for a button whose object's type varies."""
     confirmed_handler: Callable[[Request, Any, int], Screen] | None = None
-    """Takes the digest of the confirmation that the user agreed to."""
+    """Handles "Yes", given the digest of the confirmation that the user agreed to."""
     list_acting: Callable[[Request, Any], list[ActingFor]] | None = None
     """Returns the organisations for which the user may do this."""
     functions: tuple[Callable[..., object], ...] = ()
     """The declared functions, whose parameters are checked at start-up."""
     opens_form: Form | None = None
+    """The form that the button opens, if it was declared with `Routes.form`."""
     allows_email_link: bool = False
     """Whether an emailed link for the callback's subject may use it without a session.
 
@@ -205,9 +204,9 @@ class MenuEntry:
     """Whether a user with the permission has no use for it, or reaches the screen another way."""
 
     is_setting: bool = False
-    """Listed under "Settings" instead of in the menu itself."""
+    """Whether it is listed under "Settings" instead of in the menu itself."""
     is_pinned: bool = False
-    """Shown last in the chat, and never moved under "More"."""
+    """Whether the chat shows it last, and never moves it under "More"."""
 
     def is_visible_to(self, request: Request) -> bool:
         return is_allowed(request.actor, self.permission) and not self.is_hidden(request)
@@ -224,13 +223,13 @@ class DashboardSection:
     label: str
     """The locale key of the title."""
     callback: Callback
-    """Its read-only handler may raise Refusal if there is nothing to show."""
+    """The page to summarise. Its handler may raise Refusal if there is nothing to show."""
     position: int
     """Sort order; "My tasks" is 10. See also URGENT."""
 
 
 PRIORITY_AT_RISK = 1
-"""A task about something that fails unless somebody acts."""
+"""The priority of a task about something that fails unless somebody acts."""
 PRIORITY_NORMAL = 2
 
 
@@ -244,11 +243,13 @@ class Task:
     secondary_button: Button | None = None
     """Dismisses the task or offers an alternative action."""
     priority: int = PRIORITY_NORMAL
-    """Lower values come first; tasks of equal priority are sorted by deadline."""
+    """The sort order, lower values first. Tasks of equal priority are sorted by deadline."""
 
     @property
     def buttons(self) -> tuple[Button, ...]:
-        return (self.button, self.secondary_button) if self.secondary_button else (self.button,)
+        if self.secondary_button is None:
+            return (self.button,)
+        return (self.button, self.secondary_button)
 
 
 TaskProvider = Callable[[Request], list[Task]]
@@ -307,7 +308,11 @@ class Feature:
     group_posts: Mapping[str, Callable[[Context, Any, int, str], Screen | None]] = field(
         default_factory=dict
     )
-    """By type of record: (context, record, chat's id, message kind) -> the post as it should be."""
+    """Build a post for a group chat as it should be now, by type of record.
+
+    The arguments are the context, the record, the chat's id and the name of the message kind. None
+    means that there should be no such post.
+    """
 
     on_listed: tuple[Callable[[Context], None], ...] = ()
     """Called when somebody is listed, welcomed or first signs in, or their role changes."""
@@ -316,7 +321,7 @@ class Feature:
     """Called with the id of the organisation into which another has just been merged."""
 
     ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
-    """What ballots can decide in other domains, by `Ballot.subject_kind`."""
+    """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""
 
     participant_card: tuple[SubjectHandler, ...] = ()
     """Give blocks and buttons for another participant's public card, given its id."""
@@ -346,9 +351,10 @@ def merge_features(features: Sequence[Feature]) -> Feature:
         if isinstance(hook.default, tuple):
             hooks[hook.name] = tuple(chain.from_iterable(values))
         else:
-            items = [item for mapping in values for item in mapping.items()]
-            _check_unique(hook.name, (key for key, _value in items))
-            hooks[hook.name] = dict(items)
+            _check_unique(hook.name, chain.from_iterable(values))
+            hooks[hook.name] = {}
+            for mapping in values:
+                hooks[hook.name].update(mapping)
     merged = Feature(**hooks)
     _check_unique("routes", (route.trigger for route in merged.routes))
     _check_unique("forms", (route.form.name for route in merged.forms))

@@ -28,20 +28,24 @@ from bot.framework.screen import (
 )
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.dates import LONG_DATE_PATTERNS
 
 _MAX_INLINE_VALUE_CHARS = 1000
-"""Longer values are substituted after formatting: Fluent rejects those over 2500 characters."""
+"""The longest value that is passed to Fluent, which rejects those over 2500 characters.
+
+A longer one is replaced with a placeholder, and put in after formatting.
+"""
 
 _WORD_JOINER = "\u2060"
 _AUTOLINK_POSITION = re.compile(
-    r"(?<=[@#$])(?=\w)"
-    r"|(?<=(?<![\w<])/)(?=[\w/])"
-    r"|(?<=\.)(?=[^\W\d_]{2}|\d+\.\d+\.\d)",
+    r"(?<=[@#$])(?=\w)"  # in @mention, #hashtag or $CASHTAG
+    r"|(?<=(?<![\w<])/)(?=[\w/])"  # in /command or the // of a URL
+    r"|(?<=\.)(?=[^\W\d_]{2}|\d+\.\d+\.\d)",  # in a host name or an IP address
 )
-"""Where an invisible word joiner stops Telegram from linking a mention, command or URL."""
+"""The places where an invisible word joiner stops Telegram from making a link."""
 
 _EMAIL = re.compile(r"[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
-"""Email addresses get no word joiners, so that they can be copied."""
+"""Matches an email address. It gets no word joiners, so that it can be copied."""
 
 _TAGS = re.compile(r"</?[a-z][^<>]*>")
 _SENTENCE_END_MARK = "\ue001"
@@ -77,7 +81,7 @@ class Translator:
     def __init__(
         self, zone: ZoneInfo | Callable[[], ZoneInfo], locales_dir: Path | None = None
     ) -> None:
-        """`zone` may be a function that returns the present one."""
+        """Load the messages. `zone` may be a function that returns the present time zone."""
         self._get_zone = zone if callable(zone) else lambda: zone
         self._bundles = {
             language: _load_bundle(locales_dir or _default_locales_dir(), language)
@@ -104,8 +108,10 @@ class Translator:
         return html_to_plain_text(self.to_html(text, language))
 
     def choose_key(self, preferred: str, fallback: str) -> str:
-        """Return `preferred` if there is such a message; all languages have the same keys."""
-        return preferred if self._bundles[Language.RU].has_message(preferred) else fallback
+        """Return the key `preferred` if there is such a message, and otherwise `fallback`."""
+        if self._bundles[Language.RU].has_message(preferred):  # all languages have the same keys
+            return preferred
+        return fallback
 
     def for_language(self, language: Language) -> Callable[..., str]:
         """Return a function `(key, **variables) -> plain text` for web pages and reports."""
@@ -116,29 +122,44 @@ class Translator:
         return translate
 
     def _format(self, text: Text, language: Language) -> str:
-        values, long_values = {}, {}
-        for name, raw in text.values.items():
-            value = None if raw is None else _mark_sentence_end(self._format_value(raw, language))
+        """Format a message. Missing and long values pass through Fluent as placeholders."""
+        values: dict[str, object] = {}
+        long_values: dict[str, str] = {}
+        for name, raw_value in text.values.items():
+            if raw_value is None:
+                values[name] = _placeholder(name)
+                continue
+            value = _mark_sentence_end(self._format_value(raw_value, language))
             if isinstance(value, str) and len(value) > _MAX_INLINE_VALUE_CHARS:
                 long_values[name] = value
-            values[name] = _placeholder(name) if value is None or name in long_values else value
+                values[name] = _placeholder(name)
+            else:
+                values[name] = value
+
         formatted = _format_message(self._bundles[language], text.key, values)
         if _PLACEHOLDER_MARK not in formatted:
             return formatted
-        for name, value in long_values.items():
-            formatted = formatted.replace(_placeholder(name), value)
-        return _PLACEHOLDER.sub(
-            lambda match: self._format(Text.of("missing-value", variable=match[1]), language),
-            _PLACEHOLDER_AFTER_COMMA.sub("", formatted),
-        )
+        for name, long_value in long_values.items():
+            formatted = formatted.replace(_placeholder(name), long_value)
+        return self._fill_in_missing_values(formatted, language)
+
+    def _fill_in_missing_values(self, formatted: str, language: Language) -> str:
+        """Leave out a missing value that follows a comma; write "not provided" for any other."""
+
+        def describe_missing(match: re.Match[str]) -> str:
+            return self._format(Text.of("missing-value", variable=match[1]), language)
+
+        formatted = _PLACEHOLDER_AFTER_COMMA.sub("", formatted)
+        return _PLACEHOLDER.sub(describe_missing, formatted)
 
     def _format_value(self, value: object, language: Language) -> object:  # noqa: C901, PLR0911, PLR0912 - one case per type
         match value:
             case Text():
                 return self._format(value, language)
             case str():
-                is_email = "@" in value and _EMAIL.fullmatch(value)
-                return html.escape(value, quote=False) if is_email else escape_user_text(value)
+                if "@" in value and _EMAIL.fullmatch(value):
+                    return html.escape(value, quote=False)
+                return escape_user_text(value)
             case int():
                 return value
             case Markup():
@@ -147,8 +168,10 @@ class Translator:
                 return html.escape(value.text, quote=False)
             case Status() | Progress():
                 return self._format_value(value.text, language)
+            case Choice(text=None):
+                return ""
             case Choice():
-                return "" if value.text is None else self._format_value(value.text, language)
+                return self._format_value(value.text, language)
             case ShortDate():
                 return escape_user_text(format_date(value.day, value.pattern, language))
             case ShortTime():
@@ -166,8 +189,10 @@ class Translator:
         return self._format_value(str(value), language)
 
     def _short_time_text(self, time: ShortTime, language: Language) -> Text:
-        local, today = time.at.astimezone(self._zone), time.now.astimezone(self._zone).date()
-        day = format_date(local, "d MMMM" if local.year == today.year else "d MMMM y", language)
+        local = time.at.astimezone(self._zone)
+        today = time.now.astimezone(self._zone).date()
+        pattern = "d MMMM" if local.year == today.year else "d MMMM y"
+        day = format_date(local, pattern, language)
         days_ahead = (local.date() - today).days
         return Text.of("short-time", days_ahead=days_ahead, day=day, time=f"{local:%H:%M}")
 
@@ -176,7 +201,10 @@ class Translator:
         local = instant.astimezone(self._zone)
         weekday = format_date(local, "EEEE", locale=language)
         day = format_long_date(local.date(), language)
-        day = f"{day}, {weekday}" if language is Language.RU else f"{weekday} {day}"
+        if language is Language.RU:
+            day = f"{day}, {weekday}"
+        else:
+            day = f"{weekday} {day}"
         return f"{day}, {local:%H:%M} ({self._zone_label(local, language)})"
 
     def format_time_range(
@@ -184,15 +212,28 @@ class Translator:
     ) -> str:
         """Return «10:00–12:30 (НСК)», or only the start unless the end is later on the same day."""
         start = starts_at.astimezone(self._zone)
-        end = ends_at.astimezone(self._zone) if ends_at else start
-        suffix = f"–{end:%H:%M}" if start < end and start.date() == end.date() else ""
-        return f"{start:%H:%M}{suffix} ({self._zone_label(start, language)})"
+        times = f"{start:%H:%M}"
+        if ends_at is not None:
+            end = ends_at.astimezone(self._zone)
+            if start < end and start.date() == end.date():
+                times += f"–{end:%H:%M}"
+        return f"{times} ({self._zone_label(start, language)})"
 
     def _zone_label(self, local: datetime, language: Language) -> str:
-        key = f"zone-{self._zone.key.lower().replace('/', '-')}"
-        is_translated = self._bundles[language].has_message(key)
-        name = self._format(Text(key), language) if is_translated else f"{local:%Z}"
-        return name if name.isalpha() else format_utc_offset(local)
+        """Return the zone's abbreviation or, if it has none in letters, its offset from UTC."""
+        key = zone_text_key(self._zone.key)
+        if self._bundles[language].has_message(key):
+            abbreviation = self._format(Text(key), language)
+        else:
+            abbreviation = f"{local:%Z}"
+        if abbreviation.isalpha():
+            return abbreviation
+        return format_utc_offset(local)
+
+
+def zone_text_key(zone_name: str) -> str:
+    """Return the key of a zone's optional abbreviation: "zone-europe-moscow" for Europe/Moscow."""
+    return "zone-" + zone_name.lower().replace("/", "-")
 
 
 def format_utc_offset(local: datetime) -> str:
@@ -217,8 +258,9 @@ def restore_links(text: str) -> str:
 
 def _mark_sentence_end(value: object) -> object:
     """Mark a value that ends in punctuation, so that a full stop after it can be dropped."""
-    ends_sentence = isinstance(value, str) and value.endswith((".", "!", "?", "…"))
-    return f"{value}{_SENTENCE_END_MARK}" if ends_sentence else value
+    if isinstance(value, str) and value.endswith((".", "!", "?", "…")):
+        return value + _SENTENCE_END_MARK
+    return value
 
 
 def _placeholder(name: str) -> str:
@@ -233,17 +275,21 @@ def refusal_text(refusal: Refusal) -> Text:
 
 def format_long_date(day: date, language: Language) -> str:
     """Return «5 июля 2016 г.» or "5 July 2016"."""
-    pattern = "d MMMM y 'г'." if language is Language.RU else "d MMMM y"
-    return format_date(day, pattern, locale=language)
+    return format_date(day, LONG_DATE_PATTERNS[language], locale=language)
 
 
 def _default_locales_dir() -> Path:
+    """Return the folder inside an installed package, or else that of the source checkout."""
     packaged = Path(__file__).parent.parent / "_locales"
-    return packaged if packaged.is_dir() else Path(__file__).parents[2] / "locales"
+    if packaged.is_dir():
+        return packaged
+    return Path(__file__).parents[2] / "locales"
 
 
 def _format_message(bundle: FluentBundle, key: str, values: dict[str, object]) -> str:
-    pattern = bundle.get_message(key).value if bundle.has_message(key) else None
+    if not bundle.has_message(key):
+        raise MissingTextError(key)
+    pattern = bundle.get_message(key).value
     if pattern is None:
         raise MissingTextError(key)
     formatted, errors = bundle.format_pattern(pattern, values)
@@ -263,7 +309,10 @@ def _load_bundle(locales_dir: Path, language: Language) -> FluentBundle:
 def language_from_code(language_code: str | None, default: Language) -> Language:
     """Return the language for a code such as "ru-RU"; `default` if missing or unsupported."""
     code = (language_code or "")[:2].lower()
-    return Language(code) if code in Language.__members__.values() else default
+    try:
+        return Language(code)
+    except ValueError:
+        return default
 
 
 def match_label(text: str, labels: Mapping[str, str]) -> str | None:

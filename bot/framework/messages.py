@@ -20,12 +20,13 @@ class MessageKind:
     DECLARED: ClassVar[dict[str, MessageKind]] = {}
 
     name: str
-    """Stored in the outbox."""
+    """The unique name under which the outbox stores the kind."""
     before_send: Callable[[Context, int, Subject], bool | Screen] | None = None
-    """(context, recipient's id, subject) -> whether to send, or a screen to send instead.
+    """Decides at the last moment whether to send a message, or gives a screen to send instead.
 
-    It runs when a message is taken from the outbox, perhaps hours after it was queued, and must
-    not write. A Refusal drops the message too. Messages of such a kind must be about a record.
+    The arguments are the context, the recipient's id and the subject. It runs when the message is
+    taken from the outbox, perhaps hours after it was queued, and must not write. A Refusal drops
+    the message too. Messages of such a kind must be about a record.
     """
     is_bulk: bool = False
     """Whether such messages let all others go first."""
@@ -40,3 +41,4 @@ class MessageKind:
 RECEIPT = MessageKind("receipt")
 """The copy of a vote's receipt that is sent if the direct reply does not arrive."""
 ERROR_NOTICE = MessageKind("error notice")
+"""Tells the organisers of a technical problem."""

@@ -46,13 +46,13 @@ class Permission(StrEnum):
     MANAGE_PEOPLE = "manage_people"
     """List and remove an organisation's people: for its main representative, and for staff."""
     MANAGE = "manage"
-    """Everything that only staff do."""
+    """Do what only staff do."""
     VOTE = "vote"
     """Vote for one's organisation or, as staff, enter another's vote."""
     SEE_MEETINGS = "see_meetings"
     """Read meetings, their ballots and minutes; policies narrow a guest to their own."""
     RUN_MEETING = "run_meeting"
-    """Policies narrow it to staff, and to the chair and the secretary of that meeting."""
+    """Conduct a meeting. Policies narrow it to staff, and to that meeting's chair and secretary."""
 
 
 MEMBER_ROLES = frozenset({Role.REPRESENTATIVE, Role.OBSERVER})
@@ -80,7 +80,7 @@ class Actor:
 
     address: Address
     person_id: int | None = None
-    """None until the user has consented to the processing of personal data."""
+    """The person's id; None until they have consented to the processing of personal data."""
     ref: str = ""
     """The opaque reference that identifies the person in the journal."""
     name: str | None = None
@@ -88,7 +88,7 @@ class Actor:
     was_unreachable: bool = False
     """Whether delivery to the address had been failing before this request."""
     link_subject: Subject | None = None
-    """Set if the user has only an emailed link, which works for this subject and no other."""
+    """The only subject that the user may reach, if they have just an emailed link."""
 
     @property
     def id(self) -> int:
@@ -120,7 +120,9 @@ def load_actor(address: Address, facts: RoleFacts) -> Actor:
 def is_outsider(store: Store, address: Address) -> bool:
     """Return whether the address has only roles that anybody can give themselves."""
     facts = store.people.find_role_facts(address)
-    return not facts or load_actor(address, facts).roles <= {Role.PERSON, Role.APPLICANT}
+    if facts is None:
+        return True
+    return load_actor(address, facts).roles <= {Role.PERSON, Role.APPLICANT}
 
 
 def is_allowed(actor: Actor, permission: Permission) -> bool:

@@ -2,7 +2,12 @@
 
 Everything is denied by default. A callback field `<type>_id` needs a policy for `<type>` that lists
 the route's permission, or the application does not start. The policies themselves are in
-`bot/<domain>/policies.py`.
+the features, and are registered through `Feature.policies` or `RecordType.policy`.
+
+Button data can be old or forged, so the policies also apply to a form's subject at every step, to
+refresh screens, to GET pages and to the buttons of a quoted message. Handlers check only business
+rules, such as state and deadlines. A hook that takes an id from typed text calls `authorise`
+itself.
 """
 
 from __future__ import annotations
@@ -47,13 +52,13 @@ class Condition:
     """What must hold between the user and an object, such as "it is their own"."""
 
     holds: Callable[[Request, Any], bool]
-    """Takes what the policy's `load` returns. May raise Refusal itself."""
+    """Tests the object that the policy's `load` returns. It may raise Refusal itself."""
     refusal_key: str = "button-expired"
     """The locale key of the message shown if it does not hold. It says nothing about the object."""
 
 
 def keep_id(_request: Request, object_id: int) -> int:
-    """The `Policy.load` of a type whose conditions and handlers take the bare id."""
+    """Return the id itself: the `Policy.load` of a type whose handlers take the bare id."""
     return object_id
 
 
@@ -75,7 +80,8 @@ class Policy:
         """Raise Refusal unless the user may use the permission on the object."""
         if not (request.has_permission(permission) and self.covers(permission)):
             raise Refusal("button-expired")
-        loaded, condition = self.load(request, object_id), self.only_if.get(permission)
+        loaded = self.load(request, object_id)
+        condition = self.only_if.get(permission)
         if condition and not condition.holds(request, loaded):
             raise Refusal(condition.refusal_key)
 
@@ -91,16 +97,25 @@ def authorise(request: Request, permission: Permission, objects: ObjectIds) -> N
 
 def authorise_callback(request: Request, callback: Callback) -> None:
     """Raise Refusal unless the user may press this button."""
-    route, link_subject = request.app.routes[type(callback)], request.actor.link_subject
+    route = request.app.routes[type(callback)]
+    link_subject = request.actor.link_subject
     if link_subject is not None and not is_open_to_link(request.app, callback, link_subject):
         raise Refusal("button-expired")
-    authorise(request, route.permission, {} if route.authorise else object_ids(callback))
     if route.authorise:
+        authorise(request, route.permission, {})
         route.authorise(request, callback)
+    else:
+        authorise(request, route.permission, object_ids(callback))
 
 
 def decode_and_authorise(request: Request, data: str) -> Callback:
-    """The only way from button data to a callback. Raises Refusal if unknown or not allowed."""
+    """Turn button data into a callback that the user may use.
+
+    Data from a user must come this way before anything acts on it.
+
+    Raises:
+        Refusal: If the data is unknown or the button is not allowed.
+    """
     callback = request.app.renderer.codec.find(data)
     if callback is None:
         raise Refusal("button-expired")
@@ -129,28 +144,27 @@ def form_object_ids(route: FormRoute, subject: int) -> ObjectIds:
 
 
 def object_ids(callback: Callback) -> ObjectIds:
-    """Collect the `<type>_id` fields."""
-    return {
-        name.removesuffix("_id"): value
-        for name, value in vars(callback).items()
-        if name.endswith("_id") and name not in _FIELDS_WITHOUT_POLICY
-    }
+    """Return the objects that a callback's `<type>_id` fields name."""
+    ids = {}
+    for name, value in vars(callback).items():
+        if name.endswith("_id") and name not in _FIELDS_WITHOUT_POLICY:
+            ids[name.removesuffix("_id")] = value
+    return ids
 
 
 def check_policy_coverage(features: Feature) -> None:
     """Raise ValueError if a route names an object that no policy covers."""
-    uses = [
-        (route.trigger.__name__, object_type, route.permission)
-        for route in features.routes
-        if not (isinstance(route.trigger, str) or route.authorise)
-        for object_type in _object_types(route.trigger)
-    ]
-    for name, object_type, permission in uses:
-        if not features.policies.get(object_type, Policy()).covers(permission):
-            raise ValueError(
-                f"{name} needs a policy for {object_type!r} with {permission.name}. "
-                "A field is named after its record's class, as `action_item_id` for ActionItem."
-            )
+    for route in features.routes:
+        if isinstance(route.trigger, str) or route.authorise:
+            continue
+        for object_type in _object_types(route.trigger):
+            policy = features.policies.get(object_type)
+            if policy is None or not policy.covers(route.permission):
+                raise ValueError(
+                    f"{route.trigger.__name__} needs a policy for {object_type!r} "
+                    f"with {route.permission.name}. "
+                    "A field is named after its record's class, as `action_item_id` for ActionItem."
+                )
 
 
 def _object_types(callback_type: type[Callback]) -> Iterator[str]:

@@ -31,14 +31,21 @@ class Problem:
 
     def describe(self, language: Language = Language.EN) -> str:
         """Return the text on one line, without markup; any time in it is in UTC."""
-        return " ".join(Translator(ZoneInfo("UTC")).to_plain_text(self.text, language).split())
+        text = Translator(ZoneInfo("UTC")).to_plain_text(self.text, language)
+        return " ".join(text.split())
 
     def to_json(self, language: Language = Language.EN) -> dict[str, str | None]:
         """Return `code`, `since` (ISO 8601 in UTC, or None) and `text`."""
-        since = self.since.astimezone(UTC).isoformat(timespec="seconds") if self.since else None
+        since = None
+        if self.since is not None:
+            since = self.since.astimezone(UTC).isoformat(timespec="seconds")
         return {"code": self.code, "since": since, "text": self.describe(language)}
 
 
 def without_repeats(problems: list[Problem]) -> list[Problem]:
     """Keep the first of equal problems, which a quick and a slow check may both find."""
-    return [each for index, each in enumerate(problems) if each not in problems[:index]]
+    unique: list[Problem] = []
+    for problem in problems:
+        if problem not in unique:
+            unique.append(problem)
+    return unique

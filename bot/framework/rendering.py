@@ -1,4 +1,7 @@
-"""Translates a `Screen`. The only place where lists are split into pages."""
+"""Translates a `Screen` into a `RenderedScreen`, and splits its lists into pages.
+
+Views return whole lists and all their buttons; no other module pages them.
+"""
 
 from __future__ import annotations
 
@@ -43,11 +46,11 @@ class Viewport:
     """The part of a screen that the user is looking at."""
 
     page: int = 0
-    """Counted from 0 through the rows of all tables. A page past the end means the last one."""
+    """The page, counted from 0 through the rows of all tables. One past the end means the last."""
     rows_per_page: int | None = None
-    """None for as many as suit a chat."""
+    """The size of a page; None for as many rows as suit a chat."""
     more_count: int = 0
-    """If not 0, render only this many buttons from under "More"."""
+    """The number of buttons under "More" to show instead of the screen; 0 shows the screen."""
 
 
 FIRST_PAGE = Viewport()
@@ -83,6 +86,8 @@ class Renderer:
 
 @dataclass(frozen=True)
 class _Rendering:
+    """One call of `Renderer.render`, with the arguments that all its steps need."""
+
     translator: Translator
     codec: CallbackCodec
     page_url: Callable[[str], str] | None
@@ -109,8 +114,10 @@ class _Rendering:
             page_count=len(pages),
             calendar=screen.calendar,
         )
-        if rendered.source and self.viewport.more_count and (more := self._more_screen(rendered)):
-            return more
+        if rendered.source and self.viewport.more_count:
+            more_screen = self._more_screen(rendered)
+            if more_screen is not None:
+                return more_screen
         return self._with_chat_layout(rendered)
 
     def _split_into_pages(
@@ -120,11 +127,14 @@ class _Rendering:
         count = sum(len(table.items) for table in tables)
         if not (count and has_source):
             return [range(count)]
-        if size := self.viewport.rows_per_page:
-            return [range(start, start + size) for start in range(0, count, size)]
-        heights = [height for table in tables for height in _estimate_heights(table)]
-        min_rows = min(*(table.min_chat_rows for table in tables), sum(heights))
-        return chat_layout.split_into_pages(heights, actions, min_rows)
+        page_size = self.viewport.rows_per_page
+        if page_size:
+            return [range(start, start + page_size) for start in range(0, count, page_size)]
+        heights = []
+        for table in tables:
+            heights += _estimate_heights(table)
+        min_rows = min(table.min_chat_rows for table in tables)
+        return chat_layout.split_into_pages(heights, actions, min(min_rows, sum(heights)))
 
     def _blocks(self, blocks: list[Block], start: int, end: int) -> Iterator[RenderedBlock]:
         """Translate the blocks, keeping the rows from `start` to `end` of all tables together."""
@@ -135,27 +145,35 @@ class _Rendering:
                 case Text() | Progress():
                     yield RenderedBlock("text", self._html(block), style=_style(block))
                 case Facts():
-                    facts = tuple(
-                        self._row(Text(key), value)
-                        for key, value in block.values.items()
-                        if value is not None
-                    )
-                    yield RenderedBlock("facts", rows=facts)
+                    yield self._facts(block)
                 case Bars():
                     yield RenderedBlock("bars", rows=tuple(map(self._row, block.items)))
                 case Chart():
                     yield RenderedBlock("chart", chart=block.translate(self._plain_text))
                 case Table():
-                    if positions := range(max(start, 0), min(end, len(block.items))):
+                    positions = range(max(start, 0), min(end, len(block.items)))
+                    if positions:
                         yield self._table(block, positions)
-                    start, end = start - len(block.items), end - len(block.items)
+                    # Count from the first row of the next table.
+                    start -= len(block.items)
+                    end -= len(block.items)
+
+    def _facts(self, facts: Facts) -> RenderedBlock:
+        rows = []
+        for label_key, value in facts.values.items():
+            if value is not None:
+                rows.append(self._row(Text(label_key), value))
+        return RenderedBlock("facts", rows=tuple(rows))
 
     def _table(self, table: Table[Any], positions: range) -> RenderedBlock:
         rows = []
         for position in positions:
             row = table.to_row(table.items[position])
-            cells, buttons = self._row(row.title, *row.details), self._buttons(row.buttons)
-            link = self._encode(row.link) if row.link and self.is_available(row.link) else ""
+            cells = self._row(row.title, *row.details)
+            buttons = self._buttons(row.buttons)
+            link = ""
+            if row.link and self.is_available(row.link):
+                link = self._encode(row.link)
             rows.append(replace(cells, number=position + 1, link=link, buttons=buttons))
         return RenderedBlock(
             "table",
@@ -167,37 +185,42 @@ class _Rendering:
         )
 
     def _row(self, *values: Value) -> RenderedRow:
-        return RenderedRow(
-            tuple(map(self._html, values)), styles=tuple(map(self._cell_style, values))
-        )
+        cells = tuple(self._html(value) for value in values)
+        styles = tuple(self._cell_style(value) for value in values)
+        return RenderedRow(cells, styles=styles)
 
     def _cell_style(self, value: Value) -> Style:
-        if isinstance(value, Choice):
-            style = _style(value.text)._replace(options=self._buttons(value.options))
-            if value.date_button:
-                options = self._buttons([value.date_button])
-                return style._replace(options=options, field_date=str(value.text))
-            return style
-        return _style(value)
+        if not isinstance(value, Choice):
+            return _style(value)
+        style = _style(value.text)
+        if value.date_button:
+            options = self._buttons([value.date_button])
+            return style._replace(options=options, field_date=str(value.text))
+        return style._replace(options=self._buttons(value.options))
 
     def _with_chat_layout(self, rendered: RenderedScreen) -> RenderedScreen:
         """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""
-        source, actions, is_paged = rendered.source, rendered.actions, rendered.page_count > 1
-        counted = [action for action in actions if not action.is_ballot_option]
-        free_rows = MAX_ROWS if source else MAX_ROWS - chat_layout.count_rows(counted)
-        html, list_rows = chat_layout.lay_out_blocks(rendered.blocks, free_rows)
-        overflow = (
-            chat_layout.find_overflow(actions, len(list_rows), is_paged=is_paged) if source else []
-        )
-        rows = chat_layout.lay_out_buttons(
+        actions = rendered.actions
+        is_paged = rendered.page_count > 1
+        if rendered.source:
+            html, list_rows = chat_layout.lay_out_blocks(rendered.blocks, MAX_ROWS)
+            overflow = chat_layout.find_overflow(actions, len(list_rows), is_paged=is_paged)
+        else:
+            # "More" needs a source. So all buttons stay, and the list gets the remaining rows.
+            counted_actions = [action for action in actions if not action.is_ballot_option]
+            free_rows = MAX_ROWS - chat_layout.count_rows(counted_actions)
+            html, list_rows = chat_layout.lay_out_blocks(rendered.blocks, free_rows)
+            overflow = []
+
+        action_rows = chat_layout.lay_out_buttons(
             [action for action in actions if action not in overflow],
-            self._more_button(len(overflow), source),
-            self._page_button(rendered, "page-earlier-arrow", rendered.page - 1),
-            self._page_button(rendered, "page-later-arrow", rendered.page + 1),
+            self._more_button(len(overflow), rendered.source),
+            self._page_button(rendered, Text("page-earlier-arrow"), rendered.page - 1),
+            self._page_button(rendered, Text("page-later-arrow"), rendered.page + 1),
         )
         if is_paged:
             html += f"\n\n{self._page_footer(rendered)}"
-        return replace(rendered, html=html, buttons=(*list_rows, *rows))
+        return replace(rendered, html=html, buttons=(*list_rows, *action_rows))
 
     def _more_screen(self, rendered: RenderedScreen) -> RenderedScreen | None:
         """Return the buttons under "More", with a further "More" if needed; None if none is."""
@@ -212,57 +235,78 @@ class _Rendering:
         return None
 
     def _more_button(self, count: int, source: str) -> tuple[RenderedButton, ...]:
+        """Return the button that shows `count` hidden ones; () if there are none."""
+        if count == 0:
+            return ()
         more = Button(Text("more-button"), ShowMoreButtons(count, source)).as_back()
-        return self._buttons([more] if count else [])
+        return self._buttons([more])
 
     def _page_button(
-        self, rendered: RenderedScreen, key: str, page: int
+        self, rendered: RenderedScreen, label: Text, page: int
     ) -> tuple[RenderedButton, ...]:
-        button = Button(Text(key), ShowPage(page, rendered.source))
-        return self._buttons([button] if 0 <= page < rendered.page_count else [])
+        """Return the button that turns to a page; () if there is no such page."""
+        if not 0 <= page < rendered.page_count:
+            return ()
+        return self._buttons([Button(label, ShowPage(page, rendered.source))])
 
     def _page_footer(self, rendered: RenderedScreen) -> str:
         """Return the HTML of "Page 1 of 5", with a link to the website if there is one."""
         position = Text.of("page-position", page=rendered.page + 1, total=rendered.page_count)
         if self.page_url is None:
             return self._html(position)
-        url, label = escape(self.page_url(rendered.source)), self._html(Text("page-whole-list"))
+        url = escape(self.page_url(rendered.source))
+        label = self._html(Text("page-whole-list"))
         return f'{self._html(position)} · <a href="{url}">{label}</a>'
 
     def _buttons(self, buttons: Iterable[Button]) -> tuple[RenderedButton, ...]:
-        return tuple(
-            RenderedButton(
-                self._plain_text(button.label),
-                self._encode(button.callback),
-                button.url,
-                button.kind,
-                button.is_chosen,
-                button.is_ballot_option,
-            )
-            for button in buttons
-            if button.callback is None or self.is_available(button.callback)
+        """Translate and encode those of the buttons that are available."""
+        rendered = []
+        for button in buttons:
+            if button.callback is None or self.is_available(button.callback):
+                rendered.append(self._button(button))
+        return tuple(rendered)
+
+    def _button(self, button: Button) -> RenderedButton:
+        return RenderedButton(
+            self._plain_text(button.label),
+            self._encode(button.callback),
+            button.url,
+            button.kind,
+            button.is_chosen,
+            button.is_ballot_option,
         )
 
     def _html(self, value: Value) -> str:
-        return "" if value is None else self.translator.to_html(value, self.language)
+        if value is None:
+            return ""
+        return self.translator.to_html(value, self.language)
 
     def _plain_text(self, value: Value) -> str:
-        return "" if value is None else html_to_plain_text(self._html(value))
+        return html_to_plain_text(self._html(value))
 
     def _encode(self, callback: Callback | None) -> str:
-        return self.codec.encode(callback) if callback else ""
+        if callback is None:
+            return ""
+        return self.codec.encode(callback)
 
 
 def _estimate_heights(table: Table[Any]) -> list[int]:
     """Return the most keyboard rows that each item needs.
 
-    A row may cost queries, so the first ones stand for the rest.
+    Building a row may cost queries, so only the first ones are built. The rest are assumed to be as
+    high as the highest of those.
     """
     if table.to_row(table.items[0]).link:
         return [1] * len(table.items)
-    rows = map(table.to_row, table.items[:MAX_ITEMS_PER_PAGE])
-    heights = [1 if row.link else len(row.buttons) for row in rows]
-    return heights + [max(heights)] * (len(table.items) - len(heights))
+    heights = []
+    for item in table.items[:MAX_ITEMS_PER_PAGE]:
+        row = table.to_row(item)
+        if row.link:
+            heights.append(1)
+        else:
+            heights.append(len(row.buttons))
+    unmeasured_count = len(table.items) - len(heights)
+    return heights + [max(heights)] * unmeasured_count
 
 
 def _style(value: Value) -> Style:
@@ -270,5 +314,6 @@ def _style(value: Value) -> Style:
         return Style(value.tone)
     if isinstance(value, Progress):
         return Style("progress", value.done, value.total)
-    is_short_date = isinstance(value, date | ShortTime) and not isinstance(value, datetime)
-    return Style("date" if is_short_date else "")
+    if isinstance(value, date | ShortTime) and not isinstance(value, datetime):
+        return Style("date")
+    return Style("")

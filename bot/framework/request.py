@@ -27,6 +27,7 @@ if TYPE_CHECKING:
 
 
 RECEIPT_FALLBACK_DELAY = timedelta(seconds=20)
+"""How long the queued copy of a receipt waits for the direct reply to make it needless."""
 SYSTEM_ACTOR_REF = "system"
 """The actor recorded in the journal for actions that no person performed."""
 
@@ -58,27 +59,36 @@ class Notification:
     replaces_message_id: int | None = None
     """The chat message to edit instead of sending a new one."""
     is_deletion: bool = False
-    """Delete that message, and edit it only if Telegram forbids that."""
+    """Whether to delete that message instead, and edit it only if Telegram forbids that."""
 
     def to_message(self, body: str) -> NewMessage:
-        """Raise TypeError if its kind is checked before sending, but it is about nothing."""
-        kind, subject = self.kind, Subject.of(self.about) if self.about else None
-        if kind.before_send and subject is None:
-            raise TypeError(f"A message of the kind {kind.name!r} needs `about`")
-        return {
+        """Return the outbox row for this notification, given its rendered screen as JSON.
+
+        Raises:
+            TypeError: If its kind is checked before sending, but it is about no record.
+        """
+        message: NewMessage = {
             "person_id": self.recipient.person_id,
-            "kind": kind.name,
-            "key": f"{subject.key}:{self.key}" if subject else self.key,
+            "kind": self.kind.name,
+            "key": self.key,
             "body": body,
             "not_before": self.not_before,
             "expires_at": self.expires_at,
             "mentions_id": self.mentions_id,
-            "subject_type": subject.type if subject else None,
-            "subject_id": subject.id if subject else None,
+            "subject_type": None,
+            "subject_id": None,
             "replaces_message_id": self.replaces_message_id,
             "is_deletion": self.is_deletion,
-            "is_bulk": kind.is_bulk,
+            "is_bulk": self.kind.is_bulk,
         }
+        if self.about is not None:
+            subject = Subject.of(self.about)
+            message["key"] = f"{subject.key}:{self.key}"
+            message["subject_type"] = subject.type
+            message["subject_id"] = subject.id
+        elif self.kind.before_send:
+            raise TypeError(f"A message of the kind {self.kind.name!r} needs `about`")
+        return message
 
 
 @dataclass(frozen=True)
@@ -87,12 +97,12 @@ class Sender:
 
     address: Address
     name: str
-    """Empty if the channel reports none, as after signing in by email."""
+    """The account's name; "" if the channel reports none, as after signing in by email."""
     language_code: str = ""
     session: str = ""
     """The name of the browser session that the request came through; "" if there is none."""
     link_subject: Subject | None = field(default=None, kw_only=True)
-    """Set if the request comes from an emailed link that was signed for this subject."""
+    """The subject for which the emailed link was signed, if the request comes from one."""
 
 
 @dataclass(frozen=True)
@@ -132,9 +142,8 @@ class Context:
 
     def refresh_live_cards(self, callback: Callback) -> None:
         """Schedule an update of the notifications that were sent with `Screen.live == callback`."""
-        self.store.live_cards.mark_stale(
-            mark_permanent(self.app.renderer.codec.encode(callback)), self.now
-        )
+        data = mark_permanent(self.app.renderer.codec.encode(callback))
+        self.store.live_cards.mark_stale(data, self.now)
 
     def notify(
         self,
@@ -173,12 +182,13 @@ class Context:
         """Queue messages in order with one statement, rendering a screen once per language."""
         bodies: dict[tuple[int, str], str] = {}
         messages = []
-        for each in list(notifications):  # the list keeps the screens, and so their ids, alive
-            language = Language(each.recipient.language)
-            key = (id(each.screen), language)
+        # The list keeps every screen alive, so that Python cannot give its id to another one.
+        for notification in list(notifications):
+            language = Language(notification.recipient.language)
+            key = (id(notification.screen), language)
             if key not in bodies:
-                bodies[key] = self.app.renderer.render(each.screen, language).to_json()
-            messages.append(each.to_message(bodies[key]))
+                bodies[key] = self.app.renderer.render(notification.screen, language).to_json()
+            messages.append(notification.to_message(bodies[key]))
         self.store.outbox.enqueue_all(messages, self.now)
 
     def notify_all(  # noqa: PLR0913 - as `notify`

@@ -16,7 +16,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from functools import cache, partial, wraps
+from functools import cache, partial, update_wrapper, wraps
 from inspect import signature
 from typing import Any, TypeVar, get_type_hints
 
@@ -34,7 +34,7 @@ from bot.framework.feature import (
     Route,
     merge_features,
 )
-from bot.framework.forms.engine import Answers, Form
+from bot.framework.forms.engine import Answers, Draft, Form
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.forms.subjects import pack_callback, unpack_callback
 from bot.framework.permissions import Permission
@@ -98,7 +98,8 @@ class Routes:
         if setting:
             self.menu_entry(callback_type(), *setting, permission=permission, is_setting=True)
         if dashboard:
-            section = DashboardSection(dashboard[0], callback_type(), dashboard[1])
+            label, position = dashboard
+            section = DashboardSection(label, callback_type(), position)
             self._parts.append(Feature(dashboard=(section,)))
 
         def register(handler: H) -> H:
@@ -113,7 +114,7 @@ class Routes:
                 section=self._section,
                 functions=(handler,),
                 allows_email_link=allows_email_link,
-                authorise=authorise and _bind(authorise),
+                authorise=_bind_optional(authorise),
             )
             self._parts.append(Feature(routes=(route,)))
             return handler
@@ -136,7 +137,7 @@ class Routes:
 
         def register(handler: H) -> H:
             route = Route(
-                name, _bind(handler), permission or self._permission, refresh and _bind(refresh)
+                name, _bind(handler), permission or self._permission, _bind_optional(refresh)
             )
             self._parts.append(Feature(routes=(route,)))
             return handler
@@ -187,13 +188,14 @@ class Routes:
                 permission or self._permission,
                 refresh=_bind(refresh),
                 section=self._section,
-                functions=(handler, refresh, *filter(None, [confirm])),
+                functions=_without_none(handler, refresh, confirm),
                 allows_email_link=allows_email_link,
-                authorise=authorise and _bind(authorise),
+                authorise=_bind_optional(authorise),
             )
             if confirm:
-                run = wraps(handler)(partial(run_if_agreed, route, _bind(confirm)))
-                route = replace(route, handler=run, confirmed_handler=run)
+                ask_first = partial(run_if_agreed, route, _bind(confirm))
+                update_wrapper(ask_first, handler)
+                route = replace(route, handler=ask_first, confirmed_handler=ask_first)
             self._parts.append(Feature(routes=(_ask_for_whom(route, acting),)))
             return handler
 
@@ -228,13 +230,10 @@ class Routes:
             checks: See `FormRoute.checks`.
         """
         permission = permission or self._permission
-        unpack = partial(unpack_callback, callback_type or Callback)
+        opener_type = callback_type or Callback
 
         def open_form(request: Request, callback: Callback) -> Screen:
             return open_form_with_defaults(request, form, pack_callback(callback))
-
-        def on_subject(function: Callable[..., T]) -> Callable[[Request, int], T]:
-            return lambda request, subject: _call(function, request, unpack(subject))
 
         def register(handler: H) -> H:
             if callback_type:
@@ -245,7 +244,7 @@ class Routes:
                     refresh=_bind(refresh),
                     section=self._section,
                     opens_form=form,
-                    functions=tuple(filter(None, [handler, refresh, initial, preview])),
+                    functions=_without_none(handler, refresh, initial, preview),
                 )
                 self._parts.append(Feature(routes=(_ask_for_whom(opener, acting),)))
             if command:
@@ -254,18 +253,19 @@ class Routes:
             form_route = FormRoute(
                 form,
                 permission,
-                lambda request, draft: _call(
-                    handler, request, unpack(draft.subject), draft.answers
-                ),
-                on_subject(refresh),
+                submit=_bind_to_draft(handler, opener_type),
+                refresh=_bind_to_subject(refresh, opener_type),
                 checks=checks or {},
-                subject=lambda subject: object_ids(unpack(subject)),
-                authorise=on_subject(_check_acting) if acting else None,
-                initial=on_subject(initial) if initial else None,
+                subject=lambda subject: object_ids(unpack_callback(opener_type, subject)),
                 submit_label=submit_label,
-                warning=preview
-                and (lambda r, draft: _call(preview, r, unpack(draft.subject), draft.answers)),
             )
+            if acting:
+                check_acting = _bind_to_subject(_check_acting, opener_type)
+                form_route = replace(form_route, authorise=check_acting)
+            if initial:
+                form_route = replace(form_route, initial=_bind_to_subject(initial, opener_type))
+            if preview:
+                form_route = replace(form_route, warning=_bind_to_draft(preview, opener_type))
             self._parts.append(Feature(forms=(form_route,)))
             return handler
 
@@ -282,12 +282,19 @@ class Routes:
 
     def feature(self, *record_types: RecordType[Any], hooks: Feature | None = None) -> Feature:
         """Return everything declared so far, with these record types and any other hooks."""
-        return merge_features([*self._parts, *map(_declare, record_types), hooks or Feature()])
+        parts = list(self._parts)
+        parts += [_declare(record_type) for record_type in record_types]
+        if hooks is not None:
+            parts.append(hooks)
+        return merge_features(parts)
 
 
 def _declare(record_type: RecordType[Any]) -> Feature:
     """Return the policy of a record type, and the forms that edit and cancel its records."""
-    name, questions = record_type.name, record_type.editing.form.questions
+    name = record_type.name
+    if not record_type.policy.covers(record_type.editing.permission):
+        raise ValueError(f"The policy of {name!r} lacks the permission to edit")
+
     form_route = partial(
         FormRoute,
         permission=record_type.editing.permission,
@@ -295,27 +302,37 @@ def _declare(record_type: RecordType[Any]) -> Feature:
         subject=lambda record_id: {name: record_id},
         authorise=partial(editing.get_uncancelled, record_type),
     )
+    conflict_checks: dict[str, AnswerCheck] = {}
+    for question in record_type.editing.form.questions:
+        conflict_checks[question.key] = partial(editing.ask_again, record_type, question.key)
     edit = form_route(
         editing.edit_form(record_type),
         submit=partial(editing.save_edit, record_type),
         initial=partial(editing.initial_answers, record_type),
-        checks={q.key: partial(editing.ask_again, record_type, q.key) for q in questions},
+        checks=conflict_checks,
     )
-    cancel = form_route(
-        editing.cancel_form(record_type),
-        submit=partial(editing.submit_cancellation, record_type),
-        warning=partial(editing.describe_cancellation, record_type),
-    )
-    if not record_type.policy.covers(record_type.editing.permission):
-        raise ValueError(f"The policy of {name!r} lacks the permission to edit")
+    forms = [edit]
+    if record_type.removal.cancel:
+        cancel = form_route(
+            editing.cancel_form(record_type),
+            submit=partial(editing.submit_cancellation, record_type),
+            warning=partial(editing.describe_cancellation, record_type),
+        )
+        forms.append(cancel)
     return Feature(
         record_types={name: record_type},
         policies={name: replace(record_type.policy, load=record_type.get)},
-        forms=(edit, cancel) if record_type.removal.cancel else (edit,),
+        forms=tuple(forms),
     )
 
 
+def _without_none(*functions: Callable[..., object] | None) -> tuple[Callable[..., object], ...]:
+    return tuple(function for function in functions if function is not None)
+
+
 def _bind(function: Callable[..., T]) -> Callable[[Request, Callback], T]:
+    """Wrap a declared function so that its parameters are filled from a callback."""
+
     @wraps(function)
     def bound(request: Request, callback: Callback) -> T:
         return _call(function, request, callback)
@@ -323,30 +340,63 @@ def _bind(function: Callable[..., T]) -> Callable[[Request, Callback], T]:
     return bound
 
 
+def _bind_optional(function: Callable[..., T] | None) -> Callable[[Request, Callback], T] | None:
+    if function is None:
+        return None
+    return _bind(function)
+
+
+def _bind_to_subject(
+    function: Callable[..., T], opener_type: type[Callback]
+) -> Callable[[Request, int], T]:
+    """Wrap a function so that its parameters are filled from the button that opened a form."""
+
+    def bound(request: Request, subject: int) -> T:
+        return _call(function, request, unpack_callback(opener_type, subject))
+
+    return bound
+
+
+def _bind_to_draft(
+    function: Callable[..., T], opener_type: type[Callback]
+) -> Callable[[Request, Draft], T]:
+    """Wrap a function like `_bind_to_subject`, and let it take the draft's `answers` too."""
+
+    def bound(request: Request, draft: Draft) -> T:
+        callback = unpack_callback(opener_type, draft.subject)
+        return _call(function, request, callback, draft.answers)
+
+    return bound
+
+
 @cache
 def _parameter_names(function: Callable[..., object]) -> Sequence[str]:
+    """Return the names of the parameters after `request`."""
     return list(signature(function).parameters)[1:]
 
 
 def _call(
     function: Callable[..., T], request: Request, callback: Callback, answers: Answers | None = None
 ) -> T:
+    """Call a declared function with the arguments that it names; see the module's docstring."""
     values = {**vars(callback), "callback": callback, "answers": answers}
-
-    def argument(name: str) -> object:
+    arguments: list[object] = []
+    for name in _parameter_names(function):
         if name == acting_module.FIELD:
-            if (acting_for := _resolve_acting(request, callback)) is None:
+            acting_for = _resolve_acting(request, callback)
+            if acting_for is None:
                 raise Refusal("button-expired")
-            return acting_for
-        if name in values:
-            return values[name]
-        return request.app.features.policies[name].load(request, values[f"{name}_id"])
-
-    return function(request, *map(argument, _parameter_names(function)))
+            arguments.append(acting_for)
+        elif name in values:
+            arguments.append(values[name])
+        else:
+            policy = request.app.features.policies[name]
+            arguments.append(policy.load(request, values[f"{name}_id"]))
+    return function(request, *arguments)
 
 
 def _check_acting(_request: Request, acting_for: ActingFor) -> ActingFor:
-    """Filling in the parameter raises Refusal if the user may not act for the organisation."""
+    """Ask for `acting_for`, so that `_call` refuses a user who may not act for it."""
     return acting_for
 
 
@@ -362,7 +412,9 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
         return route
 
     def list_acting(request: Request, callback: Callback) -> list[ActingFor]:
-        concerned_ids = _call(acting.among, request, callback) if acting.among else None
+        concerned_ids = None
+        if acting.among:
+            concerned_ids = _call(acting.among, request, callback)
         return acting_module.list_candidates(request, acting, concerned_ids)
 
     @wraps(route.handler)
@@ -374,7 +426,7 @@ def _ask_for_whom(route: Route, acting: Acting | None) -> Route:
         resolved = replace(callback, **{acting_module.FIELD: acting_for.organisation_id})
         return route.handler(request, resolved)
 
-    functions = (*route.functions, *filter(None, [acting.among]))
+    functions = _without_none(*route.functions, acting.among)
     return replace(route, handler=handle, list_acting=list_acting, functions=functions)
 
 
@@ -402,13 +454,15 @@ def check_parameters(features: Feature) -> None:
 def _available_types(
     features: Feature, route: Route, callback_type: type[Callback]
 ) -> dict[str, object]:
+    """Return the parameters that a route can fill, as {name: type}."""
     available: dict[str, object] = dict(callback_type.FIELD_TYPES)
     for name, policy in features.policies.items():
         if f"{name}_id" in available and policy.load is not keep_id:
             record_type = features.record_types.get(name)
-            available[name] = (
-                record_type.model if record_type else get_type_hints(policy.load).get("return")
-            )
+            if record_type:
+                available[name] = record_type.model
+            else:
+                available[name] = get_type_hints(policy.load).get("return")
     if bool(route.list_acting) != (acting_module.FIELD in available):
         raise TypeError(
             f"{callback_type.__name__} needs both `acting` and the field {acting_module.FIELD}"

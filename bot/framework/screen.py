@@ -1,4 +1,8 @@
-"""The channel-independent response of a handler: typed blocks and buttons."""
+"""The channel-independent response of a handler: typed blocks and buttons.
+
+A view returns whole lists and all its buttons, marked by purpose. `rendering.py` translates and
+pages them, and each channel lays out the result in its own way.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +57,10 @@ class Markup:
 
 @dataclass(frozen=True)
 class ShortTime:
-    """A time that reads «завтра, 11:00» or «5 июля, 11:00». Not for notices, which are kept."""
+    """A time that is short near today: "tomorrow, 11:00" or "5 July, 11:00".
+
+    Do not use it in notices, which are still read days later.
+    """
 
     at: datetime
     now: datetime
@@ -102,7 +109,10 @@ class Choice:
     text: Value
     options: Sequence[Button]
     date_button: Button | None = None
-    """Replaces the options if `text` is a date. A page adds the chosen one to its data, as ISO."""
+    """The button that replaces the options if `text` is a date.
+
+    A page adds the chosen date to the button's data, in ISO format.
+    """
 
 
 Value = (
@@ -151,7 +161,7 @@ class Button:
     is_chosen: bool = False
     """Whether this option is the answer in force, such as the vote already cast."""
     is_ballot_option: bool = False
-    """All options of a ballot or poll are shown, however many rows of a chat they take."""
+    """Whether it is an option of a ballot or poll, which a chat never moves under "More"."""
 
     def as_option(self, *, is_chosen: bool = False) -> Button:
         return Button(self.label, self.callback, self.url, ButtonKind.OPTION, is_chosen)
@@ -177,7 +187,7 @@ class Button:
 
 @dataclass(frozen=True)
 class Heading:
-    """The first heading is the title of a page or email. Text above it reports what was done."""
+    """A title. The first one names the page or email, and text above it reports what was done."""
 
     text: Value
 
@@ -208,13 +218,16 @@ class Table(Generic[T]):
 
     items: Sequence[T]
     to_row: Callable[[T], Row]
-    """Called only for the rows that are needed, within the transaction, so items may be ids."""
+    """Builds an item's row.
+
+    It is called within the transaction, and only for the rows that are needed, so items may be ids.
+    """
     columns: Sequence[str] = ()
     """Locale keys of the column headings, starting with that of `Row.title`."""
     main_columns: int = 3
     """How many of the columns a chat shows."""
     caption: Text | None = None
-    """Shown above the rows, unless there are none."""
+    """A title that is shown above the rows, unless there are none."""
     is_numbered: bool = False
     """Whether the positions mean something, as in an agenda."""
     min_chat_rows: int = 3
@@ -233,7 +246,7 @@ class Attachments:
     """Uploaded files. In a chat a single one gets the text as its caption."""
 
     references: str
-    """Separated by spaces, each "document:<file id>" or "photo:<file id>"."""
+    """The files, separated by spaces, each "document:<file id>" or "photo:<file id>"."""
 
 
 @dataclass(frozen=True)
@@ -288,7 +301,7 @@ class Screen:
     blocks: tuple[Block, ...]
     """The content. If empty, only the buttons of the pressed message change."""
     buttons: tuple[Button, ...] = ()
-    """The most useful first: a chat moves those that do not fit under "More"."""
+    """The actions, most useful first: a chat moves those that do not fit under "More"."""
     source: Callback | None = None
     """The read-only callback that shows this screen, and so its address on the web.
 
@@ -299,7 +312,7 @@ class Screen:
     alert: Text | None = None
     """A pop-up shown in response to the button press."""
     send_as_new: bool = False
-    """Send a new message and leave the previous one unchanged, with its buttons."""
+    """Whether to send a new message and leave the previous one unchanged, with its buttons."""
     is_refusal: bool = False
     """Whether the screen explains why the user's input was rejected."""
     field_errors: Mapping[str, Refusal] = field(default_factory=dict)
@@ -313,11 +326,14 @@ class Screen:
     refreshed on `Context.refresh_live_cards`.
     """
     permanent: bool = False
-    """Send as a new, permanent message."""
+    """Whether to send it as a new message that later screens do not replace."""
     has_secret: bool = False
-    """This is the receipt of a secret vote. The WAL is emptied first; a page shows it only once."""
+    """Whether this is the receipt of a secret vote.
+
+    The database's write-ahead log is emptied before it is sent, and a page shows it only once.
+    """
     edit_in_place: bool = False
-    """Replace the pressed message even if it is permanent: this is the same card, updated."""
+    """Whether this is the pressed card, updated, and so replaces even a permanent message."""
     calendar: str = ""
     """An .ics file for an email to attach, where no button can lead to it any more."""
 
@@ -335,12 +351,17 @@ class Screen:
 
     @property
     def primary_button(self) -> Button | None:
-        return next((button for button in self.buttons if button.kind is ButtonKind.PRIMARY), None)
+        for button in self.buttons:
+            if button.kind is ButtonKind.PRIMARY:
+                return button
+        return None
 
     @property
     def file(self) -> TextFile | LazyFile | None:
-        files = (block for block in self.blocks if isinstance(block, TextFile | LazyFile))
-        return next(files, None)
+        for block in self.blocks:
+            if isinstance(block, TextFile | LazyFile):
+                return block
+        return None
 
 
 def screen(
@@ -351,10 +372,27 @@ def screen(
     text_input: TextInput | None = None,
 ) -> Screen:
     """Build a screen, leaving out the blocks and buttons that are None."""
-    content: tuple[Block, ...] = tuple(filter(None, blocks))
-    return Screen(content, tuple(filter(None, buttons)), source, live=live, text_input=text_input)
+    return Screen(
+        blocks=tuple(block for block in blocks if block),
+        buttons=tuple(button for button in buttons if button),
+        source=source,
+        live=live,
+        text_input=text_input,
+    )
+
+
+_WEEKDAY_LABELS = {
+    1: Text("weekday-1"),
+    2: Text("weekday-2"),
+    3: Text("weekday-3"),
+    4: Text("weekday-4"),
+    5: Text("weekday-5"),
+    6: Text("weekday-6"),
+    7: Text("weekday-7"),
+}
+"""The days of the week by their ISO numbers, from Monday."""
 
 
 def date_with_weekday(day: date) -> Text:
     """Return «5 июля 2016 г., вторник» or "5 July 2016, Tuesday"."""
-    return Text.of("day-and-weekday", day=day, weekday=Text(f"weekday-{day.isoweekday()}"))
+    return Text.of("day-and-weekday", day=day, weekday=_WEEKDAY_LABELS[day.isoweekday()])

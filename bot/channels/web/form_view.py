@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.channels.web.cards import without_actions
-from bot.framework.forms import engine, fields, pickers, services, views
+from bot.framework.forms import engine, fields, pickers, services, text_keys
 from bot.framework.forms.callbacks import LeaveForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.phones import spell_out_extension
@@ -52,7 +52,7 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         if draft.subject:
             subject = request.render(route.refresh(request, draft.subject), request.language)
     submit_key = request.app.renderer.translator.choose_key(
-        f"form-send-{draft.form}", "form-complete"
+        text_keys.submit_key(route.form), "form-complete"
     )
     questions = fields.page_questions(route.form, draft.answers)
     return FormView(
@@ -72,12 +72,14 @@ def _load_field(
     request: Request, draft: Draft, question: Question, entered: Mapping[str, str]
 ) -> Field:
     form = request.app.forms[draft.form].form
-    prompt = views.prompt_name(form, question, draft.answers)
-    label_key = request.app.renderer.translator.choose_key(f"field-{prompt}", f"question-{prompt}")
+    label_key = request.app.renderer.translator.choose_key(
+        text_keys.field_key(form, question, draft.answers),
+        text_keys.prompt_key(form, question, draft.answers),
+    )
     value = fields.field_text(question, draft, request.app.zone)
     labels = pickers.list_options(request, question, draft.subject)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
-    options |= {choice: Text(f"{question.label_prefix}-{choice}") for choice in question.choices}
+    options |= {choice: Text(text_keys.choice_key(question, choice)) for choice in question.choices}
     if question.widget is Widget.PHONE and value:
         translator = request.app.renderer.translator
         value = translator.to_plain_text(spell_out_extension(value), request.language)

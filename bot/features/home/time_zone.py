@@ -17,6 +17,7 @@ from zoneinfo import ZoneInfo
 from bot.features.home import places
 from bot.framework.confirmation import Confirmation
 from bot.framework.forms.engine import QuestionNeededError, Widget
+from bot.framework.forms.text_keys import label_key
 from bot.framework.i18n import Language, Translator
 from bot.framework.records import copies, editing, history
 from bot.framework.records.declaration import RecordType, type_of
@@ -143,7 +144,7 @@ def _tell(
         lines = tuple(
             Text.of(
                 "history-was-now",
-                label=Text(f"label-{key}"),
+                label=Text(label_key(key)),
                 old=Translator(old_zone).format_datetime(old, language),
                 new=times[key],
             )

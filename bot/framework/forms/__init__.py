@@ -1,0 +1,20 @@
+"""Forms: questionnaires that a chat asks step by step, and the website shows as one page.
+
+A feature describes a `Form` as data and declares its submit handler with `Routes.form`. What a user
+has answered so far is a `Draft`. Drafts are rows in the database, so they survive a restart. A
+person may have several, but only one is open in the chat and takes what they type there.
+
+* `engine`: `Form`, `Question` and `Draft`, and the pure functions that move between steps.
+* `questions`: builders of common questions, such as `choice_question`, `pick` and `switch`.
+* `text_keys`: the keys of the messages that are named after a form or a question.
+* `services`: opening, answering, submitting and leaving a form.
+* `handlers`, `callbacks`: the buttons that all forms share.
+* `views`, `pickers`: the screens of the steps in a chat.
+* `fields`: the same form as the fields of a web page.
+* `subjects`: how the button that opened a form is stored in its draft.
+
+A question that has a default is not asked: it appears only in the review, where it can be changed.
+Answers are checked again at submission, since a date may have passed or an option have gone
+meanwhile. A submit handler that finds it needs another answer raises `QuestionNeededError`, which
+rolls back its work and asks that question.
+"""

@@ -17,6 +17,8 @@ class StepCallback(Callback):
 
 
 class ChooseAnswer(StepCallback, tag="fa"):
+    """Answer the current question with a choice or a suggestion."""
+
     value: Annotated[str, MAX_ANSWER_BYTES]
     """A choice, a suggested correction, or "#<index>" of one of the question's suggestions."""
 
@@ -29,11 +31,13 @@ class PickOption(StepCallback, tag="fp"):
 
 
 class ShowOptions(StepCallback, tag="fq"):
+    """Show another page of a picker's options, counted from 0."""
+
     page: int
 
 
 class StepBack(StepCallback, tag="fb"):
-    pass
+    """Go back to the previous question."""
 
 
 class SkipQuestion(StepCallback, tag="fs"):
@@ -49,16 +53,20 @@ class LeaveForm(StepCallback, tag="fl"):
 
 
 class EditAnswer(StepCallback, tag="fc"):
+    """Reopen a question from the review, or flip a switch."""
+
     question_key: Annotated[str, 40]
 
 
 class SubmitForm(StepCallback, tag="fd"):
+    """Submit the form. It names the form, so that a repeated press can show the subject."""
+
     form_subject: int
     form_name: Annotated[str, 28]
 
 
 class ResumeForm(Callback, tag="fr"):
-    """Works for as long as its draft exists."""
+    """Show a draft's current step. It has no version, and so works as long as the draft exists."""
 
     form_subject: int
     form_name: Annotated[str, 28]
@@ -69,4 +77,4 @@ class RestartForm(StepCallback, tag="fx"):
 
 
 class DeleteDraft(StepCallback, tag="fz"):
-    pass
+    """Delete a draft that was saved for later."""

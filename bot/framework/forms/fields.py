@@ -12,9 +12,14 @@ from bot.lib.parsing.rich_text import RichText, html_to_text_with_urls, strip_ht
 
 def page_questions(form: Form, answers: Answers) -> list[Question]:
     """Return the questions that apply now, or would after another choice on the same page."""
-    hidden = answers.get(HIDDEN_KEY, "").split()
-    candidates = (q for q in form.questions if q.key not in hidden)
-    return [q for q in candidates if q.when(answers) or find_condition(form, q, answers)]
+    hidden_keys = answers.get(HIDDEN_KEY, "").split()
+    questions = []
+    for question in form.questions:
+        if question.key in hidden_keys:
+            continue
+        if question.when(answers) or find_condition(form, question, answers):
+            questions.append(question)
+    return questions
 
 
 def find_condition(form: Form, question: Question, answers: Answers) -> Mapping[str, list[str]]:

@@ -16,7 +16,7 @@ from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.USE_OWN_DATA)
-"""Open to any registered user: each handler authorises the form itself."""
+"""The shared routes. Any registered user may press them: each handler authorises the form."""
 
 
 def _get_draft(request: Request, callback: callbacks.StepCallback) -> Draft:
@@ -35,9 +35,11 @@ def choose_answer(request: Request, callback: callbacks.ChooseAnswer) -> Screen:
     question = engine.current_question(request.app.forms[draft.form].form, draft)
     if question is None or question.accepts_files:
         raise Refusal("form-out-of-date")
-    suggested = question.suggest(draft.answers).answers
-    by_id = {f"#{index}": answer for index, (_, answer) in enumerate(suggested)}
-    return services.handle_answer(request, draft, by_id.get(callback.value, callback.value))
+    suggestions = question.suggest(draft.answers).answers
+    for index, (_label, suggested_answer) in enumerate(suggestions):
+        if callback.value == f"#{index}":
+            return services.handle_answer(request, draft, suggested_answer)
+    return services.handle_answer(request, draft, callback.value)
 
 
 def _get_picker(request: Request, callback: callbacks.StepCallback) -> tuple[Draft, Question]:
@@ -50,6 +52,7 @@ def _get_picker(request: Request, callback: callbacks.StepCallback) -> tuple[Dra
 
 @routes.button(callbacks.PickOption, refresh=services.show_open_form)
 def pick_option(request: Request, callback: callbacks.PickOption) -> Screen:
+    """Tick or untick a picker's option, or take a file out of a list."""
     draft, question = _get_picker(request, callback)
     if question.is_file_list:
         draft = pickers.without_file(request, question, draft, callback.option)

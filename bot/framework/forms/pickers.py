@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from math import ceil
 
-from bot.framework.forms import callbacks
+from bot.framework.forms import callbacks, text_keys
 from bot.framework.forms.engine import (
     Answers,
     Draft,
@@ -17,7 +17,7 @@ from bot.framework.forms.engine import (
     Widget,
     applicable_questions,
 )
-from bot.framework.forms.questions import picked_ids
+from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context
 from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.parsing.text_folding import contains_words, fold_case
@@ -31,46 +31,57 @@ def list_options(context: Context, question: Question, subject: int) -> Mapping[
     """Return {id: label} of what can be picked; {} for any other kind of question."""
     if question.subject_options:
         return question.subject_options(context, subject)
-    return question.options(context) if question.options else {}
+    if question.options:
+        return question.options(context)
+    return {}
 
 
 def in_words(context: Context, question: Question, value: str, subject: int = 0) -> str:
     """Replace the ids of a picker or the references of files with names; keep other answers."""
     if question.is_picker:
-        labels = question.labels
-        options = labels(context) if labels else list_options(context, question, subject)
-        names = [options.get(id_, f"#{id_}") for id_ in picked_ids(value)]
+        if question.labels:
+            labels = question.labels(context)
+        else:
+            labels = list_options(context, question, subject)
+        names = [labels.get(option_id, f"#{option_id}") for option_id in picked_ids(value)]
     elif question.input_kind is InputKind.FILE:
         names = [file.name for file in context.store.files.list_by_reference(value.split())]
     else:
         return value
-    hidden = len(names) - MAX_NAMES_SHOWN
-    return ", ".join(names[:MAX_NAMES_SHOWN]) + (f", … (+{hidden})" if hidden > 0 else "")
+    text = ", ".join(names[:MAX_NAMES_SHOWN])
+    omitted_count = len(names) - MAX_NAMES_SHOWN
+    if omitted_count > 0:
+        text += f", … (+{omitted_count})"
+    return text
 
 
 def answers_in_words(
     context: Context, form: Form, answers: Answers, subject: int = 0
 ) -> dict[str, str]:
     """Apply `in_words` to all answers, for showing them."""
-    answered = [question for question in form.questions if question.key in answers]
-    return {
-        **answers,
-        **{q.key: in_words(context, q, answers[q.key], subject) for q in answered},
-    }
+    readable = dict(answers)
+    for question in form.questions:
+        if question.key in answers:
+            readable[question.key] = in_words(context, question, answers[question.key], subject)
+    return readable
 
 
 def find_stale_answer(context: Context, form: Form, draft: Draft) -> tuple[Question, str] | None:
-    """Return a picker whose answer has an id that is no longer offered, and the rest of it.
+    """Find a picker whose answer has an id that is no longer offered.
 
-    What an edited record already had is not checked.
+    Returns the question and its answer without such ids, or None if all answers are fine. What an
+    edited record already had is not checked.
     """
     for question in applicable_questions(form, draft.answers):
-        if question.is_picker:
-            kept = picked_ids(draft.initial_answers.get(question.key, "")) if form.is_edit else []
-            allowed = {*list_options(context, question, draft.subject), *kept}
-            ids = picked_ids(draft.answers.get(question.key, ""))
-            if not allowed.issuperset(ids):
-                return question, " ".join(str(id_) for id_ in ids if id_ in allowed)
+        if not question.is_picker:
+            continue
+        allowed_ids = set(list_options(context, question, draft.subject))
+        if form.is_edit:
+            allowed_ids.update(picked_ids(draft.initial_answers.get(question.key, "")))
+        ids = picked_ids(draft.answers.get(question.key, ""))
+        if not allowed_ids.issuperset(ids):
+            remaining = [str(option_id) for option_id in ids if option_id in allowed_ids]
+            return question, " ".join(remaining)
     return None
 
 
@@ -79,8 +90,9 @@ def with_unlisted(context: Context, question: Question, draft: Draft, posted: st
     if posted and question.widget is not Widget.CHECKBOXES:
         return posted
     options = list_options(context, question, draft.subject)
-    had = picked_ids(draft.initial_answers.get(question.key, ""))
-    return " ".join([*posted.split(), *(str(id_) for id_ in had if id_ not in options)])
+    initial_ids = picked_ids(draft.initial_answers.get(question.key, ""))
+    unlisted = [str(option_id) for option_id in initial_ids if option_id not in options]
+    return " ".join(posted.split() + unlisted)
 
 
 def with_ticks(question: Question, draft: Draft, ids: Sequence[int], *, is_ticked: bool) -> Draft:
@@ -89,8 +101,11 @@ def with_ticks(question: Question, draft: Draft, ids: Sequence[int], *, is_ticke
     Its version stays, so that quick presses on one message all count.
     """
     ticked = set(picked_ids(draft.answers.get(question.key, "")))
-    ticked = ticked | set(ids) if is_ticked else ticked - set(ids)
-    answers = {**draft.answers, question.key: " ".join(map(str, sorted(ticked)))}
+    if is_ticked:
+        ticked.update(ids)
+    else:
+        ticked.difference_update(ids)
+    answers = {**draft.answers, question.key: to_picked(ticked)}
     if not (ticked or question.optional):
         del answers[question.key]
     return replace(draft, answers=answers)
@@ -107,16 +122,35 @@ def match_typed(
         Refusal: If a name fits no option.
     """
     options = list_options(context, question, draft.subject)
-    is_list = question.widget is Widget.CHECKBOXES and text not in options.values()
-    named: list[int] = []
-    fitting: list[int] = []
-    for words in filter(str.strip, re.split(r"[,;\n]", text) if is_list else [text]):
-        ids = [id_ for id_, label in options.items() if contains_words(label, words)]
-        exact = [id_ for id_ in ids if fold_case(options[id_]) == fold_case(words.strip())]
+    names = [text]
+    if question.widget is Widget.CHECKBOXES and text not in options.values():
+        names = re.split(r"[,;\n]", text)
+
+    named_ids: list[int] = []
+    fitting_ids: list[int] = []
+    for name in names:
+        if not name.strip():
+            continue
+        ids = _find_options(options, name)
         if not ids:
-            raise Refusal("pick-not-found", words=words.strip())
-        (named if len(exact or ids) == 1 else fitting).extend(exact or ids)
-    return named, fitting
+            raise Refusal("pick-not-found", words=name.strip())
+        if len(ids) == 1:
+            named_ids += ids
+        else:
+            fitting_ids += ids
+    return named_ids, fitting_ids
+
+
+def _find_options(options: Mapping[int, str], name: str) -> list[int]:
+    """Return the options with exactly this name or, if there are none, those with its words."""
+    fitting_ids = []
+    exact_ids = []
+    for option_id, label in options.items():
+        if contains_words(label, name):
+            fitting_ids.append(option_id)
+            if fold_case(label) == fold_case(name.strip()):
+                exact_ids.append(option_id)
+    return exact_ids or fitting_ids
 
 
 def picker_screen(
@@ -127,72 +161,87 @@ def picker_screen(
     page: int = 0,
     only_ids: Sequence[int] = (),
 ) -> Screen:
-    """Show a page of a picker's options, counted from 0, or only those that fit a typed text."""
+    """Show a page of a picker's options, counted from 0, or only those that fit a typed text.
+
+    The pages form a ring: the one after the last is the first.
+    """
+    form = context.app.forms[draft.form].form
     options = list_options(context, question, draft.subject)
     answer = draft.answers.get(question.key, "")
-    page_count = ceil(len(options) / OPTIONS_PER_PAGE) or 1
+    ticked_ids = picked_ids(answer)
+    page_count = max(ceil(len(options) / OPTIONS_PER_PAGE), 1)
     page %= page_count
-    shown_ids = (only_ids or list(options)[page * OPTIONS_PER_PAGE :])[:OPTIONS_PER_PAGE]
-    is_many, ticked = question.widget is Widget.CHECKBOXES, picked_ids(answer)
-    buttons = [
-        Button(
-            Text.of("as-is", text=options[id_]),
-            callbacks.PickOption(draft.version, id_, int(not (is_many and id_ in ticked))),
-        ).as_option(is_chosen=id_ in ticked)
-        for id_ in shown_ids
-    ]
+    if only_ids:
+        shown_ids = only_ids[:OPTIONS_PER_PAGE]
+    else:
+        start = page * OPTIONS_PER_PAGE
+        shown_ids = list(options)[start : start + OPTIONS_PER_PAGE]
+
+    buttons = []
+    for option_id in shown_ids:
+        is_ticked = option_id in ticked_ids
+        press_unticks = is_ticked and question.widget is Widget.CHECKBOXES
+        pick = callbacks.PickOption(draft.version, option_id, is_ticked=int(not press_unticks))
+        label = Text.of("as-is", text=options[option_id])
+        buttons.append(Button(label, pick).as_option(is_chosen=is_ticked))
     if page_count > 1:
-        turns = {"page-earlier": (page - 1) % page_count, "page-later": page + 1}
-        buttons += [
-            Button(Text(label), callbacks.ShowOptions(draft.version, number))
-            for label, number in turns.items()
-        ]
-    if ticked and is_many:
+        earlier = callbacks.ShowOptions(draft.version, (page - 1) % page_count)
+        later = callbacks.ShowOptions(draft.version, page + 1)
+        buttons.append(Button(Text("page-earlier"), earlier))
+        buttons.append(Button(Text("page-later"), later))
+    buttons += _navigation_buttons(form, draft, question, has_ticks=bool(ticked_ids))
+
+    paragraphs = [Text(text_keys.prompt_key(form, question, draft.answers))]
+    if ticked_ids:
+        names = in_words(context, question, answer, draft.subject)
+        paragraphs.append(Text.of("pick-chosen", names=names))
+    if only_ids:
+        paragraphs.append(Text.of("pick-fitting", count=len(only_ids)))
+    elif page_count > 1:
+        paragraphs.append(Text.of("pick-hint", count=len(options)))
+    return screen(*paragraphs, buttons=buttons)
+
+
+def _navigation_buttons(
+    form: Form, draft: Draft, question: Question, *, has_ticks: bool
+) -> list[Button]:
+    buttons = []
+    if has_ticks and question.widget is Widget.CHECKBOXES:
         buttons.append(Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)))
     elif question.optional:
         buttons.append(Button(Text("pick-none"), callbacks.SkipQuestion(draft.version)))
-    is_first = context.app.forms[draft.form].form.questions[0].key == question.key
-    if is_first or ticked:
+    is_first = form.questions[0].key == question.key
+    if is_first or has_ticks:
         buttons.append(Button(Text("form-cancel"), callbacks.LeaveForm(draft.version)))
     else:
         buttons.append(Button(Text("form-back"), callbacks.StepBack(draft.version)))
-    names = in_words(context, question, answer, draft.subject) if ticked else ""
-    return screen(
-        Text(f"question-{question.key}"),
-        Text.of("pick-chosen", names=names) if ticked else None,
-        Text.of("pick-fitting", count=len(only_ids)) if only_ids else None,
-        Text.of("pick-hint", count=len(options)) if page_count > 1 and not only_ids else None,
-        buttons=buttons,
-    )
+    return buttons
 
 
 def find_page(context: Context, question: Question, draft: Draft, option_id: int) -> int:
+    """Return the page of a picker that has this option; the first page if none has."""
     ids = list(list_options(context, question, draft.subject))
-    return ids.index(option_id) // OPTIONS_PER_PAGE if option_id in ids else 0
+    if option_id not in ids:
+        return 0
+    return ids.index(option_id) // OPTIONS_PER_PAGE
 
 
 def file_list_screen(context: Context, draft: Draft, question: Question) -> Screen:
     """Ask for more files, with a button to take out each of those that are attached."""
+    form = context.app.forms[draft.form].form
     files = context.store.files.list_by_reference(draft.answers.get(question.key, "").split())
-    has_namesakes = len({file.name for file in files}) < len(files)  # as photos are
-    remove_buttons = [
-        Button(
-            Text.of(
-                "files-remove",
-                name=f"{number}. {file.name}" if has_namesakes else file.name,
-            ),
-            callbacks.PickOption(draft.version, file.id, 0),
-        ).as_option()
-        for number, file in enumerate(files, 1)
-    ]
-    return screen(
-        Text(f"question-{question.key}"),
-        None if files else Text("files-none"),
-        buttons=[
-            *remove_buttons,
-            Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)).as_primary(),
-        ],
-    )
+    paragraphs = [Text(text_keys.prompt_key(form, question, draft.answers))]
+    if not files:
+        paragraphs.append(Text("files-none"))
+
+    has_equal_names = len({file.name for file in files}) < len(files)  # photos all have one name
+    buttons = []
+    for number, file in enumerate(files, 1):
+        name = f"{number}. {file.name}" if has_equal_names else file.name
+        remove = callbacks.PickOption(draft.version, file.id, is_ticked=0)
+        buttons.append(Button(Text.of("files-remove", name=name), remove).as_option())
+    buttons.append(Button(Text("form-complete"), callbacks.KeepAnswer(draft.version)).as_primary())
+    return screen(*paragraphs, buttons=buttons)
 
 
 def without_file(context: Context, question: Question, draft: Draft, file_id: int) -> Draft:

@@ -27,14 +27,17 @@ from bot.lib.refusal import Refusal
 if TYPE_CHECKING:
     from bot.framework.request import Context
 
-YES, NO = "yes", "no"
-"""The answers of a switch."""
+YES = "yes"
+NO = "no"
+"""The two answers of a switch."""
+
+_SWITCH_LABELS = {YES: Text("switch-yes"), NO: Text("switch-no")}
 
 NOW = "now"
 """The answer of `now_or_later` that is not a time."""
 
 MAX_FILES = 10
-"""As many as fit in one Telegram album."""
+"""The most files in one answer: as many as fit in a Telegram album."""
 
 Condition = Callable[[Mapping[str, str]], bool]
 
@@ -49,8 +52,10 @@ SCAN_EXTENSIONS = (".pdf", ".jpg", ".jpeg", ".png")
 
 def left_out_text(lines: Sequence[str]) -> list[Text]:
     """Return a paragraph that quotes the unused lines of a pasted text; [] if there are none."""
+    if not lines:
+        return []
     quoted = tuple(Text.of("as-is", text=line) for line in lines)
-    return [Text.of("form-left-out", lines=quoted)] if lines else []
+    return [Text.of("form-left-out", lines=quoted)]
 
 
 def text_question(
@@ -121,11 +126,12 @@ def choice_question(
 
 def switch(key: str, *, default: bool, tell: Tell = Tell.ON_REQUEST) -> Question:
     """Build a checkbox, whose answer is YES or NO. In a chat one press in the review flips it."""
+    default_answer = YES if default else NO
     return replace(
-        choice_question(key, (YES, NO), default=YES if default else NO, tell=tell),
+        choice_question(key, (YES, NO), default=default_answer, tell=tell),
         widget=Widget.SWITCH,
         label_prefix="switch",
-        display=lambda value: Text(f"switch-{value}"),
+        display=lambda value: _SWITCH_LABELS[value],
     )
 
 
@@ -151,19 +157,26 @@ def pick(
         subject_options: Replaces `options`, and also gets the form's subject.
         labels: The same with former options too, if a record can outlast one.
     """
+    if many:
+        widget = Widget.CHECKBOXES
+        answer_pattern = r"[0-9]{1,18}( [0-9]{1,18})*"
+    else:
+        widget = Widget.RADIO
+        answer_pattern = r"[0-9]{1,18}"
+    default = "" if optional else None
 
     def parse(text: str, _context: ParseContext) -> str:
-        if not re.fullmatch(r"[0-9]{1,18}( [0-9]{1,18})*" if many else r"[0-9]{1,18}", text):
+        if not re.fullmatch(answer_pattern, text):
             raise Refusal("form-choose-button")
         return to_picked(picked_ids(text))
 
     return Question(
         key,
         parse,
-        widget=Widget.CHECKBOXES if many else Widget.RADIO,
+        widget=widget,
         when=when,
         optional=optional,
-        default="" if optional else None,
+        default=default,
         options=options,
         subject_options=subject_options,
         labels=labels,
@@ -180,18 +193,22 @@ def in_user_language(context: Context, text: Text) -> str:
 def list_participants(context: Context) -> dict[int, str]:
     """Return {id: name} of the organisations that take part, by name."""
     organisations = context.store.organisations.list_all()
-    return {each.id: each.name for each in organisations if each.is_participant}
+    participants = [organisation for organisation in organisations if organisation.is_participant]
+    return {participant.id: participant.name for participant in participants}
 
 
 def list_organisation_names(context: Context) -> dict[int, str]:
-    return {each.id: each.name for each in context.store.organisations.list_all()}
+    """Return {id: name} of all organisations, also those that do not take part."""
+    organisations = context.store.organisations.list_all()
+    return {organisation.id: organisation.name for organisation in organisations}
 
 
 pick_organisation = partial(pick, options=list_participants, labels=list_organisation_names)
-"""`pick` among the participants."""
+"""Builds a `pick` question whose options are the participants."""
 
 
 def picked_ids(answer: str) -> list[int]:
+    """Return the ids in the answer of a picker: [3, 7] for "3 7"."""
     return [int(part) for part in answer.split()]
 
 
@@ -265,7 +282,13 @@ def now_or_later(key: str) -> Question:
     def parse(text: str, context: ParseContext) -> str:
         if text == NOW:
             return text
-        return parse_future_datetime(text, context.now, _zone(context)).astimezone(UTC).isoformat()
+        local_time = parse_future_datetime(text, context.now, _zone(context))
+        return local_time.astimezone(UTC).isoformat()
+
+    def display(value: str) -> Text | datetime:
+        if value == NOW:
+            return Text("send-time-now")
+        return datetime.fromisoformat(value)
 
     return Question(
         key,
@@ -273,9 +296,7 @@ def now_or_later(key: str) -> Question:
         choices=(NOW,),
         label_prefix="send-time",
         widget=Widget.DATETIME,
-        display=lambda value: (
-            Text("send-time-now") if value == NOW else datetime.fromisoformat(value)
-        ),
+        display=display,
         default=NOW,
     )
 

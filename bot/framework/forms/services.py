@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 
 from bot.framework.feature import FormRoute
-from bot.framework.forms import engine, pickers, views
+from bot.framework.forms import engine, pickers, text_keys, views
 from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.forms.engine import Draft, Form, Question, Widget
 from bot.framework.i18n import match_label, refusal_text
@@ -21,7 +21,7 @@ _TRANSITIONS = {
     "form-remove": engine.skip_question,
     "form-skip": engine.skip_question,
 }
-"""By the locale key of the button, whose label can also be typed."""
+"""The moves between steps, by the locale key of the button, whose label can also be typed."""
 
 
 def open_form_with_defaults(
@@ -57,7 +57,8 @@ def open_form_with_defaults(
         return views.saved_draft_screen(form, saved)
     first = form.questions[0]
     may_be_preset = first.is_picker and not first.optional
-    if form.has_single_question and not (may_be_preset or answers):  # its review has no way to it
+    if form.has_single_question and not (may_be_preset or answers):
+        # Ask it even if it has a default: the review of such a form has no button that leads to it.
         draft = replace(draft, step=first.key)
     if step:
         draft = engine.jump_to_question(form, draft, step)
@@ -74,20 +75,31 @@ def _preset_picker(
     """
     options = pickers.list_options(request, question, subject)
     if question.optional:
-        hidden = f"{initial.get(engine.HIDDEN_KEY, '')} {question.key}"
-        return {} if options else {engine.HIDDEN_KEY: hidden}
+        if options:
+            return {}
+        return _hide(question, initial)
     if not options and question.applies(initial):
-        raise Refusal("pick-no-options", label=Text(f"label-{question.key}"))
-    return {question.key: str(*options)} if len(options) == 1 and not form.is_edit else {}
+        raise Refusal("pick-no-options", label=Text(text_keys.label_key(question.key)))
+    if len(options) == 1 and not form.is_edit:
+        [only_id] = options
+        return {question.key: str(only_id)}
+    return {}
 
 
 def _hide_if_no_other_option(
     request: Request, question: Question, initial: engine.Answers, subject: int
 ) -> dict[str, str]:
     """Hide a picker that offers nothing but its default. Its answer is then not submitted."""
-    ids = {str(id_) for id_ in pickers.list_options(request, question, subject)}
-    hidden = f"{initial.get(engine.HIDDEN_KEY, '')} {question.key}"
-    return {engine.HIDDEN_KEY: hidden} if ids == {question.default} else {}
+    ids = {str(option_id) for option_id in pickers.list_options(request, question, subject)}
+    if ids == {question.default}:
+        return _hide(question, initial)
+    return {}
+
+
+def _hide(question: Question, answers: engine.Answers) -> dict[str, str]:
+    """Return the change to the answers that adds a question to the hidden ones."""
+    hidden_keys = answers.get(engine.HIDDEN_KEY, "")
+    return {engine.HIDDEN_KEY: f"{hidden_keys} {question.key}"}
 
 
 def save_draft(request: Request, draft: Draft) -> bool:
@@ -95,7 +107,8 @@ def save_draft(request: Request, draft: Draft) -> bool:
 
     A page names its own draft, and leaves the chat's question waiting.
     """
-    drafts, is_in_chat = request.store.drafts, not request.sender.session
+    drafts = request.store.drafts
+    is_in_chat = not request.sender.session
     closed_another = is_in_chat and drafts.close_open(request.actor.id, unless=draft)
     drafts.save(request.actor.id, draft, request.now, is_open=is_in_chat)
     return closed_another
@@ -109,7 +122,9 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
     """
     interrupted_another = save_draft(request, draft)
     response = show_step(request, draft, refusal=refusal)
-    return replace(response, send_as_new=True) if interrupted_another else response
+    if interrupted_another:
+        return replace(response, send_as_new=True)
+    return response
 
 
 def show_step(
@@ -137,7 +152,9 @@ def show_step(
         step = step.append(*_attached_files(request, route.form, draft, question))
     step = step.prepend(*views.step_position(route.form, draft))
     step = replace(step, source=ResumeForm(draft.subject, draft.form))
-    return replace(step.prepend(refusal_text(refusal)), is_refusal=True) if refusal else step
+    if refusal:
+        return replace(step.prepend(refusal_text(refusal)), is_refusal=True)
+    return step
 
 
 def show_confirmation(request: Request, draft: Draft) -> Screen:
@@ -153,11 +170,15 @@ def show_confirmation(request: Request, draft: Draft) -> Screen:
 
 def _attached_files(request: Request, form: Form, draft: Draft, question: Question) -> list[Text]:
     """Name the files that have come ahead of the text which is being asked for."""
-    return [
-        views.answer_line(each, pickers.in_words(request, each, draft.answers[each.key]))
-        for each in form.questions
-        if each.is_file_list and draft.answers.get(each.key) and question.key not in draft.answers
-    ]
+    if question.key in draft.answers:
+        return []
+    lines = []
+    for other_question in form.questions:
+        references = draft.answers.get(other_question.key)
+        if other_question.is_file_list and references:
+            names = pickers.in_words(request, other_question, references)
+            lines.append(views.answer_line(other_question, names))
+    return lines
 
 
 def _initial_version(request: Request) -> int:
@@ -166,8 +187,10 @@ def _initial_version(request: Request) -> int:
     It starts as a timestamp in microseconds and grows by one per change, so it never reaches the
     versions of a later draft.
     """
-    versions = [draft.version for draft in request.store.drafts.list_for_person(request.actor.id)]
-    return max([int(request.now.timestamp() * 1_000_000), *(version + 1 for version in versions)])
+    version = int(request.now.timestamp() * 1_000_000)
+    for draft in request.store.drafts.list_for_person(request.actor.id):
+        version = max(version, draft.version + 1)
+    return version
 
 
 def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
@@ -180,8 +203,9 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
     if question and question.is_picker:
         return _pick_by_name(request, draft, question, text)
     try:
-        answer = resolve_answer(request, question, draft, text) if question else text
-        updated = engine.apply_answer(route.form, draft, answer, now=request.local_now)
+        if question:
+            text = resolve_answer(request, question, draft, text)
+        updated = engine.apply_answer(route.form, draft, text, now=request.local_now)
     except Refusal as refusal:
         return show_step(request, draft, refusal=refusal)
     # One text may answer several questions.
@@ -190,6 +214,7 @@ def handle_answer(request: Request, draft: Draft, text: str) -> Screen:
 
 
 def _pick_by_name(request: Request, draft: Draft, question: Question, text: str) -> Screen:
+    """Pick the options that a text names, or show those that fit it if it is ambiguous."""
     try:
         named_ids, fitting_ids = pickers.match_typed(request, question, draft, text)
     except Refusal as refusal:
@@ -220,7 +245,10 @@ def pick_options(
 def _run_checks(request: Request, draft: Draft, keys: Collection[str]) -> Screen | None:
     """Check the answers with these keys; return the screen of the first check that fails."""
     for key, check in request.app.forms[draft.form].checks.items():
-        if key in keys and (response := check(request, draft, draft.answers.get(key, ""))):
+        if key not in keys:
+            continue
+        response = check(request, draft, draft.answers.get(key, ""))
+        if response is not None:
             return response
     return None
 
@@ -233,15 +261,17 @@ def handle_typed_navigation(request: Request, draft: Draft, text: str) -> Screen
     key = match_label(text, {key: translate(key) for key in keys})
     if key is None:
         return None
-    if key not in _TRANSITIONS or (key in {"form-back", "form-keep"} and form.has_single_question):
+    has_no_step_to_go_to = form.has_single_question and key in {"form-back", "form-keep"}
+    if key == "form-cancel" or has_no_step_to_go_to:
         return leave_draft(request, draft)
     return apply_transition(request, draft, _TRANSITIONS[key])
 
 
 def resolve_answer(request: Request, question: Question, draft: Draft, text: str) -> str:
     """Return the value of the choice or suggestion with this label, else the text itself."""
-    labels = {choice: Text(f"{question.label_prefix}-{choice}") for choice in question.choices}
-    labels |= {answer: label for label, answer in question.suggest(draft.answers).answers}
+    labels = {choice: Text(text_keys.choice_key(question, choice)) for choice in question.choices}
+    for label, answer in question.suggest(draft.answers).answers:
+        labels[answer] = label
     translate = request.app.renderer.translator.to_plain_text
     translated = {value: translate(label, request.language) for value, label in labels.items()}
     return match_label(text, translated) or text
@@ -270,15 +300,14 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     """
     if stale := pickers.find_stale_answer(request, route.form, draft):
         question, remaining = stale
-        draft = replace(
-            draft, answers=engine.merge(draft.answers, {question.key: remaining or None})
-        )
-        draft = engine.jump_to_question(route.form, draft, question.key)
+        answers = engine.merge(draft.answers, {question.key: remaining or None})
+        draft = engine.jump_to_question(route.form, replace(draft, answers=answers), question.key)
         return save_and_show_step(request, draft, refusal=Refusal("pick-gone"))
     answers = engine.answers_to_submit(route.form, draft.answers)
     submission = replace(draft, answers=answers)
-    checked = draft if route.form.is_edit else submission
-    if check_screen := _run_checks(request, checked, route.checks):
+    # The checks of an edit may save the draft again, so they need all of its answers.
+    draft_to_check = draft if route.form.is_edit else submission
+    if check_screen := _run_checks(request, draft_to_check, route.checks):
         return check_screen
     try:
         with request.store.savepoint():
@@ -349,7 +378,10 @@ def _is_authorised(request: Request, draft: Draft) -> bool:
 
 def find_unfinished_draft(request: Request) -> Draft | None:
     """Return the open or else latest resumable draft in which the user entered something."""
-    return next((draft for draft in list_resumable_drafts(request) if draft.has_changes), None)
+    for draft in list_resumable_drafts(request):
+        if draft.has_changes:
+            return draft
+    return None
 
 
 def show_open_form(request: Request) -> Screen:

@@ -1,11 +1,14 @@
-"""Packs several ids into the one integer that is a draft's subject."""
+"""Packs several ids into the one integer that is a draft's subject.
+
+The ids are the digits of a number in base one million: 7 and 12 become 7,000,012.
+"""
 
 from __future__ import annotations
 
 from bot.framework.callbacks import Callback
 
 _RADIX = 10**6
-"""Greater than any id but the first. Stored drafts depend on it."""
+"""The base, which must exceed every id but the first. Stored drafts depend on its value."""
 
 
 def pack_ids(first: int, second: int) -> int:
@@ -22,7 +25,11 @@ def pack_callback(callback: Callback) -> int:
     subject = 0
     for name, hint in callback.FIELD_TYPES.items():
         value = getattr(callback, name)
-        subject = pack_ids(subject, value if hint is int else list(hint).index(value))
+        if hint is int:
+            number = value
+        else:
+            number = list(hint).index(value)  # the position of an enum's member
+        subject = pack_ids(subject, number)
     return subject
 
 
@@ -32,8 +39,13 @@ def unpack_callback(callback_type: type[Callback], subject: int) -> Callback:
     hints = list(callback_type.FIELD_TYPES.values())
     while hints:
         hint = hints.pop()
-        subject, number = unpack_ids(subject) if hints else (0, subject)
-        values.insert(0, number if hint is int else list(hint)[number])
+        if hints:
+            subject, number = unpack_ids(subject)
+        else:  # the first field takes all that is left
+            number = subject
+            subject = 0
+        value = number if hint is int else list(hint)[number]
+        values.insert(0, value)
     if subject:
         raise LookupError(subject)
     return callback_type(*values)

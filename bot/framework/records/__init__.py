@@ -1,0 +1,40 @@
+"""What all kinds of record share: Edit, Delete, History, files, recall and reminders.
+
+A feature declares a `RecordType` for an announcement, a meeting or the like, and gets the behaviour
+below without writing it. The tests in tests/scenarios/framework/records/ run over every such type.
+
+**Editing** uses the form that created the record. Only changed answers are checked and saved, and a
+field that somebody else has changed meanwhile is asked again. Recipients are told of a change to a
+question marked `Tell.ALWAYS`, and of other changes only if the editor says so. Corrections within
+ten minutes make one message.
+
+**Deleting** is possible while nobody has relied on the record. After that it can only be cancelled,
+with a reason, and once it `is_permanent` it can be neither. Ids are never reused and the history
+outlives the record, so its old buttons can say what happened to it.
+
+**Recall.** After each change, `copies.update_copies` compares the outbox rows about the record with
+what they should be now. It edits a chat message in place, deletes and resends one whose files
+changed, and deletes those of a removed record. A message that is being sent at that moment is
+marked as outdated, and is dealt with when its attempt ends. Emails cannot be recalled, so they link
+to files instead of attaching them. A card that somebody opened in the chat is a direct reply, which
+the outbox does not know and a recall cannot reach. For that reason stored files never go out as
+direct replies.
+
+**History** is the table `changes`, which staff and the author can read. Its values can be erased.
+The journal, which cannot be erased, gets only ids, field names and hashes.
+
+**A request** is a record that organisations must answer by a deadline, with one row in `responses`
+for each of them. One job reminds them three working days before the deadline and on the last day.
+After the deadline staff get a task, for 60 days. Use this instead of writing reminders in a
+feature.
+
+The modules:
+
+* `declaration`, `filing`: `RecordType` and its parts.
+* `models`: what is stored about any record.
+* `access`: applies a type's policy to the shared buttons.
+* `cards`: builds a record's card.
+* `editing`, `history`, `copies`, `responses`: the behaviour described above.
+* `files`: serves stored and generated files to whoever may read their record.
+* `callbacks`, `handlers`: the shared buttons, and their routes and jobs.
+"""

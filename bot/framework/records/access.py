@@ -19,6 +19,7 @@ def load(context: Context, subject: Subject) -> Any:  # noqa: ANN401 - any decla
 
 
 def check_may_read(request: Request, subject: Subject) -> None:
+    """Raise Refusal unless the user may open the record's card."""
     card = type_of(request, subject).show(subject.id)
     authorise(request, request.app.routes[type(card)].permission, {subject.type: subject.id})
 
@@ -28,8 +29,7 @@ def check_may_edit(request: Request, subject: Subject) -> None:
 
 
 def check_may_remove(request: Request, subject: Subject) -> None:
-    record_type = type_of(request, subject)
-    permission = record_type.remove_permission
+    permission = type_of(request, subject).remove_permission
     authorise(request, permission, {subject.type: subject.id})
 
 
@@ -42,7 +42,7 @@ def may_edit(request: Request, record: Record) -> bool:
 
 
 def may_see_history(request: Request, record: Record) -> bool:
-    """History is for staff, and for the author while they may read the record."""
+    """Return whether `check_may_see_history` lets the user through."""
     try:
         check_may_see_history(request, Subject.of(record))
     except Refusal:
@@ -51,9 +51,15 @@ def may_see_history(request: Request, record: Record) -> bool:
 
 
 def check_may_see_history(request: Request, subject: Subject) -> None:
-    record_type, changes = type_of(request, subject), request.store.changes
+    """Raise Refusal unless the user is an organiser or the author, and may read the record.
+
+    A deleted record has no policy to ask, so its history needs the permission to edit.
+    """
+    record_type = type_of(request, subject)
+    changes = request.store.changes
     creation = changes.find(subject, Action.CREATED)
-    if not (request.actor.is_organiser or (creation and creation.author_id == request.actor.id)):
+    is_author = creation is not None and creation.author_id == request.actor.id
+    if not (request.actor.is_organiser or is_author):
         raise Refusal("button-expired")
     if not changes.find(subject, Action.DELETED):
         check_may_read(request, subject)
@@ -62,7 +68,7 @@ def check_may_see_history(request: Request, subject: Subject) -> None:
 
 
 def check_may_follow_up(request: Request, subject: Subject) -> None:
-    """The call list has telephone numbers, so it is for staff."""
+    """Raise Refusal unless the user is staff: the call list has telephone numbers."""
     authorise(request, Permission.MANAGE, {})
     check_may_read(request, subject)
 

@@ -27,6 +27,8 @@ class RecordCallback(Callback):
 
 
 class EditRecord(RecordCallback, tag="edit"):
+    """Open the form that edits the record."""
+
     record_type: Annotated[str, 40]
     """The type's name, and after a dot the key of the question to start at, if any."""
 
@@ -49,19 +51,19 @@ class RemoveRecord(RecordCallback, tag="del"):
 
 
 class ShowHistory(RecordCallback, tag="hist"):
-    pass
+    """Show who changed what in the record."""
 
 
 class EraseOldValues(RecordCallback, tag="wipe"):
-    pass
+    """Erase the values in the record's history, keeping who changed which field."""
 
 
 class ShowCallList(RecordCallback, tag="call"):
-    pass
+    """List the organisations that the record has not reached, or that have not answered."""
 
 
 class RemindByHand(RecordCallback, tag="nudge"):
-    pass
+    """Remind the organisations that have not answered."""
 
 
 class CopyAsText(RecordCallback, tag="text"):
@@ -69,6 +71,8 @@ class CopyAsText(RecordCallback, tag="text"):
 
 
 class GetStoredFile(Callback, tag="file"):
+    """Get an uploaded file of a record."""
+
     record_id: int
     file_id: int
     record_type: TypeName
@@ -79,6 +83,8 @@ class GetStoredFile(Callback, tag="file"):
 
 
 class GetGeneratedFile(Callback, tag="gen"):
+    """Get a file that is built from a record, such as a meeting's calendar file."""
+
     record_id: int
     builder: Annotated[str, 40]
     """The type's name and a key of its `downloads`, as in "meeting.calendar"."""

@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from bot.framework.records import access, callbacks
-from bot.framework.records.declaration import type_of
+from bot.framework.records.declaration import CancelText, type_of
 from bot.framework.records.files import file_table
 from bot.framework.records.models import Record
 from bot.framework.records.responses import as_text_button, with_progress
@@ -37,36 +36,46 @@ def card(
     """
     record_type = type_of(request, record)
     source = record_type.show(record.id)
-    own_part = screen(
-        Heading(heading or record_type.title(record)),
-        *blocks,
-        file_table(request, record) if has_file_table else None,
-        source=source,
-    )
-    result = with_progress(request, record, own_part) if has_progress else own_part
+    content = screen(Heading(heading or record_type.title(record)), *blocks)
+    if has_file_table:
+        content = content.append(file_table(request, record))
+    is_live = is_being_read and request.actor.is_organiser
+    if has_progress:
+        content_with_progress = with_progress(request, record, content)
+        if content_with_progress is not content:
+            content = content_with_progress
+            is_live = True
+
+    all_buttons: list[Button | None] = []
     is_editable = access.may_edit(request, record) and not access.is_cancelled(request, record)
-    edit = Button(Text("record-edit"), callbacks.EditRecord.of(record))
-    history = Button(Text("record-history"), callbacks.ShowHistory.of(record))
-    remove_permission = record_type.remove_permission
-    may_remove = is_editable and request.has_permission(remove_permission)
-    may_remove = may_remove and not record_type.removal.is_permanent(request, record)
-    is_relied_on = may_remove and record_type.removal.is_relied_on(request, record)
-    remove = Button(
-        Text(f"{record_type.removal.cancel_wording}-cancel" if is_relied_on else "record-delete"),
-        callbacks.RemoveRecord.of(record),
-    )
-    has_call_list = bool(result.buttons)  # it offers "Copy as text", which leaves room for Cancel
-    all_buttons = [
-        edit if is_editable else None,
-        *result.buttons,
-        *buttons,
-        None if has_call_list else as_text_button(request, record),
-        history if access.may_see_history(request, record) else None,
-        remove.as_destructive()
-        if may_remove and (record_type.removal.cancel or not is_relied_on)
-        else None,
-        Button(Text("form-back"), record_type.back_from(record)).as_back(),
-    ]
-    is_live = result is not own_part or (is_being_read and request.actor.is_organiser)
+    if is_editable:
+        all_buttons.append(Button(Text("record-edit"), callbacks.EditRecord.of(record)))
+    all_buttons += content.buttons  # that of the call list, if there is one
+    all_buttons += buttons
+    if not content.buttons:  # the call list offers "Copy as text" too, which saves a place here
+        all_buttons.append(as_text_button(request, record))
+    if access.may_see_history(request, record):
+        all_buttons.append(Button(Text("record-history"), callbacks.ShowHistory.of(record)))
+    if is_editable:
+        all_buttons.append(_remove_button(request, record))
+    all_buttons.append(Button(Text("form-back"), record_type.back_from(record)).as_back())
+
     live = source if is_live else None
-    return replace(result, buttons=tuple(filter(None, all_buttons)), live=live)
+    return screen(*content.blocks, buttons=all_buttons, source=source, live=live)
+
+
+def _remove_button(request: Request, record: Record) -> Button | None:
+    """Return "Delete" or "Cancel" for an editor of the record; None if neither is possible."""
+    record_type = type_of(request, record)
+    removal = record_type.removal
+    if not request.has_permission(record_type.remove_permission):
+        return None
+    if removal.is_permanent(request, record):
+        return None
+    if not removal.is_relied_on(request, record):
+        label = Text("record-delete")
+    elif removal.cancel:
+        label = Text(removal.cancel_text_key(CancelText.BUTTON))
+    else:
+        return None
+    return Button(label, callbacks.RemoveRecord.of(record)).as_destructive()

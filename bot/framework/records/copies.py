@@ -6,8 +6,8 @@ comparison corrects copies, takes out a removed file and recalls a deleted recor
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import cache, partial
 from math import ceil
@@ -17,7 +17,7 @@ from bot.framework.i18n import Language
 from bot.framework.messages import MessageKind
 from bot.framework.records.access import is_cancelled
 from bot.framework.records.declaration import type_of
-from bot.framework.records.models import Action, Addressee, Audience, Copy, Record, Subject
+from bot.framework.records.models import Action, Addressee, Audience, Change, Copy, Record, Subject
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Context, JobContext, Notification
 from bot.framework.screen import Attachments, Screen, Text, screen
@@ -26,11 +26,15 @@ from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 
 MAX_CAPTION_UTF16_UNITS = 1024
 UPDATE_COPIES_JOB = "update copies"
-"""The outbox schedules it when it has finished with a copy that went out of date on its way."""
+"""The job that corrects a copy which went out of date while it was being sent.
+
+The outbox schedules it when the attempt ends.
+"""
 UPDATE_POSTS_JOB = "update posts"
 POST_DELAY_SECONDS = 2
-"""The changes within this time share one run of that job."""
+"""How long UPDATE_POSTS_JOB may wait, so that several changes share one run."""
 MISSED_CORRECTION_TTL = timedelta(days=30)
+"""How old a correction may be, and still go to an address that works again."""
 
 NOTICE = MessageKind("notice", is_bulk=True)
 REPLACEMENT = MessageKind("notice replacement", is_bulk=True)
@@ -51,11 +55,18 @@ def list_addressees(context: Context, record: Record) -> dict[int, Addressee]:
     if is_cancelled(context, record):
         return {}
     audience = type_of(context, record).messages.audience(context, record)
-    return {each.person_id: each for each in context.store.copies.list_addressees(audience)}
+    addressees = context.store.copies.list_addressees(audience)
+    return {addressee.person_id: addressee for addressee in addressees}
+
+
+def _list_listed_ids(context: Context, organisation_ids: Collection[int]) -> set[int]:
+    """Return the ids of the people who are listed for these organisations."""
+    addressees = context.store.copies.list_addressees(Audience(organisation_ids))
+    return {addressee.person_id for addressee in addressees}
 
 
 def all_participants(context: Context, _record: Record) -> Audience:
-    """The `Messages.audience` of what is for everybody."""
+    """Return all participants: the `Messages.audience` of a record that is for everybody."""
     return Audience(list_participants(context))
 
 
@@ -76,19 +87,18 @@ def send_notice(context: Context, record: Record, *, except_ids: Collection[int]
         first_at = min((copy.due_at for copy in list_notices(context, record)), default=context.now)
         send_at = follow_up_time(context, first_at)
     notice_for = cache(partial(_build_notice, context, record))
-    key, guest_ids = context.app.new_ref(), list_guest_ids(context, record)
-    context.notify_each(
-        Notification(
-            each,
-            notice_for(is_guest=each.person_id in guest_ids),
-            NOTICE,
-            key,
-            not_before=unless_too_late(context, record, send_at),
-            about=record,
+    key = context.app.new_ref()
+    guest_ids = list_guest_ids(context, record)
+    notifications = []
+    for person_id, addressee in list_addressees(context, record).items():
+        if person_id == context.actor_id or person_id in except_ids:
+            continue
+        notice = notice_for(is_guest=person_id in guest_ids)
+        not_before = unless_too_late(context, record, send_at)
+        notifications.append(
+            Notification(addressee, notice, NOTICE, key, not_before=not_before, about=record)
         )
-        for each in list_addressees(context, record).values()
-        if each.person_id != context.actor_id and each.person_id not in except_ids
-    )
+    context.notify_each(notifications)
 
 
 def send_notice_to_newcomers(
@@ -108,10 +118,9 @@ def catch_up(context: Context, record: Record) -> None:
     Listing alone sends nothing, so that there is time to mend a mistyped address.
     """
     organisation_ids = type_of(context, record).messages.audience(context, record).organisation_ids
-    listed = context.store.copies.list_addressees(Audience(organisation_ids))
+    listed_ids = _list_listed_ids(context, organisation_ids)
     contacted_ids = context.store.listings.list_contacted_ids(organisation_ids)
-    waiting_ids = {each.person_id for each in listed} - contacted_ids
-    send_notice_to_newcomers(context, record, except_ids=waiting_ids)
+    send_notice_to_newcomers(context, record, except_ids=listed_ids - contacted_ids)
 
 
 def reopen_address(context: Context, person_id: int, channel: str) -> None:
@@ -128,60 +137,64 @@ def reopen_address(context: Context, person_id: int, channel: str) -> None:
 def unless_too_late(context: Context, record: Record, send_at: datetime) -> datetime:
     """Return `send_at`, or now if the record's audience needs to know before that."""
     needed_by = type_of(context, record).messages.needed_by(record)
-    return context.now if needed_by and context.now < needed_by < send_at else send_at
+    if needed_by is not None and context.now < needed_by < send_at:
+        return context.now
+    return send_at
 
 
 def list_guest_ids(context: Context, record: Record) -> set[int]:
     """Return those who are only informed, or are listed for no organisation of the audience."""
     audience = type_of(context, record).messages.audience(context, record)
-    if not audience.person_ids:
-        return {*audience.informed_ids}
-    listed = context.store.copies.list_addressees(Audience(audience.organisation_ids))
-    return {*audience.person_ids} - {each.person_id for each in listed} | {*audience.informed_ids}
+    guest_ids = set(audience.informed_ids)
+    if audience.person_ids:
+        listed_ids = _list_listed_ids(context, audience.organisation_ids)
+        guest_ids |= set(audience.person_ids) - listed_ids
+    return guest_ids
 
 
 def for_guest(context: Context, message: Screen) -> Screen:
     """Return a message without the buttons that act for an organisation."""
-    routes = context.app.routes
-    buttons = (
-        button
-        for button in message.buttons
-        if not (button.callback and routes[type(button.callback)].list_acting)
-    )
+    buttons = []
+    for button in message.buttons:
+        if button.callback and context.app.routes[type(button.callback)].list_acting:
+            continue
+        buttons.append(button)
     return replace(message, buttons=tuple(buttons))
 
 
 def _list_answered_ids(context: Context, subject: Subject) -> set[int]:
     """Return the people whose organisations have all answered."""
     responses = context.store.responses.list_for(subject)
-
-    def people(*, has_answered: bool) -> set[int]:
-        ids = [each.organisation_id for each in responses if bool(each.answered_at) == has_answered]
-        return {each.person_id for each in context.store.copies.list_addressees(Audience(ids))}
-
-    return people(has_answered=True) - people(has_answered=False)
+    answered_ids = [response.organisation_id for response in responses if response.answered_at]
+    awaited_ids = [response.organisation_id for response in responses if not response.answered_at]
+    return _list_listed_ids(context, answered_ids) - _list_listed_ids(context, awaited_ids)
 
 
 def _build_notice(
     context: Context, record: Record, *, is_guest: bool, is_answered: bool = False
 ) -> Screen:
-    """Once it is answered, its primary button is ticked."""
+    """Build a record's notice with its files. Once answered, its primary button is ticked."""
     record_type = type_of(context, record)
-    notice = (
-        record_type.messages.notice(context, record) if record_type.messages.notice else screen()
-    )
+    notice = screen()
+    if record_type.messages.notice:
+        notice = record_type.messages.notice(context, record)
     notice = notice.append(Attachments(" ".join(record_type.files(record))))
-    if is_answered and (primary := notice.primary_button):
-        others = (button for button in notice.buttons if button != primary)
+    primary = notice.primary_button
+    if is_answered and primary:
+        others = [button for button in notice.buttons if button != primary]
         notice = replace(notice, buttons=(primary.as_option(is_chosen=True), *others))
-    return for_guest(context, notice) if is_guest else notice
+    if is_guest:
+        return for_guest(context, notice)
+    return notice
 
 
 def follow_up_time(context: Context, sent_at: datetime) -> datetime:
     """Return when to correct what was sent: at once if that was within these quiet hours."""
     calendar = context.app.calendar
     is_same_quiet_period = sent_at <= context.now < calendar.next_sending_time(sent_at)
-    return context.now if is_same_quiet_period else calendar.next_sending_time(context.now)
+    if is_same_quiet_period:
+        return context.now
+    return calendar.next_sending_time(context.now)
 
 
 def list_posts(context: Context, record: Record) -> list[Copy]:
@@ -193,19 +206,23 @@ def schedule_posts(context: Context, record: Record) -> None:
     """Arrange for the group chats to see a record's new state, if they see such records."""
     subject = Subject.of(record)
     if subject.type in context.app.features.group_posts and context.store.group_chats.list_all():
-        due = ceil(context.now.timestamp() / POST_DELAY_SECONDS) * POST_DELAY_SECONDS
-        context.store.jobs.schedule(UPDATE_POSTS_JOB, subject.key, datetime.fromtimestamp(due, UTC))
+        # Rounding up gives changes that come close together the same time.
+        timestamp = ceil(context.now.timestamp() / POST_DELAY_SECONDS) * POST_DELAY_SECONDS
+        run_at = datetime.fromtimestamp(timestamp, UTC)
+        context.store.jobs.schedule(UPDATE_POSTS_JOB, subject.key, run_at)
 
 
 def update_posts(context: Context, record: Record) -> None:
     """Do what `update_copies` does, for the group chats alone."""
     posts = list_posts(context, record)
-    if _update(context, record, posts, partial(_build_post, context, record)):
+    being_sent = _update(context, record, posts, partial(_build_post, context, record))
+    if being_sent:
         later = context.now + timedelta(seconds=POST_DELAY_SECONDS)
         context.store.jobs.schedule(UPDATE_POSTS_JOB, Subject.of(record).key, later)
 
 
 def recall_posts(context: Context, record: Record, chat_id: int) -> None:
+    """Delete the posts about a record from one group chat."""
     posts = [post for post in list_posts(context, record) if post.person_id == chat_id]
     _update(context, record, posts, lambda _post: None)
 
@@ -223,35 +240,46 @@ def update_copies(context: Context, record: Record) -> None:
     Any other message goes with the record, its holder's notice, or a file that is no longer listed.
     """
     subject = Subject.of(record)
-    record_type = type_of(context, subject)
-    current = record_type.load(context, subject.id)
-    addressees = list_addressees(context, current) if current else {}
-    listed_files = set(record_type.files(current)) if current else set()
-    notice_for = cache(partial(_build_notice, context, current or subject))
-    answered_ids = _list_answered_ids(context, subject)
-    guest_ids = list_guest_ids(context, current) if current else set()
+    current = type_of(context, subject).load(context, subject.id)
     all_copies = context.store.copies.list_current(subject)
-    dropped_ids = {c.person_id for c in all_copies if c.kind == NOTICE.name} - addressees.keys()
+    # A message that tells of a recall is never itself recalled.
+    copies = [copy for copy in all_copies if copy.kind != RECALLED.name]
+    if current is None:
+        being_sent = _update(context, record, copies, lambda _copy: None)
+    else:
+        being_sent = _update_copies_of_existing(context, current, copies)
+    context.store.copies.mark_outdated(subject, [copy.id for copy in being_sent])
+    schedule_posts(context, subject)
+
+
+def _update_copies_of_existing(
+    context: Context, record: Record, copies: Sequence[Copy]
+) -> list[Copy]:
+    """Update the copies of a record that has not been deleted; return those being sent."""
+    addressees = list_addressees(context, record)
+    listed_files = set(type_of(context, record).files(record))
+    answered_ids = _list_answered_ids(context, Subject.of(record))
+    guest_ids = list_guest_ids(context, record)
+    notice_holder_ids = {copy.person_id for copy in copies if copy.kind == NOTICE.name}
+    dropped_ids = notice_holder_ids - addressees.keys()
+    notice_for = cache(partial(_build_notice, context, record))
     parse = cache(_parse)
 
-    def stays(copy: Copy) -> bool:
-        if copy.is_group or copy.kind in {NOTICE.name, RECALLED.name}:
-            return copy.kind == RECALLED.name
-        is_allowed = current is not None and copy.person_id not in dropped_ids
-        return is_allowed and listed_files >= set(parse(copy.body).files)
+    def may_need_change(copy: Copy) -> bool:
+        if copy.is_group or copy.kind == NOTICE.name or copy.person_id in dropped_ids:
+            return True
+        return not listed_files.issuperset(parse(copy.body).files)
 
     def build(copy: Copy) -> Screen | None:
         if copy.is_group:
-            return _build_post(context, current, copy) if current else None
+            return _build_post(context, record, copy)
         if copy.kind != NOTICE.name or copy.person_id not in addressees:
             return None
-        is_guest, is_answered = copy.person_id in guest_ids, copy.person_id in answered_ids
-        return notice_for(is_guest=is_guest, is_answered=is_answered)
+        return notice_for(
+            is_guest=copy.person_id in guest_ids, is_answered=copy.person_id in answered_ids
+        )
 
-    changeable = [copy for copy in all_copies if not stays(copy)]
-    on_their_way = _update(context, current or record, changeable, build)
-    context.store.copies.mark_outdated(subject, [copy.id for copy in on_their_way])
-    schedule_posts(context, subject)
+    return _update(context, record, [copy for copy in copies if may_need_change(copy)], build)
 
 
 def _update(
@@ -261,91 +289,151 @@ def _update(
 
     Returns those that cannot be changed yet, because they are being sent.
     """
-    subject, repository = Subject.of(record), context.store.copies
-    screens = {copy.id: shown for copy in copies if (shown := build(copy))}
-    by_identity = {id(shown): shown for shown in screens.values()}  # most copies share a screen
+    subject = Subject.of(record)
+    screens: dict[int, Screen] = {}
+    for copy in copies:
+        new_screen = build(copy)
+        if new_screen is not None:
+            screens[copy.id] = new_screen
+    plan = _plan_update(context, copies, screens)
+
+    changing = [*plan.to_edit, *plan.to_resend, *plan.to_recall]
+    context.store.copies.cancel_replacements(subject, changing, context.now)
+    context.store.copies.save_bodies(plan.to_edit)
+    _remove(context, subject, plan.to_resend, Text("record-placeholder-replaced"))
+    _remove(context, subject, plan.to_recall, Text("record-placeholder"))
+    key = context.app.new_ref()
+    _queue_edits(context, subject, plan.to_edit, screens=screens, key=key)
+    _queue_again(context, subject, plan.to_resend, screens=screens, key=key)
+    _tell_of_recall(context, record, plan.to_recall)
+    return plan.being_sent
+
+
+@dataclass
+class _UpdatePlan:
+    """The copies that are out of date, sorted by what is to be done with them."""
+
+    to_edit: list[Copy] = field(default_factory=list)
+    """Those that can be changed in place. They already have their new bodies."""
+    to_resend: list[Copy] = field(default_factory=list)
+    to_recall: list[Copy] = field(default_factory=list)
+    being_sent: list[Copy] = field(default_factory=list)
+
+
+def _plan_update(
+    context: Context, copies: Sequence[Copy], screens: Mapping[int, Screen]
+) -> _UpdatePlan:
+    """Compare each copy with its screen in `screens`, by id. One without a screen is recalled."""
+    # Most copies share a screen and a body, so each is rendered and compared only once.
+    by_identity = {id(new_screen): new_screen for new_screen in screens.values()}
+    parse = cache(_parse)
+    can_edit = cache(_can_edit)
 
     @cache
     def render(identity: int, language: str) -> str:
         return context.app.renderer.render(by_identity[identity], Language(language)).to_json()
 
-    parse, can_edit = cache(_parse), cache(_can_edit)
-    on_their_way: list[Copy] = []
-    edited: list[Copy] = []
-    resent: list[Copy] = []
-    recalled: list[Copy] = []
+    plan = _UpdatePlan()
     for copy in copies:
-        body = render(id(screens[copy.id]), copy.language) if copy.id in screens else ""
-        if body and body == copy.body:
+        body = ""
+        if copy.id in screens:
+            body = render(id(screens[copy.id]), copy.language)
+        if body and parse(body) == parse(copy.body):  # an older version's JSON has fewer fields
             continue
-        if copy.state == "sending":
-            on_their_way.append(copy)
+        if copy.is_being_sent:
+            plan.being_sent.append(copy)
         elif not body:
-            recalled.append(copy)
+            plan.to_recall.append(copy)
         elif not copy.may_have_arrived or (can_edit(copy.body, body) and not copy.is_lost_post):
-            edited.append(replace(copy, body=body))
+            plan.to_edit.append(replace(copy, body=body))
         else:
-            resent.append(copy)
-
-    repository.cancel_replacements(subject, [*edited, *resent, *recalled], context.now)
-    repository.save_bodies(edited)
-    _remove(context, subject, resent, Text("record-placeholder-replaced"))
-    _remove(context, subject, recalled, Text("record-placeholder"))
-    key = context.app.new_ref()
-    context.notify_each(
-        Notification(
-            copy,
-            screens[copy.id],
-            REPLACEMENT,
-            f"{key}:{copy.id}",
-            about=subject,
-            replaces_message_id=copy.message_id,
-        )
-        for copy in edited
-        if copy.message_id
-    )
-    context.notify_each(  # a file that was replaced needs no warning
-        Notification(
-            copy,
-            screen(Text.of("record-file-recalled", at=copy.due_at)),
-            RECALLED,
-            str(copy.id),
-            about=subject,
-        )
-        for copy in resent
-        if not copy.is_group and _list_files(screens[copy.id]) < set(parse(copy.body).files)
-    )
-    context.notify_each(  # even in quiet hours, or the notice would be missing until morning
-        Notification(copy, screens[copy.id], MessageKind.DECLARED[copy.kind], key, about=subject)
-        for copy in resent
-    )
-    _tell_of_recall(context, record, recalled)
-    return on_their_way
+            plan.to_resend.append(copy)
+    return plan
 
 
-def _list_files(shown: Screen) -> set[str]:
-    attached = (block for block in shown.blocks if isinstance(block, Attachments))
-    return {reference for block in attached for reference in block.references.split()}
+def _queue_edits(
+    context: Context,
+    subject: Subject,
+    copies: Sequence[Copy],
+    *,
+    screens: Mapping[int, Screen],
+    key: str,
+) -> None:
+    """Queue an edit of each copy that is already a message in a chat."""
+    edits = []
+    for copy in copies:
+        if copy.message_id:
+            edit = Notification(
+                copy,
+                screens[copy.id],
+                REPLACEMENT,
+                f"{key}:{copy.id}",
+                about=subject,
+                replaces_message_id=copy.message_id,
+            )
+            edits.append(edit)
+    context.notify_each(edits)
+
+
+def _queue_again(
+    context: Context,
+    subject: Subject,
+    copies: Sequence[Copy],
+    *,
+    screens: Mapping[int, Screen],
+    key: str,
+) -> None:
+    """Queue new messages in place of removed copies, after a warning if a file was taken out.
+
+    They go even in quiet hours, or the notice would be missing until the morning.
+    """
+    parse = cache(_parse)
+    warnings = []
+    new_messages = []
+    for copy in copies:
+        new_screen = screens[copy.id]
+        # A strict subset: a file that was replaced with another needs no warning.
+        if not copy.is_group and _list_files(new_screen) < set(parse(copy.body).files):
+            warning = screen(Text.of("record-file-recalled", at=copy.due_at))
+            warnings.append(Notification(copy, warning, RECALLED, str(copy.id), about=subject))
+        kind = MessageKind.DECLARED[copy.kind]
+        new_messages.append(Notification(copy, new_screen, kind, key, about=subject))
+    context.notify_each(warnings)
+    context.notify_each(new_messages)
+
+
+def _list_files(message: Screen) -> set[str]:
+    references: set[str] = set()
+    for block in message.blocks:
+        if isinstance(block, Attachments):
+            references.update(block.references.split())
+    return references
 
 
 def _parse(body: str) -> RenderedScreen:
-    return RenderedScreen.from_json(body) if body else RenderedScreen("")
+    if not body:  # it is past its retention period
+        return RenderedScreen("")
+    return RenderedScreen.from_json(body)
 
 
 def _can_edit(old_body: str, new_body: str) -> bool:
     """Return whether one chat message can be turned into the other. Only its text can change."""
-    old, new = _parse(old_body), _parse(new_body)
-    old_length, new_length = html_text_length(old.html), html_text_length(new.html)
+    if not old_body:
+        return True
+    old = _parse(old_body)
+    new = _parse(new_body)
+    old_length = html_text_length(old.html)
+    new_length = html_text_length(new.html)
     is_caption = len(old.files) == 1 and old_length <= MAX_CAPTION_UTF16_UNITS
     limit = MAX_CAPTION_UTF16_UNITS if is_caption else MAX_MESSAGE_UTF16_UNITS
-    return not old_body or (old.files == new.files and max(old_length, new_length) <= limit)
+    return old.files == new.files and max(old_length, new_length) <= limit
 
 
 def remove_corrections(context: Context, subject: Subject) -> None:
     """Take back the messages that quote a record's earlier values, such as "was / now"."""
     kinds = {name for name, kind in MessageKind.DECLARED.items() if kind.keeps_old_values}
     copies = context.store.copies.list_current(subject)
-    corrections = [copy for copy in copies if copy.kind in kinds and copy.state != "sending"]
+    corrections = [copy for copy in copies if copy.kind in kinds and not copy.is_being_sent]
     _remove(context, subject, corrections, Text("record-placeholder"))
 
 
@@ -356,26 +444,26 @@ def _remove(context: Context, subject: Subject, copies: Sequence[Copy], placehol
     """
     context.store.copies.mark_recalled([copy.id for copy in copies], context.now)
     parse = cache(_parse)
+
+    def removal(copy: Copy, message_id: int, kind: MessageKind, fallback: Screen) -> Notification:
+        return Notification(
+            copy,
+            fallback,
+            kind,
+            str(message_id),
+            about=subject,
+            replaces_message_id=message_id,
+            is_deletion=True,
+        )
+
     removals = []
     for copy in copies:
-        messages = [(part_id, FILE_REMOVAL, screen()) for part_id in copy.part_ids]
+        for part_id in copy.part_ids:
+            removals.append(removal(copy, part_id, FILE_REMOVAL, screen()))
         if copy.message_id:
             has_file = not copy.part_ids and bool(parse(copy.body).files)
-            messages.append(
-                (copy.message_id, FILE_REMOVAL if has_file else TEXT_REMOVAL, screen(placeholder))
-            )
-        removals += [
-            Notification(
-                copy,
-                text,
-                kind,
-                str(message_id),
-                about=subject,
-                replaces_message_id=message_id,
-                is_deletion=True,
-            )
-            for message_id, kind, text in messages
-        ]
+            kind = FILE_REMOVAL if has_file else TEXT_REMOVAL
+            removals.append(removal(copy, copy.message_id, kind, screen(placeholder)))
     context.notify_each(removals)
 
 
@@ -384,27 +472,13 @@ def _tell_of_recall(context: Context, record: Record, copies: Sequence[Copy]) ->
 
     `record` is only a `Subject` if it was deleted in an earlier transaction.
     """
-    record_type, subject = type_of(context, record), Subject.of(record)
+    subject = Subject.of(record)
     cancellation = context.store.changes.find(subject, Action.CANCELLED)
-    reason = Text.of("record-reason", reason=cancellation.new_value) if cancellation else None
-    is_loaded = not isinstance(record, Subject)
-
-    @cache
-    def build(sent_at: datetime) -> tuple[Screen, datetime]:
-        send_at = follow_up_time(context, sent_at)
-        if is_loaded and cancellation and record_type.messages.cancellation_notice:
-            notice = record_type.messages.cancellation_notice(record)
-        elif is_loaded and record_type.messages.recall_notice:
-            notice = record_type.messages.recall_notice(context, record)
-        else:
-            text = Text.of("record-recalled", kind=record_type.label, at=sent_at)
-            return screen(text, reason), send_at
-        return notice, unless_too_late(context, record, send_at)
-
+    build = cache(partial(_build_recall_notice, context, record, cancellation))
     notifications = []
     for copy in copies:
-        is_told = copy.has_access and copy.person_id != context.actor_id
-        if copy.kind == NOTICE.name and copy.may_have_arrived and is_told:
+        may_be_told = copy.has_access and copy.person_id != context.actor_id
+        if copy.kind == NOTICE.name and copy.may_have_arrived and may_be_told:
             notice, send_at = build(copy.due_at)
             notifications.append(
                 Notification(
@@ -412,6 +486,25 @@ def _tell_of_recall(context: Context, record: Record, copies: Sequence[Copy]) ->
                 )
             )
     context.notify_each(notifications)
+
+
+def _build_recall_notice(
+    context: Context, record: Record, cancellation: Change | None, sent_at: datetime
+) -> tuple[Screen, datetime]:
+    """Return the message that recalls a notice of the time `sent_at`, and when to send it."""
+    record_type = type_of(context, record)
+    messages = record_type.messages
+    send_at = follow_up_time(context, sent_at)
+    is_loaded = not isinstance(record, Subject)
+    if is_loaded and cancellation and messages.cancellation_notice:
+        return messages.cancellation_notice(record), unless_too_late(context, record, send_at)
+    if is_loaded and messages.recall_notice:
+        return messages.recall_notice(context, record), unless_too_late(context, record, send_at)
+
+    notice = screen(Text.of("record-recalled", kind=record_type.label, at=sent_at))
+    if cancellation:
+        notice = notice.append(Text.of("record-reason", reason=cancellation.new_value))
+    return notice, send_at
 
 
 def update_outdated_copies(job: JobContext) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
+from enum import StrEnum
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from bot.framework.callbacks import Callback
@@ -28,6 +29,17 @@ if TYPE_CHECKING:
     from bot.framework.request import Context, Request
 
 R = TypeVar("R", bound=Record)
+
+
+class CancelText(StrEnum):
+    """The messages about cancelling a record. Their keys are `<Removal.cancel_wording>-<value>`."""
+
+    BUTTON = "cancel"
+    FORM_TITLE = "cancelling"
+    WARNING = "cancel-sure"
+    SUBMIT_BUTTON = "cancel-yes"
+    RECEIPT = "cancelled"
+    HISTORY_ENTRY = "cancelled-by"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -69,7 +81,14 @@ class Removal(Generic[R]):
     is_permanent: Callable[[Context, R], bool] = lambda _context, _record: False
     """Whether it can be neither deleted nor cancelled any more, like a final result."""
     cancel_wording: str = "record"
-    """Replaces "record" in the messages `record-cancel*` and `question-record_reason`."""
+    """Selects the set of messages about cancelling: a body is "dissolved", and a link is "ended".
+
+    The set has one message for each `CancelText`, and the prompt `question-<wording>_reason`.
+    """
+
+    def cancel_text_key(self, text: CancelText) -> str:
+        """Return a key such as "meeting-cancel-sure"."""
+        return f"{self.cancel_wording}-{text}"
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -149,7 +168,7 @@ class RecordType(Generic[R]):
     show_list: Callback
     """Where to go on once the record is gone."""
     show_parent: Callable[[R], Callback] | None = None
-    """Replaces `show_list` for a record that is part of another's card."""
+    """Returns where to go instead of `show_list`, for a record that is part of another's card."""
 
     editing: Editing[R]
     removal: Removal[R]
@@ -177,16 +196,35 @@ class RecordType(Generic[R]):
     def remove_permission(self) -> Permission:
         return self.removal.permission or self.editing.permission
 
+    @property
+    def replaced_text(self) -> Text:
+        """The receipt of an edit that ended the record and opened another; see `Editing.save`."""
+        return Text(f"record-replaced-{self.name}")
+
+    @property
+    def edit_form_name(self) -> str:
+        return f"{self.name}_edit"
+
+    @property
+    def cancel_form_name(self) -> str:
+        return f"{self.name}_cancel"
+
     def back_from(self, record: R) -> Callback:
-        return self.show_parent(record) if self.show_parent else self.show_list
+        """Return where "Back" leads from the record's card."""
+        if self.show_parent:
+            return self.show_parent(record)
+        return self.show_list
 
     def read_answers(self, context: Context, record: R) -> Answers:
+        """Return the whole record as answers to its form, including the related ones."""
         return {**self.editing.to_answers(record), **self.editing.related_answers(context, record)}
 
     def list_editable(self, request: Request, record: R) -> Answers:
         """Return the current answers that this user may change."""
         answers = self.read_answers(request, record)
-        keys = self.editing.editable(request, record) if self.editing.editable else answers
+        if self.editing.editable is None:
+            return answers
+        keys = self.editing.editable(request, record)
         return {key: value for key, value in answers.items() if key in keys}
 
     def get(self, context: Context, record_id: int) -> R:

@@ -2,34 +2,38 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from hashlib import sha256
 from typing import Any
 
 from bot.framework.callbacks import Callback
 from bot.framework.confirmation import Confirmation
-from bot.framework.forms import engine, pickers
+from bot.framework.forms import engine, pickers, text_keys
 from bot.framework.forms.engine import HIDDEN_KEY, Answers, Draft, Form, Tell, Widget
 from bot.framework.forms.questions import YES, switch, text_question
 from bot.framework.forms.services import open_form_with_defaults, save_and_show_step
 from bot.framework.policies import authorise_callback
 from bot.framework.records import access, callbacks, copies, history, responses
-from bot.framework.records.declaration import RecordType, type_of
-from bot.framework.records.models import CORRECTION_WINDOW, Action, Record, Subject
+from bot.framework.records.declaration import CancelText, RecordType, type_of
+from bot.framework.records.models import CORRECTION_WINDOW, Action, Change, Copy, Record, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Button, Heading, Screen, Text, screen
 from bot.lib.parsing.text import reason_parser
 from bot.lib.refusal import Refusal
 
 MAX_REASON_CHARS = 500
-TELL_KEY, REASON_KEY = "record_tell", "record_reason"
+TELL_KEY = "record_tell"
+"""The key of the switch with which an editor asks to tell the recipients of a change."""
+REASON_KEY = "record_reason"
+"""The key of the question why a record is cancelled."""
 TELL_CHANGES_JOB = "notify of changes"
 
 
 def edit_form(record_type: RecordType[Any]) -> Form:
+    """Build the form that edits a record: its own questions, and whether to tell recipients."""
     return Form(
-        f"{record_type.name}_edit",
+        record_type.edit_form_name,
         (*record_type.editing.form.questions, switch(TELL_KEY, default=False)),
         is_edit=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
@@ -38,14 +42,18 @@ def edit_form(record_type: RecordType[Any]) -> Form:
 
 
 def cancel_form(record_type: RecordType[Any]) -> Form:
-    wording = record_type.removal.cancel_wording
+    """Build the form that asks why a record is cancelled, in the wording of its type."""
+    removal = record_type.removal
     reason = text_question(REASON_KEY, reason_parser(MAX_REASON_CHARS), Widget.TEXTAREA)
+    reason = replace(reason, prompt_key=lambda _answers: f"{removal.cancel_wording}_reason")
     return Form(
-        f"{record_type.name}_cancel",
-        (replace(reason, prompt_key=lambda _answers: f"{wording}_reason"),),
+        record_type.cancel_form_name,
+        (reason,),
         is_irreversible=True,
-        custom_title=Text.of(f"{wording}-cancelling", kind=record_type.label),
-        submit_label=Text(f"{wording}-cancel-yes"),
+        custom_title=Text.of(
+            removal.cancel_text_key(CancelText.FORM_TITLE), kind=record_type.label
+        ),
+        submit_label=Text(removal.cancel_text_key(CancelText.SUBMIT_BUTTON)),
     )
 
 
@@ -60,6 +68,7 @@ def created(request: Request, record_type: RecordType[Any], record_id: int) -> S
 
 
 def get_uncancelled(record_type: RecordType[Any], request: Request, record_id: int) -> Record:
+    """Return a record; raise Refusal if it has been deleted or cancelled."""
     record: Record = record_type.get(request, record_id)
     if access.is_cancelled(request, record):
         raise Refusal("record-is-cancelled")
@@ -70,127 +79,173 @@ def get_uncancelled(record_type: RecordType[Any], request: Request, record_id: i
 
 
 def start_editing(request: Request, callback: callbacks.EditRecord) -> Screen:
-    get_uncancelled(type_of(request, callback.subject), request, callback.record_id)
-    form = request.app.forms[f"{callback.subject.type}_edit"].form
+    record_type = type_of(request, callback.subject)
+    get_uncancelled(record_type, request, callback.record_id)
+    form = request.app.forms[record_type.edit_form_name].form
     return open_form_with_defaults(request, form, callback.record_id, step=callback.question_key)
 
 
 def initial_answers(record_type: RecordType[Any], request: Request, record_id: int) -> Answers:
-    """A required question without an answer is left out, so that it is asked once it applies."""
+    """Return the answers with which the edit form opens, hiding what the user may not change.
+
+    A required question without an answer is left out, so that it is asked once it applies.
+
+    Raises:
+        KeyError: If the record type gives an answer for which its form has no question.
+    """
     record = record_type.get(request, record_id)
-    current, questions = (
-        record_type.list_editable(request, record),
-        record_type.editing.form.questions,
-    )
-    if unknown_keys := current.keys() - {q.key for q in questions}:
+    editable = record_type.list_editable(request, record)
+    questions = record_type.editing.form.questions
+    unknown_keys = editable.keys() - {question.key for question in questions}
+    if unknown_keys:
         raise KeyError(
             f"`to_answers` of {record_type.name} gives {unknown_keys}; its form does not"
         )
-    hidden = [q.key for q in questions if q.key not in current]
+
+    answers = {}
+    hidden_keys = []
+    for question in questions:
+        if question.key not in editable:
+            hidden_keys.append(question.key)
+        elif editable[question.key] or question.optional:
+            answers[question.key] = editable[question.key]
     if not copies.list_addressees(request, record):
-        hidden.append(TELL_KEY)
-    answers = {
-        q.key: current[q.key]
-        for q in questions
-        if q.key in current and (current[q.key] or q.optional)
-    }
-    return answers | {HIDDEN_KEY: " ".join(hidden)}
-
-
-def _changed_answers(form: Form, draft: Draft) -> dict[str, str]:
-    answers = engine.answers_to_submit(form, draft.answers)
-    return {
-        key: value for key, value in answers.items() if value != draft.initial_answers.get(key, "")
-    }
+        hidden_keys.append(TELL_KEY)
+    answers[HIDDEN_KEY] = " ".join(hidden_keys)
+    return answers
 
 
 def ask_again(
     record_type: RecordType[Any], key: str, request: Request, draft: Draft, answer: str
 ) -> Screen | None:
-    """If somebody else has changed this field too, show their value and quote the user's."""
+    """Check that nobody else has changed a field that the user is changing too.
+
+    If somebody has, ask the question again with their value, and quote the user's `answer`. If the
+    field can no longer be changed at all, say so and go on without it. None means no conflict.
+    """
     form = request.app.forms[draft.form].form
-    changed = _changed_answers(form, draft)
+    initial_answer = draft.initial_answers.get(key, "")
+    submitted = engine.answers_to_submit(form, draft.answers)
     current = record_type.read_answers(request, record_type.get(request, draft.subject))
-    if key not in changed or current.get(key) in {draft.initial_answers.get(key, ""), answer}:
+    is_changed_by_user = key in submitted and submitted[key] != initial_answer
+    if not is_changed_by_user or current.get(key) in {initial_answer, answer}:
         return None
-    fresh = initial_answers(record_type, request, draft.subject)
-    hidden = f"{draft.answers.get(HIDDEN_KEY, '')} {'' if key in current else key}"
-    update = {key: fresh.get(key), HIDDEN_KEY: hidden}
+
+    is_still_editable = key in current
+    fresh_answers = initial_answers(record_type, request, draft.subject)
+    newly_hidden = "" if is_still_editable else key
+    hidden_keys = f"{draft.answers.get(HIDDEN_KEY, '')} {newly_hidden}"
+    updates = {key: fresh_answers.get(key), HIDDEN_KEY: hidden_keys}
     draft = replace(
         draft,
-        answers=engine.merge(draft.answers, update),
-        initial_answers=engine.merge(draft.initial_answers, update),
+        answers=engine.merge(draft.answers, updates),
+        initial_answers=engine.merge(draft.initial_answers, updates),
     )
-    draft = (
-        engine.jump_to_question(form, draft, key) if key in current else engine.advance(form, draft)
-    )
-    question = next(q for q in form.questions if q.key == key)
+
+    questions = {question.key: question for question in form.questions}
+    question = questions[key]
+    label = Text(text_keys.label_key(key))
     yours = history.display(question, pickers.in_words(request, question, answer))
-    refusal_key = "record-changed-meanwhile" if key in current else "record-fixed-meanwhile"
-    refusal = Refusal(refusal_key, label=Text(f"label-{key}"), yours=yours)
+    if is_still_editable:
+        draft = engine.jump_to_question(form, draft, key)
+        refusal = Refusal("record-changed-meanwhile", label=label, yours=yours)
+    else:
+        draft = engine.advance(form, draft)
+        refusal = Refusal("record-fixed-meanwhile", label=label, yours=yours)
     return save_and_show_step(request, draft, refusal=refusal)
 
 
 def save_edit(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
+    """Save the answers that the user changed, record them, and correct the copies that were sent.
+
+    Returns the record's card or, if a file was taken out of a sent record, its history.
+    """
     record = record_type.get(request, draft.subject)
-    subject, current = Subject.of(record), record_type.read_answers(request, record)
+    subject = Subject.of(record)
+    current = record_type.read_answers(request, record)
     editable = record_type.list_editable(request, record)
-    changed = {
-        key: value
-        for key, value in draft.answers.items()
-        if key in editable and value not in {current[key], draft.initial_answers.get(key, "")}
-    }
+    changed = {}
+    for key, answer in draft.answers.items():
+        if key in editable and answer not in {current[key], draft.initial_answers.get(key, "")}:
+            changed[key] = answer
     if not changed:
         return access.show_card(request, record).prepend(Text("form-unchanged"))
-    old_addressees = copies.list_addressees(request, record)
-    if successor_id := record_type.editing.save(request, record, {**current, **changed}):
-        successor = Subject(subject.type, successor_id)
-        return access.show_card(request, successor).prepend(Text(f"record-replaced-{subject.type}"))
 
-    is_told = False
-    for question in (q for q in record_type.editing.form.questions if q.key in changed):
-        is_wanted = question.tell is Tell.ON_REQUEST and draft.answers.get(TELL_KEY) == YES
-        needs_notice = bool(old_addressees) and (question.tell is Tell.ALWAYS or is_wanted)
-        is_told |= needs_notice
-        request.store.changes.add(
-            subject,
-            Action.EDITED,
-            request.actor.id,
-            request.now,
-            field=question.key,
-            old_value=pickers.in_words(request, question, current[question.key]),
-            new_value=pickers.in_words(request, question, changed[question.key]),
-            needs_notice=needs_notice,
-        )
+    old_addressees = copies.list_addressees(request, record)
+    successor_id = record_type.editing.save(request, record, {**current, **changed})
+    if successor_id:
+        successor = Subject(subject.type, successor_id)
+        return access.show_card(request, successor).prepend(record_type.replaced_text)
+
+    keys_to_tell: set[str] = set()
+    if old_addressees:
+        keys_to_tell = _list_keys_to_tell(record_type.editing.form, draft) & changed.keys()
+    _add_to_history(request, subject, old=current, changed=changed, keys_to_tell=keys_to_tell)
     _audit(request, subject, Action.EDITED, changed)
-    if is_told:
+    if keys_to_tell:
         request.store.jobs.schedule(TELL_CHANGES_JOB, subject.key, request.now + CORRECTION_WINDOW)
 
     saved = record_type.get(request, record.id)
     _share_files(request, saved)
     copies.update_copies(request, saved)
     copies.send_notice(request, saved, except_ids=old_addressees)
-    status = Text("record-saved-to-tell" if is_told else "record-saved")
-    if _delete_unlisted_files(request, record, saved) and old_addressees:
-        shown = history.history_screen(request, subject)  # it shows the recall
+    removed_files = _delete_unlisted_files(request, record, saved)
+
+    if removed_files and old_addressees:
+        response = history.history_screen(request, subject)  # it shows the recall
     else:
-        shown = access.show_card(request, saved)
-    if is_told and (calls := responses.whom_to_call(request, saved)):
-        return replace(shown.prepend(status, *calls), live=None)  # a refresh would drop them
-    return shown.prepend(status)
+        response = access.show_card(request, saved)
+    if not keys_to_tell:
+        return response.prepend(Text("record-saved"))
+    calls = responses.whom_to_call(request, saved)
+    if calls:
+        response = replace(response.prepend(*calls), live=None)  # a refresh would drop them
+    return response.prepend(Text("record-saved-to-tell"))
+
+
+def _list_keys_to_tell(form: Form, draft: Draft) -> set[str]:
+    """Return the keys of the questions whose change, in this edit, recipients would hear of."""
+    is_requested = draft.answers.get(TELL_KEY) == YES
+    keys = set()
+    for question in form.questions:
+        if question.tell is Tell.ALWAYS or (question.tell is Tell.ON_REQUEST and is_requested):
+            keys.add(question.key)
+    return keys
+
+
+def _add_to_history(
+    request: Request,
+    subject: Subject,
+    *,
+    old: Answers,
+    changed: Answers,
+    keys_to_tell: Collection[str],
+) -> None:
+    """Add an entry for each changed answer, in the order of the form."""
+    for question in type_of(request, subject).editing.form.questions:
+        if question.key in changed:
+            request.store.changes.add(
+                subject,
+                Action.EDITED,
+                request.actor.id,
+                request.now,
+                field=question.key,
+                old_value=pickers.in_words(request, question, old[question.key]),
+                new_value=pickers.in_words(request, question, changed[question.key]),
+                needs_notice=question.key in keys_to_tell,
+            )
 
 
 def edit_record(request: Request, record: Record, answers: Answers) -> None:
     """Save checked answers as Edit would, for a change in a table's row. The caller authorises."""
     record_type = type_of(request, record)
     get_uncancelled(record_type, request, record.id)
-    save_edit(
-        record_type, request, Draft(record_type.editing.form.name, record.id, answers=answers)
-    )
+    draft = Draft(record_type.editing.form.name, record.id, answers=answers)
+    save_edit(record_type, request, draft)
 
 
 def _audit(request: Request, subject: Subject, action: Action, values: Answers) -> None:
-    """The journal is never erased, so it gets the fields' names and only a hash of the values."""
+    """Journal a change with the fields' names and a hash of the values: it is never erased."""
     request.audit(
         f"{subject.type} {action}",
         **{subject.type: subject.id},
@@ -200,14 +255,17 @@ def _audit(request: Request, subject: Subject, action: Action, values: Answers) 
 
 
 def _share_files(context: Context, record: Record) -> None:
-    """From now on they are the record's, and outlast the erasure of whoever sent them."""
+    """Mark a record's files as shared, so that they outlast the erasure of whoever sent them."""
     for reference in type_of(context, record).files(record):
         context.store.files.mark_shared(reference)
 
 
 def _delete_unlisted_files(context: Context, old: Record, new: Record | None) -> Collection[str]:
-    files = type_of(context, old).files
-    removed = set(files(old)) - set(files(new) if new else ())
+    """Delete the files that the record no longer lists, and return their references."""
+    record_type = type_of(context, old)
+    removed = set(record_type.files(old))
+    if new is not None:
+        removed -= set(record_type.files(new))
     context.store.files.delete_unused(removed)
     return removed
 
@@ -216,46 +274,69 @@ def tell_changes(job: JobContext) -> None:
     """Send one "was / now" message for the edits that those who have a record must hear of."""
     subject = Subject.from_key(job.key)
     record_type = type_of(job, subject)
-    changes, record = job.store.changes.take_to_tell(subject), record_type.load(job, subject.id)
-    lines = history.describe_net_changes(job, record, changes) if record else ()
-    if not (record and lines):
+    changes = job.store.changes.take_to_tell(subject)
+    record = record_type.load(job, subject.id)
+    if record is None:
         return
+    lines = history.describe_net_changes(job, record, changes)
+    if not lines:  # the edits have been undone
+        return
+
     notices = copies.list_notices(job, record)
-    sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
-    created_at = job.store.changes.list_for(subject)[-1].at
-    skipped_ids = {  # they get or got only the corrected notice
-        copy.person_id
-        for copy in notices
-        if not copy.may_have_arrived or created_at < changes[-1].at <= copy.due_at
-    }
-    vital_keys = {q.key for q in record_type.editing.form.questions if q.tell is Tell.ALWAYS}
-    if any(change.field in vital_keys for change in changes):  # a resent notice does not mark them
-        skipped_ids -= job.store.copies.list_replaced_ids(subject, since=changes[0].at)
-    if len(author_ids := {change.author_id for change in changes}) == 1:
-        skipped_ids.update(filter(None, author_ids))
+    skipped_ids = _list_already_informed(job, subject, changes, notices)
     addressees = copies.list_addressees(job, record)
     if record_type.messages.notice:  # whoever has joined since needs the notice, not its correction
-        skipped_ids |= addressees.keys() - copies.send_notice_to_newcomers(job, record)
+        earlier_ids = copies.send_notice_to_newcomers(job, record)
+        skipped_ids |= addressees.keys() - earlier_ids
+
     message = screen(
         Heading(Text.of("record-changed", title=record_type.title(record))),
         Text.of("lines", lines=lines),
         buttons=[Button(Text("record-open"), record_type.show(record.id))],
     )
     message = record_type.messages.amend_correction(job, record, changes, message)
-    guest_ids, guest_message = copies.list_guest_ids(job, record), copies.for_guest(job, message)
+    guest_ids = copies.list_guest_ids(job, record)
+    guest_message = copies.for_guest(job, message)
+    sent_at = min((copy.due_at for copy in notices), default=changes[0].at)
     send_at = copies.unless_too_late(job, record, copies.follow_up_time(job, sent_at))
-    job.notify_each(
-        Notification(
-            each,
-            guest_message if each.person_id in guest_ids else message,
-            copies.CHANGED,
-            str(changes[-1].id),
-            not_before=send_at,
-            about=record,
+    key = str(changes[-1].id)
+    notifications = []
+    for person_id, addressee in addressees.items():
+        if person_id in skipped_ids:
+            continue
+        correction = guest_message if person_id in guest_ids else message
+        notifications.append(
+            Notification(
+                addressee, correction, copies.CHANGED, key, not_before=send_at, about=record
+            )
         )
-        for each in addressees.values()
-        if each.person_id not in skipped_ids
-    )
+    job.notify_each(notifications)
+
+
+def _list_already_informed(
+    context: Context, subject: Subject, changes: Sequence[Change], notices: Sequence[Copy]
+) -> set[int]:
+    """Return the people who need no message about these changes, which are oldest first.
+
+    Those are whoever gets or got only the corrected notice, and the author of all the changes.
+    """
+    created_at = context.store.changes.list_for(subject)[-1].at
+    person_ids = set()
+    for copy in notices:
+        is_sent_after_changes = created_at < changes[-1].at <= copy.due_at
+        if not copy.may_have_arrived or is_sent_after_changes:
+            person_ids.add(copy.person_id)
+
+    questions = type_of(context, subject).editing.form.questions
+    always_told_keys = {question.key for question in questions if question.tell is Tell.ALWAYS}
+    if any(change.field in always_told_keys for change in changes):
+        # A notice that was deleted and sent again does not point out a new date or place.
+        person_ids -= context.store.copies.list_replaced_ids(subject, since=changes[0].at)
+
+    author_id = changes[0].author_id
+    if author_id is not None and all(change.author_id == author_id for change in changes):
+        person_ids.add(author_id)
+    return person_ids
 
 
 # Deleting and cancelling
@@ -269,7 +350,11 @@ def _get_removable(record_type: RecordType[Any], request: Request, record_id: in
 
 
 def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Confirmation | None:
-    """Return None for a record that can only be cancelled, whose form has its own review."""
+    """Return the confirmation that precedes a deletion.
+
+    A record that can only be cancelled gets None, because the form for the reason has its own
+    review.
+    """
     record_type = type_of(request, callback.subject)
     record = _get_removable(record_type, request, callback.record_id)
     if record_type.removal.is_relied_on(request, record):
@@ -279,15 +364,18 @@ def warn_of_deletion(request: Request, callback: callbacks.RemoveRecord) -> Conf
     return Confirmation([heading, *lines], Text("record-delete-yes"))
 
 
-def _describe_loss(request: Request, record: Record) -> tuple[Text, ...]:
-    files = request.store.files.list_by_reference(type_of(request, record).files(record))
-    names = ", ".join(file.name for file in files)
-    has_notice = type_of(request, record).messages.notice is not None
-    was_sent = has_notice and bool(request.store.copies.list_current(Subject.of(record)))
-    return (
-        *([Text.of("record-with-files", names=names)] if files else []),
-        Text("record-will-be-recalled" if was_sent else "record-cannot-be-undone"),
-    )
+def _describe_loss(request: Request, record: Record) -> list[Text]:
+    """Say which files go with a record, and whether its messages will be recalled."""
+    record_type = type_of(request, record)
+    lines = []
+    files = request.store.files.list_by_reference(record_type.files(record))
+    if files:
+        lines.append(Text.of("record-with-files", names=", ".join(file.name for file in files)))
+    if record_type.messages.notice and request.store.copies.list_current(Subject.of(record)):
+        lines.append(Text("record-will-be-recalled"))
+    else:
+        lines.append(Text("record-cannot-be-undone"))
+    return lines
 
 
 def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
@@ -298,7 +386,7 @@ def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
     if record_type.removal.is_relied_on(request, record):
         if record_type.removal.cancel is None:
             raise Refusal("record-is-relied-on")
-        form = request.app.forms[f"{subject.type}_cancel"].form
+        form = request.app.forms[record_type.cancel_form_name].form
         return open_form_with_defaults(request, form, subject.id)
     delete_record(request, record)
     if record_type.messages.notice:  # the history shows the recall
@@ -308,7 +396,8 @@ def remove(request: Request, callback: callbacks.RemoveRecord) -> Screen:
 
 def delete_record(request: Request, record: Record) -> None:
     """Delete and recall a record. The caller has checked that it may be deleted."""
-    subject, record_type = Subject.of(record), type_of(request, record)
+    subject = Subject.of(record)
+    record_type = type_of(request, record)
     request.store.responses.delete_all(subject)
     record_type.removal.delete(request, record)
     request.store.changes.erase_values(subject)
@@ -319,7 +408,7 @@ def delete_record(request: Request, record: Record) -> None:
 
 
 def _show_if_allowed(request: Request, callback: Callback) -> Screen:
-    """Whoever has removed themselves may no longer be allowed to see it."""
+    """Show a page, or nothing if the user may not see it, as after removing themselves."""
     try:
         authorise_callback(request, callback)
     except Refusal:
@@ -328,11 +417,11 @@ def _show_if_allowed(request: Request, callback: Callback) -> Screen:
 
 
 def describe_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Text:
+    """Return the warning on the review of a cancellation: the reason, and what will be lost."""
     record = record_type.get(request, draft.subject)
+    warning_key = record_type.removal.cancel_text_key(CancelText.WARNING)
     lines = (
-        Text.of(
-            f"{record_type.removal.cancel_wording}-cancel-sure", title=record_type.title(record)
-        ),
+        Text.of(warning_key, title=record_type.title(record)),
         Text.of("record-reason", reason=draft.answers[REASON_KEY]),
         *_describe_loss(request, record),
     )
@@ -340,19 +429,23 @@ def describe_cancellation(record_type: RecordType[Any], request: Request, draft:
 
 
 def submit_cancellation(record_type: RecordType[Any], request: Request, draft: Draft) -> Screen:
-    record, reason = _get_removable(record_type, request, draft.subject), draft.answers[REASON_KEY]
-    follow_up = cancel_record(request, record, reason)
-    shown = history.history_screen(request, Subject.of(record))
-    shown = shown.prepend(Text(f"{record_type.removal.cancel_wording}-cancelled"))
-    return shown.prepend_buttons(follow_up.as_primary()) if follow_up else shown
+    """Cancel a record and show its history, where the progress of the recall can be followed."""
+    record = _get_removable(record_type, request, draft.subject)
+    follow_up = cancel_record(request, record, draft.answers[REASON_KEY])
+    receipt = Text(record_type.removal.cancel_text_key(CancelText.RECEIPT))
+    response = history.history_screen(request, Subject.of(record)).prepend(receipt)
+    if follow_up:
+        return response.prepend_buttons(follow_up.as_primary())
+    return response
 
 
 def cancel_record(request: Request, record: Record, reason: str) -> Button | None:
     """Cancel and recall a record that may be cancelled; return what its type offers next."""
-    subject, record_type = Subject.of(record), type_of(request, record)
-    follow_up = (
-        record_type.removal.cancel(request, record, reason) if record_type.removal.cancel else None
-    )
+    subject = Subject.of(record)
+    record_type = type_of(request, record)
+    follow_up = None
+    if record_type.removal.cancel:
+        follow_up = record_type.removal.cancel(request, record, reason)
     request.store.responses.keep_only(subject, ())
     request.store.changes.add(
         subject, Action.CANCELLED, request.actor.id, request.now, new_value=reason

@@ -27,27 +27,22 @@ def list_files(context: Context, record: Record) -> list[StoredFile]:
 def file_table(context: Context, record: Record) -> Table[StoredFile]:
     """Return a record's files for its card: buttons in a chat, downloads on a page."""
     subject = Subject.of(record)
-    return Table(
-        list_files(context, record),
-        lambda file: Row(
-            file.name, link=callbacks.GetStoredFile(subject.id, file.id, subject.type)
-        ),
-        caption=Text("record-files"),
-    )
+
+    def to_row(file: StoredFile) -> Row:
+        return Row(file.name, link=callbacks.GetStoredFile(subject.id, file.id, subject.type))
+
+    return Table(list_files(context, record), to_row, caption=Text("record-files"))
 
 
 def with_file_links(
     rendered: RenderedScreen, subject: Subject, files: Sequence[StoredFile], codec: CallbackCodec
 ) -> RenderedScreen:
     """Replace the files of a message about a record with links, which a recall can close."""
-    rows = tuple(
-        RenderedRow(
-            (html.escape(file.name),),
-            link=codec.encode(callbacks.GetStoredFile(subject.id, file.id, subject.type)),
-        )
-        for file in files
-    )
-    links = RenderedBlock("table", rows=rows)
+    rows = []
+    for file in files:
+        link = codec.encode(callbacks.GetStoredFile(subject.id, file.id, subject.type))
+        rows.append(RenderedRow(cells=(html.escape(file.name),), link=link))
+    links = RenderedBlock("table", rows=tuple(rows))
     return replace(rendered, document="", blocks=(*rendered.blocks, links))
 
 
@@ -61,7 +56,9 @@ def get_listed_file(request: Request, callback: callbacks.GetStoredFile) -> Stor
 
 def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Screen:
     """Send a file to the chat through the outbox, so that a recall finds this copy too."""
-    file, subject, key = get_listed_file(request, callback), callback.subject, request.app.new_ref()
+    file = get_listed_file(request, callback)
+    subject = callback.subject
+    key = request.app.new_ref()
     message = screen(Text.of("as-is", text=file.name), Attachments(file.reference))
     user = Addressee(request.actor.id, request.language)
     request.notify(user, message, kind=FILE, key=key, about=subject)
@@ -70,6 +67,7 @@ def send_stored_file(request: Request, callback: callbacks.GetStoredFile) -> Scr
 
 
 def build_file(request: Request, callback: callbacks.GetGeneratedFile) -> TextFile | LazyFile:
+    """Return the generated file that a button names; raise Refusal if there is no such file."""
     subject = callback.subject
     build = type_of(request, subject).downloads.get(callback.name)
     if build is None:

@@ -22,7 +22,7 @@ class Reply:
     """What somebody sent instead of pressing a button."""
 
     html: str
-    """Empty if there are only files."""
+    """The text as Telegram HTML; "" if there are only files."""
     files: tuple[str, ...]
     """The references of its stored files."""
     sent_at: datetime

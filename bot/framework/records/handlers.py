@@ -15,12 +15,14 @@ from bot.framework.routing import Routes
 T = TypeVar("T")
 
 routes = Routes(Permission.USE_OWN_DATA)
-"""Open to any registered user: each route's `authorise` applies the policy of the record's type."""
+"""The shared routes. Each one's `authorise` applies the policy of the record's type."""
 
 _AnyCallback = callbacks.RecordCallback | callbacks.GetStoredFile | callbacks.GetGeneratedFile
 
 
 def _on_subject(function: Callable[[Request, Subject], T]) -> Callable[..., T]:
+    """Adapt a function that takes a `Subject` to a route, which gives it a callback."""
+
     def call(request: Request, callback: _AnyCallback) -> T:
         return function(request, callback.subject)
 
@@ -36,6 +38,9 @@ _show_card = _on_subject(access.show_card)
 _may_read = _on_subject(access.check_may_read)
 _may_follow_up = _on_subject(access.check_may_follow_up)
 
+# The handlers live in modules that `routing` itself imports, so they cannot carry decorators.
+
+# Editing and history
 routes.button(
     callbacks.EditRecord, refresh=_show_card, authorise=_on_subject(access.check_may_edit)
 )(editing.start_editing)
@@ -54,6 +59,8 @@ routes.button(
     confirm=history.warn_of_erasure,
     authorise=_on_subject(_check_may_erase),
 )(history.erase_old_values)
+
+# Following up on a request
 routes.page(callbacks.ShowCallList, authorise=_may_follow_up)(responses.show_call_list)
 routes.page(callbacks.CopyAsText, permission=Permission.MANAGE, authorise=_may_read)(
     responses.show_as_text
@@ -61,12 +68,16 @@ routes.page(callbacks.CopyAsText, permission=Permission.MANAGE, authorise=_may_r
 routes.button(callbacks.RemindByHand, refresh=responses.show_call_list, authorise=_may_follow_up)(
     responses.remind_by_hand
 )
+
+# Files
 routes.button(
     callbacks.GetStoredFile, refresh=_show_card, authorise=_may_read, allows_email_link=True
 )(files.send_stored_file)
 routes.page(callbacks.GetGeneratedFile, authorise=_may_read, allows_email_link=True)(
     files.show_generated_file
 )
+
+# Jobs
 routes.job(copies.UPDATE_COPIES_JOB)(copies.update_outdated_copies)
 routes.job(editing.TELL_CHANGES_JOB)(editing.tell_changes)
 routes.job(responses.REMIND_JOB)(responses.remind)

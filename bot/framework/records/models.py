@@ -1,4 +1,4 @@
-"""What the platform stores about any record: its changes, its messages and who has responded."""
+"""What is stored about any record: its changes, its messages and who has responded."""
 
 from __future__ import annotations
 
@@ -76,6 +76,8 @@ class StoredFile:
 
 
 class Action(StrEnum):
+    """What an entry of a record's history says was done."""
+
     CREATED = "created"
     EDITED = "edited"
     CANCELLED = "cancelled"
@@ -91,11 +93,12 @@ class Change:
     field: str | None
     """The key of the question, for an edit."""
     old_value: str | None
+    """The answer before an edit, in words; None if it was empty or has been erased."""
     new_value: str | None
-    """The answer, or the reason of a cancellation. Both values are None if empty or erased."""
+    """The answer after an edit, or the reason of a cancellation; None if empty or erased."""
     is_erased: bool
     author_id: int | None
-    """None for a cancellation by a restore."""
+    """The id of the person who acted; None for a cancellation by a restore."""
     author_name: str | None
     at: datetime
 
@@ -109,9 +112,14 @@ class Copy:
     language: str
     is_group: bool
     has_access: bool
-    """False if its recipient belonged to the cluster when it was queued, and has left since."""
+    """Whether the recipient may still be told of it.
+
+    It is False if they belonged to the cluster when the message was queued, and have left since.
+    """
     kind: str
+    """The name of its `MessageKind`."""
     state: str
+    """The value of its `DeliveryState` in the outbox."""
     body: str
     """The rendered screen as JSON; "" once it is past its retention period."""
     message_id: int | None
@@ -119,17 +127,32 @@ class Copy:
     part_ids: tuple[int, ...]
     """The chat messages that were sent ahead of it, such as its files."""
     uncertain_attempts: int
+    """How many attempts to send it ended without a known result."""
     due_at: datetime
     """When it was meant to go; after quiet hours, if it waited for their end."""
 
     @property
+    def is_sent(self) -> bool:
+        return self.state == "sent"
+
+    @property
+    def is_being_sent(self) -> bool:
+        """Whether an attempt to send it is running, so that it cannot be changed now."""
+        return self.state == "sending"
+
+    @property
+    def is_pending(self) -> bool:
+        """Whether it is queued or being sent."""
+        return self.state == "ready" or self.is_being_sent
+
+    @property
     def may_have_arrived(self) -> bool:
-        return self.state == "sent" or bool(self.uncertain_attempts or self.part_ids)
+        return self.is_sent or bool(self.uncertain_attempts or self.part_ids)
 
     @property
     def is_lost_post(self) -> bool:
         """Whether it failed in a group, was deleted there, or predates its new chat id."""
-        return self.is_group and self.state not in {"ready", "sending"} and not self.message_id
+        return self.is_group and not self.is_pending and not self.message_id
 
 
 @dataclass(frozen=True)
@@ -140,11 +163,11 @@ class Holder:
     organisation: str | None
     phone: str | None
     has_email: bool
-    """A copy went by email, which cannot be deleted."""
+    """Whether a copy went by email, which cannot be deleted."""
     is_waiting: bool
-    """The deletion of a copy is still queued."""
+    """Whether the deletion of a copy is still queued."""
     has_undeleted_copy: bool
-    """Telegram refused to delete a copy, or an attempt of unknown outcome may have left one."""
+    """Whether Telegram refused to delete a copy, or an uncertain attempt may have left one."""
 
     @property
     def may_still_have_it(self) -> bool:
@@ -157,8 +180,9 @@ class Delivered:
 
     organisation_id: int
     has_arrived: bool
-    """At least one of its people has the record's notice, or wrote it."""
+    """Whether at least one of its people has the record's notice, or wrote it."""
     is_waiting: bool
+    """Whether a notice to one of its people is still queued."""
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,9 @@ A request is reminded of at most twice, and then becomes a task for staff.
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
+from dataclasses import replace
 from datetime import datetime, timedelta
+from enum import Enum, auto
 
 from bot.framework.acting import ActingFor
 from bot.framework.feature import Task
@@ -18,6 +20,7 @@ from bot.framework.records.declaration import type_of
 from bot.framework.records.models import Audience, Contact, Delivered, Record, Response, Subject
 from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import (
+    Block,
     Button,
     ButtonKind,
     Deadline,
@@ -30,6 +33,7 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    Value,
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
@@ -39,7 +43,10 @@ FIRST_REMINDER_WORKING_DAYS = 3
 REMIND_JOB = "remind of request"
 MAX_CALLS_ON_CARD = 12
 OVERDUE_TASK_TTL = timedelta(days=60)
-"""Later a request is nobody's task. Its card still takes answers and has the call list."""
+"""How long after its deadline a request remains a task.
+
+After that its card still takes answers and has the call list.
+"""
 
 
 def is_awaited_from(context: Context, person_id: int, record: Record) -> bool:
@@ -76,6 +83,7 @@ def ask(
 
 
 def stop_asking(context: Context, record: Record) -> None:
+    """Await no further responses to a record. Those already given are kept."""
     context.store.responses.keep_only(Subject.of(record), ())
 
 
@@ -91,31 +99,43 @@ def mark_answered(
     Its own response replaces one that staff entered, never the reverse. It is told of an entry,
     with the `answer` if the request has more than one.
     """
-    subject, organisation_id = Subject.of(record), acting_for.organisation_id
     copies.schedule_posts(request, record)
-    if not request.store.responses.mark_answered(
-        subject, organisation_id, request.actor.id, request.now, is_entered=acting_for.is_entered
-    ):
+    has_changed = request.store.responses.mark_answered(
+        Subject.of(record),
+        acting_for.organisation_id,
+        request.actor.id,
+        request.now,
+        is_entered=acting_for.is_entered,
+    )
+    if not has_changed:
         return False
     if acting_for.is_entered:
-        record_type = type_of(request, record)
-        entry_hash = request.audit(
-            "response entered", **{subject.type: subject.id}, organisation=organisation_id
-        )
-        text = Text.of("response-entered", name=acting_for.name, title=record_type.title(record))
-        request.notify_all(
-            request.store.copies.list_addressees(Audience([organisation_id])),
-            screen(
-                text,
-                Facts({"response-answer": answer}) if answer else None,
-                buttons=[Button(Text("record-open"), record_type.show(record.id))],
-            ),
-            kind=ENTERED,
-            key=entry_hash,
-            about=record,
-            not_before=request.app.calendar.next_sending_time(request.now),
-        )
+        _audit_and_notify_of_entry(request, record, acting_for, answer)
     return True
+
+
+def _audit_and_notify_of_entry(
+    request: Request, record: Record, acting_for: ActingFor, answer: Text | None
+) -> None:
+    subject = Subject.of(record)
+    record_type = type_of(request, record)
+    entry_hash = request.audit(
+        "response entered", **{subject.type: subject.id}, organisation=acting_for.organisation_id
+    )
+    message = screen(
+        Text.of("response-entered", name=acting_for.name, title=record_type.title(record)),
+        buttons=[Button(Text("record-open"), record_type.show(record.id))],
+    )
+    if answer:
+        message = message.append(Facts({"response-answer": answer}))
+    request.notify_all(
+        request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
+        message,
+        kind=ENTERED,
+        key=entry_hash,
+        about=record,
+        not_before=request.app.calendar.next_sending_time(request.now),
+    )
 
 
 def make_way_for_reply(
@@ -127,9 +147,8 @@ def make_way_for_reply(
         Refusal: If the organisation itself has answered since the reply was sent.
     """
     for response in list_for(request, record):
-        if response.organisation_id == acting_for.organisation_id and response.is_own_after(
-            sent_at
-        ):
+        is_from_organisation = response.organisation_id == acting_for.organisation_id
+        if is_from_organisation and response.is_own_after(sent_at):
             raise Refusal("filing-answered-since", name=acting_for.name)
     request.store.responses.clear(Subject.of(record), [acting_for.organisation_id])
 
@@ -142,29 +161,32 @@ def undo_entry(
     Args:
         is_awaited: False if the caller puts back the response that the entry had replaced.
     """
-    subject, repository = Subject.of(record), request.store.copies
+    subject = Subject.of(record)
     if not request.store.responses.clear_entered(subject, organisation_id):
         return
     copies.schedule_posts(request, record)
     entry_hash = request.audit(
         "entry undone", **{subject.type: subject.id}, organisation=organisation_id
     )
-    told_ids = {
-        copy.person_id
-        for copy in repository.list_current(subject)
-        if copy.kind == ENTERED.name and (copy.may_have_arrived or copy.state == "sending")
-    }
+
+    informed_ids = set()
+    for copy in request.store.copies.list_current(subject):
+        if copy.kind == ENTERED.name and (copy.may_have_arrived or copy.is_being_sent):
+            informed_ids.add(copy.person_id)
+    addressees = request.store.copies.list_addressees(Audience([organisation_id]))
+    recipients = [addressee for addressee in addressees if addressee.person_id in informed_ids]
+
     record_type = type_of(request, record)
-    key = "response-entry-undone" if is_awaited else "response-own-restored"
-    text = Text.of(key, title=record_type.title(record))
+    if is_awaited:
+        kind = ENTRY_UNDONE
+        text = Text.of("response-entry-undone", title=record_type.title(record))
+    else:
+        kind = OWN_RESTORED
+        text = Text.of("response-own-restored", title=record_type.title(record))
     request.notify_all(
-        (
-            each
-            for each in repository.list_addressees(Audience([organisation_id]))
-            if each.person_id in told_ids
-        ),
+        recipients,
         screen(text, buttons=[Button(Text("record-open"), record_type.show(record.id))]),
-        kind=ENTRY_UNDONE if is_awaited else OWN_RESTORED,
+        kind=kind,
         key=entry_hash,
         about=record,
         not_before=request.app.calendar.next_sending_time(request.now),
@@ -175,19 +197,25 @@ def undo_entry(
 
 
 def reminder_times(context: Context, due_at: datetime) -> dict[str, datetime]:
-    """Return the mornings of the third working day before the deadline, and of the last one."""
-    calendar, day = context.app.calendar, due_at.astimezone(context.app.zone).date()
-    is_last_day = calendar.is_working_day(day) and calendar.start_of_day(day) < due_at
-    return {
-        "first": calendar.start_of_day(
-            calendar.add_working_days(day, -FIRST_REMINDER_WORKING_DAYS)
-        ),
-        "last": calendar.start_of_day(day if is_last_day else calendar.add_working_days(day, -1)),
-    }
+    """Return the mornings of the third working day before the deadline, and of the last one.
+
+    The keys, "first" and "last", become the keys of the reminders in the outbox.
+    """
+    calendar = context.app.calendar
+    due_day = due_at.astimezone(context.app.zone).date()
+    first_day = calendar.add_working_days(due_day, -FIRST_REMINDER_WORKING_DAYS)
+    if calendar.is_working_day(due_day) and calendar.start_of_day(due_day) < due_at:
+        last_day = due_day
+    else:
+        last_day = calendar.add_working_days(due_day, -1)
+    return {"first": calendar.start_of_day(first_day), "last": calendar.start_of_day(last_day)}
 
 
 def _schedule_next_reminder(context: Context, subject: Subject, due_at: datetime) -> None:
-    """Nobody is reminded on the day on which they were asked, or last reminded."""
+    """Schedule the earliest reminder that falls on a later day than today, if any.
+
+    So nobody is reminded on the day on which they were asked, or last reminded.
+    """
     times = reminder_times(context, due_at).values()
     later = [at for at in times if at.astimezone(context.app.zone).date() > context.today]
     if later:
@@ -214,42 +242,59 @@ def _missing(responses: Sequence[Response]) -> list[Response]:
 def _send_reminders(
     context: Context, missing: Sequence[Response], *, key: str, expires_at: datetime | None = None
 ) -> None:
+    """Remind the people of the organisations whose responses to one record are missing."""
     subject = missing[0].subject
-    record_type, record = type_of(context, subject), access.load(context, subject)
-    notice = (
-        record_type.messages.notice(context, record) if record_type.messages.notice else screen()
-    )
-    answers = (b for b in notice.buttons if b.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION})
-    reminder = screen(
-        Heading(Text.of("reminder-title", title=record_type.title(record))),
-        next((block for block in notice.blocks if isinstance(block, Facts)), None),
-        Text.of("reminder-due", type=subject.type, at=Deadline(missing[0].due_at)),
-        buttons=[*answers, Button(Text("record-open"), record_type.show(subject.id))],
-    )
-    guest_ids, for_guest = (
-        copies.list_guest_ids(context, record),
-        copies.for_guest(context, reminder),
-    )
+    record = access.load(context, subject)
+    reminder = _build_reminder(context, record, missing[0].due_at)
+    guest_ids = copies.list_guest_ids(context, record)
+    guest_reminder = copies.for_guest(context, reminder)
     send_at = context.app.calendar.next_sending_time(context.now)
-    audience = Audience([each.organisation_id for each in missing])
-    context.notify_each(
-        Notification(
-            each,
-            for_guest if each.person_id in guest_ids else reminder,
-            REMINDER,
-            key,
-            not_before=send_at,
-            expires_at=expires_at,
-            about=subject,
+    audience = Audience([response.organisation_id for response in missing])
+
+    notifications = []
+    for addressee in context.store.copies.list_addressees(audience):
+        if addressee.person_id == context.actor_id:
+            continue
+        message = guest_reminder if addressee.person_id in guest_ids else reminder
+        notifications.append(
+            Notification(
+                addressee,
+                message,
+                REMINDER,
+                key,
+                not_before=send_at,
+                expires_at=expires_at,
+                about=subject,
+            )
         )
-        for each in context.store.copies.list_addressees(audience)
-        if each.person_id != context.actor_id
-    )
+    context.notify_each(notifications)
+
+
+def _build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
+    """Build a reminder, which repeats the notice's first facts and the buttons that answer it."""
+    record_type = type_of(context, record)
+    blocks: list[Block] = [Heading(Text.of("reminder-title", title=record_type.title(record)))]
+    buttons = []
+    if record_type.messages.notice:
+        notice = record_type.messages.notice(context, record)
+        facts = [block for block in notice.blocks if isinstance(block, Facts)]
+        blocks += facts[:1]
+        for button in notice.buttons:
+            if button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION}:
+                buttons.append(button)
+    blocks.append(Text.of("reminder-due", type=record_type.name, at=Deadline(due_at)))
+    buttons.append(Button(Text("record-open"), record_type.show(record.id)))
+    return screen(*blocks, buttons=buttons)
 
 
 def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:
-    days = {r.reminded_at.astimezone(request.app.zone).date() for r in responses if r.reminded_at}
-    return bool(_missing(responses)) and all(day < request.today for day in days)
+    """Return whether a response is missing, and no reminder by hand is dated today or later."""
+    for response in responses:
+        if response.reminded_at is None:
+            continue
+        if response.reminded_at.astimezone(request.app.zone).date() >= request.today:
+            return False
+    return bool(_missing(responses))
 
 
 def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen:
@@ -261,9 +306,10 @@ def remind_by_hand(request: Request, callback: callbacks.RemindByHand) -> Screen
     request.store.responses.mark_reminded(callback.subject, send_at)
     day = send_at.astimezone(request.app.zone).date()
     _send_reminders(request, _missing(responses), key=day.isoformat())
-    status = (
-        Text("reminder-sent") if send_at == request.now else Text.of("reminder-later", at=send_at)
-    )
+    if send_at == request.now:
+        status = Text("reminder-sent")
+    else:
+        status = Text.of("reminder-later", at=send_at)
     return show_call_list(request, callback).prepend(status)
 
 
@@ -275,14 +321,14 @@ def _title(context: Context, subject: Subject) -> object:
 
 
 def _to_tasks(context: Context, awaited: Sequence[Response]) -> dict[Subject, Task]:
-    return {
-        subject: Task(
-            due_at,
-            Text.of("response-task", type=subject.type, title=_title(context, subject)),
-            Button(Text("record-open"), type_of(context, subject).show(subject.id)),
-        )
-        for subject, due_at in {each.subject: each.due_at for each in awaited}.items()
-    }
+    """Return one task for each record, however many of its responses are awaited."""
+    deadlines = {response.subject: response.due_at for response in awaited}
+    tasks = {}
+    for subject, due_at in deadlines.items():
+        text = Text.of("response-task", type=subject.type, title=_title(context, subject))
+        button = Button(Text("record-open"), type_of(context, subject).show(subject.id))
+        tasks[subject] = Task(due_at, text, button)
+    return tasks
 
 
 def list_organisation_tasks(context: Context, ids: Collection[int]) -> dict[int, list[Task]]:
@@ -307,20 +353,16 @@ def list_given_by(context: Context, organisation_ids: Collection[int]) -> list[R
 
 def list_tasks(request: Request) -> list[Task]:
     """Return what the user's organisations have yet to answer and, for staff, whom to call."""
-    tasks = [*_to_tasks(request, list_owed_by(request, request.actor.id)).values()]
+    awaited = list_owed_by(request, request.actor.id)
+    tasks = list(_to_tasks(request, awaited).values())
     if not request.actor.is_organiser:
         return tasks
     overdue = request.store.responses.count_overdue(request.now - OVERDUE_TASK_TTL, request.now)
-    return tasks + [
-        Task(
-            None,
-            Text.of(
-                "call-list-task", type=subject.type, title=_title(request, subject), count=count
-            ),
-            _call_button(subject),
-        )
-        for subject, count in overdue.items()
-    ]
+    for subject, count in overdue.items():
+        title = _title(request, subject)
+        text = Text.of("call-list-task", type=subject.type, title=title, count=count)
+        tasks.append(Task(deadline=None, text=text, button=_call_button(subject)))
+    return tasks
 
 
 def _call_button(record: Record) -> Button:
@@ -328,97 +370,119 @@ def _call_button(record: Record) -> Button:
 
 
 def _list_delivered(context: Context, record: Record) -> list[Delivered]:
-    """A record without a notice of its own is told with others, to all who can be reached."""
+    """Return how far a record has got to each organisation of its audience.
+
+    A record without a notice of its own is announced together with others. It counts as having
+    arrived wherever somebody can be reached.
+    """
     record_type = type_of(context, record)
     ids = record_type.messages.audience(context, record).organisation_ids
     if record_type.messages.notice or not ids:
         return context.store.copies.list_delivered(Subject.of(record), ids)
     unreachable = context.store.organisations.list_unreachable(context.app.channels)
-    return [Delivered(id_, has_arrived=id_ not in unreachable, is_waiting=False) for id_ in ids]
+    return [
+        Delivered(organisation_id, has_arrived=organisation_id not in unreachable, is_waiting=False)
+        for organisation_id in ids
+    ]
 
 
 def with_progress(request: Request, record: Record, card: Screen) -> Screen:
-    """For staff, add "27 of 30" for delivery and responses, and the button of the call list."""
+    """Add "27 of 30" for delivery and responses, and the button of the call list.
+
+    Only staff get them. If there is nothing to add, the very same `card` is returned.
+    """
     if not request.actor.is_organiser or access.is_cancelled(request, record):
         return card
-    delivered, responses = _list_delivered(request, record), list_for(request, record)
-    has_notice = type_of(request, record).messages.notice is not None
-    if not (delivered and (responses or has_notice)):
+    record_type = type_of(request, record)
+    deliveries = _list_delivered(request, record)
+    responses = list_for(request, record)
+    has_notice = record_type.messages.notice is not None
+    if not deliveries or not (responses or has_notice):
         return card
-    audience_ids = {each.organisation_id for each in delivered}
-    responses = [each for each in responses if each.organisation_id in audience_ids]
+    audience_ids = {delivery.organisation_id for delivery in deliveries}
+    responses = [response for response in responses if response.organisation_id in audience_ids]
 
-    def progress(done: int, total: int) -> Progress:
-        return Progress(Text.of("record-progress", done=done, total=total), done, total)
-
-    answered = len(responses) - len(_missing(responses))
-    arrived = sum(each.has_arrived for each in delivered)
-    facts = {
-        "record-delivered": progress(arrived, len(delivered)) if has_notice else None,
-        type_of(request, record).responding.answered_label: progress(answered, len(responses))
-        if responses
-        else None,
-        "record-in-group": _describe_posts(request, record),
-    }
-    is_worth_a_look = arrived < len(delivered) or any(
-        response.is_entered or not response.answered_at for response in responses
-    )
+    arrived_count = sum(delivery.has_arrived for delivery in deliveries)
+    missing_count = len(_missing(responses))
+    facts: dict[str, Value] = {}
+    if has_notice:
+        facts["record-delivered"] = _progress(arrived_count, len(deliveries))
+    if responses:
+        answered_count = len(responses) - missing_count
+        facts[record_type.responding.answered_label] = _progress(answered_count, len(responses))
+    facts["record-in-group"] = _describe_posts(request, record)
     card = card.append(Facts(facts))
-    return card.prepend_buttons(_call_button(record)) if is_worth_a_look else card
+
+    has_entries = any(response.is_entered for response in responses)
+    if arrived_count < len(deliveries) or missing_count or has_entries:
+        return card.prepend_buttons(_call_button(record))
+    return card
+
+
+def _progress(done: int, total: int) -> Progress:
+    return Progress(Text.of("record-progress", done=done, total=total), done, total)
 
 
 def _describe_posts(context: Context, record: Record) -> Status | None:
-    states = {post.state for post in copies.list_posts(context, record)}
-    if states - {"sent", "ready", "sending"}:
+    """Say that a post in a group has failed, or that all are sent; None while neither is so."""
+    posts = copies.list_posts(context, record)
+    if any(not (post.is_sent or post.is_pending) for post in posts):
         return Status(Text("record-post-failed"), "bad")
-    return Status(Text("record-posted"), "good") if states == {"sent"} else None
+    if posts and all(post.is_sent for post in posts):
+        return Status(Text("record-posted"), "good")
+    return None
 
 
 def _describe_contact(contact: Contact) -> Text:
     address = phone_text(contact.phone) if contact.phone else contact.email
-    person = Text.of("call-list-person", person=contact.name, phone=address)
-    return person if contact.name or address else Text("call-list-nobody")
+    if not (contact.name or address):
+        return Text("call-list-nobody")
+    return Text.of("call-list-person", person=contact.name, phone=address)
 
 
 def whom_to_call(request: Request, record: Record) -> tuple[Text, ...]:
-    """For staff, list those whom no message about a record can reach; () if there are none."""
-    record_type, store = type_of(request, record), request.store
-    ids = {*record_type.messages.concerned_ids(request, record)}
-    if record_type.messages.notice:
-        ids.update(record_type.messages.audience(request, record).organisation_ids)
-    if not (ids and request.actor.is_organiser):
+    """List for staff those whom no message about a record can reach; () if there are none."""
+    messages = type_of(request, record).messages
+    organisation_ids = set(messages.concerned_ids(request, record))
+    if messages.notice:
+        organisation_ids.update(messages.audience(request, record).organisation_ids)
+    if not (organisation_ids and request.actor.is_organiser):
         return ()
-    unreachable = store.organisations.list_unreachable(request.app.channels)
-    contacts = store.responses.list_contacts(ids.intersection(unreachable))
+    unreachable = request.store.organisations.list_unreachable(request.app.channels)
+    contacts = request.store.responses.list_contacts(organisation_ids.intersection(unreachable))
+    if not contacts:
+        return ()
     lines = [
-        Text.of("pending-line", name=each.organisation, contact=_describe_contact(each))
-        for each in contacts[:MAX_CALLS_ON_CARD]
+        Text.of("pending-line", name=contact.organisation, contact=_describe_contact(contact))
+        for contact in contacts[:MAX_CALLS_ON_CARD]
     ]
-    if omitted := len(contacts) - len(lines):
-        lines.append(Text.of("pending-more", count=omitted))
-    text = Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(lines))
-    return (text,) if contacts else ()
+    omitted_count = len(contacts) - len(lines)
+    if omitted_count:
+        lines.append(Text.of("pending-more", count=omitted_count))
+    return (Text.of("pending-whom-to-phone", count=len(contacts), lines=tuple(lines)),)
 
 
 def as_text_button(request: Request, record: Record) -> Button | None:
     """Return "Copy as text" for staff, if the record has a notice that is in force."""
-    has_notice = type_of(request, record).messages.notice and not access.is_cancelled(
-        request, record
-    )
-    button = Button(Text("record-as-text"), callbacks.CopyAsText.of(record))
-    return button if has_notice and request.actor.is_organiser else None
+    if type_of(request, record).messages.notice is None or not request.actor.is_organiser:
+        return None
+    if access.is_cancelled(request, record):
+        return None
+    return Button(Text("record-as-text"), callbacks.CopyAsText.of(record))
 
 
 def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
     """Show a notice in the cluster's language, without its files and with its options as a list."""
-    record_type, record = type_of(request, callback.subject), access.load(request, callback.subject)
+    record_type = type_of(request, callback.subject)
+    record = access.load(request, callback.subject)
     if record_type.messages.notice is None or access.is_cancelled(request, record):
         raise Refusal("record-is-cancelled")
-    notice = request.render(
-        record_type.messages.notice(request, record), request.app.default_language
-    )
-    options = [f"\n• {each.label}" for each in notice.actions if each.kind == ButtonKind.OPTION]
-    text = restore_links(html_to_text_with_urls(notice.html)) + "".join(options)
+    notice = record_type.messages.notice(request, record)
+    rendered = request.render(notice, request.app.default_language)
+    text = restore_links(html_to_text_with_urls(rendered.html))
+    for button in rendered.actions:
+        if button.kind == ButtonKind.OPTION:
+            text += f"\n• {button.label}"
     return screen(
         Heading(Text("record-as-text")),
         Text.of("record-text", text=Linkified(text)),
@@ -431,46 +495,69 @@ def show_call_list(request: Request, callback: callbacks.RecordCallback) -> Scre
     return call_list_screen(request, access.load(request, callback.subject))
 
 
+class _CallGroup(Enum):
+    """Why an organisation is on the call list. The tables appear in this order."""
+
+    UNREACHED = auto()
+    WAITING = auto()
+    SILENT = auto()
+    ENTERED = auto()
+
+
+_CALL_GROUP_CAPTIONS = {
+    _CallGroup.UNREACHED: Text("call-list-unreached"),
+    _CallGroup.WAITING: Text("call-list-waiting"),
+    _CallGroup.SILENT: Text("call-list-silent"),
+    _CallGroup.ENTERED: Text("call-list-entered"),
+}
+
+
+def _find_call_group(delivery: Delivered, response: Response | None) -> _CallGroup | None:
+    """Return None if there is no reason to call the organisation."""
+    if response and response.answered_at:
+        return _CallGroup.ENTERED if response.is_entered else None
+    if not delivery.has_arrived:
+        return _CallGroup.WAITING if delivery.is_waiting else _CallGroup.UNREACHED
+    if response:
+        return _CallGroup.SILENT
+    return None
+
+
 def call_list_screen(request: Request, record: Record) -> Screen:
     """List those who were not reached or have not answered, with their telephone numbers."""
-    record_type, responses = type_of(request, record), list_for(request, record)
-    by_organisation = {response.organisation_id: response for response in responses}
-    delivered = {each.organisation_id: each for each in _list_delivered(request, record)}
-    groups: dict[str, list[Contact]] = {"unreached": [], "waiting": [], "silent": [], "entered": []}
-    for contact in request.store.responses.list_contacts(delivered):
-        delivery = delivered[contact.organisation_id]
-        response = by_organisation.get(contact.organisation_id)
-        if response and response.answered_at:
-            groups["entered"] += [contact] if response.is_entered else []
-        elif not delivery.has_arrived:
-            groups["waiting" if delivery.is_waiting else "unreached"].append(contact)
-        elif response:
-            groups["silent"].append(contact)
+    record_type = type_of(request, record)
+    responses = list_for(request, record)
+    responses_by_id = {response.organisation_id: response for response in responses}
+    deliveries = _list_delivered(request, record)
+    deliveries_by_id = {delivery.organisation_id: delivery for delivery in deliveries}
+    groups: dict[_CallGroup, list[Contact]] = {group: [] for group in _CallGroup}
+    for contact in request.store.responses.list_contacts(deliveries_by_id):
+        delivery = deliveries_by_id[contact.organisation_id]
+        group = _find_call_group(delivery, responses_by_id.get(contact.organisation_id))
+        if group is not None:
+            groups[group].append(contact)
 
     def to_row(contact: Contact) -> Row:
-        response = by_organisation.get(contact.organisation_id)
-        button = record_type.responding.entry_button(record, response) if response else None
-        details = _describe_contact(contact)
-        return Row(contact.organisation, [details], buttons=[button] if button else [])
+        row = Row(contact.organisation, [_describe_contact(contact)])
+        response = responses_by_id.get(contact.organisation_id)
+        if response is None:
+            return row
+        entry_button = record_type.responding.entry_button(record, response)
+        if entry_button is None:
+            return row
+        return replace(row, buttons=[entry_button])
 
-    remind_button = Button(Text("reminder-button"), callbacks.RemindByHand.of(record))
-    may_remind = groups["silent"] and _may_remind_by_hand(request, responses)
-    return screen(
-        Heading(Text.of("call-list-title", title=record_type.title(record))),
-        *(
-            Table(
-                rows,
-                to_row,
-                ("call-list-organisation", "call-list-contact"),
-                caption=Text(f"call-list-{name}"),
-            )
-            for name, rows in groups.items()
-        ),
-        None if any(groups.values()) else Text("call-list-empty"),
-        buttons=[
-            remind_button.as_primary() if may_remind else None,
-            as_text_button(request, record),
-            Button(Text("form-back"), record_type.show(record.id)).as_back(),
-        ],
-        source=callbacks.ShowCallList.of(record),
-    )
+    blocks: list[Block] = [Heading(Text.of("call-list-title", title=record_type.title(record)))]
+    columns = ("call-list-organisation", "call-list-contact")
+    for group, contacts in groups.items():
+        blocks.append(Table(contacts, to_row, columns, caption=_CALL_GROUP_CAPTIONS[group]))
+    if not any(groups.values()):
+        blocks.append(Text("call-list-empty"))
+
+    buttons: list[Button | None] = []
+    if groups[_CallGroup.SILENT] and _may_remind_by_hand(request, responses):
+        remind_button = Button(Text("reminder-button"), callbacks.RemindByHand.of(record))
+        buttons.append(remind_button.as_primary())
+    buttons.append(as_text_button(request, record))
+    buttons.append(Button(Text("form-back"), record_type.show(record.id)).as_back())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowCallList.of(record))

@@ -11,6 +11,7 @@ CYRILLIC_BASIC_LETTERS = "А-я"
 
 YO_TO_YE = str.maketrans("ёЁ", "еЕ")
 """For `str.translate`. Most people write е for ё, so the two must compare as equal."""
+
 YO = "ё"
 YE = "е"
 
@@ -36,3 +37,7 @@ LETTERS_THAT_LOOK_LIKE_DIGITS = {
     "9": "gq",
 }
 """The Latin and Cyrillic letters that people and scanners put in place of each digit."""
+
+
+NOUN_ENDING_LETTERS = "аеийоыяs"
+"""The letters in which the forms of a noun differ: Russian vowels and й, and the English s."""

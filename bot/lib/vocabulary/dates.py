@@ -195,3 +195,6 @@ HOUR_LETTER = "ч"
 """The "h" of «10ч30», which is 10:30."""
 MINUTES = "мин(?:уты|ут)?"
 """The word "minutes" and its abbreviation."""
+
+LONG_DATE_PATTERNS = {"ru": "d MMMM y 'г'.", "en": "d MMMM y"}
+"""The CLDR pattern of a full date, by language. In Russian «г.», short for "year", ends it."""

@@ -1,0 +1,43 @@
+"""The keys of the locale messages that are named after a form or a question.
+
+Only this module and `Form.title` put such keys together. tests/lint/test_locales.py calls the same
+functions to find the messages that are missing or left over.
+"""
+
+from __future__ import annotations
+
+from bot.framework.forms.engine import Answers, Form, Question
+
+
+def label_key(question_key: str) -> str:
+    """Return the key of an answer's short name, as shown in a review or a history."""
+    return f"label-{question_key}"
+
+
+def prompt_key(form: Form, question: Question, answers: Answers) -> str:
+    """Return the key of the message that asks a question, given the earlier answers."""
+    return f"question-{_prompt_name(form, question, answers)}"
+
+
+def field_key(form: Form, question: Question, answers: Answers) -> str:
+    """Return the key of the optional message that replaces the prompt on a web page."""
+    return f"field-{_prompt_name(form, question, answers)}"
+
+
+def _prompt_name(form: Form, question: Question, answers: Answers) -> str:
+    name = question.key
+    if question.prompt_key:
+        name = question.prompt_key(answers)
+    if name == "text":  # many forms have a question with this key, and each words it differently
+        return form.name
+    return name
+
+
+def choice_key(question: Question, choice: str) -> str:
+    """Return the key of the label of one of a question's `choices`."""
+    return f"{question.label_prefix}-{choice}"
+
+
+def submit_key(form: Form) -> str:
+    """Return the key of the submit button's label, for a form without a `submit_label`."""
+    return f"form-send-{form.name}"
