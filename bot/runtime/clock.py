@@ -12,7 +12,7 @@ from pathlib import Path
 from bot.config.errors import SettingsError
 
 MAX_CLOCK_STEP = timedelta(seconds=10)
-"""A larger change of the system clock, relative to the monotonic clock, is a jump."""
+"""The largest change of the system clock, against the monotonic one, that is not a jump."""
 JUMP_ACCEPTED_AFTER = timedelta(minutes=10)
 
 
@@ -22,7 +22,9 @@ def make_clock(test_file: Path | None) -> Callable[[], datetime]:
     With `test_file`, each call reads an ISO 8601 time from that file instead of the system clock,
     and raises SettingsError if no valid time has been read from it yet.
     """
-    return SteadyClock() if test_file is None else _FileClock(test_file).now
+    if test_file is None:
+        return SteadyClock()
+    return _FileClock(test_file).now
 
 
 class SteadyClock:
@@ -37,18 +39,20 @@ class SteadyClock:
         self._lock = threading.Lock()
         self._stable_since = timedelta(seconds=time.monotonic())
         # An origin is the system time at which the monotonic clock was zero; a jump moves it.
-        self._trusted_origin = self._last_origin = datetime.now(UTC) - self._stable_since
+        self._trusted_origin = datetime.now(UTC) - self._stable_since
+        self._last_origin = self._trusted_origin
 
     def __call__(self) -> datetime:
         with self._lock:
             uptime = timedelta(seconds=time.monotonic())
             origin = datetime.now(UTC) - uptime
             jump = origin - self._trusted_origin
-            if abs(jump) <= MAX_CLOCK_STEP:
+            if abs(jump) <= MAX_CLOCK_STEP:  # ordinary drift
                 self._trusted_origin = origin
-            elif abs(origin - self._last_origin) > MAX_CLOCK_STEP:
-                self._stable_since, self.unreported_jump = uptime, jump
-            elif uptime - self._stable_since >= JUMP_ACCEPTED_AFTER:
+            elif abs(origin - self._last_origin) > MAX_CLOCK_STEP:  # it has just jumped
+                self._stable_since = uptime
+                self.unreported_jump = jump
+            elif uptime - self._stable_since >= JUMP_ACCEPTED_AFTER:  # the jump has lasted
                 self._trusted_origin = origin
             self._last_origin = origin
             return self._trusted_origin + uptime
@@ -75,4 +79,6 @@ class _FileClock:
 
 def _parse_utc(text: str) -> datetime:
     parsed = datetime.fromisoformat(text)
-    return parsed.astimezone(UTC) if parsed.tzinfo else parsed.replace(tzinfo=UTC)
+    if parsed.tzinfo is None:
+        return parsed.replace(tzinfo=UTC)
+    return parsed.astimezone(UTC)

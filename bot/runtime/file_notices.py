@@ -24,28 +24,31 @@ def report_not_received(context: Context, file: FileRecord, message_key: str) ->
     """
     if file.sender_id is None:
         return
-    resume = None
+    resume_button = None
     for draft in context.store.drafts.list_for_person(file.sender_id):
         if changed := _without_file(context, draft, file.reference):
             context.store.drafts.save(file.sender_id, changed, context.now, is_open=False)
-            resume = resume_draft_button(draft)
-    notice = screen(Text.of(message_key, name=file.name), buttons=[resume])
+            resume_button = resume_draft_button(draft)
+    notice = screen(Text.of(message_key, name=file.name), buttons=[resume_button])
     sender = context.store.people.get(file.sender_id)
     context.notify(sender, notice, kind=NOT_RECEIVED, key=context.app.new_ref())
 
 
 def _without_file(context: Context, draft: Draft, reference: str) -> Draft | None:
-    """Return None if the draft does not have the file. A question for one file is asked again."""
+    """Return the draft without a file, or None if it does not have that file.
+
+    A question that takes a single file is then asked again.
+    """
     if draft.form not in context.app.forms:
         return None
     form = context.app.forms[draft.form].form
     for question in form.questions:
         entries = draft.answers.get(question.key, "").split()
-        kept = [entry for entry in entries if entry != reference]
-        if kept == entries:
+        if reference not in entries:
             continue
-        if kept or question.is_file_list:
-            answers = {**draft.answers, question.key: " ".join(kept)}
+        remaining = [entry for entry in entries if entry != reference]
+        if remaining or question.is_file_list:
+            answers = {**draft.answers, question.key: " ".join(remaining)}
             return replace(draft, answers=answers, version=draft.version + 1)
         answers = engine.merge(draft.answers, {question.key: None})
         return engine.advance(form, replace(draft, answers=answers))
@@ -69,7 +72,7 @@ def report_not_sent(context: Context, to: Address | None, reference: str) -> Non
     if file is None:  # it has been deleted, and the message is being recalled
         return
     responsible: dict[int, Recipient] = {
-        each.person_id: each for each in store.organisers.list_all()
+        organiser.person_id: organiser for organiser in store.organisers.list_all()
     }
     if file.sender_id:
         responsible[file.sender_id] = store.people.get(file.sender_id)

@@ -12,7 +12,10 @@ DAILY_BYTES = 400 * 1024 * 1024
 OUTSIDER_DAILY_BYTES = 40 * 1024 * 1024
 UNVERIFIED_DAILY_BYTES = 10 * 1024 * 1024
 ALL_OUTSIDERS_BYTES = 1024 * 1024 * 1024
-"""Held at any one time. Anybody can create accounts, so a quota for each is not enough."""
+"""The most that all outsiders together may have stored at any one time.
+
+Anybody can create accounts, so a quota for each person is not enough.
+"""
 
 QUOTA_WINDOW = timedelta(days=1)
 
@@ -28,11 +31,12 @@ def remaining_bytes(
     if person is None:
         return 0
     used = store.files.count_owned_bytes(person.id, now - QUOTA_WINDOW, is_unverified=is_unverified)
-    remaining = (UNVERIFIED_DAILY_BYTES if is_unverified else DAILY_BYTES) - used
+    daily_limit = UNVERIFIED_DAILY_BYTES if is_unverified else DAILY_BYTES
+    remaining = daily_limit - used
     if not is_outsider(store, sender):
         return remaining
-    shared = ALL_OUTSIDERS_BYTES - store.files.count_outsider_bytes()
-    return min(remaining, OUTSIDER_DAILY_BYTES - used, shared)
+    remaining_for_all_outsiders = ALL_OUTSIDERS_BYTES - store.files.count_outsider_bytes()
+    return min(remaining, OUTSIDER_DAILY_BYTES - used, remaining_for_all_outsiders)
 
 
 def purge_outsider_files(store: Store, now: datetime) -> None:
@@ -42,6 +46,7 @@ def purge_outsider_files(store: Store, now: datetime) -> None:
     """
     for owner_id in store.files.list_outsider_ids():
         identities = store.people.list_identities(owner_id)
-        if not all(is_outsider(store, Address(each.channel, each.address)) for each in identities):
+        addresses = [Address(identity.channel, identity.address) for identity in identities]
+        if not all(is_outsider(store, address) for address in addresses):
             store.files.clear_outsider_flag(owner_id)
     store.files.delete_unused_from_outsiders(before=now - QUOTA_WINDOW)

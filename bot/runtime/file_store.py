@@ -1,4 +1,9 @@
-"""Storage of file contents, and file type checks."""
+"""Storage of file contents, and checks of file types.
+
+A file that comes through Telegram is accepted before it is downloaded, so that no reply waits for
+it. `workers/file_download.py` then fetches it, checks its content and keeps a copy here. If a file
+cannot be fetched or sent, `file_notices.py` tells those concerned.
+"""
 
 from __future__ import annotations
 
@@ -39,7 +44,10 @@ _PROGRAM_EXTENSIONS = re.compile(
     r"|pif|ps1|pyw?|reg|sc[fr]|sh|url|vb[es]?|ws[cfh]|xll)[.\s]*$",
     re.IGNORECASE,
 )
-"""What a double click runs. Windows ignores dots and spaces at the end of a name."""
+"""Matches the name of a file that a double click runs.
+
+Windows ignores dots and spaces at the end of a name, so the pattern does too.
+"""
 _MARKUP_START = re.compile(
     rb"\s*(?:<!--|<(?:!doctype html|html|head|body|script|svg)\b)", re.IGNORECASE
 )
@@ -147,9 +155,10 @@ class FileStore:
 
     async def _delete_if_unreferenced(self, digest: str) -> None:
         async with self._save_lock:
-            if not await self._database.read(
+            is_referenced = await self._database.read(
                 lambda store: store.files.is_content_referenced(digest)
-            ):
+            )
+            if not is_referenced:
                 await self._database.transaction(lambda store: self.contents.delete(store, digest))
 
     async def read(self, reference: str) -> FileContent | None:
@@ -158,7 +167,9 @@ class FileStore:
         if file is None or not file.sha256:
             return None
         content = await run_in_thread(self.contents.read, file.sha256)
-        return FileContent(file.name, content) if content is not None else None
+        if content is None:
+            return None
+        return FileContent(file.name, content)
 
     async def read_or_download(self, reference: str) -> bytes:
         """Return the bytes of the local copy, or download them without saving them.
@@ -191,7 +202,10 @@ class FileStore:
         return await self._database.read(lambda store: store.files.find(reference, channel=""))
 
     async def _download_checked(self, file: FileRecord) -> bytes:
-        """Photos and recordings are not checked: Telegram has already recognised them."""
+        """Download a file, and check that a document's content fits its name.
+
+        Photos and recordings are not checked, because Telegram has already recognised them.
+        """
         if self._download is None or LOCAL_FILE_PREFIX in file.reference:
             raise DeliveryError(_MISSING)
         content = await self._download(file.reference)
@@ -235,6 +249,6 @@ def content_matches_extension(file_name: str, content: bytes) -> bool:
         return header.lstrip(b"\0\t\n\f\r ").startswith(b"%PDF")
     if extension in _SIGNATURES_BY_EXTENSION:
         return header.startswith(_SIGNATURES_BY_EXTENSION[extension])
-    return not header.startswith(_EXECUTABLE_SIGNATURES) and (
-        extension in {".html", ".htm", ".svg"} or not _MARKUP_START.match(header)
-    )
+    is_executable = header.startswith(_EXECUTABLE_SIGNATURES)
+    is_disguised_markup = _MARKUP_START.match(header) and extension not in {".html", ".htm", ".svg"}
+    return not (is_executable or is_disguised_markup)

@@ -15,7 +15,7 @@ from storage.emails import EmailRecipient
 from storage.store import Store
 
 LINK_PATH = "/e/"
-"""A link is this, a token, and the ordinary path of a page."""
+"""The start of an emailed link's path. A token and the ordinary path of a page follow it."""
 STOP_PATH = "/stop"
 LINK_TTL = timedelta(days=60)
 
@@ -23,6 +23,7 @@ _SIGNATURE_CHARS = 32
 _PATTERN = r"([0-9]{1,15})\.([a-z_]{0,30})\.([0-9]{1,18})\.([0-9]{1,7})\.key[0-9a-f]{32}"
 _TOKEN_IN_URL = re.compile(rf"(?:/|%2[Ff])e(?:/|%2[Ff]){_PATTERN}")
 _WRAPPED_SIGNATURE = re.compile(r"k[\s>=]*+e[\s>=]*+y(?:[\s>=]*+[0-9a-f]){32}")
+"""Matches a signature even if a mail program has wrapped or quoted its line."""
 
 
 @dataclass(frozen=True)
@@ -33,7 +34,7 @@ class EmailLink:
     recipient: EmailRecipient
     subject: Subject
     is_expired: bool
-    """An expired link can still stop the mail."""
+    """Whether its last day has passed. An expired link can still stop the mail."""
 
     @property
     def address(self) -> Address:
@@ -51,29 +52,37 @@ class LinkTokens:
     """
 
     def __init__(self, load_secret: Callable[[Store], str], now: Callable[[], datetime]) -> None:
-        """`load_secret` returns the installation's secret; it is called once, at the first use."""
+        """Set up the signer. `load_secret` is called once, when the secret is first needed."""
         self._load_secret = load_secret
         self._secret = ""
         self._now = now
 
     def create(self, store: Store, recipient: EmailRecipient, subject: Subject) -> str:
-        return self._sign(store, recipient, subject, (self._now() + LINK_TTL).toordinal())
+        """Return a token that lets a recipient reach one subject for LINK_TTL."""
+        last_day = (self._now() + LINK_TTL).toordinal()
+        return self._sign(store, recipient, subject, last_day)
 
     def verify(self, store: Store, token: str) -> EmailLink | None:
         """Return the link; None if it is forged, or its address or person is gone."""
         match = re.fullmatch(_PATTERN, token)
-        recipient = store.emails.find_recipient(int(match[1])) if match else None
-        if not (match and recipient):
+        if match is None:
             return None
-        subject, last_day = Subject(match[2], int(match[3])), int(match[4])
-        if not hmac.compare_digest(token, self._sign(store, recipient, subject, last_day)):
+        person_id, subject_type, subject_id, last_day = match.groups()
+        recipient = store.emails.find_recipient(int(person_id))
+        if recipient is None:
             return None
-        return EmailLink(token, recipient, subject, self._now().toordinal() > last_day)
+        subject = Subject(subject_type, int(subject_id))
+        expected_token = self._sign(store, recipient, subject, int(last_day))
+        if not hmac.compare_digest(token, expected_token):
+            return None
+        is_expired = self._now().toordinal() > int(last_day)
+        return EmailLink(token, recipient, subject, is_expired)
 
     def _sign(
         self, store: Store, recipient: EmailRecipient, subject: Subject, last_day: int
     ) -> str:
-        self._secret = self._secret or self._load_secret(store)
+        if not self._secret:
+            self._secret = self._load_secret(store)
         claims = f"{recipient.person_id}.{subject.type}.{subject.id}.{last_day}"
         signed = f"email link {claims} {recipient.ref} {recipient.address}"
         signature = hmac.new(self._secret.encode(), signed.encode(), "sha256").hexdigest()

@@ -128,11 +128,16 @@ class ClusterMetrics:
         self._exported.close()
 
     def _seconds_since(self, due_at: datetime | None) -> float:
-        return max(0.0, (self._now() - due_at).total_seconds()) if due_at else 0.0
+        if due_at is None:
+            return 0.0
+        return max(0.0, (self._now() - due_at).total_seconds())
 
 
 def _newest_archive_age_seconds(folder: Path) -> float:
-    """Ignore archives from the future, which a wrong clock left."""
+    """Return the age of the newest backup, or infinity if there is none.
+
+    Archives from the future, which a wrong clock has left, are ignored.
+    """
     ages = []
     for path in folder.glob("veche-*.zip"):
         with suppress(OSError):  # an old archive may be deleted at this moment

@@ -38,7 +38,7 @@ class SendFailure:
 
     outcome: SendOutcome
     retry_after: float | None = None
-    """Seconds that the channel asked us to wait."""
+    """The seconds that the channel asked us to wait, if it did."""
     new_chat_id: int | None = None
     """The new id of a Telegram group that has migrated."""
     detail: str = ""

@@ -57,11 +57,9 @@ SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
 _POST_IS_LOST = re.compile("message (to edit not found|can't be edited)", re.IGNORECASE)
-"""Somebody has deleted it, or another bot has sent it."""
+"""Matches Telegram's refusal to edit a post that was deleted, or that another bot sent."""
 
 _LOG = logging.getLogger(__name__)
-
-
 log = structlog.get_logger("veche.outbox")
 
 
@@ -102,18 +100,23 @@ class OutboxWorker(SleepingWorker):
         self._on_sent = on_sent
         self._failure_counters = metrics.failure_counters(channel.name, FAILED_OUTCOMES)
         self._in_flight: dict[int, asyncio.Task[None]] = {}
+        """The sends by delivery id, from the claim until their result is committed."""
         self._unrecorded: dict[int, tuple[Delivery, AttemptResult]] = {}
+        """Those of them that have ended, with the results that are still to be committed."""
         self._suspect_id: int | None = None
+        """The delivery that may have crashed the process. Nothing is claimed while it is sent."""
         self._has_more_due = False
         self._has_recovered = False
+        """Whether the sends that the previous process left unfinished have been dealt with."""
         self._token_problem = ""
 
     def readiness_problems(self) -> list[str]:
         """Return why the channel is down: it refuses our credentials or every send fails."""
         if self._token_problem and self._outages.has_failed_lately(self._channel.name, self._now()):
             return [self._token_problem]
-        is_down = self._channel.name in self._outages.list_down(self._now())
-        return ["every attempt to send fails"] if is_down else []
+        if self._channel.name in self._outages.list_down(self._now()):
+            return ["every attempt to send fails"]
+        return []
 
     @property
     def failing_since(self) -> datetime | None:
@@ -139,7 +142,8 @@ class OutboxWorker(SleepingWorker):
             await asyncio.sleep(max(self._rate_limiter.batch_delay(), MIN_ITERATION_GAP_SECONDS))
             await wait_for_event(self._wakeup, self._seconds_until_next_send())
         else:
-            await asyncio.sleep(MIN_ITERATION_GAP_SECONDS if self._in_flight else IDLE_GAP_SECONDS)
+            gap_seconds = MIN_ITERATION_GAP_SECONDS if self._in_flight else IDLE_GAP_SECONDS
+            await asyncio.sleep(gap_seconds)
             await super()._wait_for_work()
 
     def _seconds_until_next_send(self) -> float:
@@ -219,15 +223,20 @@ class OutboxWorker(SleepingWorker):
         ):
             result = replace(result, state=DeliveryState.READY, not_before=now)
         elif result.state is DeliveryState.READY and result.not_before:
-            result = replace(
-                result, not_before=self._retry_time(store, delivery, result.not_before, now)
-            )
+            retry_at = self._retry_time(store, delivery, result.not_before, now)
+            result = replace(result, not_before=retry_at)
         if not _finish(store, delivery, result, now):
             return
-        if delivery.chat_id < 0 and delivery.address.channel == TELEGRAM:
-            _follow_group(Context(now, store, self._app), delivery, result)
-        if result.message_id is not None and (live := RenderedScreen.from_json(delivery.body).live):
-            store.live_cards.add_dormant(delivery.person_id, result.message_id, live, now)
+
+        is_group = delivery.chat_id < 0 and delivery.address.channel == TELEGRAM
+        if is_group:
+            _update_group_state(Context(now, store, self._app), delivery, result)
+        if result.message_id is not None:
+            live_callback = RenderedScreen.from_json(delivery.body).live
+            if live_callback:
+                store.live_cards.add_dormant(
+                    delivery.person_id, result.message_id, live_callback, now
+                )
         if result.state is DeliveryState.FAILED and result.outcome == SendOutcome.RECIPIENT_GONE:
             store.outbox.fail_queued(delivery.person_id, now)
 
@@ -235,11 +244,12 @@ class OutboxWorker(SleepingWorker):
         self, store: Store, delivery: Delivery, planned: datetime, now: datetime
     ) -> datetime:
         """Shorten a back-off so that another channel takes over as soon as this one is down."""
-        failing_since, down = self.failing_since, self._outages.list_down(now)
-        others = set(self._app.channels) - {self._channel.name, *down}
-        if failing_since is None or delivery.is_chat_only or not others:
+        failing_since = self.failing_since
+        down_channels = self._outages.list_down(now)
+        other_channels = set(self._app.channels) - {self._channel.name, *down_channels}
+        if failing_since is None or delivery.is_chat_only or not other_channels:
             return planned
-        if not store.people.is_reachable(delivery.person_id, others):
+        if not store.people.is_reachable(delivery.person_id, other_channels):
             return planned
         return min(planned, max(now, failing_since + OUTAGE_THRESHOLD))
 
@@ -255,7 +265,7 @@ class OutboxWorker(SleepingWorker):
             _LOG.warning("delivery %s was interrupted: %s", delivery.id, result.state)
 
     def _is_sending_suspect(self) -> bool:
-        return self._suspect_id in self._in_flight.keys() - self._unrecorded.keys()
+        return self._suspect_id in self._in_flight and self._suspect_id not in self._unrecorded
 
     def _start_send(self, delivery: Delivery) -> None:
         self._suspect_id = delivery.id if delivery.is_suspect else None
@@ -283,30 +293,41 @@ class OutboxWorker(SleepingWorker):
             return decide_retry(delivery, failure, now=self._now(), jitter=self._jitter())
         try:
             message_ids = await await_for_future(partial(self._send, delivery))
-            *part_ids, message_id = message_ids or (None,)
         except DeliveryError as error:
             return self._handle_failure(delivery, error.failure)
-        if message_id is not None:
+
+        # The last message is the main one; any before it are parts, such as its files.
+        message_id = None
+        part_ids: tuple[int, ...] = ()
+        if message_ids:
+            message_id = message_ids[-1]
+            part_ids = tuple(message_ids[:-1])
             self._on_sent(delivery.chat_id, message_id)
-        if delivery.chat_id < 0 and delivery.replaces_message_id and not delivery.is_deletion:
+        is_edit = delivery.replaces_message_id and not delivery.is_deletion
+        if delivery.chat_id < 0 and is_edit:
             self._rate_limiter.messages.hold(delivery.chat_id, GROUP_EDIT_INTERVAL_SECONDS)
         self._failpoints.reach("sent-not-recorded")
         self._token_problem = ""
         self._outages.record_success(self._channel.name)
         return AttemptResult(
-            DeliveryState.SENT, SendOutcome.DONE, message_id=message_id, part_ids=tuple(part_ids)
+            DeliveryState.SENT, SendOutcome.DONE, message_id=message_id, part_ids=part_ids
         )
 
     async def _send(self, delivery: Delivery) -> tuple[int, ...]:
+        """Send, edit or delete a message, and return the ids that the channel reports."""
         rendered = replace(RenderedScreen.from_json(delivery.body), topic_id=delivery.topic_id)
-        if delivery.replaces_message_id is not None:
-            change = self._channel.withdraw if delivery.is_deletion else self._channel.edit
-            return (await change(delivery.address, delivery.replaces_message_id, rendered),)
-        language = Language(delivery.language)
-        translate = self._app.renderer.translator.to_html
-        repeat_mark = (
-            translate(Text("delivery-repeat"), language) if delivery.uncertain_attempts else ""
-        )
+        replaced_id = delivery.replaces_message_id
+        if replaced_id is not None:
+            if delivery.is_deletion:
+                message_id = await self._channel.withdraw(delivery.address, replaced_id, rendered)
+            else:
+                message_id = await self._channel.edit(delivery.address, replaced_id, rendered)
+            return (message_id,)
+
+        repeat_mark = ""
+        if delivery.uncertain_attempts:
+            translator = self._app.renderer.translator
+            repeat_mark = translator.to_html(Text("delivery-repeat"), Language(delivery.language))
         return await self._channel.deliver(
             delivery.address, rendered, repeat_mark=repeat_mark, delivery_id=delivery.id
         )
@@ -345,7 +366,10 @@ class OutboxWorker(SleepingWorker):
 
 
 def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: datetime) -> bool:
-    """Save a result; False if it was saved before. A copy that went out of date is seen to."""
+    """Save the result of an attempt; return False if it had been saved before.
+
+    If the message went out of date while it was being sent, a job is scheduled to correct it.
+    """
     if not store.outbox_attempts.finish(delivery, result, now):
         return False
     if delivery.subject_type and delivery.subject_id and store.copies.is_outdated(delivery.id):
@@ -354,22 +378,28 @@ def _finish(store: Store, delivery: Delivery, result: AttemptResult, now: dateti
     return True
 
 
-def _follow_group(context: Context, delivery: Delivery, result: AttemptResult) -> None:
+def _update_group_state(context: Context, delivery: Delivery, result: AttemptResult) -> None:
     """Follow a group to its new id, and note whether it takes new posts."""
-    chat_id, is_post = delivery.person_id, delivery.replaces_message_id is None
+    group_id = delivery.person_id  # the outbox addresses a group like a person
+    is_new_post = delivery.replaces_message_id is None
     if result.new_chat_id:
-        context.store.group_chats.move(chat_id, result.new_chat_id, context.now)
-        groups.catch_up(context, chat_id)
+        context.store.group_chats.move(group_id, result.new_chat_id, context.now)
+        groups.catch_up(context, group_id)
     elif result.outcome == SendOutcome.RECIPIENT_GONE:
-        groups.set_problem(context, chat_id, ChatProblem.REMOVED)
+        groups.set_problem(context, group_id, ChatProblem.REMOVED)
     elif _POST_IS_LOST.search(result.detail) and delivery.subject_type:
-        context.store.group_chats.mark_lost(chat_id, delivery.replaces_message_id or 0)
-        schedule_posts(context, Subject(delivery.subject_type, delivery.subject_id or 0))
-    elif is_post and result.state is DeliveryState.FAILED:
-        is_topic = any(word in result.detail.lower() for word in ("topic", "thread"))
-        groups.set_problem(context, chat_id, ChatProblem.TOPIC if is_topic else ChatProblem.REFUSED)
-    elif is_post and result.state is DeliveryState.SENT:
-        groups.set_problem(context, chat_id, None)
+        if delivery.replaces_message_id is not None:
+            context.store.group_chats.mark_lost(group_id, delivery.replaces_message_id)
+        if delivery.subject_id is not None:
+            schedule_posts(context, Subject(delivery.subject_type, delivery.subject_id))
+    elif is_new_post and result.state is DeliveryState.FAILED:
+        detail = result.detail.lower()
+        if "topic" in detail or "thread" in detail:
+            groups.set_problem(context, group_id, ChatProblem.TOPIC)
+        else:
+            groups.set_problem(context, group_id, ChatProblem.REFUSED)
+    elif is_new_post and result.state is DeliveryState.SENT:
+        groups.set_problem(context, group_id, None)
 
 
 def prepare_message(context: Context, message: QueuedMessage) -> str | None:
@@ -392,4 +422,6 @@ def prepare_message(context: Context, message: QueuedMessage) -> str | None:
     except BaseException as error:
         log.exception("before_send hook failed", kind=message.kind, exc_info=error)
         return message.body
-    return message.body if decision else None
+    if not decision:
+        return None
+    return message.body

@@ -11,13 +11,20 @@ from dataclasses import dataclass
 from itertools import count
 
 EMAILS_PER_SECOND = 5
-"""Most mail servers would treat a higher rate as spam."""
+"""The limit for email. Most mail servers would treat a higher rate as spam."""
 
 PRIVATE_CHAT_LIMIT = (3, 3.1)
-"""(messages, seconds). Limits are slightly below Telegram's, as calls can be delayed."""
+"""The limit for one private chat, as (messages, seconds).
+
+All limits are slightly below Telegram's, because calls can be delayed and then arrive together.
+"""
 GROUP_CHAT_LIMIT = (15, 60.0)
-"""The outbox counts its edits too, since in a group they share Telegram's 20 with messages."""
+"""The limit for one group, as (messages, seconds).
+
+The outbox counts its edits too, since in a group they share Telegram's limit of 20 with messages.
+"""
 GROUP_EDIT_INTERVAL_SECONDS = 10.0
+"""How long the outbox leaves a group alone after editing a post there."""
 PRIVATE_EDIT_LIMIT = (5, 1.1)
 
 MIN_PROBE_INTERVAL_SECONDS = 1.0
@@ -57,14 +64,16 @@ class RateLimiter:
         clock: Callable[[], float] = time.monotonic,
         sleep: Callable[[float], Awaitable[object]] = asyncio.sleep,
     ) -> None:
-        """`messages_per_second` limits new messages across all chats."""
+        """Set up the limits; `messages_per_second` is for new messages across all chats."""
         self._max_per_second = max(1, int(messages_per_second))
         self._interval = 1 / messages_per_second
         self._sleep = sleep
         self.clock = clock
         self._next_send_at = clock()
         self._window: deque[SendSlot] = deque()
+        """The messages of the last second, oldest first."""
         self._reply_queue: list[tuple[float, int]] = []
+        """The sorted tickets of waiting replies, each (waiting since, a unique number)."""
         self._ticket_numbers = count()
         self.messages = ChatRateLimit(clock, private=PRIVATE_CHAT_LIMIT, group=GROUP_CHAT_LIMIT)
         self.edits = ChatRateLimit(clock, private=PRIVATE_EDIT_LIMIT, group=GROUP_CHAT_LIMIT)
@@ -77,15 +86,18 @@ class RateLimiter:
 
         `since` is when the user began to wait (default: now); earlier values are served first.
         """
-        ticket = (self.clock() if since is None else since, next(self._ticket_numbers))
+        if since is None:
+            since = self.clock()
+        ticket = (since, next(self._ticket_numbers))
         try:
             while wait := self._enqueue_and_get_delay(chat_id, ticket):
                 await self._sleep(min(wait, MAX_SLEEP_SECONDS))
         finally:
             self._dequeue(ticket)
-        self._probe_interval = (
-            2 * self._probe_interval if self._is_globally_paused() else MIN_PROBE_INTERVAL_SECONDS
-        )
+        if self._is_globally_paused():
+            self._probe_interval *= 2
+        else:
+            self._probe_interval = MIN_PROBE_INTERVAL_SECONDS
         self._last_reply_at = self.clock()
         self._record_sends(chat_id, 1, catch_up=REPLY_CATCH_UP_SECONDS)
 
@@ -121,10 +133,11 @@ class RateLimiter:
         """Return the seconds to wait so that the outbox can send a small batch at once."""
         self._prune_window()
         batch_size = min(max(2, int(BATCH_WINDOW_SECONDS / self._interval)), self._max_per_second)
-        paced_at = self._next_paced_at(OUTBOX_CATCH_UP_SECONDS) + (batch_size - 1) * self._interval
+        free_at = self._next_paced_at(OUTBOX_CATCH_UP_SECONDS) + (batch_size - 1) * self._interval
         excess = len(self._window) + batch_size - self._max_per_second
-        window_free_at = self._window[excess - 1].sent_at + 1.0 if excess > 0 else 0.0
-        return min(self._seconds_until(max(paced_at, window_free_at)), OUTBOX_CATCH_UP_SECONDS / 2)
+        if excess > 0:  # so many messages must first leave the one-second window
+            free_at = max(free_at, self._window[excess - 1].sent_at + 1.0)
+        return min(self._seconds_until(free_at), OUTBOX_CATCH_UP_SECONDS / 2)
 
     def outbox_delay(self) -> float:
         """Return the seconds until the outbox may send, after queued replies and pauses."""
@@ -142,9 +155,12 @@ class RateLimiter:
 
     def chat_cooldowns(self) -> dict[int, float]:
         """Return {chat id: seconds left} for the chats that the outbox must skip for now."""
-        ends = self.messages.cooldown_ends()
-        cooldowns = {chat_id: self._seconds_until(end) for chat_id, end in ends.items()}
-        return {chat_id: seconds for chat_id, seconds in cooldowns.items() if seconds}
+        cooldowns = {}
+        for chat_id, end in self.messages.cooldown_ends().items():
+            seconds_left = self._seconds_until(end)
+            if seconds_left:
+                cooldowns[chat_id] = seconds_left
+        return cooldowns
 
     async def sleep(self, seconds: float) -> None:
         """Sleep on this limiter's clock, which tests can replace."""
@@ -166,11 +182,12 @@ class RateLimiter:
             self._dequeue(ticket)
             return chat_delay
         ahead = bisect_left(self._reply_queue, ticket)
-        if self._reply_queue[ahead : ahead + 1] != [ticket]:
+        if not self._is_queued_at(ahead, ticket):
             self._reply_queue.insert(ahead, ticket)
         if self._is_globally_paused():
-            probe_at = self._last_reply_at + self._probe_interval
-            return MIN_PROBE_INTERVAL_SECONDS if ahead else self._seconds_until(probe_at)
+            if ahead:  # only the first in the queue probes whether the pause is over
+                return MIN_PROBE_INTERVAL_SECONDS
+            return self._seconds_until(self._last_reply_at + self._probe_interval)
         return self._seconds_until(self._available_at(ahead, catch_up=REPLY_CATCH_UP_SECONDS))
 
     def _is_globally_paused(self) -> bool:
@@ -178,16 +195,20 @@ class RateLimiter:
 
     def _dequeue(self, ticket: tuple[float, int]) -> None:
         index = bisect_left(self._reply_queue, ticket)
-        if self._reply_queue[index : index + 1] == [ticket]:
+        if self._is_queued_at(index, ticket):
             del self._reply_queue[index]
+
+    def _is_queued_at(self, index: int, ticket: tuple[float, int]) -> bool:
+        return index < len(self._reply_queue) and self._reply_queue[index] == ticket
 
     def _available_at(self, ahead: int, *, catch_up: float) -> float:
         """Return when the global limit allows a message with `ahead` others before it."""
         self._prune_window()
         paced_at = self._next_paced_at(catch_up) + ahead * self._interval
         excess = len(self._window) + ahead + 1 - self._max_per_second
-        is_full = 0 < excess <= len(self._window)
-        return max(paced_at, self._window[excess - 1].sent_at + 1.0) if is_full else paced_at
+        if 0 < excess <= len(self._window):  # so many must first leave the one-second window
+            return max(paced_at, self._window[excess - 1].sent_at + 1.0)
+        return paced_at
 
     def _next_paced_at(self, catch_up: float) -> float:
         """Return the next evenly spaced send time, which may be slightly in the past."""
@@ -212,7 +233,7 @@ class ChatRateLimit:
     def __init__(
         self, clock: Callable[[], float], *, private: tuple[int, float], group: tuple[int, float]
     ) -> None:
-        """`private` and `group` are limits in the form (messages, seconds)."""
+        """Set up the limits `private` and `group`, each given as (messages, seconds)."""
         self._clock = clock
         self._private = private
         self._group = group
@@ -220,7 +241,8 @@ class ChatRateLimit:
         self._paused_until: dict[int, float] = {}
         self._prune_threshold = _MIN_PRUNE_THRESHOLD
         self._rejected_chat_ids: set[int] = set()
-        self._last_rejected_at = self.all_paused_until = clock()
+        self._last_rejected_at = clock()
+        self.all_paused_until = self._last_rejected_at
 
     def record_send(self, chat_id: int, *, messages: int = 1) -> None:
         """Count messages sent now. Several at once count as if they were evenly spaced."""
@@ -249,7 +271,8 @@ class ChatRateLimit:
         All chats are paused once CHATS_BEFORE_GLOBAL_PAUSE different chats have been rejected with
         no success in between.
         """
-        self._last_rejected_at = now = self._clock()
+        now = self._clock()
+        self._last_rejected_at = now
         until = now + seconds
         self.hold(chat_id, seconds)
         self._rejected_chat_ids.add(chat_id)
@@ -268,7 +291,9 @@ class ChatRateLimit:
         """Return the clock time from which the chat accepts a message, allowing bursts."""
         limit, seconds = self._limit_for(chat_id)
         send_times = self._send_times.get(chat_id)
-        window_free_at = send_times[0] + seconds if send_times and len(send_times) == limit else 0.0
+        window_free_at = 0.0
+        if send_times and len(send_times) == limit:
+            window_free_at = send_times[0] + seconds
         return max(window_free_at, self.paused_until(chat_id))
 
     def cooldown_ends(self) -> dict[int, float]:
@@ -280,19 +305,23 @@ class ChatRateLimit:
     def _cooldown_end(self, chat_id: int) -> float:
         limit, seconds = self._limit_for(chat_id)
         send_times = self._send_times.get(chat_id)
-        paced_at = send_times[-1] + seconds / limit if send_times else 0.0
+        paced_at = 0.0
+        if send_times:
+            paced_at = send_times[-1] + seconds / limit
         return max(paced_at, self.available_at(chat_id))
 
     def _limit_for(self, chat_id: int) -> tuple[int, float]:
         return self._group if chat_id < 0 else self._private
 
     def _prune(self) -> None:
+        """Forget the chats that no longer have a recent message or a pause."""
         now = self._clock()
-        self._send_times = {
-            chat_id: times
-            for chat_id, times in self._send_times.items()
-            if times[-1] + self._limit_for(chat_id)[1] > now
-        }
+        recent_send_times = {}
+        for chat_id, send_times in self._send_times.items():
+            _limit, seconds = self._limit_for(chat_id)
+            if send_times[-1] + seconds > now:
+                recent_send_times[chat_id] = send_times
+        self._send_times = recent_send_times
         self._paused_until = {
             chat_id: until for chat_id, until in self._paused_until.items() if until > now
         }

@@ -18,7 +18,9 @@ BAD_TOKEN_RETRY_SECONDS = 60.0
 _MAX_BACKOFF_EXPONENT = 10
 
 OUTAGE_THRESHOLD = timedelta(minutes=5)
+"""How long a channel must fail before it counts as down, and another one takes over."""
 OUTAGE_RETRY_DELAY = timedelta(minutes=10)
+"""How long after its last failure a channel that is down is tried again."""
 
 
 def decide_retry(
@@ -48,7 +50,8 @@ def decide_retry(
             return replace(failed, reason="migrated")
         return replace(retry, reason="moved", not_before=now, new_chat_id=failure.new_chat_id)
     has_fixed_delay = failure.retry_after or failure.outcome is SendOutcome.UNAUTHORISED
-    return retry if has_fixed_delay else replace(retry, added_failed_attempts=1)
+    added_failed_attempts = 0 if has_fixed_delay else 1
+    return replace(retry, added_failed_attempts=added_failed_attempts)
 
 
 def decide_after_crash(
@@ -73,7 +76,8 @@ def _retry_delay_seconds(delivery: Delivery, failure: SendFailure, jitter: float
         return failure.retry_after
     if failure.outcome is SendOutcome.UNAUTHORISED:
         return BAD_TOKEN_RETRY_SECONDS
-    backoff = MIN_BACKOFF_SECONDS * (1 << min(delivery.failed_attempts, _MAX_BACKOFF_EXPONENT))
+    exponent = min(delivery.failed_attempts, _MAX_BACKOFF_EXPONENT)
+    backoff: float = MIN_BACKOFF_SECONDS * 2**exponent
     return min(backoff, MAX_BACKOFF_SECONDS) * (1 - jitter / 4)
 
 
@@ -115,9 +119,9 @@ class OutageTracker:
 
         A channel leaves the list OUTAGE_RETRY_DELAY after its last failure, so it is tried again.
         """
-        return [
-            channel
-            for channel, first_failure_at in self._first_failure_at.items()
-            if self._last_failure_at[channel] - first_failure_at >= OUTAGE_THRESHOLD
-            and self.has_failed_lately(channel, now)
-        ]
+        down_channels = []
+        for channel, first_failure_at in self._first_failure_at.items():
+            failing_for = self._last_failure_at[channel] - first_failure_at
+            if failing_for >= OUTAGE_THRESHOLD and self.has_failed_lately(channel, now):
+                down_channels.append(channel)
+        return down_channels

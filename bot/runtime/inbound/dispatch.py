@@ -68,7 +68,12 @@ class Dispatcher:
         bot_id: int,
         metrics: UpdateMetrics,
     ) -> None:
-        """`now` is read once per transaction, after BEGIN. `bot_id` scopes the update ids."""
+        """Set up the dispatcher of one channel.
+
+        Args:
+            now: Read once in each transaction, after it has begun.
+            bot_id: The scope within which update ids are unique.
+        """
         self._database = database
         self._app = app_context
         self._router = Router(app_context)
@@ -92,31 +97,41 @@ class Dispatcher:
         Raises:
             DatabaseUnavailableError: If the database is locked or cannot be written to.
         """
-
-        async def commit(process: Callable[[Store], Reply | None]) -> Reply | None:
-            def unit(store: Store) -> Reply | None:
-                reply = process(store)
-                if track_reply and reply and not reply.receipt_ids:
-                    store.handled_updates.add_pending_reply(
-                        incoming.chat_id, incoming.update_id, reply.language
-                    )
-                return reply
-
-            reply = await self._database.transaction(unit)
-            self._metrics.committed.inc()
-            if reply and reply.has_secret:  # the WAL has the votes both before and after this one
-                await self._database.truncate_wal()
-            return reply
-
         with self._metrics.duration.time():
             try:
                 with self._metrics.errors.count_exceptions(Exception):
-                    return await commit(lambda store: self._process(store, incoming))
+                    process = partial(self._process, incoming=incoming)
+                    return await self._commit(process, incoming, track_reply=track_reply)
             except DatabaseUnavailableError:
                 self._throttle.forgive(incoming.sender.address)
                 raise
             except Exception as error:  # noqa: BLE001 - any bug must end in an apology
-                return await commit(partial(self._handle_error, incoming, error))
+                apologise = partial(self._handle_error, incoming, error)
+                return await self._commit(apologise, incoming, track_reply=track_reply)
+
+    async def _commit(
+        self,
+        process: Callable[[Store], Reply | None],
+        incoming: IncomingUpdate,
+        *,
+        track_reply: bool,
+    ) -> Reply | None:
+        """Run `process` in a transaction, and return its reply once that has been committed."""
+
+        def unit(store: Store) -> Reply | None:
+            reply = process(store)
+            if track_reply and reply and not reply.receipt_ids:
+                store.handled_updates.add_pending_reply(
+                    incoming.chat_id, incoming.update_id, reply.language
+                )
+            return reply
+
+        reply = await self._database.transaction(unit)
+        self._metrics.committed.inc()
+        if reply and reply.has_secret:
+            # The write-ahead log has the secret votes both before and after this one was added.
+            await self._database.truncate_wal()
+        return reply
 
     def _process(self, store: Store, incoming: IncomingUpdate) -> Reply | None:
         if isinstance(incoming.event, GroupEvent):
@@ -125,35 +140,41 @@ class Dispatcher:
         is_new = store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now)
         request = self._build_request(store, incoming.sender, now)
         if isinstance(incoming.event, EmailReceived):
-            return self._process_email(request, incoming, incoming.event) if is_new else None
+            if not is_new:
+                return None
+            return self._process_email(request, incoming, incoming.event)
         if incoming.sender.link_subject is not None:
             return self._process_link(request, incoming, is_new=is_new)
-        person_id = request.actor.person_id
         if isinstance(incoming.event, ReachabilityChange):
-            if person_id is not None and incoming.event.is_reachable:
-                reopen_address(request, person_id, incoming.sender.address.channel)
-            elif person_id is not None:
-                store.people.mark_unreachable(person_id, now)
+            _save_reachability(request, incoming.event)
             return None
-        if person_id is None:
-            return self._throttle_and_route(request, incoming, None, is_new=is_new)
-        if request.actor.was_unreachable:
-            reopen_address(request, person_id, incoming.sender.address.channel)
-        draft = None if incoming.is_from_web else store.drafts.find_open(person_id)
+
+        draft = None
+        person_id = request.actor.person_id
+        if person_id is not None:
+            if request.actor.was_unreachable:
+                reopen_address(request, person_id, incoming.sender.address.channel)
+            if not incoming.is_from_web:
+                draft = store.drafts.find_open(person_id)
         return self._throttle_and_route(request, incoming, draft, is_new=is_new)
 
     def _process_group(
         self, store: Store, incoming: IncomingUpdate, event: GroupEvent
     ) -> Reply | None:
-        """Leave the person's reachability, form and screens in the private chat alone."""
+        """Handle an event from a group chat, which bypasses the router.
+
+        The person's reachability, open form and screens in the private chat are left alone.
+        """
         now = self._now()
         if isinstance(event, GroupCommand) and not groups.is_own(self._app, event):
             return None
         if not store.handled_updates.mark_handled(self._bot_id, incoming.update_id, now):
             return None
         if isinstance(event, GroupCommand | GroupPress):
-            is_press = isinstance(event, GroupPress)
-            address = incoming.sender.address if is_press else telegram_address(incoming.chat_id)
+            if isinstance(event, GroupPress):
+                address = incoming.sender.address
+            else:  # all commands in a group share one limit
+                address = telegram_address(incoming.chat_id)
             decision = self._throttle.check_and_charge(address, costs_token=True)
             if decision is not ThrottleDecision.ALLOW:
                 return None
@@ -168,21 +189,29 @@ class Dispatcher:
     def _process_email(
         self, request: Request, incoming: IncomingUpdate, email: EmailReceived
     ) -> Reply | None:
-        """An unverified one may be forged: it leaves the person's reachability alone."""
+        """Handle an email. An unverified one may be forged, so it does not reopen the address."""
         if request.actor.was_unreachable and not email.source.is_unverified:
             reopen_address(request, request.actor.id, EMAIL)
         response = self._router.route(request, incoming, None, is_new=True)
-        return self._build_reply(request, response, email) if response else None
+        if response is None:
+            return None
+        return self._build_reply(request, response, email)
 
     def _process_link(
         self, request: Request, incoming: IncomingUpdate, *, is_new: bool
     ) -> Reply | None:
-        """It may have been forwarded: leave the person's reachability, form and screens alone."""
+        """Handle a press on a page that was opened by an emailed link.
+
+        The email may have been forwarded, so the person's reachability, open form and screens are
+        left alone.
+        """
         decision = self._throttle.check_and_charge(incoming.sender.address, costs_token=True)
         if decision in {ThrottleDecision.IGNORE, ThrottleDecision.WARN}:
             return None
         response = self._router.route(request, incoming, None, is_new=is_new)
-        return self._build_reply(request, response, None) if response else None
+        if response is None:
+            return None
+        return self._build_reply(request, response, None)
 
     def _throttle_and_route(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
@@ -256,24 +285,26 @@ class Dispatcher:
         """
 
         def unit(request: Request) -> Reply | None:
-            person_id = request.actor.person_id
-            draft = None if person_id is None else request.store.drafts.find_open(person_id)
+            draft = None
+            if request.actor.person_id is not None:
+                draft = request.store.drafts.find_open(request.actor.person_id)
             response = self._router.route(request, incoming, draft, is_new=False)
-            if response and preface:
+            if response is None:
+                return None
+            if preface:
                 response = response.prepend(preface)
-            return self._build_reply(request, response, incoming.event) if response else None
+            return self._build_reply(request, response, incoming.event)
 
         return await self.read_as(incoming.sender, unit)
 
     async def list_unanswered(self) -> list[IncomingUpdate]:
         """Return an update without content for each Telegram chat that is owed a reply."""
         owed = await self._database.read(lambda store: store.handled_updates.list_pending_replies())
-        return [
-            IncomingUpdate(
-                update_id, chat, Sender(telegram_address(chat), "", language), UnsupportedMessage()
-            )
-            for chat, update_id, language in owed
-        ]
+        updates = []
+        for chat_id, update_id, language in owed:
+            sender = Sender(telegram_address(chat_id), name="", language_code=language)
+            updates.append(IncomingUpdate(update_id, chat_id, sender, UnsupportedMessage()))
+        return updates
 
     def is_read_only_callback(self, data: str) -> bool:
         """Return whether encoded callback data only shows a screen; False if it is unknown."""
@@ -282,12 +313,19 @@ class Dispatcher:
 
     def is_confidential(self, event: InboundEvent) -> bool:
         """Return whether the event is a press of a button that may hold a secret vote."""
-        callback = isinstance(event, ButtonPress) and self._app.renderer.codec.find(event.data)
-        return bool(callback and callback.IS_CONFIDENTIAL)
+        if not isinstance(event, ButtonPress):
+            return False
+        callback = self._app.renderer.codec.find(event.data)
+        return callback is not None and callback.IS_CONFIDENTIAL
 
     def _costs_token(
         self, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool, is_member: bool
     ) -> bool:
+        """Return whether an update counts against the user's limit.
+
+        The first press on a new screen, an answer to the open form and the later parts of a
+        member's long text are free.
+        """
         if not is_new:
             return True
         if isinstance(incoming.event, ButtonPress):
@@ -297,9 +335,10 @@ class Dispatcher:
         return draft is None or isinstance(incoming.event, Command)
 
     def _build_request(self, store: Store, sender: Sender, now: datetime) -> Request:
-        if (subject := sender.link_subject) is not None:
+        """Identify the sender, and load their roles and language."""
+        if sender.link_subject is not None:
             person = store.people.find_by_address(sender.address)
-            actor = load_link_actor(store, sender.address, person, subject)
+            actor = load_link_actor(store, sender.address, person, sender.link_subject)
             language = Language(person.language) if person else self._app.default_language
             return Request(now, store, self._app, actor, language, sender)
         facts = store.people.find_role_facts(sender.address)
@@ -312,12 +351,14 @@ class Dispatcher:
         return Request(now, store, self._app, actor, language, sender, last_action_at=pressed_at)
 
     def _build_reply(self, request: Request, response: Screen, event: InboundEvent | None) -> Reply:
-        language = Language(response.language) if response.language else request.language
+        language = Language(response.language or request.language)
         viewport = self._viewports.follow(request, event, response)
         rendered = request.render(response, language, viewport)
         permanent = is_permanent_reply(request, response, rendered, event)
+        if permanent:
+            rendered = rendered.as_permanent()
         return Reply(
-            rendered=rendered.as_permanent() if permanent else rendered,
+            rendered=rendered,
             send_as_new=response.send_as_new or response.permanent,
             file=response.file,
             receipt_ids=tuple(request.receipt_ids),
@@ -368,5 +409,18 @@ class Dispatcher:
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:
-    is_press = isinstance(event, ButtonPress | GroupPress)
-    return Screen((), alert=text) if is_press else screen(text)
+    """Show a text as a pop-up after a button press, and otherwise as a message."""
+    if isinstance(event, ButtonPress | GroupPress):
+        return Screen((), alert=text)
+    return screen(text)
+
+
+def _save_reachability(request: Request, change: ReachabilityChange) -> None:
+    """Record that a known person has blocked or unblocked the bot."""
+    person_id = request.actor.person_id
+    if person_id is None:
+        return
+    if change.is_reachable:
+        reopen_address(request, person_id, request.sender.address.channel)
+    else:
+        request.store.people.mark_unreachable(person_id, request.now)

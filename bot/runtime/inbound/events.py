@@ -70,7 +70,7 @@ class TextMessage:
     replied_to: RepliedTo | None = field(default=None, compare=False)
     forwarded_from: str | None = field(default=None, compare=False)
     paste: Paste | None = field(default=None, compare=False, kw_only=True)
-    """Set if this is a later part of a long text that the client has cut."""
+    """The whole text so far, if this is a later part of a long one that the client has cut."""
 
 
 @dataclass(frozen=True)
@@ -78,12 +78,15 @@ class FileMessage:
     """A document, photo or recording sent by a user."""
 
     reference: str
-    """Such as "photo:<file id>"; other kinds are document, voice, audio, video and video_note."""
+    """The kind and Telegram's id of the file, such as "photo:<file id>".
+
+    The other kinds are document, voice, audio, video and video_note.
+    """
     name: str
     size: int
-    """In bytes."""
+    """The size in bytes."""
     caption: str = field(default="", compare=False)
-    """Telegram HTML."""
+    """The text under the file, as Telegram HTML."""
     album: str = field(default="", compare=False)
     """The id shared by the files of an album, which arrive separately; otherwise ""."""
     rejection_key: str | None = None
@@ -105,6 +108,7 @@ class FormPost:
     removed: Sequence[str]
     """References of saved files to take out of the draft."""
     saves_only: bool
+    """Whether the user pressed the button that saves the draft without submitting it."""
 
 
 @dataclass(frozen=True)
@@ -114,7 +118,7 @@ class EmailReceived:
     text: str
     source: SourceEmail
     files: str
-    """References, separated by spaces."""
+    """The references of its attachments, separated by spaces."""
     quote: Quote
     """Our email that it replies to."""
 
@@ -155,7 +159,7 @@ class IncomingUpdate:
     """An event with its sender and the chat that it came from."""
 
     update_id: int
-    """Used to recognise an update that is delivered twice."""
+    """The id by which an update that is delivered twice is recognised."""
     chat_id: int
     sender: Sender
     event: InboundEvent
@@ -168,7 +172,9 @@ class IncomingUpdate:
     @property
     def album(self) -> str:
         """The album id if the event is a file in an album; otherwise ""."""
-        return self.event.album if isinstance(self.event, FileMessage) else ""
+        if isinstance(self.event, FileMessage):
+            return self.event.album
+        return ""
 
 
 def derive_update_id(key: str) -> int:

@@ -41,7 +41,7 @@ def leave_forgotten_review(request: Request, draft: Draft | None, *, is_new: boo
 
 
 def leave_abandoned_prompt(
-    request: Request, draft: Draft | None, pressed: str, shown: Screen
+    request: Request, draft: Draft | None, pressed_data: str, response: Screen
 ) -> None:
     """Close a one-step text form if a button outside it has led to another screen.
 
@@ -52,9 +52,9 @@ def leave_abandoned_prompt(
     form = request.app.forms[draft.form].form
     if not form.has_single_step or form.questions[0].accepts_files:
         return
-    callback = request.app.renderer.codec.find(pressed)
+    callback = request.app.renderer.codec.find(pressed_data)
     is_own_button = isinstance(callback, StepCallback) and callback.version == draft.version
-    is_in_view = not shown.blocks or shown.source == ResumeForm(draft.subject, draft.form)
+    is_in_view = not response.blocks or response.source == ResumeForm(draft.subject, draft.form)
     if not (is_own_button or is_in_view):
         request.store.drafts.leave(request.actor.id, draft)
 
@@ -79,14 +79,18 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
         return _apply_file_and_caption(request, event, form, draft, continued=text_question)
     is_new_review = draft.step == engine.REVIEW_STEP and not form.is_edit
     if text_question and is_new_review and isinstance(event, TextMessage):
-        return handle_typed_navigation(request, draft, event.text) or _continue_text(
-            request, form, draft, text_question, event.html
-        )
+        if next_screen := handle_typed_navigation(request, draft, event.text):
+            return next_screen
+        return _continue_text(request, form, draft, text_question, event.html)
     return _apply_answer(request, event, form, draft)
 
 
 def _is_answered_by_caption(form: Form, draft: Draft, caption: str) -> bool:
-    """A caption of one line describes its file; it is not a title, a date or a list."""
+    """Return whether a file's caption answers the current question.
+
+    It does for a formatted text, and for a list if it has several lines. Otherwise a caption is
+    taken to describe its file, not to be a title or a date.
+    """
     question = engine.current_question(form, draft)
     if not (caption and question and _find_attachment_question(form, draft)):
         return False
@@ -95,7 +99,7 @@ def _is_answered_by_caption(form: Form, draft: Draft, caption: str) -> bool:
 
 
 def _is_answered_by_file(form: Form, draft: Draft) -> bool:
-    """A message, such as a comment, may be a file without any words."""
+    """Return whether a file may stand in for the text that is asked for, as in a comment."""
     question = engine.current_question(form, draft)
     if question is None or question.key in draft.answers:
         return False
@@ -108,8 +112,10 @@ def _find_text_to_continue(form: Form, draft: Draft) -> Question | None:
     current = engine.current_question(form, draft)
     if current and not current.is_file_list:
         return None
-    questions = engine.applicable_questions(form, draft.answers)
-    return next((q for q in questions if q.input_kind is InputKind.FORMATTED), None)
+    for question in engine.applicable_questions(form, draft.answers):
+        if question.input_kind is InputKind.FORMATTED:
+            return question
+    return None
 
 
 def _continue_text(
@@ -124,26 +130,30 @@ def _continue_text(
 
 
 def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draft) -> Screen:
-    if isinstance(event, FileMessage) and (file_question := _find_attachment_question(form, draft)):
-        draft = engine.jump_to_question(form, draft, file_question.key)
-        save_draft(request, draft)
+    if isinstance(event, FileMessage):
+        file_question = _find_attachment_question(form, draft)
+        if file_question is not None:
+            draft = engine.jump_to_question(form, draft, file_question.key)
+            save_draft(request, draft)
+    elif isinstance(event, TextMessage):
+        next_screen = handle_typed_navigation(request, draft, event.text)
+        if next_screen is not None:
+            return next_screen
+
     question = engine.current_question(form, draft)
     input_kind = question.input_kind if question else InputKind.TEXT
-    if isinstance(event, TextMessage) and (
-        next_screen := handle_typed_navigation(request, draft, event.text)
-    ):
-        return next_screen
     if input_kind is InputKind.MESSAGE and isinstance(event, TextMessage | FileMessage):
         return _apply_message_answer(request, event, question, draft)
     match event:
-        case TextMessage(text=text, html=markup) if input_kind is not InputKind.FILE:
-            is_formatted = input_kind is InputKind.FORMATTED
-            return handle_answer(request, draft, markup if is_formatted else text)
+        case TextMessage() if input_kind is InputKind.FORMATTED:
+            return handle_answer(request, draft, event.html)
+        case TextMessage() if input_kind is not InputKind.FILE:
+            return handle_answer(request, draft, event.text)
         case FileMessage() as file if question is not None and input_kind is InputKind.FILE:
             check_file(file, question.file_extensions)
             queue_download(request, file, owner_id=request.actor.id)
             return handle_answer(request, draft, file.reference)
-    raise Refusal(_wrong_input_key(question))
+    raise _wrong_input_refusal(question)
 
 
 def _apply_file_and_caption(
@@ -153,6 +163,7 @@ def _apply_file_and_caption(
     draft: Draft,
     continued: Question | None = None,
 ) -> Screen:
+    """Attach a file, then add its caption to the text `continued` or answer the step with it."""
     file_screen = _apply_answer(request, replace(event, caption=""), form, draft)
     updated_draft = request.store.drafts.find_open(request.actor.id)
     if file_screen.is_refusal or updated_draft is None:
@@ -161,10 +172,9 @@ def _apply_file_and_caption(
         return _continue_text(request, form, updated_draft, continued, event.caption)
     updated_draft = engine.jump_to_question(form, updated_draft, draft.step)
     question = engine.current_question(form, updated_draft)
-    is_formatted = question is not None and question.input_kind is InputKind.FORMATTED
-    return handle_answer(
-        request, updated_draft, event.caption if is_formatted else strip_html(event.caption)
-    )
+    if question is not None and question.input_kind is InputKind.FORMATTED:
+        return handle_answer(request, updated_draft, event.caption)
+    return handle_answer(request, updated_draft, strip_html(event.caption))
 
 
 def _find_attachment_question(form: Form, draft: Draft) -> Question | None:
@@ -191,7 +201,8 @@ def _apply_message_answer(
 def queue_download(request: Request, file: FileMessage, *, owner_id: int | None) -> None:
     """Register a file; refuse a personal one over the quota. Web uploads are already counted."""
     new_file = NewFile(file.reference, file.name, file.size, request.now, owner_id)
-    store, sender = request.store, request.actor.address
+    store = request.store
+    sender = request.actor.address
     is_counted = owner_id is not None and store.files.find(file.reference, channel="") is None
     if is_counted and file.size > remaining_bytes(store, sender, request.now):
         raise Refusal("form-file-over-quota")
@@ -205,15 +216,19 @@ def _to_rich_text(event: TextMessage | FileMessage) -> RichText:
     return RichText(event.caption, event.reference)
 
 
-def _wrong_input_key(question: Question | None) -> str:
-    """Return the locale key of the message that explains what input this step needs."""
+def _wrong_input_refusal(question: Question | None) -> Refusal:
+    """Return the refusal that explains what input this step needs."""
     if question is None:
-        return "form-review-takes-buttons"
+        return Refusal("form-review-takes-buttons")
     if question.input_kind is InputKind.FILE:
-        return "form-expects-file" if question.optional else "form-expects-this-file"
+        if question.optional:
+            return Refusal("form-expects-file")
+        return Refusal("form-expects-this-file")
     if question.input_kind is InputKind.MESSAGE:
-        return "form-expects-message"
-    return "form-choose-button" if question.choices else "form-expects-text"
+        return Refusal("form-expects-message")
+    if question.choices:
+        return Refusal("form-choose-button")
+    return Refusal("form-expects-text")
 
 
 def check_file(file: FileMessage, extensions: tuple[str, ...]) -> None:
@@ -225,6 +240,5 @@ def check_file(file: FileMessage, extensions: tuple[str, ...]) -> None:
     if file.size == 0:
         raise Refusal("form-file-empty")
     if extensions and not file.name.lower().endswith(extensions):
-        raise Refusal(
-            "form-file-kind", kinds=", ".join(extension[1:].upper() for extension in extensions)
-        )
+        kinds = [extension.removeprefix(".").upper() for extension in extensions]
+        raise Refusal("form-file-kind", kinds=", ".join(kinds))

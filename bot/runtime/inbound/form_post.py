@@ -29,22 +29,40 @@ def handle_form_post(request: Request, post: FormPost, *, is_new: bool) -> Scree
             return route.refresh(request, post.subject)
         draft = services.get_resumable_draft(request, post.form_name, post.subject)
     except Refusal as refusal:
-        known = request.app.forms.get(post.form_name)
-        ticked = {q.key for q in known.form.questions if q.choices or q.is_picker} if known else ()
-        typed = "\n\n".join(text for key, text in post.texts.items() if text and key not in ticked)
-        quote = Text.of("form-your-text", text=Linkified(typed)) if typed else None
-        return replace(screen(refusal_text(refusal), quote), is_refusal=True)
+        return _refusal_with_typed_text(request, post, refusal)
     return _Submission(request, route, post, original=draft, draft=draft).handle()
+
+
+def _refusal_with_typed_text(request: Request, post: FormPost, refusal: Refusal) -> Screen:
+    """Explain a refusal and quote the typed fields, so that the user's text is not lost."""
+    choice_keys = set()
+    route = request.app.forms.get(post.form_name)
+    if route is not None:
+        for question in route.form.questions:
+            if question.choices or question.is_picker:
+                choice_keys.add(question.key)
+    typed_texts = [text for key, text in post.texts.items() if text and key not in choice_keys]
+
+    response = screen(refusal_text(refusal))
+    if typed_texts:
+        quote = Linkified("\n\n".join(typed_texts))
+        response = response.append(Text.of("form-your-text", text=quote))
+    return replace(response, is_refusal=True)
 
 
 @dataclass
 class _Submission:
+    """One post of a form, while its fields are applied to the draft one after another."""
+
     request: Request
     route: FormRoute
     post: FormPost
     original: Draft
+    """The draft as it was stored before the post."""
     draft: Draft
+    """The draft with the fields that have been applied so far."""
     errors: dict[str, Refusal] = field(default_factory=dict)
+    """Why fields were rejected, by question key."""
     filled_keys: set[str] = field(default_factory=set)
     """Answers that were extracted from another field, which the user has not seen yet."""
 
@@ -58,19 +76,30 @@ class _Submission:
                 self._reject(question.key, refusal, keep=keep)
         self.draft = engine.advance(self.route.form, self.draft)
         if not self.post.saves_only:
-            missing = (q.key for q in self._questions() if q.key not in self.draft.answers)
-            self.errors = dict.fromkeys(missing, Refusal("form-field-required")) | self.errors
-        return replace(self._run_checks() or self._finish(), field_errors=self.errors)
+            required_errors = {}
+            for question in self._questions():
+                if question.key not in self.draft.answers:
+                    required_errors[question.key] = Refusal("form-field-required")
+            self.errors = required_errors | self.errors  # a more specific error wins
+        response = self._run_checks() or self._finish()
+        return replace(response, field_errors=self.errors)
 
     def _questions(self) -> list[Question]:
+        """Return the page's questions that apply to the present answers."""
         answers = self.draft.answers
-        return [q for q in fields.page_questions(self.route.form, answers) if q.when(answers)]
+        questions = fields.page_questions(self.route.form, answers)
+        return [question for question in questions if question.when(answers)]
 
     def _apply_field(self, question: Question) -> None:
-        key, answers = question.key, self.draft.answers
+        """Parse one field into the draft; raise Refusal if it is invalid."""
+        key = question.key
+        answers = self.draft.answers
         saved_text = fields.field_text(question, self.original, self.request.app.zone)
         text = self._posted_text(question, saved_text)
-        if not question.applies({**answers, key: text} if text else answers):
+        answers_with_text = dict(answers)
+        if text:
+            answers_with_text[key] = text
+        if not question.applies(answers_with_text):
             return
         if len(text) > question.max_page_chars and not question.is_picker:
             raise Refusal("text-too-long", limit=question.max_page_chars)
@@ -79,16 +108,19 @@ class _Submission:
         if question.input_kind is InputKind.FILE:
             self._apply_files(question)
         elif question.input_kind is InputKind.MESSAGE:
-            self._apply_message(question, None if is_unchanged else text)
+            new_text = None if is_unchanged else text
+            self._apply_message(question, new_text)
         elif not text and question.choices and self._reveals_questions(key):
-            self._set(key, None)  # inferred; its further fields were hidden, so ask for the choice
+            # The answer was inferred from another field, so the page hid the fields that depend
+            # on it. Ask for the choice instead.
+            self._set(key, None)
             self.filled_keys.discard(key)
         elif is_unchanged and answers.get(key):
             self._check_saved(question, answers[key])
         elif text:
             self._apply_text(question, text)
         else:
-            self._set(key, "" if question.optional else None)
+            self._clear(question)
 
     def _posted_text(self, question: Question, saved_text: str) -> str:
         text = self.post.texts.get(question.key, saved_text)
@@ -103,11 +135,16 @@ class _Submission:
             question.parse(answer, self._context())
 
     def _reveals_questions(self, key: str) -> bool:
+        """Return whether some question applies only because of the answer with this key."""
         answers = self.draft.answers
-        without = engine.merge(answers, {key: None})
-        return any(q.when(answers) and not q.when(without) for q in self.route.form.questions)
+        other_answers = engine.merge(answers, {key: None})
+        for question in self.route.form.questions:
+            if question.when(answers) and not question.when(other_answers):
+                return True
+        return False
 
     def _apply_text(self, question: Question, text: str) -> None:
+        """Parse a typed text, which may answer further questions too."""
         typed = fields.as_typed(question, text)
         if question.input_kind is InputKind.FORMATTED:
             typed = keep_formatting(self.original.answers.get(question.key, ""), text)
@@ -122,8 +159,11 @@ class _Submission:
 
     def _apply_files(self, question: Question) -> None:
         entries = self.draft.answers.get(question.key, "").split()
-        remaining = [each for each in entries if each not in self.post.removed]
-        self._set(question.key, " ".join(remaining) if remaining or question.optional else None)
+        remaining = [entry for entry in entries if entry not in self.post.removed]
+        if remaining:
+            self._set(question.key, " ".join(remaining))
+        else:
+            self._clear(question)
         for reference in self._accepted_uploads(question):
             self._set(question.key, question.parse(reference, self._context()))
 
@@ -133,8 +173,9 @@ class _Submission:
         markup = saved.html if new_text is None else html.escape(new_text, quote=False)
         files = [file for file in saved.files if file not in self.post.removed]
         files += self._accepted_uploads(question)
-        whole = RichText(markup, "".join(files[-1:]))
-        self._set(question.key, question.parse(whole.to_json(), self._context()))
+        last_file = files[-1] if files else ""
+        message = RichText(markup, last_file)
+        self._set(question.key, question.parse(message.to_json(), self._context()))
 
     def _accepted_uploads(self, question: Question) -> list[str]:
         references = []
@@ -147,10 +188,15 @@ class _Submission:
         return references
 
     def _run_checks(self) -> Screen | None:
-        """As in a chat, a check finds the saved draft waiting for the answer that it is given."""
+        """Run the form's checks, and return the screen of the first that gives one.
+
+        Before each check the draft is saved as waiting for that answer, which is how the check
+        would find it in a chat.
+        """
         for key, check in self.route.checks.items():
             answers = dict(self.draft.answers)
-            if (answer := answers.pop(key, None)) is None:
+            answer = answers.pop(key, None)
+            if answer is None:
                 continue
             waiting = replace(self.draft, step=key, answers=answers)
             services.save_draft(self.request, waiting)
@@ -163,14 +209,18 @@ class _Submission:
         return None
 
     def _finish(self) -> Screen:
-        request, route = self.request, self.route
+        """Show the fields again, or the review, or else submit the form."""
+        request = self.request
+        route = self.route
         draft = engine.advance(route.form, self.draft)
         notice = self._find_notice()
         if notice or self.errors:
             if draft.step == engine.REVIEW_STEP:
                 draft = replace(draft, step=self._questions()[0].key)
             step = services.save_and_show_step(request, draft)
-            return step.prepend(notice) if notice else step
+            if notice:
+                step = step.prepend(notice)
+            return step
         if draft.step != engine.REVIEW_STEP or route.needs_confirmation:
             return services.save_and_show_step(request, draft)
         try:
@@ -189,15 +239,26 @@ class _Submission:
         is_unchanged = not (self.errors or self.draft.has_changes)
         if self.route.needs_confirmation and is_unchanged and self.route.form.needs_changes:
             return Text("form-unchanged")
-        return Text("form-saved") if self.post.saves_only else None
+        if self.post.saves_only:
+            return Text("form-saved")
+        return None
 
     def _context(self) -> ParseContext:
         return ParseContext(self.draft.answers, self.request.local_now, is_whole_answer=True)
 
     def _set(self, key: str, value: str | None) -> None:
+        """Set an answer, or remove it with None."""
         self.draft = replace(self.draft, answers=engine.merge(self.draft.answers, {key: value}))
 
+    def _clear(self, question: Question) -> None:
+        """Mark an optional question as skipped, and a required one as unanswered."""
+        if question.optional:
+            self._set(question.key, "")
+        else:
+            self._set(question.key, None)
+
     def _reject(self, key: str, refusal: Refusal, *, keep: bool = False) -> None:
+        """Record a field's error and remove its answer, unless `keep` protects a saved one."""
         self.errors.setdefault(key, refusal.with_traceback(None))
         if not (keep and self.draft.answers.get(key)):
             self._set(key, None)

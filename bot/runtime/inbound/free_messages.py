@@ -31,7 +31,10 @@ from bot.runtime.inbound.recent_dict import RecentDict
 
 PASTE_WINDOW = timedelta(seconds=2)
 MIN_PART_UTF16_UNITS = MAX_MESSAGE_UTF16_UNITS // 2
-"""Telegram's clients cut a long text at a paragraph anywhere past this length."""
+"""The shortest message that may be the first part of a longer text.
+
+Telegram's clients cut a long text at a paragraph anywhere past this length.
+"""
 
 
 def to_free_message(event: InboundEvent) -> FreeMessage | None:
@@ -62,14 +65,27 @@ def find_quote(
     """
     subject = request.store.copies.find_subject(request.actor.id, replied_to.message_id)
     if subject is None:
-        types = {"inbox_item"} if request.actor.is_organiser else request.app.features.record_types
-        named = {each for each in map(subject_of, buttons) if each.type in types}
-        if len(named) != 1:
-            return None
-        [subject] = named
+        subject = _find_card_subject(request, buttons)
+    if subject is None:
+        return None
     if draft and _is_about(request, draft, subject):
         return None
-    return Quote(replied_to.text, subject if subject.type else None, replied_to.is_excerpt)
+    if not subject.type:  # a notice that is about no record
+        return Quote(replied_to.text, None, replied_to.is_excerpt)
+    return Quote(replied_to.text, subject, replied_to.is_excerpt)
+
+
+def _find_card_subject(request: Request, buttons: Iterable[Callback]) -> Subject | None:
+    """Return the record that a card's buttons name; None if they name none or several."""
+    if request.actor.is_organiser:
+        type_names = {"inbox_item"}
+    else:
+        type_names = set(request.app.features.record_types)
+    subjects = {subject_of(button) for button in buttons}
+    records = [subject for subject in subjects if subject.type in type_names]
+    if len(records) != 1:
+        return None
+    return records[0]
 
 
 def _is_about(request: Request, draft: Draft, subject: Subject) -> bool:
@@ -87,21 +103,35 @@ class PasteTracker:
         self._last_parts: RecentDict[Address, tuple[TextMessage, Paste]] = RecentDict()
 
     def follow(self, incoming: IncomingUpdate, draft: Draft | None) -> IncomingUpdate:
-        """Return the update; a later part gets the whole `paste` and replies to what the first did.
+        """Return the update, with the whole text so far if it is a later part of a paste.
 
-        Call it once for each new update from a chat, with the form that is open before it.
+        Such a part also replies to whatever the first part replied to. Call this once for each new
+        update from a chat, with the form that is open before it.
         """
-        address, event = incoming.sender.address, incoming.event
-        previous, paste = self._last_parts.pop(address, None) or (None, None)
+        address = incoming.sender.address
+        event = incoming.event
+        last_part = self._last_parts.pop(address, None)
         if not isinstance(event, TextMessage):
             return incoming
-        if previous and paste and event.sent_at - previous.sent_at <= PASTE_WINDOW:
-            gap = "" if utf16_length(previous.text) >= MAX_MESSAGE_UTF16_UNITS else "\n"
-            paste = Paste(paste.text + gap + event.text, paste.html + gap + event.html, paste.draft)
-            event = replace(event, paste=paste, replied_to=event.replied_to or previous.replied_to)
-        if utf16_length(event.text) >= MIN_PART_UTF16_UNITS:
-            self._last_parts[address] = event, event.paste or Paste(event.text, event.html, draft)
+        if last_part is not None:
+            previous, paste = last_part
+            if event.sent_at - previous.sent_at <= PASTE_WINDOW:
+                event = _join_to_paste(event, previous, paste)
+        if utf16_length(event.text) >= MIN_PART_UTF16_UNITS:  # another part may follow
+            paste = event.paste or Paste(event.text, event.html, draft)
+            self._last_parts[address] = (event, paste)
         return replace(incoming, event=event)
+
+
+def _join_to_paste(event: TextMessage, previous: TextMessage, paste: Paste) -> TextMessage:
+    # A part of full length was cut in mid-line, and a shorter one at a line break.
+    separator = "" if utf16_length(previous.text) >= MAX_MESSAGE_UTF16_UNITS else "\n"
+    joined = Paste(
+        text=paste.text + separator + event.text,
+        html=paste.html + separator + event.html,
+        draft=paste.draft,
+    )
+    return replace(event, paste=joined, replied_to=event.replied_to or previous.replied_to)
 
 
 def rewind(

@@ -11,7 +11,14 @@ from bot.features.assembly.counting.tracking_codes import mask_tracking_codes
 from bot.features.people.accounts.rules import mask_codes
 from bot.framework.feature import Command
 from bot.lib.parsing.rich_text import strip_html
-from bot.runtime.inbound.events import FileMessage, FormPost, InboundEvent, TextMessage
+from bot.runtime.inbound.events import (
+    FileMessage,
+    FormPost,
+    InboundEvent,
+    Paste,
+    RepliedTo,
+    TextMessage,
+)
 from bot.runtime.link_tokens import remove_link_tokens
 from storage.store import Store
 
@@ -19,18 +26,34 @@ Event = TypeVar("Event", bound=InboundEvent | None)
 
 
 class CodeMask:
-    """Masks the existing secret codes, which it loads at most once."""
+    """Masks the codes in one update. It loads the existing secret codes at most once."""
 
     def __init__(self, store: Store) -> None:
         self._load_codes = cache(store.votes.list_secret_codes)
 
     def text(self, text: str) -> str:
-        return mask_tracking_codes(mask_codes(remove_link_tokens(text)), self._load_codes)
+        """Mask a plain text."""
+        text = remove_link_tokens(text)
+        text = mask_codes(text)
+        return mask_tracking_codes(text, self._load_codes)
 
     def _html(self, html: str) -> str:
-        """A text with a code loses its formatting, since tags may split the code."""
-        masked = self.text(plain := strip_html(html))
-        return self.text(html) if masked == plain else escape(masked, quote=False)
+        """Mask a formatted text. One with a code loses its formatting: tags may split the code."""
+        plain = strip_html(html)
+        masked = self.text(plain)
+        if masked != plain:
+            return escape(masked, quote=False)
+        return self.text(html)  # the address of a link may still hold a token
+
+    def _quote(self, quote: RepliedTo | None) -> RepliedTo | None:
+        if quote is None:
+            return None
+        return replace(quote, text=self.text(quote.text))
+
+    def _paste(self, paste: Paste | None) -> Paste | None:
+        if paste is None:
+            return None
+        return replace(paste, text=self.text(paste.text), html=self._html(paste.html))
 
     def event(self, event: Event) -> Event:
         """Mask what was typed or quoted. An email is masked earlier, before its files are made."""
@@ -40,13 +63,11 @@ class CodeMask:
                 changes = {
                     "text": self.text(text),
                     "html": self._html(html),
-                    "replied_to": quote and replace(quote, text=self.text(quote.text)),
-                    "paste": paste
-                    and replace(paste, text=self.text(paste.text), html=self._html(paste.html)),
+                    "replied_to": self._quote(quote),
+                    "paste": self._paste(paste),
                 }
             case FileMessage(caption=caption, replied_to=quote):
-                quote = quote and replace(quote, text=self.text(quote.text))
-                changes = {"caption": self._html(caption), "replied_to": quote}
+                changes = {"caption": self._html(caption), "replied_to": self._quote(quote)}
             case FormPost(texts=texts):
                 changes = {"texts": {key: self.text(text) for key, text in texts.items()}}
             case Command(payload=payload):

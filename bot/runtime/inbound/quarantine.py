@@ -36,7 +36,7 @@ class Quarantine:
     def __init__(
         self, folder: Path, database: Database, alert: Callable[[Text, str], Awaitable[None]]
     ) -> None:
-        """`alert(text, key)` notifies the organisers once per key."""
+        """Read the counts in `folder`, deleting old ones. `alert(text, key)` tells organisers."""
         self._folder = folder
         self._database = database
         self._alert = alert
@@ -57,7 +57,8 @@ class Quarantine:
         `input_id`, such as "update-17", must be a valid file name without personal data.
         Exceptions propagate and count as failures, except DatabaseUnavailableError.
         """
-        async with self._retry_lock if self.is_suspect(input_id) else nullcontext():
+        lock = self._retry_lock if self.is_suspect(input_id) else nullcontext()
+        async with lock:
             failures = self._failures.get(input_id, 0)
             if failures >= MAX_ATTEMPTS:
                 log.error("input quarantined", id=input_id)

@@ -26,7 +26,7 @@ from bot.runtime.inbound.events import (
 )
 
 _RENDER_POOL = ThreadPoolExecutor(4, "render")
-"""Small, because each rendering thread competes with request handling."""
+"""The threads that render files. They are few, because they compete with request handling."""
 _RENDER_LOCKS: WeakValueDictionary[Address, asyncio.Lock] = WeakValueDictionary()
 
 
@@ -36,23 +36,23 @@ class Reply:
 
     rendered: RenderedScreen
     send_as_new: bool = False
-    """Send a new message instead of editing the one whose button was pressed."""
+    """Whether to send a new message instead of editing the one whose button was pressed."""
     file: TextFile | LazyFile | None = None
     receipt_ids: tuple[int, ...] = ()
     """Queued outbox messages to cancel once this reply has arrived."""
     roles: frozenset[Role] = frozenset()
-    """With `language`, selects the command menu that the user should see."""
+    """The user's roles, which with `language` select the command menu that they should see."""
     language: Language = Language.RU
     permanent: bool = False
-    """Later screens must not overwrite this message."""
+    """Whether later screens must leave this message as it is."""
     has_secret: bool = False
-    """See `Screen.has_secret`."""
+    """Whether this is the receipt of a secret vote; see `Screen.has_secret`."""
     edit_in_place: bool = False
-    """This is the pressed card in its current state, so it may replace a permanent message."""
+    """Whether this is the pressed card, updated, and so may replace a permanent message."""
     field_errors: Mapping[str, Refusal] = field(default_factory=dict)
     """Why fields of a posted form were rejected, by question key."""
     refused: bool = False
-    """The input was rejected, and the reply starts with the reason."""
+    """Whether the input was rejected, so that the reply starts with the reason."""
     keeps_previous_buttons: bool = False
     """Whether this is a side note that leaves the previous screen usable."""
     takes_text: bool = False
@@ -102,7 +102,8 @@ def track_live_cards(request: Request, event: InboundEvent, reply: Reply) -> Non
     is_side_note = reply.keeps_previous_buttons and not isinstance(event, ButtonPress)
     if is_side_note or not request.actor.is_organiser:
         return
-    cards, person_id = request.store.live_cards, request.actor.id
+    cards = request.store.live_cards
+    person_id = request.actor.id
     if not isinstance(event, ButtonPress):
         cards.mark_buttons_removed(person_id)
     elif event.message_id is None or not reply.can_replace_message(event):
@@ -119,14 +120,15 @@ def track_text_target(request: Request, incoming: IncomingUpdate, response: Scre
 
     A pop-up, a bare refusal and a remark on an edited message leave that screen in force.
     """
-    is_in_chat = not incoming.is_from_web
-    is_remark = isinstance(incoming.event, MessageEdit) or (
-        response.is_refusal and not response.buttons
-    )
-    if is_in_chat and response.blocks and not is_remark and request.actor.person_id is not None:
-        text_input = response.text_input
-        target = request.app.renderer.codec.encode(text_input.target) if text_input else None
-        request.store.drafts.set_text_target(request.actor.id, target)
+    if incoming.is_from_web or request.actor.person_id is None:
+        return
+    is_bare_refusal = response.is_refusal and not response.buttons
+    if not response.blocks or is_bare_refusal or isinstance(incoming.event, MessageEdit):
+        return
+    target = None
+    if response.text_input is not None:
+        target = request.app.renderer.codec.encode(response.text_input.target)
+    request.store.drafts.set_text_target(request.actor.id, target)
 
 
 def exceeds_message_limit(rendered: RenderedScreen) -> bool:
@@ -173,7 +175,9 @@ class PendingReply:
     @property
     def album(self) -> str:
         """The album whose files share this reply; "" for the rejection of one, which must stay."""
-        return "" if self.reply.refused and self.reply.permanent else self.incoming.album
+        if self.reply.refused and self.reply.permanent:
+            return ""
+        return self.incoming.album
 
     def try_replace_with(self, newer: PendingReply) -> bool:
         """Take over a newer reply's content if nothing is lost; return whether it did.
@@ -185,17 +189,17 @@ class PendingReply:
         self.has_next = True
         if self.has_started or self.incoming.chat_id != newer.incoming.chat_id:
             return False
-        if not (
-            self._is_for_same_album(newer) or (self._is_transient() and newer._is_new_screen())
-        ):
+        would_be_obsolete = self._is_transient() and newer._is_new_screen()
+        if not (would_be_obsolete or self._is_for_same_album(newer)):
             return False
-        self.incoming, self.reply, self.has_next = newer.incoming, newer.reply, False
+        self.incoming = newer.incoming
+        self.reply = newer.reply
+        self.has_next = False
         return True
 
     def _is_new_screen(self) -> bool:
-        return bool(self.reply.rendered.buttons) and not isinstance(
-            self.incoming.event, ButtonPress
-        )
+        is_press = isinstance(self.incoming.event, ButtonPress)
+        return bool(self.reply.rendered.buttons) and not is_press
 
     def _is_transient(self) -> bool:
         """Return whether the next screen would merely remove this one's buttons."""
@@ -204,5 +208,5 @@ class PendingReply:
         return self._is_new_screen() and not (must_be_sent or reply.rendered.document)
 
     def _is_for_same_album(self, newer: PendingReply) -> bool:
-        """Only the last reply to an album is needed, since it lists all the files."""
+        """Return whether both answer one album, whose last reply lists all its files."""
         return bool(self.album) and self.album == newer.album

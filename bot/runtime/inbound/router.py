@@ -63,49 +63,56 @@ class Router:
     def _route_event(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
-        match incoming.event:
-            case ButtonPress(shown_at=shown_at) if (
-                shown_at and request.store.held_messages.is_in_lost_period(shown_at)
-            ):
-                home = self._app.show_home(request, None)
-                return self._with_refusal(request, home, Refusal("button-expired"))
-            case ButtonPress(data=data):
-                shown = self._handle_callback(request, data, is_new=is_new)
-                form_input.leave_abandoned_prompt(request, draft if is_new else None, data, shown)
-                return shown
-            case MessageEdit():
-                return Screen((Text("edit-ignored"),), send_as_new=True) if is_new else None
+        event = incoming.event
+        if isinstance(event, ButtonPress):
+            return self._route_press(request, event, draft, is_new=is_new)
+        if isinstance(event, MessageEdit):
+            if not is_new:
+                return None
+            return Screen((Text("edit-ignored"),), send_as_new=True)
         return self._route_input(request, incoming, draft, is_new=is_new)
+
+    def _route_press(
+        self, request: Request, press: ButtonPress, draft: Draft | None, *, is_new: bool
+    ) -> Screen:
+        # A button that was shown between a backup and its restore may name a reused id.
+        if press.shown_at and request.store.held_messages.is_in_lost_period(press.shown_at):
+            home = self._app.show_home(request, None)
+            return self._with_refusal(request, home, Refusal("button-expired"))
+        response = self._handle_callback(request, press.data, is_new=is_new)
+        if is_new:
+            form_input.leave_abandoned_prompt(request, draft, press.data, response)
+        return response
 
     def _route_input(
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
-        event = CodeMask(request.store).event(incoming.event)  # only the lookup gets the original
+        """Route a command, a posted form or a message, with any secret codes in it masked."""
+        event = CodeMask(request.store).event(incoming.event)
         draft = form_input.leave_forgotten_review(request, draft, is_new=is_new)
         if isinstance(event, TextMessage):
             event, draft = free_messages.rewind(request, event, draft)
         if isinstance(event, Command):
-            response: Screen | None = self._handle_command(request, event, is_new=is_new)
-        elif isinstance(event, FormPost):
-            response = handle_form_post(request, event, is_new=is_new)
-        else:
-            response = (
-                _rejected_file_screen(event)
-                or self._handle_confidential_message(
-                    request, self._to_message(request, incoming.event, draft)
-                )
-                or self._handle_message(request, event, draft, is_new=is_new)
-            )
-        return response
+            return self._handle_command(request, event, is_new=is_new)
+        if isinstance(event, FormPost):
+            return handle_form_post(request, event, is_new=is_new)
+        if rejection := _rejected_file_screen(event):
+            return rejection
+        # Only the confidential handlers get the original, because they look the codes up.
+        unmasked_message = self._to_message(request, incoming.event, draft)
+        if response := self._handle_confidential_message(request, unmasked_message):
+            return response
+        return self._handle_message(request, event, draft, is_new=is_new)
 
     def _route_link(self, request: Request, event: InboundEvent, *, is_new: bool) -> Screen:
-        """An emailed link can only press buttons, and is never shown the menu."""
+        """Handle an event from an emailed link, which can only press buttons and gets no menu."""
         try:
             data = event.data if isinstance(event, ButtonPress) else ""
             callback = decode_and_authorise(request, data)
             route = self._app.routes[type(callback)]
+            handler = route.handler if is_new else route.read_only_handler
             with request.savepoint():
-                return (route.handler if is_new else route.read_only_handler)(request, callback)
+                return handler(request, callback)
         except Refusal as refusal:
             return self._with_refusal(request, None, refusal)
 
@@ -125,9 +132,9 @@ class Router:
             with request.savepoint():
                 return route.handler(request, callback)
         except Refusal as refusal:
-            current = (
-                self._show_or_home(request, route.refresh, callback) if route.refresh else None
-            )
+            current = None
+            if route.refresh:
+                current = self._show_or_home(request, route.refresh, callback)
             return self._with_refusal(request, current, refusal)
 
     def refresh_screen(self, request: Request, data: str) -> Screen | None:
@@ -141,11 +148,15 @@ class Router:
         return None
 
     def _with_refusal(self, request: Request, current: Screen | None, refusal: Refusal) -> Screen:
+        """Add a refusal to the current screen: as a pop-up or, if it is too long, as its top."""
         message = refusal_text(refusal)
         plain_text = self._app.renderer.translator.to_plain_text(message, request.language)
         fits_alert = len(plain_text) <= MAX_ALERT_CHARS
-        current = replace(current or Screen((), send_as_new=not fits_alert), is_refusal=True)
-        return replace(current, alert=message) if fits_alert else current.prepend(message)
+        if current is None:
+            current = Screen((), send_as_new=not fits_alert)
+        if fits_alert:
+            return replace(current, alert=message, is_refusal=True)
+        return replace(current.prepend(message), is_refusal=True)
 
     def _show_or_home(self, request: Request, handler: Handler, callback: Callback) -> Screen:
         try:
@@ -159,16 +170,19 @@ class Router:
         route = self._app.routes.get(command.name)
         if route is None or not is_allowed(request.actor, route.permission):
             return self._home_with_message(request, Text("command-unknown"))
+        handler = route.handler if is_new else route.read_only_handler
         try:
             with request.savepoint():
-                return (route.handler if is_new else route.read_only_handler)(request, command)
+                return handler(request, command)
         except Refusal as refusal:
             return self._home_with_message(request, refusal_text(refusal))
 
     def _home_with_message(self, request: Request, message: Text) -> Screen:
         """Show a message above the menu. An unregistered user gets only the greeting."""
         home = self._app.show_home(request, None)
-        return home if request.actor.person_id is None else home.prepend(message)
+        if request.actor.person_id is None:
+            return home
+        return home.prepend(message)
 
     def _handle_confidential_message(
         self, request: Request, message: FreeMessage | None
@@ -177,12 +191,14 @@ class Router:
             return None
         handlers = self._app.features.confidential_message_handlers
         response = _first_response(request, (handle(request, message) for handle in handlers))
-        return response and replace(response, send_as_new=True)
+        if response is None:
+            return None
+        return replace(response, send_as_new=True)
 
     def _handle_message(
         self, request: Request, event: InboundEvent, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
-        """A reply to a notice goes to the inbox, and anything else first to the open form."""
+        """Pass a message to the open form, unless there is none or it replies to a notice."""
         message = self._to_message(request, event, draft)
         if draft is None or (message and message.quote):
             return self._handle_free_message(request, event, message, is_new=is_new)
@@ -201,16 +217,28 @@ class Router:
             return show_step(request, draft, refusal=refusal)
 
     def _handle_email(self, request: Request, email: EmailReceived) -> Screen | None:
-        """Return None if the email is in the inbox, whose receipt goes through the outbox."""
+        """Put an email in the inbox, unless a confidential handler answers it.
+
+        Returns None if the inbox has taken it, because its receipt goes through the outbox.
+        """
         message = free_messages.to_free_message(email)
-        if (response := self._handle_confidential_message(request, message)) or message is None:
+        if message is None:
+            return None
+        if response := self._handle_confidential_message(request, message):
             return response
-        return _first_response(request, (inbox.receive(request, each) for each in [message]))
+        try:
+            with request.savepoint():
+                return inbox.receive(request, message)
+        except Refusal as refusal:
+            return _refusal_screen(refusal)
 
     def _to_message(
         self, request: Request, event: InboundEvent, draft: Draft | None
     ) -> FreeMessage | None:
-        """Return None for an event that is no text or file, and before the user has consented."""
+        """Convert a text or file for the features' hooks, with the notice that it replies to.
+
+        Returns None for any other event, and before the user has consented.
+        """
         message = free_messages.to_free_message(event)
         if message is None or request.actor.person_id is None:
             return None
@@ -230,13 +258,16 @@ class Router:
         if not is_new:
             return self._app.show_home(request, None)
         if message is None:
-            is_known = request.actor.person_id is not None
-            reply = screen(Text("not-understood")) if is_known else answer_before_consent(request)
+            if request.actor.person_id is None:
+                reply = answer_before_consent(request)
+            else:
+                reply = screen(Text("not-understood"))
             return replace(reply, send_as_new=True, is_refusal=True)
         response = _first_response(request, self._try_handlers(request, event, message))
-        # The screen above keeps its buttons. The files of an album share one reply.
         is_album = isinstance(event, FileMessage) and bool(event.album) and not message.quote
-        return response if is_album or response is None else replace(response, send_as_new=True)
+        if response is None or is_album:  # the files of an album share one reply
+            return response
+        return replace(response, send_as_new=True)  # the screen above keeps its buttons
 
     def _try_handlers(
         self, request: Request, event: InboundEvent, message: FreeMessage
@@ -244,15 +275,12 @@ class Router:
         """Yield the response of each possible taker of a message; the last one takes any."""
         if isinstance(event, FileMessage):
             # One that is too large to download can still be passed on within Telegram.
-            form_input.queue_download(
-                request,
-                replace(event, size=min(event.size, MAX_FILE_BYTES)),
-                owner_id=request.actor.id,
-            )
-        elif not message.quote and (
-            target := request.store.drafts.find_text_target(request.actor.id)
-        ):
-            yield self._run_text_handler(request, target, message)
+            file = replace(event, size=min(event.size, MAX_FILE_BYTES))
+            form_input.queue_download(request, file, owner_id=request.actor.id)
+        elif not message.quote:
+            target = request.store.drafts.find_text_target(request.actor.id)
+            if target:
+                yield self._run_text_handler(request, target, message)
         if message.quote or inbox.is_follow_up(request, message):
             yield inbox.receive(request, message)
         for handle in self._app.features.message_handlers:
@@ -271,22 +299,32 @@ class Router:
     def _run_text_handler(
         self, request: Request, target: str, message: FreeMessage
     ) -> Screen | None:
-        handlers = self._app.features.text_handlers
-        responses = (
-            handlers[type(callback)](request, callback, message)
-            for callback in self._authorised_callbacks(request, [target])
-            if type(callback) in handlers
-        )
-        return _first_response(request, responses)
+        """Pass a text to the handler of a screen's encoded `TextInput.target`, if the user may."""
+        try:
+            callback = decode_and_authorise(request, target)
+        except Refusal:
+            return None
+        handle = self._app.features.text_handlers.get(type(callback))
+        if handle is None:
+            return None
+        try:
+            with request.savepoint():
+                return handle(request, callback, message)
+        except Refusal as refusal:
+            return _refusal_screen(refusal)
 
     def _authorised_callbacks(self, request: Request, buttons: Iterable[str]) -> Iterable[Callback]:
+        """Yield the callbacks of those encoded buttons that the user may press."""
         for data in buttons:
             with suppress(Refusal):
                 yield decode_and_authorise(request, data)
 
 
 def _rejected_file_screen(event: InboundEvent) -> Screen | None:
-    """Only the name can be checked now. The content is checked when it has been downloaded."""
+    """Refuse a file that is named like a program; return None for any other event.
+
+    Only the name can be checked now. The content is checked when it has been downloaded.
+    """
     if not isinstance(event, FileMessage) or not is_program_name(event.name):
         return None
     text = Text.of("file-wrong-content", name=event.name)
@@ -294,9 +332,20 @@ def _rejected_file_screen(event: InboundEvent) -> Screen | None:
 
 
 def _first_response(request: Request, responses: Iterator[Screen | None]) -> Screen | None:
-    """Run lazy handler calls until one gives a screen; a Refusal counts as a screen."""
+    """Return the first screen that the handlers give, or None if all of them decline.
+
+    `responses` must be lazy, so that each handler is called here, within the savepoint, and only if
+    those before it have declined. A Refusal rolls them all back and is returned as a screen.
+    """
     try:
         with request.savepoint():
-            return next(filter(None, responses), None)
+            for response in responses:
+                if response is not None:
+                    return response
     except Refusal as refusal:
-        return Screen((refusal_text(refusal),), is_refusal=True)
+        return _refusal_screen(refusal)
+    return None
+
+
+def _refusal_screen(refusal: Refusal) -> Screen:
+    return Screen((refusal_text(refusal),), is_refusal=True)

@@ -35,7 +35,7 @@ class _Bucket:
     tokens: float
     refilled_at: float
     rejections: int = 0
-    """Counted since the bucket was last half full."""
+    """How many actions were rejected since the bucket was last half full."""
 
 
 class Throttle:
@@ -49,7 +49,7 @@ class Throttle:
     """
 
     def __init__(self, clock: Callable[[], float]) -> None:
-        """`clock` returns monotonic time in seconds."""
+        """Start with full buckets. `clock` returns monotonic time in seconds."""
         self._clock = clock
         self._buckets: RecentDict[Address, _Bucket] = RecentDict(_MAX_THROTTLE_ENTRIES)
         self._unpressed: RecentDict[tuple[int, int], bool] = RecentDict(_MAX_THROTTLE_ENTRIES)
@@ -62,19 +62,23 @@ class Throttle:
         """
         bucket = self._refill_bucket(address)
         if bucket.tokens >= 1 or (not costs_token and bucket.tokens > MIN_TOKENS):
-            bucket.tokens -= 1 if costs_token else 0
+            if costs_token:
+                bucket.tokens -= 1
             if bucket.tokens >= BUCKET_CAPACITY / 2:
                 bucket.rejections = 0
             return ThrottleDecision.ALLOW
         bucket.rejections += 1
-        return ThrottleDecision.WARN if bucket.rejections == 1 else ThrottleDecision.IGNORE
+        if bucket.rejections == 1:
+            return ThrottleDecision.WARN
+        return ThrottleDecision.IGNORE
 
     def is_flooding(self, address: Address) -> bool:
         """Return whether input should be dropped unread until the next token. Thread-safe."""
         bucket = self._buckets.get(address)
         if bucket is None or bucket.rejections < FLOOD_REJECTIONS:
             return False
-        return bucket.tokens + (self._clock() - bucket.refilled_at) * TOKENS_PER_SECOND < 1
+        new_tokens = (self._clock() - bucket.refilled_at) * TOKENS_PER_SECOND
+        return bucket.tokens + new_tokens < 1
 
     def charge(self, address: Address) -> None:
         """Take a token for a refused action, going into debt down to MIN_TOKENS."""
@@ -91,15 +95,16 @@ class Throttle:
 
     def use_free_press(self, chat_id: int, message_id: int | None) -> bool:
         """Use up the message's free button press; return False if it has none."""
-        return self._unpressed.pop((chat_id, message_id or 0), False)
+        if message_id is None:
+            return False
+        return self._unpressed.pop((chat_id, message_id), False)
 
     def _refill_bucket(self, address: Address) -> _Bucket:
         now = self._clock()
         bucket = self._buckets.pop(address, None) or _Bucket(BUCKET_CAPACITY, now)
         self._buckets[address] = bucket
-        bucket.tokens = min(
-            BUCKET_CAPACITY, bucket.tokens + (now - bucket.refilled_at) * TOKENS_PER_SECOND
-        )
+        new_tokens = (now - bucket.refilled_at) * TOKENS_PER_SECOND
+        bucket.tokens = min(BUCKET_CAPACITY, bucket.tokens + new_tokens)
         bucket.refilled_at = now
         return bucket
 

@@ -24,12 +24,18 @@ class ViewportTracker:
 
     def follow(self, request: Request, event: InboundEvent | None, response: Screen) -> Viewport:
         """Record a turned page, and return the part of `response` to show after `event`."""
-        address, codec = request.sender.address, request.app.renderer.codec
-        callback = codec.find(event.data) if isinstance(event, ButtonPress) else None
+        address = request.sender.address
+        callback = None
+        if isinstance(event, ButtonPress):
+            callback = request.app.renderer.codec.find(event.data)
         if isinstance(callback, ShowPage):
             self._pages[address] = (response.source, callback.page)
         elif isinstance(event, Command) or isinstance(callback, ShowMenu):
             self._pages.pop(address, None)
+
         source, page = self._pages.get(address, (None, 0))
-        more_count = callback.count if isinstance(callback, ShowMoreButtons) else 0
-        return Viewport(page if source == response.source else 0, more_count=more_count)
+        if source != response.source:
+            page = 0
+        if isinstance(callback, ShowMoreButtons):
+            return Viewport(page, more_count=callback.count)
+        return Viewport(page)

@@ -20,13 +20,16 @@ from storage.people.account_messages import AccountMessage
 RETRY_DELAY = timedelta(minutes=1)
 
 SendToAddress = Callable[[Address, RenderedScreen], Awaitable[object]]
-"""Raises DeliveryError on failure."""
+"""Sends a screen to an address; raises DeliveryError on failure."""
 
 log = structlog.get_logger("veche.accounts")
 
 
 class AccountMessageWorker(SleepingWorker):
-    """Serves one channel. A message is deleted once it is sent, refused for good or expired."""
+    """Sends the account messages of one channel.
+
+    A message is deleted once it is sent, refused for good or expired.
+    """
 
     def __init__(
         self,
@@ -45,14 +48,17 @@ class AccountMessageWorker(SleepingWorker):
         await self._run_once()
 
     async def _run_once(self) -> datetime | None:
-        while message := await self._database.read(
-            lambda store: store.account_messages.find_next(self._channel)
-        ):
+        while message := await self._find_next():
             if message.not_before > self._now():
                 return message.not_before
             self._stalls.record_progress()
             await self._attempt(message)
         return None
+
+    async def _find_next(self) -> AccountMessage | None:
+        return await self._database.read(
+            lambda store: store.account_messages.find_next(self._channel)
+        )
 
     async def _attempt(self, message: AccountMessage) -> None:
         try:

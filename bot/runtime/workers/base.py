@@ -17,7 +17,10 @@ from storage.sql import EPOCH
 POLL_INTERVAL_SECONDS = 1.0
 STUCK_AFTER_SECONDS = 60.0
 MAX_SLEEP = timedelta(hours=1)
-"""Limits the delay after the clock went back or another program wrote to the database."""
+"""The longest that a worker sleeps.
+
+It limits the delay after the clock went back, or another program wrote to the database.
+"""
 
 log = structlog.get_logger("veche.worker")
 
@@ -103,14 +106,20 @@ class SleepingWorker(Worker):
 
     def wake_if_due(self, now: datetime, change_count: int) -> None:
         """Wake the worker if it sleeps and may have work; see `Database.change_count`."""
-        if self._is_asleep and (
-            change_count != self._seen_change_count
-            or (self._due_at is not None and now >= self._due_at)
+        if not self._is_asleep:
+            return
+        has_database_changed = change_count != self._seen_change_count
+        is_due = self._due_at is not None and now >= self._due_at
+        has_slept_too_long = abs(now - self._woken_at) >= MAX_SLEEP
+        if (
+            has_database_changed
+            or is_due
             or self._is_failing
             or self._has_work()
-            or abs(now - self._woken_at) >= MAX_SLEEP
+            or has_slept_too_long
         ):
-            self._woken_at, self._seen_change_count = now, change_count
+            self._woken_at = now
+            self._seen_change_count = change_count
             self.wake()
 
     def _has_work(self) -> bool:
@@ -141,4 +150,5 @@ async def wake_workers_when_due(
 
 def earliest(*times: datetime | None) -> datetime | None:
     """Return the earliest of the times that are not None, or None if there is none."""
-    return min(filter(None, times), default=None)
+    known_times = [time for time in times if time is not None]
+    return min(known_times, default=None)

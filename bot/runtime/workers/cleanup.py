@@ -53,22 +53,27 @@ class CleanupWorker(SleepingWorker):
 
     async def record_sent_replies(self) -> None:
         """Commit what `mark_receipts_redundant` and `mark_answered` have collected."""
-        receipt_ids, answered = tuple(self._redundant_receipt_ids), tuple(self._answered)
+        # Take copies, because more may be collected while the transaction runs.
+        receipt_ids = tuple(self._redundant_receipt_ids)
+        answered = tuple(self._answered)
+        if not (receipt_ids or answered):
+            return
 
         def unit(store: Store) -> bool:
             store.outbox.cancel(receipt_ids, self._now())
             store.handled_updates.delete_pending_replies(
-                [(each.chat_id, each.update_id) for each in answered]
+                [(update.chat_id, update.update_id) for update in answered]
             )
-            senders = {each.sender.address.value for each in answered}
+            senders = {update.sender.address.value for update in answered}
             return store.people.are_all_known(TELEGRAM, senders)
 
-        if receipt_ids or answered:
-            have_all_consented = await self._database.transaction(unit)
-            if not have_all_consented:  # even a visitor's deleted chat id must not remain
-                self._database.is_wal_truncation_due = True
-            del self._redundant_receipt_ids[: len(receipt_ids)]
-            del self._answered[: len(answered)]
+        have_all_consented = await self._database.transaction(unit)
+        if (
+            not have_all_consented
+        ):  # a visitor's chat id must not remain even in the write-ahead log
+            self._database.is_wal_truncation_due = True
+        del self._redundant_receipt_ids[: len(receipt_ids)]
+        del self._answered[: len(answered)]
 
     async def purge_expired(self) -> None:
         """Delete stored data whose retention period has ended, in one transaction."""

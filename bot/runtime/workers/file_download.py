@@ -103,8 +103,11 @@ class FileDownloadWorker(SleepingWorker):
             await self._database.transaction(partial(self._record_failure, file, error.failure))
 
     def _record_failure(self, file: FileRecord, failure: SendFailure, store: Store) -> None:
+        """Postpone a failed download, or give it up if Telegram will never supply the file."""
         is_refusal = failure.outcome is SendOutcome.REJECTED
-        refusals = file.refusals + is_refusal
+        refusals = file.refusals
+        if is_refusal:
+            refusals += 1
         if is_refusal and "too big" in failure.detail.lower():
             self._give_up(store, file, FileState.LOST, "file-too-large-to-keep")
         elif refusals >= MAX_REFUSALS:
@@ -112,7 +115,8 @@ class FileDownloadWorker(SleepingWorker):
         else:
             # Waiting for as long as the file has already waited doubles the delay each time.
             delay = min(max(self._now() - file.at, MIN_RETRY_DELAY), MAX_RETRY_DELAY)
-            delay = max(delay, timedelta(seconds=failure.retry_after or 0))
+            if failure.retry_after is not None:
+                delay = max(delay, timedelta(seconds=failure.retry_after))
             store.files.postpone_download(file, self._now() + delay, refusals=refusals)
 
     def _give_up(self, store: Store, file: FileRecord, state: FileState, message_key: str) -> None:

@@ -16,7 +16,10 @@ from storage.outbox import OutboxBacklog
 from storage.store import Store
 
 MAX_MESSAGE_DELAY = timedelta(minutes=15)
-"""A broadcast to 3,000 email addresses takes ten minutes."""
+"""How late a message may be before that is a problem.
+
+A broadcast to 3,000 email addresses takes ten minutes.
+"""
 MAX_JOB_DELAY = timedelta(minutes=1)
 FAILURE_REPORT_PERIOD = timedelta(hours=24)
 """How long a failed job or message is a problem. The texts in problems.ftl repeat this."""
@@ -24,7 +27,9 @@ FAILURE_REPORT_PERIOD = timedelta(hours=24)
 
 def find_current_problems(context: Context) -> list[Problem]:
     """Return late and failed messages and jobs, and `Feature.problems`. Uses only quick queries."""
-    store, now, problems = context.store, context.now, []
+    store = context.store
+    now = context.now
+    problems = []
     message_due_at = store.outbox.measure_backlog(now).first_due_at
     if message_due_at and now - message_due_at >= MAX_MESSAGE_DELAY:
         text = Text.of("problem-messages-late", minutes=MAX_MESSAGE_DELAY // timedelta(minutes=1))
@@ -44,7 +49,10 @@ def find_current_problems(context: Context) -> list[Problem]:
 
 
 class Monitor(SleepingWorker):
-    """Reads the queues itself, because the workers that empty them may be stuck."""
+    """Measures the queues and finds the current problems.
+
+    It reads the queues itself, because the workers that empty them may be stuck.
+    """
 
     name = "monitor"
 
@@ -68,9 +76,14 @@ class Monitor(SleepingWorker):
             return store.outbox.measure_backlog(now), store.jobs.find_next_run_time(), problems
 
         outbox, next_job_at, self._found_problems = await self._database.read(read)
-        self._metrics.outbox, self._metrics.next_job_at = outbox, next_job_at
-        late_times = (
-            outbox.first_due_at + MAX_MESSAGE_DELAY if outbox.first_due_at else None,
-            next_job_at + MAX_JOB_DELAY if next_job_at else None,
-        )
-        return earliest(outbox.next_due_at, *(at for at in late_times if at and at > now))
+        self._metrics.outbox = outbox
+        self._metrics.next_job_at = next_job_at
+
+        # Look again when the next message is due, or when a waiting message or job becomes late.
+        late_times = []
+        if outbox.first_due_at is not None:
+            late_times.append(outbox.first_due_at + MAX_MESSAGE_DELAY)
+        if next_job_at is not None:
+            late_times.append(next_job_at + MAX_JOB_DELAY)
+        future_late_times = [time for time in late_times if time > now]
+        return earliest(outbox.next_due_at, *future_late_times)

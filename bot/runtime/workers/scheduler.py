@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from contextlib import nullcontext
 from datetime import datetime, timedelta
 
 import structlog
@@ -46,7 +45,7 @@ class Scheduler(SleepingWorker):
         quarantine: Quarantine,
         failpoints: FailPoints,
     ) -> None:
-        """`handlers` are keyed by job kind."""
+        """Set up the worker with the `handlers` of jobs, by kind."""
         super().__init__(database, now=now)
         self._app = app_context
         self._handlers = handlers
@@ -71,15 +70,19 @@ class Scheduler(SleepingWorker):
             self._failpoints.reach("due-committed")
 
     def _run_batch(self, store: Store) -> int:
+        """Run some of the due jobs, and return how many there were."""
         now = self._now()
         jobs = store.jobs.list_due(now, limit=JOB_BATCH_SIZE)
-        restored_at = store.held_messages.find_pending_restore_time() if jobs else None
+        if not jobs:
+            return 0
+        restored_at = store.held_messages.find_pending_restore_time()
         for job in jobs:
-            predates_restore = restored_at is not None and job.due_at <= restored_at
-            with store.held_messages.hold_new_messages() if predates_restore else nullcontext():
+            if restored_at is not None and job.due_at <= restored_at:
+                with store.held_messages.hold_new_messages():
+                    self._run_job(store, job, now)
+            else:
                 self._run_job(store, job, now)
-        if jobs:
-            self._failpoints.reach("due-before-commit")
+        self._failpoints.reach("due-before-commit")
         return len(jobs)
 
     def _run_job(self, store: Store, job: Job, now: datetime) -> None:

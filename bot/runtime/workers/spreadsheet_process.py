@@ -24,7 +24,8 @@ async def parse_in_subprocess(
     content: bytes, layout: Layout, *, phone_region: str | None = "RU"
 ) -> ParsedList:
     """Parse a file of participants. A bad file, a crash or a timeout sets the result's `fault`."""
-    spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))  # a child would parse all texts
+    # Done here, because the child process would have to parse all the locale files for it.
+    spellings = list_choice_spellings(Translator(ZoneInfo("UTC")))
     try:
         output = await run_limited(_parse, content, layout, spellings, phone_region)
         return ParsedList.from_json(output)

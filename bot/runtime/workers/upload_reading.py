@@ -23,23 +23,23 @@ from bot.runtime.workers.spreadsheet_process import parse_in_subprocess
 from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
-U = TypeVar("U")
-R = TypeVar("R")
+Upload = TypeVar("Upload")
+Result = TypeVar("Result")
 
 log = structlog.get_logger("veche.uploads")
 
 
 @dataclass(frozen=True)
-class UploadKind(Generic[U, R]):
+class UploadKind(Generic[Upload, Result]):
     """How to turn the queued uploads of one kind into results."""
 
-    list_queued: Callable[[Store], Sequence[U]]
-    read: Callable[[Database, ReadFile, U], Awaitable[R]]
-    save: Callable[[Context, U, R], None]
+    list_queued: Callable[[Store], Sequence[Upload]]
+    read: Callable[[Database, ReadFile, Upload], Awaitable[Result]]
+    save: Callable[[Context, Upload, Result], None]
     """Stores the result, which takes the upload off the queue."""
-    lost: R
+    lost: Result
     """The result for a file that can never be downloaded."""
-    broken: R
+    broken: Result
     """The result that is saved if saving the real one raises."""
 
 
@@ -51,27 +51,36 @@ async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Imp
 
 _KINDS: tuple[UploadKind[Any, Any], ...] = (
     UploadKind(
-        lambda store: store.imports.list_queued(),
-        _read_spreadsheet,
-        save_parse_result,
+        list_queued=lambda store: store.imports.list_queued(),
+        read=_read_spreadsheet,
+        save=save_parse_result,
         lost=ParsedList(fault="lost"),
         broken=ParsedList(fault=UnreadableReason.BROKEN),
     ),
     UploadKind(
-        reading.list_unread_versions,
-        lambda _database, read_file, version: reading.read_version(read_file, version),
-        reading.save_version_reading,
+        list_queued=reading.list_unread_versions,
+        read=lambda _database, read_file, version: reading.read_version(read_file, version),
+        save=reading.save_version_reading,
         lost=VersionReading(WordContent(Readability.MISSING)),
         broken=VersionReading(WordContent(Readability.DAMAGED)),
     ),
     UploadKind(
-        reading.list_unread_comments,
-        lambda _database, read_file, comment: reading.read_comment(read_file, comment),
-        reading.save_remarks,
+        list_queued=reading.list_unread_comments,
+        read=lambda _database, read_file, comment: reading.read_comment(read_file, comment),
+        save=reading.save_remarks,
         lost=(),
         broken=(),
     ),
 )
+
+
+def _list_pending(store: Store) -> list[tuple[UploadKind[Any, Any], Any]]:
+    """Return every queued upload, together with its kind."""
+    pending = []
+    for kind in _KINDS:
+        for upload in kind.list_queued(store):
+            pending.append((kind, upload))
+    return pending
 
 
 class UploadReadingWorker(SleepingWorker):
@@ -96,9 +105,7 @@ class UploadReadingWorker(SleepingWorker):
 
         An upload stays pending while its file waits for the download, whose commit wakes us.
         """
-        pending = await self._database.read(
-            lambda store: [(kind, upload) for kind in _KINDS for upload in kind.list_queued(store)]
-        )
+        pending = await self._database.read(_list_pending)
         for kind, upload in pending:
             self._stalls.record_progress()
             result = await self._read(kind, upload)
@@ -108,17 +115,21 @@ class UploadReadingWorker(SleepingWorker):
     async def _run_once(self) -> None:
         await self.read_pending()
 
-    async def _read(self, kind: UploadKind[U, R], upload: U) -> R | None:
+    async def _read(self, kind: UploadKind[Upload, Result], upload: Upload) -> Result | None:
         """Return the result, or None if a file is not there yet."""
         try:
             return await kind.read(self._database, self._read_file, upload)
         except DeliveryError as error:
-            return kind.lost if error.failure.outcome in PERMANENT_OUTCOMES else None
+            if error.failure.outcome in PERMANENT_OUTCOMES:
+                return kind.lost
+            return None
 
-    async def _commit_result(self, kind: UploadKind[U, R], upload: U, result: R) -> None:
+    async def _commit_result(
+        self, kind: UploadKind[Upload, Result], upload: Upload, result: Result
+    ) -> None:
         """Save the result; if that raises, report the file as broken to avoid retries."""
 
-        async def commit(value: R) -> None:
+        async def commit(value: Result) -> None:
             await self._database.transaction(
                 lambda store: kind.save(Context(self._now(), store, self._app), upload, value)
             )

@@ -43,7 +43,8 @@ class Watchdog(Worker):
 
     async def _run_once(self) -> None:
         database = self._find_database()
-        if not (database and database.stalls.problems()):
+        is_database_stuck = database is not None and bool(database.stalls.problems())
+        if not is_database_stuck:
             exit_after(HANG_TIMEOUT_SECONDS)
 
 
@@ -72,7 +73,8 @@ def create_stop_event() -> asyncio.Event:
 
     The process is ended SHUTDOWN_TIMEOUT_SECONDS after the signal if it has not exited by then.
     """
-    stop, loop = asyncio.Event(), asyncio.get_running_loop()
+    stop = asyncio.Event()
+    loop = asyncio.get_running_loop()
 
     def request_stop() -> None:
         stop.set()
