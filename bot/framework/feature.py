@@ -300,7 +300,11 @@ class Feature:
     """Handle text typed on a screen, by its target. None leaves it to `message_handlers`."""
 
     message_handlers: tuple[MessageHandler, ...] = ()
-    """Handle a message that answers no form. The first to answer wins; else the inbox has it."""
+    """Handle a message that answers no form. The first to return a screen wins.
+
+    The inbox has both the first handler, for replies to notices, and the last, which takes
+    anything.
+    """
 
     deep_links: tuple[DeepLinkHandler, ...] = ()
     """Handle the payload of a `?start=` link. The first to return a screen wins."""

@@ -11,7 +11,7 @@ from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.choices import list_choices
 from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
-from bot.framework.feature import Feature, Task
+from bot.framework.feature import Feature, FreeMessage, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
 from bot.framework.permissions import Permission
 from bot.framework.policies import authorise_callback
@@ -247,4 +247,16 @@ routes.menu_entry(
     is_hidden=lambda request: request.actor.is_organiser,
 )
 
-FEATURE = routes.feature(ITEM, ANSWER, hooks=Feature(tasks=(list_tasks,)))
+
+def take_reply(request: Request, message: FreeMessage) -> Screen | None:
+    """Put a reply to a notice, or a follow-up, in the inbox; return None for any other message."""
+    if message.quote or services.is_follow_up(request, message):
+        return services.receive(request, message)
+    return None
+
+
+FEATURE = routes.feature(
+    ITEM, ANSWER, hooks=Feature(tasks=(list_tasks,), message_handlers=(take_reply,))
+)
+FALLBACK = Feature(message_handlers=(services.offer,))
+"""Offers to send the organisers a message that no feature has taken. It is registered last."""

@@ -272,7 +272,7 @@ class Router:
     def _try_handlers(
         self, request: Request, event: InboundEvent, message: FreeMessage
     ) -> Iterator[Screen | None]:
-        """Yield the response of each possible taker of a message; the last one takes any."""
+        """Yield the response of the screen's text handler, then of each message handler."""
         if isinstance(event, FileMessage):
             # One that is too large to download can still be passed on within Telegram.
             file = replace(event, size=min(event.size, MAX_FILE_BYTES))
@@ -281,11 +281,8 @@ class Router:
             target = request.store.drafts.find_text_target(request.actor.id)
             if target:
                 yield self._run_text_handler(request, target, message)
-        if message.quote or inbox.is_follow_up(request, message):
-            yield inbox.receive(request, message)
         for handle in self._app.features.message_handlers:
             yield handle(request, message)
-        yield inbox.offer(request, message)
 
     def _handle_field(self, request: Request, event: TextMessage, *, is_new: bool) -> Screen:
         """Pass the text of a screen's web field to that screen's handler, and to no other."""
