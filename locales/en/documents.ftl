@@ -168,6 +168,5 @@ comment-conclusion-rejected = Rejected
 comment-explained = { $conclusion }. { $explanation }
 form-name-comment_answer = an answer to a comment
 question-comment_explanation = <b>Explain what is not accepted, and why.</b> Your answer goes into the table of comments.
-label-comment_explanation = Explanation
 comment-answer-saved = Answer saved: “{ $conclusion }”. Still unanswered: { $count }.
 comment-answered-meanwhile = This comment has just been answered. Check the answer and choose another if needed.

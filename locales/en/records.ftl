@@ -36,7 +36,6 @@ record-is-deleted = { $kind }: deleted on { $at }.
 record-cancel = Withdraw
 record-cancelling = { $kind }: withdrawal
 question-record_reason = <b>Why are you withdrawing it?</b> Somebody has already responded, so it stays on record, and recipients will see the reason.
-label-record_reason = Reason
 record-cancel-sure = <b>Withdraw “{ $title }”?</b>
 record-cancel-yes = Yes, withdraw
 record-reason = Reason: { $reason }

@@ -168,6 +168,5 @@ comment-conclusion-rejected = Отклонено
 comment-explained = { $conclusion }. { $explanation }
 form-name-comment_answer = ответ на замечание
 question-comment_explanation = <b>Поясните, что не принято и почему.</b> Ответ войдёт в сводку.
-label-comment_explanation = Пояснение
 comment-answer-saved = Ответ записан: «{ $conclusion }». Осталось без ответа: { $count }.
 comment-answered-meanwhile = На это замечание уже ответили. Проверьте ответ и, если нужно, выберите другой.

@@ -36,7 +36,6 @@ record-is-deleted = Эта запись удалена. { $kind }, дата уд
 record-cancel = Отозвать
 record-cancelling = { $kind }: отзыв
 question-record_reason = <b>Почему отзываете?</b> Уже есть ответы, поэтому запись останется, а причину увидят получатели.
-label-record_reason = Причина
 record-cancel-sure = <b>Отозвать «{ $title }»?</b>
 record-cancel-yes = Да, отозвать
 record-reason = Причина: { $reason }

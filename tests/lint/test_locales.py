@@ -10,11 +10,18 @@ import ast
 import re
 from collections.abc import Iterator
 from functools import cache
+from zoneinfo import available_timezones
 
 from fluent.syntax import FluentParser, visitor
 from fluent.syntax import ast as ftl
 
 from bot.app.registry import ALL_FEATURES
+from bot.features.home.commands import describe_command
+from bot.framework.feature import FormRoute
+from bot.framework.forms import text_keys
+from bot.framework.i18n import zone_text_key
+from bot.framework.records.declaration import CancelText
+from storage.people.privacy import list_references
 from tests.support.paths import ROOT, parse_module, python_files, relative_path
 
 LOCALES = ROOT / "locales"
@@ -28,7 +35,6 @@ DERIVED_PREFIXES = {
     "form-send-": "bot/framework/",
     "record-name-": "bot/framework/",
     "record-replaced-": "bot/framework/",
-    "problem-": "bot/framework/",
     "zone-": "bot/framework/",
     "command-": "bot/features/home/",
     "search-words-": "bot/features/search/",
@@ -37,6 +43,13 @@ DERIVED_PREFIXES = {
     "table-": "bot/features/people/spreadsheets/",
 }
 """Keys that are named after a declaration, such as a question, and who may put them together."""
+
+ALTERNATIVE_PROMPT_KEYS = {
+    "question-applicant_short_name",
+    "field-applicant_short_name",
+    "question-paper_rankings",
+}
+"""What a `Question.prompt_key` selects only after certain answers, which this test cannot guess."""
 
 
 class VariableCollector(visitor.Visitor):
@@ -115,23 +128,83 @@ def test_keys_are_written_out():
     assert not offenders, "\n".join(offenders)
 
 
-def list_derived_keys() -> set[str]:
-    """Return the keys that follow from declarations, and so appear nowhere in the code."""
-    keys = {key for key in locale_messages("ru") if key.startswith(tuple(DERIVED_PREFIXES))}
-    for route in ALL_FEATURES.forms:
-        for question in route.form.questions:
-            keys.update(f"{question.label_prefix}-{choice}" for choice in question.choices)
-    endings = ("cancel", "cancelling", "cancel-sure", "cancel-yes", "cancelled", "cancelled-by")
+def list_required_keys() -> set[str]:
+    """Return the keys of the messages that the declarations cannot do without."""
+    keys = set(ALTERNATIVE_PROMPT_KEYS)
+    for form_route in ALL_FEATURES.forms:
+        keys |= list_required_form_keys(form_route)
     for record_type in ALL_FEATURES.record_types.values():
-        keys.update(f"{record_type.removal.cancel_wording}-{ending}" for ending in endings)
+        keys.add(record_type.label.key)
+        if record_type.removal.cancel:
+            keys.update(record_type.removal.cancel_text_key(text) for text in CancelText)
+    for route in ALL_FEATURES.routes:
+        if isinstance(route.trigger, str) and route.trigger != "start":  # it is in no menu
+            keys.add(describe_command(route.trigger).key)
+    keys.update(entry.label for entry in ALL_FEATURES.menu)
+    keys.update(section.label for section in ALL_FEATURES.dashboard)
+    keys.update(f"table-{name}" for name in ALL_FEATURES.exports)
     return keys
+
+
+def list_required_form_keys(route: FormRoute) -> set[str]:
+    form = route.form
+    keys = {form.title.key}
+    has_review = form.needs_review or route.needs_confirmation
+    if has_review and not (form.submit_label or route.submit_label):
+        keys.add(text_keys.submit_key(form))
+    for question in form.questions:
+        keys.add(text_keys.prompt_key(form, question, answers={}))
+        keys.update(text_keys.choice_key(question, choice) for choice in question.choices)
+        # A form of one step lists no answers, but a picker without options is named in a refusal.
+        if not form.has_single_step or question.is_picker:
+            keys.add(text_keys.label_key(question.key))
+    return keys
+
+
+def list_optional_keys() -> set[str]:
+    """Return the keys that the code derives from a declaration, but can do without."""
+    keys = set()
+    for route in ALL_FEATURES.forms:
+        if route.form.submit_label is None:  # a page has the button even if there is no review
+            keys.add(text_keys.submit_key(route.form))
+        for question in route.form.questions:
+            keys.add(text_keys.field_key(route.form, question, answers={}))
+    for record_type in ALL_FEATURES.record_types.values():
+        keys.add(record_type.replaced_text.key)
+    keys.update(zone_text_key(zone) for zone in available_timezones())
+    return keys | list_synonym_keys() | list_data_export_keys()
+
+
+def list_synonym_keys() -> set[str]:
+    """Return the keys of synonyms for the menu's entries and the messages that the search names."""
+    searched_keys = {entry.label for entry in ALL_FEATURES.menu}
+    for path, node in product_nodes():
+        if path.startswith("bot/features/search/") and isinstance(node, ast.Constant):
+            searched_keys.add(node.value)
+    return {f"search-words-{key}" for key in searched_keys & locale_messages("ru").keys()}
+
+
+def list_data_export_keys() -> set[str]:
+    """Return the keys that `/mydata` looks up for the tables that name a person."""
+    keys = {"data-table-journal", "data-table-others"}  # the sections that follow no foreign key
+    for (table, _column), columns in list_references().items():
+        keys.add(f"data-table-{table}")
+        for column in columns:
+            # The title of a meeting is printed as "meeting", in place of "meeting_id".
+            keys.add(f"data-column-{column.removesuffix('_id')}")
+    return keys
+
+
+def test_every_declaration_has_its_messages():
+    missing = sorted(list_required_keys() - locale_messages("ru").keys())
+    assert not missing, "\n".join(missing)
 
 
 def test_every_message_is_used():
     used = {node.value for _path, node in product_nodes() if isinstance(node, ast.Constant)}
     for template in ROOT.glob("bot/**/*.html"):
         used.update(re.findall(r'translate\("([a-z-]+)"', template.read_text(encoding="utf-8")))
-    used |= list_derived_keys()
+    used |= list_required_keys() | list_optional_keys()
     used |= {f"{key}-body" for key in used if isinstance(key, str)}  # the text under a heading
     unused = sorted(locale_messages("ru").keys() - used)
     assert not unused, "\n".join(unused)

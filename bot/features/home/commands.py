@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.framework.permissions import Role
+from bot.framework.screen import Text
 
 STRANGER_COMMANDS = ("help",)
 COMMON_COMMANDS = ("menu", "help", "language", "cancel", "mydata", "forget")
@@ -18,6 +19,11 @@ MEMBER_COMMANDS = (
 )
 GUEST_COMMANDS = ("meetings",)
 ORGANISER_COMMANDS = ("announce", "poll", "applications", "organisers", "settings")
+
+
+def describe_command(name: str) -> Text:
+    """Return what a command does, for Telegram's menu and for the help."""
+    return Text(f"command-{name}")
 
 
 def list_commands_for_roles(roles: frozenset[Role]) -> tuple[str, ...]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.home import callbacks
+from bot.features.home.commands import describe_command
 from bot.framework.feature import MenuEntry
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
@@ -58,7 +59,7 @@ def help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
         Text("help"),
         Table(
             commands,
-            lambda name: Row(Text.of("help-line", command=name, does=Text(f"command-{name}"))),
+            lambda name: Row(Text.of("help-line", command=name, does=describe_command(name))),
         ),
         buttons=[write_button, menu_button()],
         source=callbacks.ShowHelp(),

@@ -20,4 +20,3 @@ action-give-stepwise = Enter step by step
 action-none = There are no action items under this item.
 action-of-item = Action items: { $title }
 form-name-action_items = action items
-label-action_lines = Action items

@@ -105,7 +105,6 @@ attendance-row = Recorded: { $name } — { $status }
 form-name-attendee = who came for the organisation
 form-send-attendee = Save
 question-attendance_person = <b>Who came for the organisation?</b> Choose a person, or type a name and, after a comma, a position.
-label-attendance_person = Attendee
 attendance-one-person = Type one person on one line: the name and, after a comma, the position.
 
 # The sign-in sheet.

@@ -33,7 +33,6 @@ question-import_source = <b>Send the participant list as a file (Excel, ODS, CSV
     Only the name is required. You will see a preview first.
 field-import_source = <b>Paste the participant list or choose a file (Excel, ODS, CSV).</b>
     Cells from Excel or Word will do, or one organisation per line: Lad LLC — Anna Orlova, director@example.org. Only the name is required.
-label-import_source = List
 import-source-missing = A file or the text of the list is needed.
 import-paste-too-long = <b>This part was not added: the list is too long for a text.</b> Send it as a file.
 

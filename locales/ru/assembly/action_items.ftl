@@ -20,4 +20,3 @@ action-give-stepwise = Ввести по шагам
 action-none = Поручений по этому вопросу нет.
 action-of-item = Поручения: { $title }
 form-name-action_items = поручения
-label-action_lines = Поручения

@@ -105,7 +105,6 @@ attendance-row = Записано: { $name } — { $status }
 form-name-attendee = кто пришёл от организации
 form-send-attendee = Сохранить
 question-attendance_person = <b>Кто пришёл от организации?</b> Выберите человека или напишите ФИО и через запятую должность.
-label-attendance_person = Кто пришёл
 attendance-one-person = Напишите одного человека, в одну строку: ФИО и через запятую должность.
 
 # The sign-in sheet.

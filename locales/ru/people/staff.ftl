@@ -14,7 +14,6 @@ staff-add-by-link = Пригласить по ссылке
 form-name-new_organiser = новый организатор
 form-send-new_organiser = Назначить
 question-staff_newcomer = <b>Имя и почта нового организатора</b> — одной строкой. Например: Анна Орлова, orlova@example.ru
-label-staff_newcomer = Имя и почта
 form-name-known_organiser = выбор организатора
 form-send-known_organiser = Назначить
 question-staff_known = <b>Кого назначить организатором?</b>
