@@ -61,6 +61,7 @@ from bot.runtime.workers.monitor import Monitor
 from bot.runtime.workers.scheduler import Scheduler
 from bot.runtime.workers.upload_reading import UploadReadingWorker
 from storage.database import Database
+from storage.store import Store
 
 WEB_BOT_ID = 0
 """Pseudo bot id under which web requests are recorded for deduplication."""
@@ -76,7 +77,7 @@ class App:
     update_receiver: UpdateReceiver
     telegram_outbox: OutboxWorker
     account_messengers: Sequence[AccountMessageWorker]
-    """One for each configured channel."""
+    """The senders of codes and account notices, one for each configured channel."""
     scheduler: Scheduler
     live_card_updater: LiveCardUpdater
     cleanup: CleanupWorker
@@ -89,7 +90,7 @@ class App:
     quarantine: Quarantine
     alert_organisers: Callable[[Text, str], Awaitable[None]]
     create_dispatcher: partial[Dispatcher]
-    """Takes `now`, `bot_id` and `metrics`; its dispatchers share the throttle and open forms."""
+    """A factory of dispatchers that share one throttle. It takes `now`, `bot_id` and `metrics`."""
     file_store: FileStore
     file_fetcher: FileDownloadWorker
     link_tokens: LinkTokens
@@ -118,13 +119,12 @@ class App:
         workers.append(Monitor(self.database, self.context, self.metrics, now=self.now))
         workers += [self.file_fetcher, *extra_workers]
         self.workers[:] = workers
-        await asyncio.gather(
-            self._wake_workers(stop),
-            *(worker.run(stop) for worker in workers),
-            self.update_receiver.poll(self.telegram_sender, stop)
-            if use_polling
-            else self.update_receiver.wait_for_stop(stop),
-        )
+        if use_polling:
+            receiving = self.update_receiver.poll(self.telegram_sender, stop)
+        else:
+            receiving = self.update_receiver.wait_for_stop(stop)
+        runs = [worker.run(stop) for worker in workers]
+        await asyncio.gather(self._wake_workers(stop), *runs, receiving)
         await self.cleanup.record_sent_replies()
 
     async def _wake_workers(self, stop: asyncio.Event) -> None:
@@ -175,7 +175,8 @@ def build_app(
         context = replace(context, channels=(TELEGRAM, EMAIL))
     elif settings.has_email:
         url = settings.mail_url.get_secret_value()
-        mailer = smtp_client = SmtpClient(url, settings.mail_from, now=now)
+        smtp_client = SmtpClient(url, settings.mail_from, now=now)
+        mailer = smtp_client
     cluster_metrics = ClusterMetrics(
         metrics or Metrics(),
         settings.cluster_id,
@@ -205,17 +206,20 @@ def build_app(
         outages=OutageTracker(),
     )
     outbox = create_outbox(TelegramChannel(sender), limiter, on_sent=throttle.grant_free_press)
-    link_tokens = LinkTokens(
-        lambda store: web_signing_key(settings, store.journal.find_last_restore_hash() or ""), now
-    )
+
+    link_tokens = LinkTokens(partial(_read_link_signing_key, settings), now)
     email_outbox = None
-    send_exactly: dict[str, SendToAddress] = {TELEGRAM: TelegramChannel(sender).deliver}
+    direct_senders: dict[str, SendToAddress] = {TELEGRAM: TelegramChannel(sender).deliver}
     if mailer:
         channel = EmailChannel(
             mailer, database, context, dispatcher, link_tokens, settings.has_mailbox
         )
         email_outbox = create_outbox(channel, RateLimiter(EMAILS_PER_SECOND))
-        send_exactly[EMAIL] = channel.send_alone
+        direct_senders[EMAIL] = channel.send_alone
+    account_messengers = []
+    for name, send in direct_senders.items():
+        if name in context.channels:
+            account_messengers.append(AccountMessageWorker(database, name, send, now=now))
 
     def wake_outboxes() -> None:
         outbox.wake()
@@ -246,22 +250,20 @@ def build_app(
         on_answered=cleanup.mark_answered,
     )
     has_telegram = TELEGRAM in context.channels
+
+    def is_telegram_down() -> bool:
+        return has_telegram and (updates.is_failing or bool(outbox.readiness_problems()))
+
     context.availability.up_since = now()
     context.availability.has_operator_contact = bool(settings.operator_contact)
-    context.availability.is_telegram_down = lambda: (
-        has_telegram and (updates.is_failing or bool(outbox.readiness_problems()))
-    )
+    context.availability.is_telegram_down = is_telegram_down
     return App(
         database=database,
         context=context,
         telegram_sender=sender,
         update_receiver=updates,
         telegram_outbox=outbox,
-        account_messengers=[
-            AccountMessageWorker(database, name, send, now=now)
-            for name, send in send_exactly.items()
-            if name in context.channels
-        ],
+        account_messengers=account_messengers,
         scheduler=Scheduler(
             database,
             context,
@@ -290,6 +292,11 @@ def build_app(
         mailer=mailer,
         smtp_client=smtp_client,
     )
+
+
+def _read_link_signing_key(settings: Settings, store: Store) -> str:
+    """Return the key of emailed links, which changes with each restore."""
+    return web_signing_key(settings, store.journal.find_last_restore_hash() or "")
 
 
 def build_email_receiver(app: App, mailer: Mailer, now: Callable[[], datetime]) -> EmailReceiver:
@@ -344,12 +351,14 @@ def build_web_routes(
     pages = PageRenderer(dispatcher, app.context, auth, app.throttle)
     sessions = SessionGuard(app.database, auth, now)
     actions = WebActions(dispatcher, app.database, pages, sessions, app.file_store)
-    site, login_routes = WebRoutes(actions), LinkLogin(actions).routes
+    site = WebRoutes(actions)
+    login_routes = LinkLogin(actions).routes
     if send_email is None:
         login_routes.append(Route("/login", partial(show_login_by_chat, pages)))
     else:
         login = EmailLogin(actions, send_email, EmailLimits(clock))
-        login_routes += [*login.routes, *EmailLinkPages(actions, app.link_tokens, login).routes]
+        login_routes += login.routes
+        login_routes += EmailLinkPages(actions, app.link_tokens, login).routes
     limits = Middleware(RequestLimits, pages, request_clock)
     projector = ProjectorPage(pages, app.database, now).route
     return [Mount("", routes=[*login_routes, projector, *site.routes], middleware=[limits])]

@@ -53,7 +53,7 @@ class Totals:
     """What a backup holds. Field names appear in the manifest and in `--json` output."""
 
     rows: int
-    """In all tables together."""
+    """The number of rows in all tables together."""
     files: int
     journal_head: str
     """The hash of the journal's last entry; "" if there is none."""
@@ -88,8 +88,11 @@ def list_backups(settings: Settings, cluster_uid: str | None = None) -> dict[Pat
     """Return the backups folder's archives, or one cluster's, with UTC dates, newest first."""
     pattern = "*.zip" if cluster_uid is None else f"*-{cluster_uid}.zip"
     paths = sorted(settings.backups_dir.glob(pattern), reverse=True)
-    matches = {path: _BACKUP_NAME.fullmatch(path.name) for path in paths}
-    return {path: date.fromisoformat(match[1]) for path, match in matches.items() if match}
+    backups = {}
+    for path in paths:
+        if match := _BACKUP_NAME.fullmatch(path.name):
+            backups[path] = date.fromisoformat(match[1])
+    return backups
 
 
 def write_archive(database: Path, files_dir: Path, target: Path, now: datetime) -> Archive:
@@ -105,20 +108,21 @@ def write_archive(database: Path, files_dir: Path, target: Path, now: datetime) 
         raise FatalError(f"{target} already exists: choose another name")
     try:
         with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
-            snapshot, temp_archive = Path(folder, DATABASE_NAME), Path(folder, "archive")
+            snapshot = Path(folder, DATABASE_NAME)
+            temp_archive = Path(folder, "archive")
             copy_database(database, snapshot)
             if damage := find_corruption(snapshot):
                 raise sqlite3.DatabaseError(damage)
             digests = set(list_file_digests(snapshot))
             totals, files = _pack_and_verify(snapshot, files_dir, temp_archive, now)
-            missing = digests - {file.name for file in files}
+            missing_digests = digests - {file.name for file in files}
             temp_archive.rename(target)
     except (OSError, sqlite3.Error) as error:
         if isinstance(error, sqlite3.Error) and not is_unavailable(error):
             message = f"{database} is damaged ({error}), so it was not backed up"
             raise DamagedDatabaseError(message) from None
         raise FatalError(f"cannot write the backup {target} ({error})") from None
-    return Archive(target, _sha256(target), totals, len(missing))
+    return Archive(target, _sha256(target), totals, len(missing_digests))
 
 
 def unpack_backup(file: Path, folder: Path) -> UnpackedBackup:
@@ -132,7 +136,7 @@ def unpack_backup(file: Path, folder: Path) -> UnpackedBackup:
         made_at = _extract(file, snapshot)
         if damage := find_corruption(snapshot):
             raise FatalError(f"{file} is damaged ({damage}): use another backup")
-        totals = _count(snapshot, _list_files(folder / FILES_DIR))
+        totals = _count_totals(snapshot, _list_files(folder / FILES_DIR))
         return UnpackedBackup(snapshot, made_at, totals)
     except _READ_ERRORS as error:
         raise FatalError(f"{file} cannot be read ({error}): use another backup") from None
@@ -149,7 +153,7 @@ def _list_files(files_dir: Path) -> list[Path]:
     return sorted(files_dir.glob("[0-9a-f]*"))
 
 
-def _count(database: Path, files: list[Path]) -> Totals:
+def _count_totals(database: Path, files: list[Path]) -> Totals:
     with connect_read_only(database) as connection:
         rows = sum(count_rows(connection, table) for table in list_tables(connection))
         return Totals(rows, len(files), find_journal_head(connection))
@@ -158,14 +162,18 @@ def _count(database: Path, files: list[Path]) -> Totals:
 def _pack_and_verify(
     snapshot: Path, files_dir: Path, temp_archive: Path, now: datetime
 ) -> tuple[Totals, list[Path]]:
+    """Write the archive and read it back; return its totals and the stored files that it holds."""
     with ZipFile(temp_archive, "w", ZIP_DEFLATED) as archive:
         with (
             snapshot.open("rb") as source,
             archive.open(DATABASE_NAME, "w", force_zip64=True) as packed,
         ):
             shutil.copyfileobj(source, packed, _CHUNK_BYTES)
-        files = [file for file in _list_files(files_dir) if _pack_if_sound(archive, file)]
-        totals = _count(snapshot, files)
+        files = []
+        for file in _list_files(files_dir):
+            if _pack_if_intact(archive, file):
+                files.append(file)
+        totals = _count_totals(snapshot, files)
         manifest = {
             "made_at": now.isoformat(),
             "sha256": {DATABASE_NAME: _sha256(snapshot)},
@@ -178,16 +186,19 @@ def _pack_and_verify(
     return totals, files
 
 
-def _pack_if_sound(archive: ZipFile, file: Path) -> bool:
-    """Read the file only once: the bot may delete it at any moment, as after a recall."""
+def _pack_if_intact(archive: ZipFile, file: Path) -> bool:
+    """Add a stored file to the archive; return False if it is gone or corrupt.
+
+    The file is read only once, because the bot may delete it at any moment, as after a recall.
+    """
     try:
         content = file.read_bytes()
     except FileNotFoundError:
         return False
-    is_sound = sha256(content).hexdigest() == file.name
-    if is_sound:
+    is_intact = sha256(content).hexdigest() == file.name
+    if is_intact:
         archive.writestr(f"{FILES_DIR}/{file.name}", content)
-    return is_sound
+    return is_intact
 
 
 def _extract(file: Path, snapshot: Path) -> datetime:
@@ -203,7 +214,7 @@ def _extract(file: Path, snapshot: Path) -> datetime:
                 _extract_stored_file(archive, name, snapshot.parent / FILES_DIR)
     if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
         raise ValueError("the database checksum does not match")
-    totals = _count(snapshot, _list_files(snapshot.parent / FILES_DIR))
+    totals = _count_totals(snapshot, _list_files(snapshot.parent / FILES_DIR))
     if manifest["totals"] != asdict(totals):
         raise ValueError(
             f"its {totals.rows} rows and {totals.files} files differ from the manifest"

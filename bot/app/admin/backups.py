@@ -25,15 +25,16 @@ from bot.runtime.file_store import FileStore
 from bot.runtime.workers.base import SleepingWorker, Worker
 from storage.database import Database
 from storage.sql import EPOCH
+from storage.store import Store
 
 DAILY_BACKUPS = 7
 WEEKLY_BACKUPS = 3
 MAX_BACKUP_AGE = timedelta(days=30)
-"""The consent text promises that erased data is gone from all backups after this time."""
+"""The longest that a backup is kept: the consent text promises that erased data is gone by then."""
 
 BACKUP_STUCK_AFTER_SECONDS = 1800.0
 MAX_CONCURRENT_BACKUPS = 2
-"""The clusters of a process would otherwise all start theirs at the same time."""
+"""The limit for one process, whose clusters would otherwise all start their backups at once."""
 BACKUP_CHECK_INTERVAL = timedelta(hours=1)
 
 log = structlog.get_logger("veche.backups")
@@ -45,7 +46,8 @@ def create_backup(settings: Settings, destination: Path | None) -> Archive:
     `destination` is a new file, an existing folder, or None for the backups folder. Raises
     FatalError if there is no sound database or the backup fails.
     """
-    engine, now = select_engine(settings), make_clock(settings.test_clock_file)()
+    engine = select_engine(settings)
+    now = make_clock(settings.test_clock_file)()
     if not engine.exists():
         raise FatalError(f"nothing to back up: {engine.name} does not exist; see `check`")
     return _back_up(engine, settings, destination, now)
@@ -62,9 +64,12 @@ def _back_up(
 
 
 def _update_erasure_log(engine: Engine, settings: Settings) -> None:
-    """See to it that the backups folder has the log, marked as this cluster's if it is whole."""
-    is_whole = not (settings.data_dir / LOST_LOG_MARKER).exists()
-    engine.log_erasures([cluster_entry(engine.find_cluster_uid())] if is_whole else [])
+    """Make sure that the backups folder has the log, marked as this cluster's if it is complete."""
+    entries = []
+    is_complete = not (settings.data_dir / LOST_LOG_MARKER).exists()
+    if is_complete:
+        entries.append(cluster_entry(engine.find_cluster_uid()))
+    engine.log_erasures(entries)
     settings.backups_dir.mkdir(mode=0o700, exist_ok=True)
 
 
@@ -98,6 +103,10 @@ def _delete_expired_backups(settings: Settings, cluster_uid: str, now: datetime)
     for path, day in backups.items():
         if day not in retained_days:
             path.unlink(missing_ok=True)
+    _delete_old_leftovers(settings, now)
+
+
+def _delete_old_leftovers(settings: Settings, now: datetime) -> None:
     database = settings.database_path
     migrated = database.parent.glob(f"{database.name}.before-*")
     replaced = database.parent.glob(f"{database.name}.replaced-*")
@@ -123,13 +132,18 @@ def days_to_retain(days: Collection[date], today: date) -> set[date] | None:
     addition, since they may be the real ones. Returns None, for "delete nothing", if fewer than
     seven days up to today are that recent: the clock may be wrong.
     """
-    near = {day for day in days if abs(today - day) <= MAX_BACKUP_AGE}
-    recent = sorted((day for day in near if day <= today), reverse=True)
-    if len(recent) < DAILY_BACKUPS:
+    near_days = {day for day in days if abs(today - day) <= MAX_BACKUP_AGE}
+    future_days = {day for day in near_days if day > today}
+    newest_first = sorted(near_days - future_days, reverse=True)
+    if len(newest_first) < DAILY_BACKUPS:
         return None
-    first_of_week = {day.isocalendar()[:2]: day for day in recent[DAILY_BACKUPS:]}
-    weekly = list(first_of_week.values())[:WEEKLY_BACKUPS]
-    return {*recent[:DAILY_BACKUPS], *weekly, *(day for day in near if day > today)}
+    daily = newest_first[:DAILY_BACKUPS]
+    first_day_by_week = {}
+    for day in newest_first[DAILY_BACKUPS:]:
+        year, week, _ = day.isocalendar()
+        first_day_by_week[year, week] = day  # an earlier day of the week replaces a later one
+    weekly = list(first_day_by_week.values())[:WEEKLY_BACKUPS]
+    return {*daily, *weekly, *future_days}
 
 
 class BackupWorker(SleepingWorker):
@@ -153,7 +167,8 @@ class BackupWorker(SleepingWorker):
         self._engine = select_unchecked_engine(settings)
         self._logged_entries: set[str] = set()
         self._files = files
-        self._erasures_logged_until = self._backup_checked_at = EPOCH
+        self._erasures_logged_until = EPOCH
+        self._backup_checked_at = EPOCH
         self._is_wal_clean = False
 
     def list_problems(self) -> list[Problem]:
@@ -178,21 +193,25 @@ class BackupWorker(SleepingWorker):
 
     async def finish_erasures(self) -> None:
         """Log newly erased people, delete their files and truncate the WAL, which has old rows."""
-        since, until = self._erasures_logged_until, self._now() - BACKUP_CHECK_INTERVAL
-        refs, stops = await self._database.read(
-            lambda store: (
-                store.people.list_erased_refs(since),
-                store.email_stops.list_log_entries(),
-            )
-        )
-        entries, is_new = {*refs, *stops}, False
-        if unlogged := entries - self._logged_entries:
-            is_new = await run_in_thread(self._engine.log_erasures, unlogged)
-        if is_new:
+        since = self._erasures_logged_until
+        until = self._now() - BACKUP_CHECK_INTERVAL
+
+        def list_entries(store: Store) -> set[str]:
+            erased_refs = store.people.list_erased_refs(since)
+            mail_stops = store.email_stops.list_log_entries()
+            return {*erased_refs, *mail_stops}
+
+        entries = await self._database.read(list_entries)
+        unlogged = entries - self._logged_entries
+        has_new_entries = False
+        if unlogged:
+            has_new_entries = await run_in_thread(self._engine.log_erasures, unlogged)
+        if has_new_entries:
             self._is_wal_clean = False
             await self._files.delete_unreferenced()
             await run_in_thread(self._engine.discard_old_rows)
-        self._logged_entries, self._erasures_logged_until = entries, until
+        self._logged_entries = entries
+        self._erasures_logged_until = until
         if not self._is_wal_clean:
             self._is_wal_clean = await self._database.truncate_wal()
 
@@ -217,7 +236,7 @@ class StandbyBackupWorker(Worker):
     def __init__(
         self, list_clusters: Callable[[], list[Settings]], *, now: Callable[[], datetime]
     ) -> None:
-        """`list_clusters` returns the clusters that other workers own."""
+        """Create the worker. `list_clusters` returns the clusters that other workers own."""
         super().__init__()
         self._list_clusters = list_clusters
         self._now = now

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from hashlib import sha256
 from pathlib import Path
+from typing import Any
 
 from bot.app.admin.checks import read_database
 from bot.app.admin.exports import write_new_file
@@ -51,7 +52,11 @@ def export_ballot_file(settings: Settings, number: int, file: Path) -> str:
 
 
 def verify_ballot_file(file: Path) -> dict[str, object]:
-    """Recount a file and return its hash, question and result; raise FatalError if wrong."""
+    """Recount a ballot file and return the values for RECOUNT_TEMPLATE.
+
+    Raises:
+        FatalError: If the file cannot be read or fails verification.
+    """
     try:
         with file.open("rb") as stream:
             data = stream.read(MAX_FILE_BYTES + 1)
@@ -60,29 +65,48 @@ def verify_ballot_file(file: Path) -> dict[str, object]:
         raise FatalError(f"{file} cannot be read: {error.strerror}") from None
     except BallotFileError as error:
         raise FatalError(f"{file} fails verification: {error}") from None
-    ballot, result = content["ballot"], content["result"]
+    ballot = content["ballot"]
+    result = content["result"]
     titles = {option["key"]: _printable(option["title"]) for option in content["options"]}
-
-    def name(keys: Iterable[str], separator: str = "; ") -> str:
-        return separator.join(titles.get(key, key) for key in keys) or "none"
-
     if content["rules"]["kind"] == BallotKind.RANKING and result["order"]:
-        places = enumerate(result["order"], 1)
-        standings = ["Order:", *(f"{number}. {name(keys, ' = ')}" for number, keys in places)]
+        standings = _describe_order(result, titles)
     else:
-        totals = sorted(result["tallies"].items(), key=lambda total: -total[1])
-        heading = "Totals:" if totals else "Totals: withheld, since fewer than a quorum voted"
-        standings = [heading, *(f"{name([key])}: {votes}" for key, votes in totals)]
+        standings = _describe_totals(result, titles)
     return {
         "sha256": sha256(data).hexdigest(),
         "number": ballot["number"],
         "question": _printable(" ".join(ballot["question"].split())),
-        **{field: result[field] for field in ("verdict", "took_part", "eligible")},
-        "winners": name(result["winners"]),
-        "tied": name(result["tied"]),
+        "verdict": result["verdict"],
+        "took_part": result["took_part"],
+        "eligible": result["eligible"],
+        "winners": _join_titles(result["winners"], titles),
+        "tied": _join_titles(result["tied"], titles),
         "standings": "\n  ".join(standings),
     }
 
 
+def _describe_order(result: Mapping[str, Any], titles: Mapping[str, str]) -> list[str]:
+    lines = ["Order:"]
+    for place, keys in enumerate(result["order"], 1):
+        options = _join_titles(keys, titles, separator=" = ")
+        lines.append(f"{place}. {options}")
+    return lines
+
+
+def _describe_totals(result: Mapping[str, Any], titles: Mapping[str, str]) -> list[str]:
+    tallies = result["tallies"]
+    if not tallies:
+        return ["Totals: withheld, since fewer than a quorum voted"]
+    lines = ["Totals:"]
+    for key in sorted(tallies, key=tallies.get, reverse=True):
+        lines.append(f"{_join_titles([key], titles)}: {tallies[key]}")
+    return lines
+
+
+def _join_titles(keys: Iterable[str], titles: Mapping[str, str], separator: str = "; ") -> str:
+    return separator.join(titles.get(key, key) for key in keys) or "none"
+
+
 def _printable(text: str) -> str:
+    """Remove control characters, which a forged file could use to take over the terminal."""
     return "".join(filter(str.isprintable, text))

@@ -80,7 +80,8 @@ def check_cluster(settings: Settings) -> list[Problem]:
 
     Blocks while it reads all the data and signs in to Telegram and the mail servers.
     """
-    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
+    app = load_app_context(settings)
+    now = make_clock(settings.test_clock_file)()
     problems = []
     try:
         settings.check_secret_key()
@@ -124,15 +125,17 @@ def find_folder_problems(settings: Settings) -> list[Problem]:
 def find_backup_problems(settings: Settings, now: datetime) -> list[Problem]:
     """Check that there is a recent archive, and that no restore went without the erasure log."""
     problems = []
-    if os.path.exists(marker := settings.data_dir / LOST_LOG_MARKER):  # noqa: PTH110 - never raises
+    marker = settings.data_dir / LOST_LOG_MARKER
+    if os.path.exists(marker):  # noqa: PTH110 - never raises
         problems.append(lost_log_problem(marker))
     today = now.astimezone(UTC).date()
     days = [day for day in list_backups(settings).values() if day <= today]
     if not days:
         return [*problems, Problem(Text("problem-backup-missing"))]
-    due_at = datetime.combine(max(days) + timedelta(days=1), BACKUP_OVERDUE_AT, UTC)
+    last_day = max(days)
+    due_at = datetime.combine(last_day + timedelta(days=1), BACKUP_OVERDUE_AT, UTC)
     if now >= due_at:
-        problems.append(Problem(Text.of("problem-backup-overdue", day=max(days)), since=due_at))
+        problems.append(Problem(Text.of("problem-backup-overdue", day=last_day), since=due_at))
     return problems
 
 
@@ -151,8 +154,9 @@ def find_damage(settings: Settings, app: AppContext, now: datetime) -> list[Prob
 def verify_records(context: Context) -> list[Problem]:
     """Verify the journal's hash chain and run `Feature.integrity_checks`."""
     problems = []
-    if (entry := context.store.journal.verify().first_broken) is not None:
-        problems.append(Problem(Text.of("problem-journal-broken", entry=str(entry))))
+    broken_entry = context.store.journal.verify().first_broken
+    if broken_entry is not None:
+        problems.append(Problem(Text.of("problem-journal-broken", entry=str(broken_entry))))
     for check in context.app.features.integrity_checks:
         problems += check(context)
     return problems
@@ -160,15 +164,17 @@ def verify_records(context: Context) -> list[Problem]:
 
 def verify_journal(settings: Settings) -> list[Problem]:
     """Run `verify_records` on the cluster's database; raise the errors of `read_database`."""
-    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
+    app = load_app_context(settings)
+    now = make_clock(settings.test_clock_file)()
     return read_database(settings, lambda store: verify_records(Context(now, store, app)))
 
 
 def count_missing_files(engine: Engine, settings: Settings) -> int:
     """Return how many stored files the database refers to that are absent or corrupt."""
-    needed = engine.read(lambda store: store.files.list_digests())
+    needed_digests = set(engine.read(lambda store: store.files.list_digests()))
     contents = open_file_contents(settings)
-    return sum(not contents.is_intact(digest) for digest in set(needed))
+    missing_digests = [digest for digest in needed_digests if not contents.is_intact(digest)]
+    return len(missing_digests)
 
 
 def settings_problem(detail: str) -> Problem:
@@ -192,29 +198,33 @@ async def probe_telegram(settings: Settings, identity: BotIdentity) -> list[Prob
     if not settings.has_bot_token:
         return []
     sender = TelegramSender(create_configured_client(settings))
+    fault = ""
     try:
         me = await sender.call_api(lambda client: client.get_me())
         identity.link = f"https://t.me/{me.username}"
-        info = (
-            await sender.call_api(lambda c: c.get_webhook_info()) if settings.webhook_url else None
-        )
-        fault = find_webhook_fault(info, settings.webhook_url) if info and info.url else ""
+        if settings.webhook_url:
+            webhook = await sender.call_api(lambda client: client.get_webhook_info())
+            if webhook.url:
+                fault = find_webhook_fault(webhook, settings.webhook_url)
     except DeliveryError as error:
-        fault = _describe(error)
+        fault = _describe_failure(error)
     finally:
         await sender.close()
-    return [Problem(Text.of("problem-telegram-down", detail=fault))] if fault else []
+    if not fault:
+        return []
+    return [Problem(Text.of("problem-telegram-down", detail=fault))]
 
 
 async def probe_email(settings: Settings) -> list[Problem]:
     """Sign in to the SMTP and IMAP servers that are configured, without sending anything."""
     problems = []
     if settings.has_email:
-        url, now = settings.mail_url.get_secret_value(), make_clock(settings.test_clock_file)
+        url = settings.mail_url.get_secret_value()
+        now = make_clock(settings.test_clock_file)
         try:
             await SmtpClient(url, settings.mail_from, now=now).check_login()
         except DeliveryError as error:
-            problems.append(Problem(Text.of("problem-email-down", detail=_describe(error))))
+            problems.append(Problem(Text.of("problem-email-down", detail=_describe_failure(error))))
     if settings.has_mailbox:
         try:
             await ImapClient(settings.mailbox_url.get_secret_value()).count_unread()
@@ -223,7 +233,7 @@ async def probe_email(settings: Settings) -> list[Problem]:
     return problems
 
 
-def _describe(error: DeliveryError) -> str:
+def _describe_failure(error: DeliveryError) -> str:
     return error.failure.reason or f"no answer: {error.failure.detail}"
 
 
@@ -236,7 +246,8 @@ def list_advice(settings: Settings) -> list[str]:
             "once (fixed in 3.51.3, 3.50.7 and 3.44.6): only the bot and its commands may write"
         )
     has_channel = settings.has_bot_token or settings.has_email
-    if has_channel and not any(to.channel in settings.channels for to in settings.operator_contact):
+    can_reach_operator = any(to.channel in settings.channels for to in settings.operator_contact)
+    if has_channel and not can_reach_operator:
         notes.append(
             "nobody is told of problems: OPERATOR_CONTACT has no address that can be reached"
         )
@@ -246,5 +257,9 @@ def list_advice(settings: Settings) -> list[str]:
 
 
 def _has_wal_reset_fix(version: tuple[int, int, int]) -> bool:
-    fixed_patch = {(3, 44): 6, (3, 50): 7}.get((version[0], version[1]))
-    return version >= (3, 51, 3) or (fixed_patch is not None and version[2] >= fixed_patch)
+    """Return whether an SQLite version is 3.51.3 or later, or has the fix backported."""
+    major, minor, patch = version
+    first_fixed_patch = {(3, 44): 6, (3, 50): 7}.get((major, minor))
+    if first_fixed_patch is not None:
+        return patch >= first_fixed_patch
+    return version >= (3, 51, 3)

@@ -78,6 +78,8 @@ def _restore_or_start_anew_hint(settings: Settings) -> str:
 
 
 def _restore_hint(settings: Settings) -> str:
-    newest = next(iter(list_backups(settings)), None)
-    suffix = f" (the newest is {newest})" if newest else ""
-    return f"stop the bot and run `restore FILE` with a backup{suffix}"
+    hint = "stop the bot and run `restore FILE` with a backup"
+    newest_first = list(list_backups(settings))
+    if newest_first:
+        hint += f" (the newest is {newest_first[0]})"
+    return hint

@@ -32,7 +32,10 @@ _WAL_SUFFIXES = ("-shm", "-wal")
 
 
 class Engine(Protocol):
-    """Access without a running bot. Methods block, and raise FatalError if a server fails."""
+    """Access to a database without a running bot.
+
+    The methods block, and raise FatalError if a database server fails.
+    """
 
     name: str
     """The file or schema, for messages."""
@@ -133,7 +136,11 @@ class SqliteEngine:
         return readonly.list_log_entries(self._path), readonly.list_removed_addresses(self._path)
 
     def save_unarchived(self, target: Path, error: FatalError, /) -> None:
-        """Leave the main file, so that a start after a crash never creates an empty database."""
+        """Save a damaged database as it is; raise FatalError if the backup failed otherwise.
+
+        The main file also stays in place, so that a start after a crash never creates an empty
+        database.
+        """
         if not isinstance(error, DamagedDatabaseError):
             remedy = f"free disk space or, if it is unreadable, move {self._path}* away"
             raise FatalError(f"{UNSAVED_MESSAGE}: {error}; {remedy}")

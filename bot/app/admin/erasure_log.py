@@ -21,6 +21,7 @@ LOST_LOG_MARKER = "erasures-unknown"
 
 
 def cluster_entry(cluster_uid: str) -> str:
+    """Return the entry that marks a log as the complete log of this cluster."""
     return f"cluster:{cluster_uid}"
 
 

@@ -37,7 +37,11 @@ def export_table(settings: Settings, name: str, file: Path) -> int:
     """
     build = ALL_FEATURES.exports[name]
     table = _read(settings, lambda context: build(context, context.app.default_language))
-    write_new_file(file, render_csv(table) if file.suffix.lower() == ".csv" else render_xlsx(table))
+    if file.suffix.lower() == ".csv":
+        content = render_csv(table)
+    else:
+        content = render_xlsx(table)
+    write_new_file(file, content)
     return len(table.rows)
 
 

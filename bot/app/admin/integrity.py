@@ -16,7 +16,7 @@ from storage.sql import EPOCH
 
 CHECK_INTERVAL = timedelta(days=1)
 RECHECK_INTERVAL = timedelta(hours=1)
-"""Used while there are problems, so that they leave the list soon after a repair."""
+"""The interval while there are problems, so that they leave the list soon after a repair."""
 FILE_CHECK_INTERVAL = timedelta(minutes=5)
 CHECK_STUCK_AFTER_SECONDS = 1800.0
 
@@ -35,7 +35,8 @@ class IntegrityWorker(SleepingWorker):
         super().__init__(app.database, now=app.now)
         self._stalls.limit_seconds = CHECK_STUCK_AFTER_SECONDS
         self._app = app
-        self._checked_at = self._file_checked_at = EPOCH
+        self._checked_at = EPOCH
+        self._file_checked_at = EPOCH
         self._is_unusable = False
 
     def _has_work(self) -> bool:
@@ -44,19 +45,22 @@ class IntegrityWorker(SleepingWorker):
     async def _run_once(self) -> None:
         if not self._has_work():
             return
-        app, now = self._app, self._now()
+        app = self._app
+        now = self._now()
         self._file_checked_at = now
         interval = RECHECK_INTERVAL if self._found_problems else CHECK_INTERVAL
+        is_full_check_due = abs(now - self._checked_at) >= interval or self._is_unusable
         try:
-            if abs(now - self._checked_at) < interval and not self._is_unusable:
+            if not is_full_check_due:
                 if not app.settings.uses_postgres:
-                    await run_in_thread(select_engine, app.settings)
+                    await run_in_thread(select_engine, app.settings)  # refuses a damaged file
                 return
             self._checked_at = now
             problems = await run_in_thread(find_damage, app.settings, app.context, now)
             self._is_unusable = False
         except FatalError as error:
-            problems, self._is_unusable = [database_problem(str(error))], True
+            problems = [database_problem(str(error))]
+            self._is_unusable = True
         for problem in problems:
             log.error("the integrity check failed", code=problem.code, reason=problem.describe())
         self._found_problems = problems

@@ -16,7 +16,9 @@ MAX_CHAT_CHARS = 4000
 
 def is_reachable(settings: Settings, to: Address) -> bool:
     """Return whether the channel of an address is set up."""
-    return settings.has_email if to.channel == EMAIL else settings.has_bot_token
+    if to.channel == EMAIL:
+        return settings.has_email
+    return settings.has_bot_token
 
 
 async def send_to_operator(settings: Settings, to: Address, subject: str, body: str) -> None:
@@ -28,15 +30,22 @@ async def send_to_operator(settings: Settings, to: Address, subject: str, body: 
     if not is_reachable(settings, to):
         raise DeliveryError(SendFailure(SendOutcome.NOT_SENT, detail="no such channel"))
     if to.channel == EMAIL:
-        url, now = settings.mail_url.get_secret_value(), make_clock(settings.test_clock_file)
-        mailer = SmtpClient(url, settings.mail_from, now=now)
-        try:
-            await mailer.send(to, OutgoingEmail(subject, body))
-        finally:
-            await mailer.close()
-        return
+        await _send_email(settings, to, OutgoingEmail(subject, body))
+    else:
+        await _send_to_chat(settings, to, f"{subject}\n\n{body}"[:MAX_CHAT_CHARS])
+
+
+async def _send_email(settings: Settings, to: Address, email: OutgoingEmail) -> None:
+    url = settings.mail_url.get_secret_value()
+    mailer = SmtpClient(url, settings.mail_from, now=make_clock(settings.test_clock_file))
+    try:
+        await mailer.send(to, email)
+    finally:
+        await mailer.close()
+
+
+async def _send_to_chat(settings: Settings, to: Address, text: str) -> None:
     sender = TelegramSender(create_configured_client(settings))
-    text = f"{subject}\n\n{body}"[:MAX_CHAT_CHARS]
     try:
         await sender.call_api(
             lambda client: client.send_message(

@@ -20,7 +20,8 @@ def make_organiser_link(settings: Settings) -> dict[str, object]:
         FatalError: If the bot has never been started, or the database cannot be read.
     """
     settings.check_secret_key()
-    app, now = load_app_context(settings), make_clock(settings.test_clock_file)()
+    app = load_app_context(settings)
+    now = make_clock(settings.test_clock_file)()
     code = read_database(
         settings, lambda store: links.make_code(Context(now, store, app), links.CONSOLE)
     )

@@ -39,7 +39,7 @@ _CONSOLE_NAME = "veche console"
 _NO_TIMEOUTS = dict.fromkeys(
     ("statement_timeout", "idle_session_timeout", "idle_in_transaction_session_timeout"), "0"
 )
-"""A backup or restore pauses for local work, whatever the server's defaults are."""
+"""Settings that lift the server's time limits: a backup or restore pauses for local work."""
 
 
 def locate(settings: Settings) -> Location:
@@ -52,7 +52,7 @@ def describe_unavailable(error: Exception | str) -> str:
 
 
 async def open_database(settings: Settings, *, worker_url: str) -> Database:
-    """See `open_configured_database`."""
+    """Open and migrate the cluster's schema as its owner; see `open_configured_database`."""
     schema = f"DATABASE_URL: the schema {settings.postgres_schema}"
     try:
         return await open_postgres(
@@ -97,7 +97,8 @@ class PostgresEngine:
     def back_up(self, target: Path, now: datetime) -> Archive:
         try:
             with TemporaryDirectory(dir=target.parent, prefix=".copying-") as folder:
-                database, files_dir = Path(folder, DATABASE_NAME), Path(folder, FILES_DIR)
+                database = Path(folder, DATABASE_NAME)
+                files_dir = Path(folder, FILES_DIR)
                 with self._connect() as connection:
                     transfer.dump(connection, database, files_dir)
                 return write_archive(database, files_dir, target, now)
@@ -146,9 +147,14 @@ class PostgresEngine:
 
     def replace(self, database: Path, files_dir: Path) -> None:
         def find_content(digest: str) -> bytes | None:
-            """Fall back on the data folder: a bare SQLite file comes without its files."""
-            folder = files_dir if (files_dir / digest).exists() else self._folder / FILES_DIR
-            return FolderContents(folder).read(digest) if (folder / digest).exists() else None
+            """Read a stored file from the backup, or else from the data folder.
+
+            A backup that is a bare SQLite file comes without its files.
+            """
+            for folder in (files_dir, self._folder / FILES_DIR):
+                if (folder / digest).exists():
+                    return FolderContents(folder).read(digest)
+            return None
 
         transfer.load(self._owner, database, find_content)
 

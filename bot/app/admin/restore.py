@@ -53,9 +53,9 @@ class RestoreReport:
     """What the backup held, before the restore added its own journal entry and notices."""
     organisations: int
     erased_again: int
-    """People who were erased after the backup."""
+    """How many people were erased after the backup."""
     stopped_again: int
-    """Addresses whose mail was stopped after the backup."""
+    """How many addresses had their mail stopped after the backup."""
     cancelled_ballots: int
     has_erasure_log: bool
     """False if later erasures and stops are unknown."""
@@ -63,6 +63,8 @@ class RestoreReport:
 
 @dataclass(frozen=True)
 class RestoreResult(RestoreReport):
+    """The report of a restore that has replaced the data."""
+
     kept: Path | None
     """Where the replaced data were saved; None if there were none."""
     missing_files: int
@@ -76,14 +78,17 @@ def rehearse_restore(
 
     Changes nothing, so the bot may be running. Raises the other errors of `restore_backup`.
     """
-    engine, now = select_unchecked_engine(settings), make_clock(settings.test_clock_file)()
-    parent = settings.database_path.parent
-    with TemporaryDirectory(dir=parent if parent.exists() else None, prefix=".restoring-") as name:
-        backup = _unpack_own_backup(engine, file, Path(name), force=force)
-        entries, removed = _list_withdrawals(engine, settings, file, Path(name))
-        copy = settings.model_copy(update={"data_dir": Path(name), "database_url": SecretStr("")})
-        report = asyncio.run(_prepare_database(backup, copy, entries, removed, {}, now))
-        return report, find_damage(copy, build_app_context(copy), now)
+    engine = select_unchecked_engine(settings)
+    now = make_clock(settings.test_clock_file)()
+    database_dir = settings.database_path.parent
+    parent = database_dir if database_dir.exists() else None
+    with TemporaryDirectory(dir=parent, prefix=".restoring-") as name:
+        folder = Path(name)
+        backup = _unpack_own_backup(engine, file, folder, force=force)
+        entries, removed = _list_withdrawals(engine, settings, file, folder)
+        trial = settings.model_copy(update={"data_dir": folder, "database_url": SecretStr("")})
+        report = asyncio.run(_prepare_database(backup, trial, entries, removed, {}, now))
+        return report, find_damage(trial, build_app_context(trial), now)
 
 
 def restore_backup(settings: Settings, file: Path, *, force: bool = False) -> RestoreResult:
@@ -127,7 +132,9 @@ def _restore_locked(
         engine.log_erasures(entries)
         last_ids = _list_last_ids(engine)
         report = asyncio.run(_prepare_database(backup, settings, entries, removed, last_ids, now))
-        previous = _save_present_data(engine, settings, now) if engine.exists() else None
+        previous_data = None
+        if engine.exists():
+            previous_data = _save_present_data(engine, settings, now)
         (settings.data_dir / data_dir.WEB_SECRET_FILE).unlink(missing_ok=True)
         engine.replace(backup.path, folder / FILES_DIR)
     if report.has_erasure_log:
@@ -135,16 +142,18 @@ def _restore_locked(
     else:
         (settings.data_dir / LOST_LOG_MARKER).touch()
     missing_files = count_missing_files(engine, settings)
-    return RestoreResult(**vars(report), kept=previous, missing_files=missing_files)
+    return RestoreResult(**vars(report), kept=previous_data, missing_files=missing_files)
 
 
 def _unpack_own_backup(engine: Engine, file: Path, folder: Path, *, force: bool) -> UnpackedBackup:
+    """Unpack a backup into `folder`; unless `force`, refuse that of another cluster."""
     try:
         backup = unpack_backup(file, folder)
     finally:  # such a backup may also fail to unpack, with a less helpful message
         if has_unsupported_schema(folder / DATABASE_NAME):
             raise FatalError(unsupported_schema_message("the backup")) from None
-    present_uid, backup_uid = engine.find_cluster_uid(), find_cluster_uid(backup.path)
+    present_uid = engine.find_cluster_uid()
+    backup_uid = find_cluster_uid(backup.path)
     if present_uid not in {"", backup_uid} and not force:
         raise FatalError(
             f"nothing was restored: {file} is a backup of another cluster ({backup_uid}) than the "
@@ -160,13 +169,16 @@ def _list_withdrawals(
     """Return the erasure log's entries and the removed addresses from everywhere that has any."""
     entries = engine.read_erasure_log() | read_log(file.parent)
     removed = _list_earlier_removed_addresses(settings.database_path, folder)
-    is_log_whole = not (settings.data_dir / LOST_LOG_MARKER).exists()
-    # With PostgreSQL, an SQLite file here is the cluster's database from before it moved.
-    for source in [engine, SqliteEngine(settings)] if settings.uses_postgres else [engine]:
-        own_entries, own_removed = source.list_withdrawals()
-        entries.update(own_entries)
-        removed += own_removed
-        if is_log_whole and (cluster_uid := source.find_cluster_uid()):
+    is_log_complete = not (settings.data_dir / LOST_LOG_MARKER).exists()
+    sources = [engine]
+    if settings.uses_postgres:
+        # An SQLite file here is the cluster's database from before it moved to PostgreSQL.
+        sources.append(SqliteEngine(settings))
+    for source in sources:
+        source_entries, source_removed = source.list_withdrawals()
+        entries.update(source_entries)
+        removed += source_removed
+        if is_log_complete and (cluster_uid := source.find_cluster_uid()):
             entries.add(cluster_entry(cluster_uid))
     return entries, removed
 
@@ -174,7 +186,9 @@ def _list_withdrawals(
 def _list_last_ids(engine: Engine) -> dict[str, int]:
     """Return the highest ids that the present database has given out; {} if it is unreadable."""
     try:
-        return engine.read(lambda store: store.ids.list_last()) if engine.exists() else {}
+        if not engine.exists():
+            return {}
+        return engine.read(lambda store: store.ids.list_last())
     except (FatalError, SchemaError, sqlite3.Error):
         return {}
 
@@ -195,12 +209,17 @@ def _save_present_data(engine: Engine, settings: Settings, now: datetime) -> Pat
 
 
 def _list_earlier_removed_addresses(database: Path, folder: Path) -> list[RemovedAddress]:
-    """Read the databases that restores replaced. `folder` is for unpacking."""
+    """Return the removed addresses in the databases that earlier restores replaced.
+
+    Those that were saved as archives are unpacked into `folder`.
+    """
     replaced = database.parent.glob(f"{database.name}.replaced-*[0-9]")
     archives = database.parent.glob(f"{database.name}.replaced-*.zip")
     unpacked = [extract_database(archive, folder / archive.stem) for archive in archives]
-    paths = (*replaced, *unpacked)
-    return [address for path in paths for address in list_removed_addresses(path)]
+    addresses = []
+    for path in (*replaced, *unpacked):
+        addresses += list_removed_addresses(path)
+    return addresses
 
 
 async def _prepare_database(
@@ -216,7 +235,6 @@ async def _prepare_database(
     has_erasure_log = cluster_entry(find_cluster_uid(backup.path)) in entries
 
     def prepare(store: Store) -> RestoreReport:
-        app_context.cluster.load(store)
         app_context.cluster.load(store)
         context = Context(now, store, app_context)
         store.ids.reserve(last_ids)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import asyncio
 import socket
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, nullcontext
+from contextlib import asynccontextmanager
 
 import httpx
 
@@ -60,21 +60,28 @@ async def list_waiting_people(settings: Settings) -> dict[int, str]:
     """
     async with _telegram(settings) as sender:
         updates = await sender.call_api(lambda client: client.get_updates())
-    users = filter(None, (update.effective_user for update in updates))
-    return {user.id: user.full_name for user in users}
+    names = {}
+    for update in updates:
+        if user := update.effective_user:
+            names[user.id] = user.full_name
+    return names
 
 
 async def try_public_url(settings: Settings) -> str:
-    """Only an unknown name fails: the reverse proxy may be started together with the bot."""
+    """Look up the host of PUBLIC_URL, and see whether a web server answers there.
+
+    Only a name that is not in the DNS fails the check, since the reverse proxy may be started
+    later, together with the bot.
+    """
     host = host_name(settings.public_url)
     try:
-        found = await asyncio.get_running_loop().getaddrinfo(host, None)
+        records = await asyncio.get_running_loop().getaddrinfo(host, None)
     except socket.gaierror:
         raise CheckFailedError(
             f"PUBLIC_URL: {host} is not in the DNS; check the spelling, or add an A record that "
             "points to this server"
         ) from None
-    addresses = ", ".join(sorted({str(address[0]) for *_, address in found}))
+    addresses = ", ".join(sorted({str(address[0]) for *_, address in records}))
     try:
         async with httpx.AsyncClient(timeout=HTTPS_TIMEOUT_SECONDS, trust_env=False) as client:
             await client.head(settings.public_url)
@@ -88,14 +95,16 @@ async def try_public_url(settings: Settings) -> str:
 async def try_mail_servers(settings: Settings) -> str:
     if problems := await probe_email(settings):
         raise CheckFailedError(" ".join(problem.describe() for problem in problems))
-    return f"The {'IMAP' if settings.has_mailbox else 'SMTP'} server accepts the bot."
+    protocol = "IMAP" if settings.has_mailbox else "SMTP"
+    return f"The {protocol} server accepts the bot."
 
 
 async def try_contact(settings: Settings) -> str:
     """Send a test message to each address in OPERATOR_CONTACT."""
     app = build_app_context(settings)
     translate = app.renderer.translator.for_language(app.default_language)
-    subject, body = translate("contact-test-title"), translate("contact-test-text")
+    subject = translate("contact-test-title")
+    body = translate("contact-test-text")
     for to in settings.operator_contact:
         if not is_reachable(settings, to):
             sender = "bot" if to.channel == TELEGRAM else "mail server"
@@ -153,7 +162,8 @@ def create_database(settings: Settings) -> None:
         FatalError: If the data folder has another database's backups or files, or is unusable.
     """
     settings = settings.model_copy(update={"cluster_created": None})
-    app, now = build_app_context(settings), make_clock(settings.test_clock_file)()
+    app = build_app_context(settings)
+    now = make_clock(settings.test_clock_file)()
 
     async def create() -> None:
         database = await startup.open_configured_database(settings)
@@ -163,8 +173,11 @@ def create_database(settings: Settings) -> None:
             await database.close()
 
     data_dir.ensure_private_dir(settings.data_dir)
-    with nullcontext() if settings.uses_postgres else select_engine(settings).lock():
+    if settings.uses_postgres:  # opening the schema takes its lock
         asyncio.run(create())
+    else:
+        with select_engine(settings).lock():
+            asyncio.run(create())
 
 
 def invite_first_organiser(settings: Settings, bot_link: str) -> dict[str, object] | None:
@@ -172,7 +185,8 @@ def invite_first_organiser(settings: Settings, bot_link: str) -> dict[str, objec
 
     `bot_link` is "" if the bot's name is unknown. Raises the errors of `read_database`.
     """
-    app, now = build_app_context(settings), make_clock(settings.test_clock_file)()
+    app = build_app_context(settings)
+    now = make_clock(settings.test_clock_file)()
     app.identity.link = bot_link
 
     def make_code(store: Store) -> str:
@@ -180,7 +194,8 @@ def invite_first_organiser(settings: Settings, bot_link: str) -> dict[str, objec
             return ""
         return links.make_code(Context(now, store, app), links.FIRST_START)
 
-    if code := read_database(settings, make_code):
-        urls = links.list_urls(app, code)
-        return {"code": code, "urls": urls, "instructions": describe_use(app, code)}
-    return None
+    code = read_database(settings, make_code)
+    if not code:
+        return None
+    urls = links.list_urls(app, code)
+    return {"code": code, "urls": urls, "instructions": describe_use(app, code)}

@@ -30,6 +30,7 @@ from bot.framework.screen import Button, Heading, Markup, Screen, Text, screen
 from bot.lib.address import EMAIL, Address
 from bot.lib.chart import Bar, Chart
 from bot.lib.reports import chart_cache
+from bot.lib.vocabulary.alphabet import SAMPLE_WORD
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from bot.runtime.delivery.rate_limit import RateLimiter
 
@@ -38,8 +39,8 @@ T = TypeVar("T")
 STEP_TIMEOUT_SECONDS = 30
 MAIL_POLL_SECONDS = 2
 MAIL_POLLS = 15
-FILE_NAME = "Проверка test.txt"
-FILE_CONTENT = "Проверка. Test.\n".encode() * 3000
+FILE_NAME = f"{SAMPLE_WORD} test.txt"
+FILE_CONTENT = f"{SAMPLE_WORD}. Test.\n".encode() * 3000
 FORMATTING_SAMPLE = (
     "<b>b</b> <i>i</i> <u>u</u> <s>s</s> <code>code</code> "
     '<a href="https://telegram.org/">link</a>\n<blockquote>&lt;&amp;&gt;</blockquote>'
@@ -55,7 +56,7 @@ _NO_RIGHT_TO_POST = re.compile("rights|topic_closed|write_forbidden", re.IGNOREC
 
 
 class StepFailedError(Exception):
-    """The message states the problem and its remedy."""
+    """A step of the test has failed. The message states the problem and its remedy."""
 
 
 @dataclass(frozen=True)
@@ -84,7 +85,8 @@ async def run_smoke_test(settings: Settings, chat_id: int | None) -> list[Findin
             await client.close_connections()
     if settings.has_email:
         problems = await probe_email(settings)
-        findings += [Finding(each.code, each.describe(), is_well=False) for each in problems]
+        for problem in problems:
+            findings.append(Finding(problem.code, problem.describe(), is_well=False))
         if not problems:
             findings.append(await _send_and_find_email(settings))
     redact = Redactor(list_secret_values(settings))
@@ -92,7 +94,7 @@ async def run_smoke_test(settings: Settings, chat_id: int | None) -> list[Findin
 
 
 class _StrictSender(TelegramSender):
-    """Fails where the bot would fall back to plain text or leave out a file."""
+    """A sender that fails where the bot would fall back to plain text or leave out a file."""
 
     last_response: Any = None
 
@@ -111,7 +113,10 @@ class _StrictSender(TelegramSender):
 
 
 class _TelegramTest:
-    """Each step returns what it has seen, or raises DeliveryError or StepFailedError."""
+    """The steps of the test in one Telegram chat.
+
+    Each step returns what it has seen, or raises DeliveryError or StepFailedError.
+    """
 
     def __init__(
         self, settings: Settings, chat_id: int, client: BotApiClient, limiter: RateLimiter
@@ -127,9 +132,10 @@ class _TelegramTest:
         self._file_id = ""
 
     async def run(self) -> list[Finding]:
-        """Skip the steps that need a failed one: each is listed with the step that it needs."""
-        steps: list[tuple[str, Callable[[], Awaitable[str]], str]] = [
-            ("token", self._check_token, ""),
+        """Run the steps in order, skipping those that depend on a step that has not passed."""
+        # A step's name, its method, and the name of the step that it depends on.
+        steps: list[tuple[str, Callable[[], Awaitable[str]], str | None]] = [
+            ("token", self._check_token, None),
             ("webhook", self._check_webhook, "token"),
             ("command menu", self._read_command_menu, "token"),
             ("button answer", self._answer_button, "token"),
@@ -145,9 +151,10 @@ class _TelegramTest:
             ("buttons", self._send_buttons, "chat"),
             ("edit", self._edit_message, "buttons"),
         ]
-        findings, passed = [], {""}
+        findings = []
+        passed: set[str] = set()
         for name, step, needed_step in steps:
-            if needed_step not in passed:
+            if needed_step is not None and needed_step not in passed:
                 continue
             try:
                 async with asyncio.timeout(STEP_TIMEOUT_SECONDS):
@@ -205,8 +212,9 @@ class _TelegramTest:
     async def _check_webhook(self) -> str:
         info = await self._sender.call_api(lambda client: client.get_webhook_info())
         if not info.url:
-            is_expected = self._settings.webhook_url
-            return "none yet; the bot sets it at its start" if is_expected else "none; long polling"
+            if self._settings.webhook_url:
+                return "none yet; the bot sets it at its start"
+            return "none; long polling"
         if fault := find_webhook_fault(info, self._settings.webhook_url):
             raise StepFailedError(fault)
         return f"set to WEBHOOK_URL; {info.pending_update_count} updates are waiting"
@@ -215,7 +223,9 @@ class _TelegramTest:
         menu = await self._sender.call_api(
             lambda client: client.get_my_commands(DEFAULT_MENU_SCOPE)
         )
-        return f"{len(menu)} commands" if menu else "empty; the bot sets it at its start"
+        if not menu:
+            return "empty; the bot sets it at its start"
+        return f"{len(menu)} commands"
 
     async def _answer_button(self) -> str:
         await self._sender.answer_callback("1")
@@ -281,7 +291,8 @@ class _TelegramTest:
 
     async def _send_album(self) -> str:
         text = self._render(screen(Text("smoke-test-album")))
-        await self._send(replace(text, document=" ".join([f"document:{self._file_id}"] * 2)))
+        reference = f"document:{self._file_id}"
+        await self._send(replace(text, document=f"{reference} {reference}"))
         return "the file was sent twice more by its id"
 
     def _button_screen(self, text: Text, *, with_links: bool) -> RenderedScreen:
@@ -298,15 +309,18 @@ class _TelegramTest:
         return "sent"
 
     async def _edit_message(self) -> str:
-        text, message = Text("smoke-test-buttons"), (self._chat_id, self._message_id)
-        await self._sender.edit_text(*message, self._button_screen(text, with_links=False))
-        await self._sender.replace_buttons(*message, self._button_screen(text, with_links=True))
+        text = Text("smoke-test-buttons")
+        without_links = self._button_screen(text, with_links=False)
+        await self._sender.edit_text(self._chat_id, self._message_id, without_links)
+        with_links = self._button_screen(text, with_links=True)
+        await self._sender.replace_buttons(self._chat_id, self._message_id, with_links)
         return "text and buttons changed"
 
 
 async def _send_and_find_email(settings: Settings) -> Finding:
     """Write to the cluster's own address and, if there is a mailbox, wait for the email there."""
-    name, app = "mail round trip", load_app_context(settings)
+    name = "mail round trip"
+    app = load_app_context(settings)
     _, address = split_sender(settings.mail_from)
     content = screen(Heading(Text("smoke-test-title")), Text("smoke-test-email"))
     mark = "".join(secrets.choice(ascii_lowercase) for _ in range(12))  # digits could form a code

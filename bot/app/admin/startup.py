@@ -61,7 +61,9 @@ def ensure_organisers(context: Context, addresses: Sequence[Address]) -> str:
     apply_setting(context, addresses)
     # Made in any case, so that the key's file belongs to the bot and not to a console command.
     code = links.make_code(context, links.FIRST_START)
-    return "" if context.store.organisers.list_all() else code
+    if context.store.organisers.list_all():
+        return ""
+    return code
 
 
 async def bootstrap_cluster(

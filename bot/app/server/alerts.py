@@ -23,6 +23,7 @@ from bot.framework.i18n import Language, Translator
 from bot.framework.problems import Problem
 from bot.framework.request import Context
 from bot.framework.screen import Screen
+from bot.lib.address import Address
 from bot.lib.threads import wait_for_event
 from bot.runtime.clock import make_clock
 from bot.runtime.delivery.channel import DeliveryError
@@ -37,33 +38,43 @@ CHECK_INTERVAL_SECONDS = 2.0
 OVER_AFTER_SECONDS = 5.0
 """For how long an incident's problems must be gone, so that a flapping one counts as one."""
 OVER_AFTER_START_SECONDS = 25.0
-"""After a start, the checks need up to a mail server's time-out to find a problem again."""
+"""The same after a start, when the checks need up to a mail server's time-out to find a problem."""
 
 STATE_FILE = "incidents.json"
 STATE_FILE_BYTES = 16 * 1024
 """The file is padded to this size and overwritten in place, which works on a full disk."""
 
-_DATABASE = ("database-unusable", "database-blocked", "cluster-down")
-_STORAGE = ("disk-full", "folder-unwritable", *_DATABASE)
-_BACKUPS = ("backup-failed", "backup-overdue", "backup-missing")
+_DATABASE_CODES = ("database-unusable", "database-blocked", "cluster-down")
+_STORAGE_CODES = ("disk-full", "folder-unwritable", *_DATABASE_CODES)
+_BACKUP_CODES = ("backup-failed", "backup-overdue", "backup-missing")
 _CAUSES = {
-    "database-unusable": _DATABASE,
-    **dict.fromkeys(("database-blocked", "cluster-down"), _STORAGE),
-    **dict.fromkeys(_BACKUPS, (*_STORAGE, *_BACKUPS)),
-    **dict.fromkeys(("worker-stuck", "jobs-late"), _STORAGE),
-    "worker-failing": (*_STORAGE, *_BACKUPS),
-    "messages-late": (*_STORAGE, "telegram-down", "email-down"),
+    "database-unusable": _DATABASE_CODES,
+    "database-blocked": _STORAGE_CODES,
+    "cluster-down": _STORAGE_CODES,
+    "backup-failed": (*_STORAGE_CODES, *_BACKUP_CODES),
+    "backup-overdue": (*_STORAGE_CODES, *_BACKUP_CODES),
+    "backup-missing": (*_STORAGE_CODES, *_BACKUP_CODES),
+    "worker-stuck": _STORAGE_CODES,
+    "jobs-late": _STORAGE_CODES,
+    "worker-failing": (*_STORAGE_CODES, *_BACKUP_CODES),
+    "messages-late": (*_STORAGE_CODES, "telegram-down", "email-down"),
     "mailbox-down": ("email-down",),
     "operator-missing": ("no-organiser",),
 }
-"""The problems that explain a problem, the deepest first. It belongs to their incident."""
+"""The problems that can cause each problem, the root cause first.
+
+A problem joins the incident of its cause, so a full disk makes one alert and not five.
+"""
 
 log = structlog.get_logger("veche.alerts")
 
 
 @dataclass
 class Incident:
-    """A problem and its consequences, from when the first was seen until the last is gone."""
+    """A problem and its consequences, from when the first was seen until the last is gone.
+
+    The field names are stored in STATE_FILE.
+    """
 
     since: datetime
     summary: str = ""
@@ -73,6 +84,7 @@ class Incident:
     is_due: bool = False
     """Whether it has lasted ALERT_AFTER."""
     told_at: datetime | None = None
+    """When the latest message about it reached the operator."""
     told: list[str] = field(default_factory=list)
     """The operator's contacts that a message about it has reached."""
     is_staff_told: bool = False
@@ -95,7 +107,7 @@ class ProblemAlerts(Worker):
         *,
         now: Callable[[], datetime],
     ) -> None:
-        """`find_app` returns None while this process does not serve the cluster."""
+        """Load the open incidents. `find_app` returns None unless this process has the cluster."""
         super().__init__()
         self._settings = settings
         self._list_problems = list_problems
@@ -106,7 +118,7 @@ class ProblemAlerts(Worker):
         self._language = Language(settings.default_language)
         self._incidents: dict[str, Incident] = {}
         self._load()
-        self._open_until = dict.fromkeys(self._incidents, _after(OVER_AFTER_START_SECONDS))
+        self._open_until = dict.fromkeys(self._incidents, _deadline_in(OVER_AFTER_START_SECONDS))
         self._failed_at: dict[tuple[str, str], datetime] = {}
 
     async def _wait_for_work(self) -> None:
@@ -117,57 +129,78 @@ class ProblemAlerts(Worker):
 
     async def check(self) -> None:
         """Compare the current problems with the open incidents, and send what is due."""
-        problems, app = self._list_problems(), self._find_app()
+        problems = self._list_problems()
+        app = self._find_app()
         if app:
-            context = app.context
-            self._cluster_name, self._language = context.cluster_name, context.default_language
-        elif problems:  # nothing is known of the others while the cluster is not served
-            self._open_until = dict.fromkeys(self._incidents, _after(OVER_AFTER_START_SECONDS))
-        if any(problem.code in _DATABASE for problem in problems):
-            app = None
-        groups = _group([each for each in problems if each != STARTING], self._incidents)
+            self._cluster_name = app.context.cluster_name
+            self._language = app.context.default_language
+        elif problems:  # other incidents cannot be seen to end while the cluster is not served
+            deadline = _deadline_in(OVER_AFTER_START_SECONDS)
+            self._open_until = dict.fromkeys(self._incidents, deadline)
+        if any(problem.code in _DATABASE_CODES for problem in problems):
+            app = None  # notices to staff could not be queued
+        problems = [problem for problem in problems if problem != STARTING]
+        groups = _group_by_incident(problems, self._incidents)
         for code, group in groups.items():
-            await self._continue(code, group, app)
+            await self._update_incident(code, group, app)
         for code in self._incidents.keys() - groups.keys():
             if time.monotonic() >= self._open_until[code]:
-                await self._end(code, app)
+                await self._end_incident(code, app)
         self._save()
 
-    async def _continue(self, code: str, problems: Sequence[Problem], app: App | None) -> None:
+    async def _update_incident(
+        self, code: str, problems: Sequence[Problem], app: App | None
+    ) -> None:
+        """Open or prolong an incident, and send the messages about it that are due."""
         now = self._now()
         incident = self._incidents.setdefault(code, Incident(now))
         incident.since = min(incident.since, now)  # the clock may have been put back
-        self._open_until[code] = max(self._open_until.get(code, 0), _after(OVER_AFTER_SECONDS))
-        effects = (each.code for each in problems if each.code in status.NOTICED_BY_MEMBERS)
-        incident.effect = next(effects, incident.effect)
-        incident.is_due |= now - incident.since >= ALERT_AFTER
+        self._open_until[code] = max(
+            self._open_until.get(code, 0), _deadline_in(OVER_AFTER_SECONDS)
+        )
+        for problem in problems:
+            if problem.code in status.NOTICED_BY_MEMBERS:
+                incident.effect = problem.code
+                break
+        if now - incident.since >= ALERT_AFTER:
+            incident.is_due = True
         if not incident.is_due:
             return
         if incident.told_at is None or abs(now - incident.told_at) >= REPEAT_AFTER:
             lines = [problem.describe(self._language) for problem in problems]
             incident.summary = lines[0].partition(". ")[0].rstrip(".")
-            if told := await self._tell_operator(code, "alert-open", "\n\n".join(lines)):
-                incident.told_at, incident.told = now, sorted({*incident.told, *told})
+            reached = await self._tell_operator(code, "alert-open", "\n\n".join(lines))
+            if reached:
+                incident.told_at = now
+                incident.told = sorted({*incident.told, *reached})
         if incident.effect and not incident.is_staff_told and app:
             notice = status.problem_notice(incident.effect, incident.since)
             incident.is_staff_told = await self._tell_staff(app, code, "open", notice)
 
-    async def _end(self, code: str, app: App | None) -> None:
-        """If no channel worked meanwhile, this is the first that anybody hears of the incident."""
+    async def _end_incident(self, code: str, app: App | None) -> None:
+        """Say that an incident is over, and forget it once the operator has been reached.
+
+        If no channel worked meanwhile, this is the first that anybody hears of the incident.
+        """
         incident = self._incidents[code]
         if incident.is_due:
             if incident.effect and app:
                 notice = status.recovery_notice(incident.effect, incident.since)
                 await self._tell_staff(app, code, "over", notice)
-            told = await self._tell_operator(code, "alert-over", incident.summary)
-            is_hopeless = self._now() - incident.since > 2 * REPEAT_AFTER
-            if self._settings.operator_contact and not (told or is_hopeless):
+            reached = await self._tell_operator(code, "alert-over", incident.summary)
+            is_too_old_to_retry = self._now() - incident.since > 2 * REPEAT_AFTER
+            if self._settings.operator_contact and not (reached or is_too_old_to_retry):
                 return
-        del self._incidents[code], self._open_until[code]
+        del self._incidents[code]
+        del self._open_until[code]
 
     async def _tell_operator(self, code: str, key: str, details: str) -> list[str]:
-        """Return the contacts reached. After a failure of all, wait RETRY_AFTER to try again."""
-        incident, now = self._incidents[code], self._now()
+        """Send the alert with the text `key`, and return the contacts that it has reached.
+
+        If it has reached none, calls do nothing for the next RETRY_AFTER.
+        """
+        incident = self._incidents[code]
+        now = self._now()
         failed_at = self._failed_at.get((code, key))
         if failed_at and abs(now - failed_at) < RETRY_AFTER:
             return []
@@ -179,30 +212,34 @@ class ProblemAlerts(Worker):
         since = translate("alert-since", since=f"{incident.since:%Y-%m-%d %H:%M} UTC")
         contacts = self._settings.operator_contact
         if key == "alert-over":
-            contacts = tuple(each for each in contacts if each.value in incident.told) or contacts
-        told = []
+            contacts = self._list_alerted_contacts(incident) or contacts
+        reached = []
         for contact in contacts:
             try:
                 await send_to_operator(self._settings, contact, subject, f"{details}\n\n{since}")
             except DeliveryError as error:
                 log.warning("an alert was not sent", channel=contact.channel, reason=str(error))
             else:
-                told.append(contact.value)
-        if told:
+                reached.append(contact.value)
+        if reached:
             log.info("an alert was sent", alert=subject)
             self._failed_at.pop((code, key), None)
         else:
             self._failed_at[code, key] = now
-        return told
+        return reached
+
+    def _list_alerted_contacts(self, incident: Incident) -> tuple[Address, ...]:
+        contacts = self._settings.operator_contact
+        return tuple(contact for contact in contacts if contact.value in incident.told)
 
     async def _tell_staff(self, app: App, code: str, state: str, notice: Screen) -> bool:
         """Queue a notice, except for those who were told as the operator; False if that fails."""
         incident = self._incidents[code]
-        told = [each for each in self._settings.operator_contact if each.value in incident.told]
+        alerted = self._list_alerted_contacts(incident)
         key = f"{code} {incident.since.isoformat()} {state}"
 
         def queue(store: Store) -> None:
-            status.notify_staff(Context(self._now(), store, app.context), notice, key, told)
+            status.notify_staff(Context(self._now(), store, app.context), notice, key, alerted)
 
         try:
             await app.database.transaction(queue)
@@ -213,25 +250,26 @@ class ProblemAlerts(Worker):
     def _load(self) -> None:
         with suppress(OSError, ValueError, LookupError, TypeError):
             state = json.loads(self._path.read_bytes())
-            self._cluster_name, self._language = state["cluster"], Language(state["language"])
+            self._language = Language(state["language"])
+            self._cluster_name = state["cluster"]
             for code, fields in state["incidents"].items():
-                times = {
-                    name: fields[name] and datetime.fromisoformat(fields[name])
-                    for name in ("since", "told_at")
-                }
-                self._incidents[code] = Incident(**fields | times)
+                for name in ("since", "told_at"):
+                    if fields[name]:
+                        fields[name] = datetime.fromisoformat(fields[name])
+                self._incidents[code] = Incident(**fields)
 
     def _save(self) -> None:
-        """Leave out what is not yet due, unless it is of the kind that ends the process."""
-        incidents = {
-            code: asdict(incident)
-            for code, incident in self._incidents.items()
-            if incident.is_due or code in _DATABASE
-        }
+        """Write the incidents that are due to STATE_FILE.
+
+        An incident of the database is saved before it is due, because it may end the process.
+        """
+        incidents = {}
+        for code, incident in self._incidents.items():
+            if incident.is_due or code in _DATABASE_CODES:
+                incidents[code] = asdict(incident)
         state = {"cluster": self._cluster_name, "language": self._language, "incidents": incidents}
-        content = (
-            json.dumps(state, ensure_ascii=False, default=str).encode().ljust(STATE_FILE_BYTES)
-        )
+        state_json = json.dumps(state, ensure_ascii=False, default=str)
+        content = state_json.encode().ljust(STATE_FILE_BYTES)
         with suppress(OSError):
             if not self._path.exists():  # a cluster that has never started has no folder yet
                 self._path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
@@ -243,26 +281,44 @@ class ProblemAlerts(Worker):
 
 
 async def report_failed_start(settings: Settings, error: FatalError) -> None:
-    """Count an error that ends the process; a service manager's restarts make it an alert."""
-    problems, now = [cluster_down(str(error))], make_clock(settings.test_clock_file)
-    await ProblemAlerts(settings, lambda: problems, lambda: None, now=now).check()
+    """Record an error that ends the process as an incident.
+
+    If a service manager keeps restarting the process for ALERT_AFTER, the operator is told.
+    """
+    problems = [cluster_down(str(error))]
+    now = make_clock(settings.test_clock_file)
+    alerts = ProblemAlerts(settings, list_problems=lambda: problems, find_app=lambda: None, now=now)
+    await alerts.check()
 
 
-def _after(seconds: float) -> float:
+def _deadline_in(seconds: float) -> float:
     return time.monotonic() + seconds
 
 
-def _group(problems: Sequence[Problem], open_codes: Collection[str]) -> dict[str, list[Problem]]:
+def _group_by_incident(
+    problems: Sequence[Problem], open_codes: Collection[str]
+) -> dict[str, list[Problem]]:
     """Return the problems by the code of their incident, each cause before its consequences."""
-    present = {problem.code for problem in problems}
+    present_codes = {problem.code for problem in problems}
     groups: dict[str, list[Problem]] = {}
     for problem in problems:
-        causes = _CAUSES.get(problem.code, ())
-        known = [each for codes in (open_codes, present) for each in causes if each in codes]
-        groups.setdefault(known[0] if known else problem.code, []).append(problem)
+        code = _find_incident_code(problem, open_codes, present_codes)
+        groups.setdefault(code, []).append(problem)
     for code, group in groups.items():
         group.sort(key=partial(_is_consequence, code))
     return groups
+
+
+def _find_incident_code(
+    problem: Problem, open_codes: Collection[str], present_codes: Collection[str]
+) -> str:
+    """Return the code of a cause that has an open incident or else is present, or else its own."""
+    causes = _CAUSES.get(problem.code, ())
+    for codes in (open_codes, present_codes):
+        for cause in causes:
+            if cause in codes:
+                return cause
+    return problem.code
 
 
 def _is_consequence(code: str, problem: Problem) -> bool:

@@ -29,7 +29,7 @@ class ClusterSet:
         self, settings: Settings, now: Callable[[], datetime], metrics: Metrics, redactor: Redactor
     ) -> None:
         self.supervisors: list[Supervisor] = []
-        """Changed in place, so that whoever has this list sees the present clusters."""
+        """The present clusters. The list is changed in place, so others may keep a reference."""
         self.has_failed = asyncio.Event()
         """Set if a Supervisor has raised an exception, which `stop` raises again."""
         self._settings = settings
@@ -49,23 +49,31 @@ class ClusterSet:
 
     async def replace(self, configs: Sequence[ClusterConfig]) -> None:
         """Stop the clusters that are gone or changed, and set up the new ones for `start`."""
-        ending = [each for each in self.supervisors if each.config not in configs]
+        ending = [supervisor for supervisor in self.supervisors if supervisor.config not in configs]
         for supervisor in ending:
             supervisor.stop.set()
         if ending:  # first, because a new cluster may have the token or the folder of an old one
-            await asyncio.wait([self._runs.pop(each) for each in ending], timeout=STOP_WAIT_SECONDS)
-        in_use = [self._settings, *(config.settings for config in configs if config.settings)]
-        for settings in in_use:
+            runs = [self._runs.pop(supervisor) for supervisor in ending]
+            await asyncio.wait(runs, timeout=STOP_WAIT_SECONDS)
+
+        settings_in_use = [self._settings]
+        settings_in_use += [config.settings for config in configs if config.settings]
+        for settings in settings_in_use:
             self._add_owners(settings)
             for secret in list_secret_values(settings):
                 self._process.redactor.add_secret(secret)
-        for url in self._owners.keys() - {each.database_url.get_secret_value() for each in in_use}:
+        urls_in_use = {settings.database_url.get_secret_value() for settings in settings_in_use}
+        for url in self._owners.keys() - urls_in_use:
             del self._owners[url]
             self._owner_stops.pop(url).set()
         self._resize_thread_pool(len(configs))
-        kept = {each.config.name: each for each in self.supervisors if each not in ending}
+
+        unchanged = {}
+        for supervisor in self.supervisors:
+            if supervisor not in ending:
+                unchanged[supervisor.config.name] = supervisor
         self.supervisors[:] = [
-            kept.get(config.name) or Supervisor(config, self._process) for config in configs
+            unchanged.get(config.name) or Supervisor(config, self._process) for config in configs
         ]
 
     def start(self) -> None:
@@ -79,7 +87,9 @@ class ClusterSet:
 
     async def stop(self) -> None:
         """Stop all that `start` has started, and wait for it."""
-        for event in (*(each.stop for each in self.supervisors), *self._owner_stops.values()):
+        for supervisor in self.supervisors:
+            supervisor.stop.set()
+        for event in self._owner_stops.values():
             event.set()
         await asyncio.gather(*self._tasks)
 
@@ -97,8 +107,13 @@ class ClusterSet:
         return self._owners.get(url)
 
     def _resize_thread_pool(self, cluster_count: int) -> None:
-        """Threads start on demand. Clusters whose mail servers hang must not occupy all of them."""
-        previous, self._threads = self._threads, ThreadPoolExecutor(8 + 2 * cluster_count)
+        """Replace the default executor with one that has room for this many clusters.
+
+        Clusters whose mail servers hang must not occupy all its threads. A large pool costs
+        nothing, since threads start on demand.
+        """
+        previous = self._threads
+        self._threads = ThreadPoolExecutor(8 + 2 * cluster_count)
         asyncio.get_running_loop().set_default_executor(self._threads)
         if previous:
             previous.shutdown(wait=False)

@@ -20,11 +20,14 @@ UNAVAILABLE = PlainTextResponse("Service Unavailable\n", 503, headers={"Retry-Af
 CONNECT_TIMEOUT_SECONDS = 3.0
 READ_TIMEOUT_SECONDS = 120.0
 KEEPALIVE_SECONDS = 2.0
-"""Shorter than Uvicorn's five seconds, so that the owner never closes a connection as we use it."""
+"""How long an idle connection is kept.
+
+This is less than Uvicorn's five seconds, so that the owner never closes one as we begin to use it.
+"""
 _UNFORWARDED_HEADERS = frozenset(
     {b"connection", b"keep-alive", b"transfer-encoding", b"te", b"upgrade", b"expect", b"date"}
 )
-"""They describe one connection (RFC 9110, section 7.6.1), or our own server adds them."""
+"""Headers that describe one connection (RFC 9110, section 7.6.1), or that our own server adds."""
 
 log = structlog.get_logger("veche.forwarding")
 
@@ -56,7 +59,7 @@ class Forwarder:
             nonlocal has_started
             async with aclosing(await self._send_request(request, settings, owner)) as response:
                 has_started = True
-                headers = _end_to_end(response.headers.raw)
+                headers = _end_to_end_headers(response.headers.raw)
                 start = {"status": response.status_code, "headers": headers}
                 await send({"type": "http.response.start", **start})
                 async for chunk in response.aiter_raw():
@@ -75,17 +78,19 @@ class Forwarder:
     async def _send_request(
         self, request: Request, settings: Settings, owner: str
     ) -> httpx.Response:
-        origin = [request.client.host if request.client else "", request.scope["scheme"]]
-        signature = sign_request(settings, _purpose(request), origin)
-        headers = _end_to_end(request.headers.raw)
+        client_host = request.client.host if request.client else ""
+        origin = [client_host, request.scope["scheme"]]
+        signature = sign_request(settings, _signature_purpose(request), origin)
+        headers = _end_to_end_headers(request.headers.raw)
         headers.append((FORWARDED_HEADER.encode(), signature.encode()))
         has_body = int(request.headers.get("content-length", 0)) > 0
+        content = request.stream() if has_body else None
         timeout = httpx.Timeout(READ_TIMEOUT_SECONDS, connect=CONNECT_TIMEOUT_SECONDS)
         forwarded = httpx.Request(
             request.method,
             owner,
             headers=headers,
-            content=request.stream() if has_body else None,
+            content=content,
             extensions={"target": _target(request).encode("latin-1"), "timeout": timeout.as_dict()},
         )
         return await self._transport.handle_async_request(forwarded)
@@ -93,21 +98,27 @@ class Forwarder:
 
 def restore_client(request: Request, settings: Settings) -> bool:
     """Give a forwarded request its original client and scheme; False if the signature is wrong."""
-    origin = verify_request(settings, _purpose(request), request.headers[FORWARDED_HEADER])
-    if origin:
-        address, scheme = origin
-        request.scope.update(client=(address, 0), scheme=scheme)
-    return bool(origin)
+    origin = verify_request(
+        settings, _signature_purpose(request), request.headers[FORWARDED_HEADER]
+    )
+    if not origin:
+        return False
+    address, scheme = origin
+    request.scope.update(client=(address, 0), scheme=scheme)
+    return True
 
 
-def _purpose(request: Request) -> str:
+def _signature_purpose(request: Request) -> str:
     return f"forward {request.method} {_target(request)}"
 
 
 def _target(request: Request) -> str:
-    path, query = request.scope["raw_path"], request.scope["query_string"]
-    return str((path + b"?" + query if query else path).decode("latin-1"))
+    """Return the path and query exactly as the client sent them."""
+    target: bytes = request.scope["raw_path"]
+    if query := request.scope["query_string"]:
+        target += b"?" + query
+    return target.decode("latin-1")
 
 
-def _end_to_end(headers: Iterable[tuple[bytes, bytes]]) -> list[tuple[bytes, bytes]]:
+def _end_to_end_headers(headers: Iterable[tuple[bytes, bytes]]) -> list[tuple[bytes, bytes]]:
     return [(name, value) for name, value in headers if name.lower() not in _UNFORWARDED_HEADERS]

@@ -46,9 +46,13 @@ def list_problems(app: App) -> list[Problem]:
 
 
 def find_database_blockage(database: Database, write_error: str = "") -> list[Problem]:
+    """Return the database's own problems or, if it has none, that of a failed write."""
+    details = database.readiness_problems()
+    if not details and write_error:
+        details = [write_error]
     return [
         Problem(Text.of("problem-database-blocked", detail=detail), stops_service=True)
-        for detail in database.readiness_problems() or filter(None, [write_error])
+        for detail in details
     ]
 
 
@@ -61,17 +65,23 @@ def _list_channel_problems(app: App) -> list[Problem]:
     if app.email_outbox:
         errors = app.smtp_client.readiness_problems() if app.smtp_client else []
         by_channel.append(_check_channel("problem-email-down", errors, app.email_outbox))
-    return [
-        replace(problem, stops_service=all(by_channel))
-        for problems in by_channel
-        for problem in problems
-    ]
+    are_all_failing = all(by_channel)
+    problems = []
+    for channel_problems in by_channel:
+        for problem in channel_problems:
+            problems.append(replace(problem, stops_service=are_all_failing))
+    return problems
 
 
 def _check_channel(key: str, errors: list[str], outbox: OutboxWorker) -> list[Problem]:
-    detail = "; ".join(dict.fromkeys([*errors, *outbox.readiness_problems()]))
-    outage = [Problem(Text.of(key, detail=detail), since=outbox.failing_since)] if detail else []
-    return [*outage, *outbox.list_problems()]
+    """Return a channel's outage, described by the text `key`, and the problems of its outbox."""
+    distinct_errors = dict.fromkeys([*errors, *outbox.readiness_problems()])
+    detail = "; ".join(distinct_errors)
+    problems = []
+    if detail:
+        problems.append(Problem(Text.of(key, detail=detail), since=outbox.failing_since))
+    problems += outbox.list_problems()
+    return problems
 
 
 def can_serve(problems: Iterable[Problem]) -> bool:
@@ -91,7 +101,8 @@ def health_routes(*, find_problems: ProblemSource, metrics: CollectorRegistry) -
     async def readyz(_: Request) -> Response:
         problems = find_problems()
         rows = [problem.to_json() for problem in problems]
-        return JSONResponse(rows, status_code=200 if can_serve(problems) else 503)
+        status_code = 200 if can_serve(problems) else 503
+        return JSONResponse(rows, status_code)
 
     async def export_metrics(_: Request) -> Response:
         return Response(generate_latest(metrics), media_type=CONTENT_TYPE_LATEST)
@@ -109,8 +120,13 @@ def clusters_readiness_route(sources: Mapping[str, ProblemSource]) -> Route:
 
     async def readyz(request: Request) -> Response:
         names = request.query_params.getlist("cluster") or sources
-        found = {name: sources[name]() if name in sources else [unknown] for name in names}
-        rows = [{"cluster": name, **problem.to_json()} for name in found for problem in found[name]]
-        return JSONResponse(rows, status_code=200 if any(map(can_serve, found.values())) else 503)
+        rows = []
+        status_code = 503
+        for name in dict.fromkeys(names):
+            problems = sources[name]() if name in sources else [unknown]
+            rows += [{"cluster": name, **problem.to_json()} for problem in problems]
+            if can_serve(problems):
+                status_code = 200
+        return JSONResponse(rows, status_code)
 
     return Route("/readyz", readyz)

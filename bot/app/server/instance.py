@@ -30,6 +30,7 @@ from bot.lib.address import TELEGRAM
 from bot.lib.threads import run_in_thread
 from bot.runtime import http_server
 from bot.runtime.metrics import Metrics
+from bot.runtime.workers.base import Worker
 from storage.database import DatabaseUnavailableError
 
 
@@ -37,17 +38,18 @@ class Instance:
     """An App with its HTTP routes. It is served once; see `open_instance`."""
 
     def __init__(self, app: App, routes: Sequence[BaseRoute], first_code: str = "") -> None:
-        """`first_code` is that of the first organiser's link, if one is needed."""
+        """Create the instance. `first_code` is for the first organiser's link, if one is needed."""
         self.app = app
         app.context.availability.list_problems = partial(list_problems, app)
         self._first_code = first_code
         self.stop = asyncio.Event()
-        """Ends `serve`, which also sets it if Telegram is the only way in and refuses the token."""
+        """The event that ends `serve`. Also set if the token is refused and there is no website."""
         self.is_online = TELEGRAM not in app.context.channels
         """False until Telegram, if it is used, has accepted the token."""
         self._requests: set[asyncio.Future[None]] = set()
         if app.settings.webhook_url:
-            path, secret = app.settings.webhook_path, app.settings.webhook_secret.get_secret_value()
+            path = app.settings.webhook_path
+            secret = app.settings.webhook_secret.get_secret_value()
             routes = [webhook_route(path, secret=secret, accept=self.accept_update), *routes]
         self._http_app = Starlette(
             routes=routes, exception_handlers={DatabaseUnavailableError: lambda *_: UNAVAILABLE}
@@ -59,13 +61,18 @@ class Instance:
         Raises:
             FatalError: If Telegram refuses the token and there is no website.
         """
-        app, settings = self.app, self.app.settings
+        app = self.app
+        settings = app.settings
         has_telegram = TELEGRAM in app.context.channels
-        backups = BackupWorker(settings, app.database, app.file_store, now=app.now)
-        workers = filter(None, [backups, IntegrityWorker(app), build_mailbox_poller(app, app.now)])
-        channel_tasks = (
-            [asyncio.create_task(self._start_telegram_or_stop())] if has_telegram else []
-        )
+        workers: list[Worker] = [
+            BackupWorker(settings, app.database, app.file_store, now=app.now),
+            IntegrityWorker(app),
+        ]
+        if mailbox_poller := build_mailbox_poller(app, app.now):
+            workers.append(mailbox_poller)
+        channel_tasks = []
+        if has_telegram:
+            channel_tasks.append(asyncio.create_task(self._start_telegram_or_stop()))
         if app.smtp_client:
             channel_tasks.append(asyncio.create_task(app.smtp_client.monitor()))
         use_polling = has_telegram and not settings.webhook_url
@@ -82,8 +89,9 @@ class Instance:
 
     async def discard(self, serving: asyncio.Task[None]) -> None:
         """Stop sending at once, because another worker may have taken over; await `serving`."""
-        for outbox in filter(None, (self.app.telegram_outbox, self.app.email_outbox)):
-            outbox.cancel_sends()
+        self.app.telegram_outbox.cancel_sends()
+        if self.app.email_outbox:
+            self.app.email_outbox.cancel_sends()
         await self.app.telegram_sender.close()
         with suppress(DatabaseUnavailableError):
             await serving
@@ -143,7 +151,8 @@ async def open_instance(
     app = await _open_app(settings, now, metrics)
     resources.push_async_callback(app.close)
     routes = await _web_routes(app) if settings.public_url else ()
-    return Instance(app, routes, await _bootstrap_and_print_status(app))
+    first_code = await _bootstrap_and_print_status(app)
+    return Instance(app, routes, first_code)
 
 
 async def _open_app(settings: Settings, now: Callable[[], datetime], metrics: Metrics) -> App:
@@ -158,11 +167,12 @@ async def _open_app(settings: Settings, now: Callable[[], datetime], metrics: Me
 
 async def _web_routes(app: App) -> Sequence[BaseRoute]:
     last_restore = await app.database.read(lambda store: store.journal.find_last_restore_hash())
+    send_email = app.mailer.send if app.mailer else None
     return build_web_routes(
         app,
         secret=keys.web_signing_key(app.settings, last_restore or ""),
         public_url=app.settings.public_url,
-        send_email=app.mailer.send if app.mailer else None,
+        send_email=send_email,
         now=app.now,
     )
 

@@ -21,7 +21,10 @@ log = structlog.get_logger("veche.owners")
 
 
 class Owners:
-    """A recent copy of one server's advisory locks. Only the locks themselves confer ownership."""
+    """A recent copy of one PostgreSQL server's advisory locks, which show each cluster's owner.
+
+    The copy may be out of date: a worker owns a cluster only while it holds the lock itself.
+    """
 
     def __init__(self, database_url: str) -> None:
         self.problem = "DATABASE_URL: not connected yet"
@@ -46,14 +49,18 @@ class Owners:
         """Ask the server, reconnecting if necessary. A failure sets `problem`."""
         try:
             async with asyncio.timeout(EVICTION_SECONDS):
-                owners, problem = await self._connection.call(self._list_owners), ""
+                owners = await self._connection.call(self._list_owners)
+            problem = ""
             self._answered_at = time.monotonic()
         except (DatabaseUnavailableError, TimeoutError) as error:
             reason = "it does not answer" if isinstance(error, TimeoutError) else error
-            owners, problem = {}, f"DATABASE_URL: {describe_unavailable(reason)}"
+            owners = {}
+            problem = f"DATABASE_URL: {describe_unavailable(reason)}"
         is_cut_off = time.monotonic() - self._answered_at >= EVICTION_SECONDS
         if (owners, problem, is_cut_off) != (self._owner_by_schema, self.problem, self.is_cut_off):
-            self._owner_by_schema, self.problem, self.is_cut_off = owners, problem, is_cut_off
+            self._owner_by_schema = owners
+            self.problem = problem
+            self.is_cut_off = is_cut_off
             self._changed.set()
             self._changed = asyncio.Event()
 

@@ -25,24 +25,32 @@ class ClusterRouter:
         self.update(clusters, health)
 
     def update(self, clusters: Sequence[Supervisor], health: ASGIApp) -> None:
-        """Route the following requests to these."""
+        """Route all further requests to these clusters and this health app."""
         self._health = health
-        self._only = next((cluster for cluster in clusters if cluster.is_only), None)
+        self._only: Supervisor | None = None
+        self._by_host: dict[str, Supervisor] = {}
+        self._by_webhook: dict[tuple[str, str], Supervisor] = {}
         # Where addresses coincide, a cluster with valid settings replaces one without.
-        clusters = sorted(clusters, key=lambda cluster: cluster.config.settings is not None)
-        self._by_host = {host_name(each.config.public_url): each for each in clusters}
-        self._by_host.pop("", None)
-        self._by_webhook = {webhook_address(each.config.webhook_url): each for each in clusters}
-        hosts = {*self._by_host, *(host for host, _ in self._by_webhook)}
+        for cluster in sorted(clusters, key=_has_valid_settings):
+            if cluster.is_only:
+                self._only = cluster
+            if host := host_name(cluster.config.public_url):
+                self._by_host[host] = cluster
+            self._by_webhook[webhook_address(cluster.config.webhook_url)] = cluster
+        webhook_hosts = {host for host, _path in self._by_webhook}
+        hosts = self._by_host.keys() | webhook_hosts
         self._public_hosts = {host for host in hosts if host and not is_loopback(host)}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        is_request = scope["type"] == "http"
-        app = self._find_app(Request(scope)) if is_request else self._health
+        if scope["type"] == "http":
+            app = self._find_app(Request(scope))
+        else:
+            app = self._health
         await app(scope, receive, send)
 
     def _find_app(self, request: Request) -> ASGIApp:
-        host, path = host_name(f"//{request.headers.get('host', '')}"), request.scope["path"]
+        host = host_name(f"//{request.headers.get('host', '')}")
+        path = request.scope["path"]
         if path == "/healthz" and "domain" in request.query_params:
             # Caddy asks this before it obtains a certificate; see deploy/Caddyfile.
             is_ours = host_name(f"//{request.query_params['domain']}") in self._public_hosts
@@ -54,3 +62,7 @@ class ClusterRouter:
         if webhook and webhook.config.settings:  # a file added later may claim the whole host
             return webhook
         return self._only or self._by_host.get(host) or webhook or NOT_FOUND
+
+
+def _has_valid_settings(cluster: Supervisor) -> bool:
+    return cluster.config.settings is not None

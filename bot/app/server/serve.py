@@ -35,7 +35,7 @@ from bot.runtime.workers.watchdog import ClockMonitor, Watchdog, create_stop_eve
 from storage.database import Database
 
 MAX_OPEN_FILES = 65536
-"""A cluster keeps about ten files and sockets open, and the usual limit is 1024."""
+"""The limit to ask for. The usual one is 1024, and a cluster keeps about ten files open."""
 
 log = structlog.get_logger("veche.serve")
 
@@ -50,24 +50,31 @@ def run(settings: Settings, clusters: Sequence[ClusterConfig], only_name: str | 
             if there is no CLUSTERS_DIR and the cluster fails.
     """
     redactor = configure_logging(settings)
+    _raise_open_file_limit()
+    try:
+        asyncio.run(_run(settings, clusters, only_name, redactor))
+    except FatalError as error:
+        for cluster in clusters:
+            if cluster.settings:
+                asyncio.run(report_failed_start(cluster.settings, error))
+        raise
+    return 0
+
+
+def _raise_open_file_limit() -> None:
     soft_limit, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     if 0 < soft_limit < hard_limit:
         limit = max(soft_limit, min(hard_limit, MAX_OPEN_FILES))
         resource.setrlimit(resource.RLIMIT_NOFILE, (limit, hard_limit))
-    try:
-        asyncio.run(_run(settings, clusters, only_name, redactor))
-    except FatalError as error:
-        for each in filter(None, (cluster.settings for cluster in clusters)):
-            asyncio.run(report_failed_start(each, error))
-        raise
-    return 0
 
 
 async def _run(
     settings: Settings, configs: Sequence[ClusterConfig], only_name: str | None, redactor: Redactor
 ) -> None:
-    stop, hangup = create_stop_event(), _create_hangup_event()
-    now, metrics = make_clock(settings.test_clock_file), Metrics()
+    stop = create_stop_event()
+    hangup = _create_hangup_event()
+    now = make_clock(settings.test_clock_file)
+    metrics = Metrics()
     cluster_set = ClusterSet(settings, now, metrics, redactor)
     clusters = cluster_set.supervisors
     metrics.registry.register(_ProblemCollector(clusters))
@@ -112,7 +119,7 @@ def _create_hangup_event() -> asyncio.Event:
 
 async def _reload(cluster_set: ClusterSet, settings: Settings, only_name: str | None) -> None:
     """Apply the present files of CLUSTERS_DIR, and log the outcome in one line."""
-    before = [each.config for each in cluster_set.supervisors]
+    before = [supervisor.config for supervisor in cluster_set.supervisors]
     try:
         after, refused = await run_in_thread(reread_clusters, settings, before, only_name)
     except (SettingsError, OSError) as error:
@@ -120,13 +127,15 @@ async def _reload(cluster_set: ClusterSet, settings: Settings, only_name: str | 
         return
     await cluster_set.replace(after)
     cluster_set.start()
-    names_before = {each.name for each in before}
-    new = {each.name for each in after if each.settings and each not in before}
-    (log.warning if refused else log.info)(
+    names_before = {config.name for config in before}
+    names_after = {config.name for config in after}
+    new_or_changed = {config.name for config in after if config.settings and config not in before}
+    write_log = log.warning if refused else log.info
+    write_log(
         "CLUSTERS_DIR was read again",
-        started=sorted(new - names_before),
-        restarted=sorted(new & names_before),
-        stopped=sorted(names_before - {each.name for each in after}),
+        started=sorted(new_or_changed - names_before),
+        restarted=sorted(new_or_changed & names_before),
+        stopped=sorted(names_before - names_after),
         refused=refused,
     )
 
@@ -135,7 +144,10 @@ def _build_health_app(
     settings: Settings, clusters: Sequence[Supervisor], metrics: Metrics
 ) -> Starlette:
     def find_problems() -> list[Problem]:
-        return [problem for cluster in clusters for problem in cluster.problems()]
+        problems = []
+        for cluster in clusters:
+            problems += cluster.problems()
+        return problems
 
     routes = health_routes(find_problems=find_problems, metrics=metrics.registry)
     if settings.clusters_dir:
@@ -166,8 +178,13 @@ class _ProblemCollector(Collector):
 
 
 def _find_only_database(clusters: Sequence[Supervisor]) -> Database | None:
-    """Return nothing with CLUSTERS_DIR: one stuck database must not end the other clusters."""
-    return clusters[0].database if clusters and clusters[0].is_only else None
+    """Return the database for the watchdog, which ends the process if that is stuck.
+
+    Returns None with CLUSTERS_DIR: one stuck database must not end the other clusters.
+    """
+    if clusters and clusters[0].is_only:
+        return clusters[0].database
+    return None
 
 
 def _list_owned_elsewhere(clusters: Sequence[Supervisor]) -> list[Settings]:

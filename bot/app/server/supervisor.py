@@ -16,6 +16,7 @@ from starlette.responses import PlainTextResponse
 from starlette.types import Receive, Scope, Send
 
 from bot.app.admin.checks import database_problem, settings_problem
+from bot.app.composition import App
 from bot.app.server.alerts import ProblemAlerts
 from bot.app.server.forwarding import FORWARDED_HEADER, UNAVAILABLE, Forwarder, restore_client
 from bot.app.server.health import (
@@ -39,9 +40,9 @@ if TYPE_CHECKING:
     from bot.app.server.owners import Owners
 
 MAX_CONCURRENT_STARTS = 3
-"""Starts compete for the processor with the heartbeats of the clusters that are running."""
+"""How many clusters may start at once: starts compete with running clusters for the processor."""
 MAX_START_SLOT_SECONDS = 3.0
-"""A start that waits for a locked database must not hold up the others."""
+"""How long a start counts towards that limit: it may be waiting for a locked database."""
 FIRST_RETRY_SECONDS = 0.5
 MAX_RETRY_SECONDS = 60.0
 START_WAIT_SECONDS = 5.0
@@ -59,7 +60,7 @@ class Process:
     metrics: Metrics
     redactor: Redactor
     owners: Mapping[str, Owners]
-    """By DATABASE_URL, for each PostgreSQL server in use."""
+    """The owners of the clusters on each PostgreSQL server in use, by DATABASE_URL."""
     forwarder: Forwarder = field(default_factory=Forwarder)
     start_slots: asyncio.Semaphore = field(
         default_factory=lambda: asyncio.Semaphore(MAX_CONCURRENT_STARTS)
@@ -83,16 +84,18 @@ class Supervisor:
     def __init__(self, config: ClusterConfig, process: Process) -> None:
         self.config = config
         self.stop = asyncio.Event()
-        """Ends `run`."""
+        """The event that ends `run`."""
         self.instance: Instance | None = None
         """None unless this process is serving the cluster."""
         self.database: Database | None = None
-        """That of the latest instance. If it is stuck, this process cannot compete again."""
+        """The latest instance's database. While it is stuck, the cluster cannot restart here."""
         settings = config.settings
         self.is_only = settings is not None and settings.clusters_dir is None
         """Whether the process has no CLUSTERS_DIR, and so should end if this cluster fails."""
         self._process = process
-        self._owners = settings and process.owners.get(settings.database_url.get_secret_value())
+        self._owners: Owners | None = None
+        if settings:
+            self._owners = process.owners.get(settings.database_url.get_secret_value())
         self._failure = config.problem
         self._is_not_starting = asyncio.Event()
         self._is_not_starting.set()
@@ -108,7 +111,9 @@ class Supervisor:
             return problems
         if self.database and (blockage := find_database_blockage(self.database)):
             return blockage
-        return [] if self.find_other_owner() else [self._explain_downtime()]
+        if self.find_other_owner():
+            return []
+        return [self._explain_downtime()]
 
     def _explain_downtime(self) -> Problem:
         if self.config.settings is None:
@@ -117,17 +122,26 @@ class Supervisor:
             if self._owners.problem:
                 return database_problem(self._owners.problem)
             return cluster_down(self._failure or self._describe_missing_owner())
-        return cluster_down(self._failure) if self._failure else STARTING
+        if self._failure:
+            return cluster_down(self._failure)
+        return STARTING
 
     def find_other_owner(self) -> str | None:
         """Return the URL of the worker that owns the cluster, unless that is this one."""
-        owner, settings = self._find_owner(), self.config.settings
-        is_other = owner and settings and owner.startswith("http") and owner != settings.own_url
-        return owner if is_other else None
+        owner = self._find_owner()
+        settings = self.config.settings
+        if not owner or settings is None:
+            return None
+        is_worker = owner.startswith("http")  # otherwise it is a console command
+        if is_worker and owner != settings.own_url:
+            return owner
+        return None
 
     def _find_owner(self) -> str | None:
         settings = self.config.settings
-        return self._owners.find(settings.postgres_schema) if self._owners and settings else None
+        if self._owners is None or settings is None:
+            return None
+        return self._owners.find(settings.postgres_schema)
 
     def _describe_missing_owner(self) -> str:
         if owner := self._find_owner():
@@ -140,26 +154,28 @@ class Supervisor:
         Raises the failure instead if the cluster `is_only` and waiting cannot help.
         """
         self._label_logs()
-        settings, stop = self.config.settings, self.stop
+        settings = self.config.settings
         if settings is None:
             log.error("the cluster's settings are invalid", reason=self._failure)
-        if (alert_settings := settings or self.config.alert_settings) is None:
+        alert_settings = settings or self.config.alert_settings
+        if alert_settings is None:
             return
-        alerts = ProblemAlerts(
-            alert_settings,
-            self.problems,
-            lambda: self.instance.app if self.instance else None,
-            now=self._process.now,
-        )
-        alerting = asyncio.create_task(alerts.run(stop))
+        alerts = ProblemAlerts(alert_settings, self.problems, self._find_app, now=self._process.now)
+        alerting = asyncio.create_task(alerts.run(self.stop))
         try:
-            await (self._keep_serving(settings, stop) if settings else stop.wait())
+            if settings:
+                await self._keep_serving(settings, self.stop)
+            else:
+                await self.stop.wait()
         finally:
             alerting.cancel()
             await asyncio.wait([alerting])
 
+    def _find_app(self) -> App | None:
+        return self.instance.app if self.instance else None
+
     async def _keep_serving(self, settings: Settings, stop: asyncio.Event) -> None:
-        delay = FIRST_RETRY_SECONDS
+        delay_seconds = FIRST_RETRY_SECONDS
         while not stop.is_set():
             if owners := self._owners:
                 await wait_for_first(stop.wait(), owners.wait_until(self._is_free))
@@ -167,23 +183,35 @@ class Supervisor:
             try:
                 await self._serve(settings)
             except ClusterOwnedError:
-                delay = FIRST_RETRY_SECONDS
+                delay_seconds = FIRST_RETRY_SECONDS
             except Exception as error:
                 if self.is_only and (isinstance(error, FatalError) or not self._owners):
                     raise
                 self._report(error)
                 was_healthy = time.monotonic() - started_at > MAX_RETRY_SECONDS
-                delay = FIRST_RETRY_SECONDS if was_healthy else min(2 * delay, MAX_RETRY_SECONDS)
+                if was_healthy:
+                    delay_seconds = FIRST_RETRY_SECONDS
+                else:
+                    delay_seconds = min(2 * delay_seconds, MAX_RETRY_SECONDS)
             else:
-                self._failure, delay = "", FIRST_RETRY_SECONDS
-            await wait_for_event(stop, delay)
+                self._failure = ""
+                delay_seconds = FIRST_RETRY_SECONDS
+            await wait_for_event(stop, delay_seconds)
 
     def _is_free(self) -> bool:
-        return not (self._owners and (self._owners.problem or self._find_owner()))
+        """Return whether this process may try to take the cluster: nobody is known to own it."""
+        if self._owners is None:
+            return True
+        return not self._owners.problem and not self._find_owner()
 
     def _is_evicted(self) -> bool:
-        """A writer that is stuck, or whose connection hangs, does not notice this by itself."""
-        return bool(self._owners and (self._owners.is_cut_off or self.find_other_owner()))
+        """Return whether another worker has, or may have, taken the cluster over.
+
+        A writer that is stuck, or whose connection hangs, does not notice this by itself.
+        """
+        if self._owners is None:
+            return False
+        return self._owners.is_cut_off or self.find_other_owner() is not None
 
     async def _serve(self, settings: Settings) -> None:
         """Start the cluster and serve it until `stop` is set or ownership is lost."""
@@ -192,11 +220,16 @@ class Supervisor:
             if instance is None:
                 return
             serving = asyncio.create_task(instance.serve())
-            stop, lost = self.stop, instance.app.database.lost
-            ends = [stop.wait(), lost.wait(), instance.stop.wait(), asyncio.wait([serving])]
+            lost = instance.app.database.lost
+            stop_conditions = [
+                self.stop.wait(),
+                lost.wait(),
+                instance.stop.wait(),
+                asyncio.wait([serving]),
+            ]
             if self._owners:
-                ends.append(self._owners.wait_until(self._is_evicted))
-            await wait_for_first(*ends)
+                stop_conditions.append(self._owners.wait_until(self._is_evicted))
+            await wait_for_first(*stop_conditions)
             self.instance = None
             instance.stop.set()
             if lost.is_set() or self._is_evicted():
@@ -222,14 +255,18 @@ class Supervisor:
 
     def _report(self, error: Exception) -> None:
         """Remember a failure for /readyz, and log it unless it is the same as the last one."""
-        is_expected = isinstance(error, FatalError | DatabaseUnavailableError)
-        failure = str(error) if is_expected else f"{type(error).__name__}, see the log"
+        if isinstance(error, FatalError | DatabaseUnavailableError):
+            failure = str(error)
+            exc_info = None
+        else:
+            failure = f"{type(error).__name__}, see the log"
+            exc_info = error
         if failure != self._failure:
-            log.error("the cluster failed", reason=failure, exc_info=None if is_expected else error)
+            log.error("the cluster failed", reason=failure, exc_info=exc_info)
         self._failure = failure
 
     def _log_refusal(self) -> None:
-        """Anybody can send the header, so this is logged rarely."""
+        """Log a forwarded request with a wrong signature, but rarely: anybody can send one."""
         if time.monotonic() >= self._next_refusal_log_at:
             self._next_refusal_log_at = time.monotonic() + REFUSAL_LOG_INTERVAL_SECONDS
             log.warning("a forwarded request is refused: do the workers' keys or clocks differ?")
@@ -242,7 +279,8 @@ class Supervisor:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Answer a request here, or forward it to the owner unless it was forwarded already."""
         self._label_logs()
-        request, settings = Request(scope, receive), self.config.settings
+        request = Request(scope, receive)
+        settings = self.config.settings
         is_forwarded = FORWARDED_HEADER in request.headers
         if is_forwarded and settings and not restore_client(request, settings):
             self._log_refusal()

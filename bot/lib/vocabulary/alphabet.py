@@ -12,6 +12,7 @@ CYRILLIC_BASIC_LETTERS = "А-я"
 YO_TO_YE = str.maketrans("ёЁ", "еЕ")
 """For `str.translate`. Most people write е for ё, so the two must compare as equal."""
 
+
 YO = "ё"
 YE = "е"
 
@@ -41,3 +42,6 @@ LETTERS_THAT_LOOK_LIKE_DIGITS = {
 
 NOUN_ENDING_LETTERS = "аеийоыяs"
 """The letters in which the forms of a noun differ: Russian vowels and й, and the English s."""
+
+SAMPLE_WORD = "Проверка"
+"""The word "check". The smoke test sends it to see that Cyrillic names and texts arrive intact."""
