@@ -1,0 +1,16 @@
+"""Email: notices go out by SMTP, and replies and bounces come in by IMAP.
+
+Going out, `channel` takes a screen from the outbox. `links` turns its buttons and files into
+signed links, `attachments` builds its calendar file, `rendering` makes the subject, text and HTML,
+`mime` builds the message, and `smtp` sends it.
+
+Coming in, `poller` fetches unread emails through `imap`. `parser` reads each of them, with the
+help of `body` and `bounces`. `inbound` passes it to the dispatcher like a chat message, after
+`reply_text` has removed the quotation of our own email.
+
+Anybody can write to the mailbox, so an email is parsed in a child process with limited memory and
+processor time. Its From header can be forged: the sender counts as verified only if our own mail
+server says so.
+
+A calendar file is the only attachment. Other files are linked, so that they can be recalled.
+"""

@@ -29,8 +29,10 @@ async def build_calendar_files(
         callback = codec.find(button.data)
         if not (isinstance(callback, GetGeneratedFile) and callback.name == CALENDAR_DOWNLOAD):
             continue
-        # The link serves those who never signed in, but has no staff rights.
-        for sender in (Sender(to, "", link_subject=subject_of(callback)), Sender(to, "")):
+        # A link works for somebody who has never signed in, but carries no staff rights.
+        as_link = Sender(to, "", link_subject=subject_of(callback))
+        as_person = Sender(to, "")
+        for sender in (as_link, as_person):
             press = IncomingUpdate(0, 0, sender, ButtonPress(button.data, ""))
             reply = await dispatcher.handle_read_only(press)
             if reply and reply.file:
@@ -41,7 +43,8 @@ async def build_calendar_files(
 
 
 def _media_type(calendar: bytes) -> str:
-    """Outlook adds or removes the event only if the media type names the method."""
+    """Return the media type with the file's method, without which Outlook ignores the event."""
     method = re.search(rb"\nMETHOD:([A-Z]{1,20})", calendar)
-    parameter = f"; method={method[1].decode()}" if method else ""
-    return f"text/calendar{parameter}; charset=utf-8"
+    if method is None:
+        return "text/calendar; charset=utf-8"
+    return f"text/calendar; method={method[1].decode()}; charset=utf-8"

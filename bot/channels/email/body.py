@@ -12,12 +12,17 @@ from html.parser import HTMLParser
 from itertools import count, repeat
 from typing import cast
 
+from bot.lib.vocabulary.email import CAPITAL_THEN_SMALL, SMALL_THEN_CAPITAL
+
 _HIDDEN_TAGS = frozenset({"style", "script", "title"})
 _STRUCK_TAGS = frozenset({"s", "del", "strike"})
 _BLOCK_TAG = re.compile(r"p|div|br|hr|li|d[dt]|tr|table|pre|blockquote|h\d")
 _WORD = re.compile(r"[^\W_]{2,}|~~|\|(?: \|)?")
-"""Includes the marks of struck text and of cells, which a plain alternative often lacks."""
-_CELL_START, _BREAK_IN_CELL = "\x1e", "\x1f"
+"""A word, or the mark of struck text or of a table cell, which a plain alternative often lacks."""
+_CELL_START = "\x1e"
+"""A control character that `_HtmlConverter` puts before each table cell, for `_format_row`."""
+_BREAK_IN_CELL = "\x1f"
+"""The same for a line break inside a cell."""
 _CALENDAR_COMMENT = re.compile(
     r'^COMMENT\b[^:\n]*:(.*)|RESPONSE-COMMENT=(?:"(.*?)"|([^;:]*))', re.MULTILINE
 )
@@ -33,15 +38,31 @@ def read_text(part: Message) -> str:
         text = decode_part(part)
         if part.get_content_subtype() == "html":
             return html_to_text(text)
-        has_columns = re.search(r"\S ?\t", text)
-        return re.sub(r"\t+", lambda tabs: " |" * len(tabs[0]) + " ", text) if has_columns else text
+        return _mark_columns(text)
     children = cast("list[Message]", part.get_payload()) if part.is_multipart() else []
     texts = [read_text(child).strip() for child in children]
     if part.get_content_subtype() == "alternative":
         return _merge_alternatives(texts)
     if children and part.get_content_type() == "message/rfc822":
-        texts[:0] = [read_header(children[0], name) for name in ("From", "Subject")]
-    return "\n\n".join(filter(None, texts))
+        attached_email = children[0]
+        texts = [
+            read_header(attached_email, "From"),
+            read_header(attached_email, "Subject"),
+            *texts,
+        ]
+    return "\n\n".join(text for text in texts if text)
+
+
+def _mark_columns(text: str) -> str:
+    """Write each tab as "|", as between the cells of an HTML table, unless tabs only indent."""
+    has_columns = re.search(r"\S ?\t", text)
+    if not has_columns:
+        return text
+
+    def to_separators(tabs: re.Match[str]) -> str:
+        return " |" * len(tabs[0]) + " "
+
+    return re.sub(r"\t+", to_separators, text)
 
 
 def is_text(part: Message) -> bool:
@@ -54,11 +75,11 @@ def _merge_alternatives(versions: list[str]) -> str:
     """Return the first version with all the words, else the last plus the lines that it lacks."""
     merged = ""
     for version in reversed(versions):
-        known = _words(merged)
-        if version and known <= _words(version):
+        known_words = _words(merged)
+        if version and known_words <= _words(version):
             merged = version
         else:
-            missing = [line for line in version.splitlines() if _words(line) - known]
+            missing = [line for line in version.splitlines() if _words(line) - known_words]
             merged = "\n".join([merged, *missing])
     return merged
 
@@ -79,15 +100,21 @@ def calendar_reply(part: Message) -> tuple[str, int, str] | None:
     The status is "accepted", "declined" or "tentative". Source: RFC 5546, 3.2.3.
     """
     content = _unfold(part)
-    uid, status = _CALENDAR_UID.search(content), _CALENDAR_STATUS.search(content)
-    if not (status and re.search(r"(?im)^METHOD:REPLY", content)):
+    status_match = _CALENDAR_STATUS.search(content)
+    is_reply = re.search(r"(?im)^METHOD:REPLY", content)
+    if not (status_match and is_reply):
         return None
-    version = re.search(r"(?im)^SEQUENCE:(\d{1,9})", content)
-    return uid[1] if uid else "", int(version[1]) if version else 0, status[1].lower()
+    uid_match = _CALENDAR_UID.search(content)
+    uid = uid_match[1] if uid_match else ""
+    version_match = re.search(r"(?im)^SEQUENCE:(\d{1,9})", content)
+    version = int(version_match[1]) if version_match else 0
+    return uid, version, status_match[1].lower()
 
 
 def _unfold(part: Message) -> str:
-    return _decode(re.sub(rb"\r?\n[ \t]", b"", read_bytes(part)), part.get_content_charset())
+    """Return a calendar's text with its continued lines joined (RFC 5545, 3.1)."""
+    content = re.sub(rb"\r?\n[ \t]", b"", read_bytes(part))
+    return _decode(content, part.get_content_charset())
 
 
 def read_header(part: Message, name: str) -> str:
@@ -96,8 +123,13 @@ def read_header(part: Message, name: str) -> str:
         chunks = decode_header(part.get(name, ""))
     except HeaderParseError:
         chunks = [(str(part[name]), None)]
-    texts = (data if isinstance(data, str) else _decode(data, charset) for data, charset in chunks)
-    return " ".join("".join(texts).split())
+    header = ""
+    for data, charset in chunks:
+        if isinstance(data, str):
+            header += data
+        else:
+            header += _decode(data, charset)
+    return " ".join(header.split())
 
 
 def read_bytes(part: Message) -> bytes:
@@ -116,12 +148,17 @@ def _decode(content: bytes, charset: str | None) -> str:
     with suppress(LookupError, ValueError):
         return content.decode(charset or "utf-8")
     utf8 = content.decode(errors="replace")
-    if utf8.count("\ufffd") * 4 <= len(re.findall(r"[^\0-\x7f]", utf8)):  # at most slightly damaged
+    damaged_count = utf8.count("\ufffd")
+    non_ascii_count = len(re.findall(r"[^\0-\x7f]", utf8))
+    if damaged_count * 4 <= non_ascii_count:  # it is UTF-8, at most slightly damaged
         return utf8
-    # KOI8-R read as Windows-1251 has its cases swapped: «Буду» becomes «вХДХ».
+    # KOI8-R read as Windows-1251 has its cases swapped: «Буду» ("I will come") becomes «вХДХ».
     cp1251 = content.decode("cp1251", "replace")
-    is_swapped = len(re.findall(r"[а-я][А-Я]", cp1251)) > len(re.findall(r"[А-Я][а-я]", cp1251))
-    return content.decode("koi8-r") if is_swapped else cp1251
+    swapped_count = len(re.findall(SMALL_THEN_CAPITAL, cp1251))
+    normal_count = len(re.findall(CAPITAL_THEN_SMALL, cp1251))
+    if swapped_count > normal_count:
+        return content.decode("koi8-r")
+    return cp1251
 
 
 def html_to_text(markup: str) -> str:
@@ -132,21 +169,34 @@ def html_to_text(markup: str) -> str:
     converter = _HtmlConverter()
     converter.feed(markup.replace("<![", "<!"))  # HTMLParser raises on an unknown marked section
     converter.close()
-    text = "\n".join(map(_format_row, "".join(converter.chunks).split("\n")))
-    return "\n".join(
-        " ".join(line.split()) for line in text.split("\n") if re.search(r"[^\s>|]", line)
-    )
+    lines = []
+    for row in "".join(converter.chunks).split("\n"):
+        for line in _format_row(row).split("\n"):
+            has_content = re.search(r"[^\s>|]", line)
+            if has_content:
+                lines.append(" ".join(line.split()))
+    return "\n".join(lines)
 
 
 def _format_row(line: str) -> str:
     """Keep a table row on one line, empty cells included. A single cell is only page layout."""
     prefix, *cells = line.split(_CELL_START)
-    line_break = " / " if len(cells) > 1 else "\n> " if prefix.startswith(">") else "\n"
-    texts = (line_break.join(filter(str.strip, cell.split(_BREAK_IN_CELL))) for cell in cells)
+    if len(cells) > 1:
+        line_break = " / "
+    elif prefix.startswith(">"):
+        line_break = "\n> "
+    else:
+        line_break = "\n"
+    texts = []
+    for cell in cells:
+        cell_lines = [text for text in cell.split(_BREAK_IN_CELL) if text.strip()]
+        texts.append(line_break.join(cell_lines))
     return f"{prefix} {' | '.join(texts)}"
 
 
 class _HtmlConverter(HTMLParser):
+    """Collects the text of an HTML document in `chunks`, with marks for its structure."""
+
     def __init__(self) -> None:
         super().__init__()
         self.chunks: list[str] = []
@@ -158,23 +208,27 @@ class _HtmlConverter(HTMLParser):
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         self._open_tag = tag
-        self._quote_depth += tag == "blockquote"
+        if tag == "blockquote":
+            self._quote_depth += 1
         self._mark_boundary(tag)
         if tag == "a":
             self._url = (dict(attrs).get("href") or "").removeprefix("mailto:")
         elif tag in {"td", "th"}:
             self.chunks.append(_CELL_START)
             self._is_in_cell = True
-        elif tag in {"ol", "ul"}:
+        elif tag == "ol":
             start = re.match(r"\d{1,9}", dict(attrs).get("start") or "")
-            numbers = (f"{number}. " for number in count(int(start[0]) if start else 1))
-            self._list_markers.append(numbers if tag == "ol" else repeat(""))
+            first_number = int(start[0]) if start else 1
+            self._list_markers.append(f"{number}. " for number in count(first_number))
+        elif tag == "ul":
+            self._list_markers.append(repeat(""))
         elif tag == "li" and self._list_markers:
             self.chunks.append(next(self._list_markers[-1]))
 
     def handle_endtag(self, tag: str) -> None:
         self._open_tag = ""
-        self._quote_depth -= tag == "blockquote"
+        if tag == "blockquote":
+            self._quote_depth -= 1
         self._mark_boundary(tag)
         if tag == "a" and self._url:
             self.chunks.append(f" ({self._url})")
@@ -183,17 +237,22 @@ class _HtmlConverter(HTMLParser):
             self._list_markers.pop()
 
     def handle_data(self, data: str) -> None:
-        if data.strip() == self._url:
+        if data.strip() == self._url:  # the label is the address itself, so do not repeat it
             self._url = ""
-        if self._open_tag not in _HIDDEN_TAGS:
-            self.chunks.append(data if self._open_tag == "pre" else data.replace("\n", " "))
+        if self._open_tag == "pre":
+            self.chunks.append(data)
+        elif self._open_tag not in _HIDDEN_TAGS:
+            self.chunks.append(data.replace("\n", " "))
 
     def _mark_boundary(self, tag: str) -> None:
         if tag in {"tr", "table", "blockquote", "pre"}:
             self._is_in_cell = False
-        if _BLOCK_TAG.fullmatch(tag) and self._is_in_cell:
+        is_block = _BLOCK_TAG.fullmatch(tag)
+        if is_block and self._is_in_cell:
             self.chunks.append(_BREAK_IN_CELL)
-        elif _BLOCK_TAG.fullmatch(tag):
-            self.chunks.append("\n> " if self._quote_depth > 0 else "\n")
+        elif is_block and self._quote_depth > 0:
+            self.chunks.append("\n> ")
+        elif is_block:
+            self.chunks.append("\n")
         elif tag in _STRUCK_TAGS:
             self.chunks.append("~~")

@@ -4,49 +4,23 @@ from __future__ import annotations
 
 import re
 from email.message import Message
-from itertools import takewhile
 
 from bot.channels.email.body import decode_part, read_header
+from bot.lib.vocabulary import email as vocabulary
 
 MAX_REPORT_CHARS = 20_000
 
 ADDRESS = re.compile(r"[\w.+'-]{1,64}@[\w.-]{1,250}\w")
 _MAIL_SERVER = re.compile(r"mailer.?daemon|mdaemon@|mail.delivery|<>|^$")
-_REPLY_SUBJECT = re.compile(r"(?:re|ответ|fwd?) ?:")
+_REPLY_SUBJECT = re.compile(rf"{vocabulary.REPLY_PREFIX} ?:")
 
-_NO_SUCH_MAILBOX = re.compile(
-    r"(?<![\d.])5\.1\.(?:1|2|3|6|10)\b(?!\.\d)"
-    r"|\b(?:no such|unknown|invalid|not a (?:valid|known)) (?:local )?(?:user|mailbox|recipient)"
-    r"|\b(?:user|mail ?box|recipient|rcpt|account|address)(?: is| was)? "
-    r"(?:unknown|not found|not known|not listed|does not exist|doesn't exist)"
-    r"|no mail ?box (?:here|found|available)|no account by that name"
-    r"|user doesn't have a|(?:пользователь|ящик|адрес) не (?:найден|существует)"
-)
-_NO_SUCH_DOMAIN = re.compile(
-    r"\bunroute?able (?:mail )?(?:address|domain)|\bnxdomain\b|\bnull ?mx\b"
-    r"|\b(?:no such|unknown|invalid|non ?existent) (?:recipient |destination )?(?:host|domain)\b"
-    r"|\b(?:host|domain)(?: name)?(?: \S+\.\S+)?(?: is| was)? "
-    r"(?:unknown|not found|does not exist|doesn't exist)|домен не (?:найден|существует)"
-)
-_TEMPORARY_FAILURE = re.compile(r"(?<![\d.])4\.\d\.\d\b(?!\.\d)|try again|temporar")
-_OTHER_REASON = re.compile(
-    r"\bspam (?:message|detected)|as spam|b(?:lack|lock)list|quota|(?:box|is) full"
-    r"|sender (?:address|verif|rejected|unknown)"
-    r"|size (?:limit|exceed)|too (?:large|big)|\b(?:spf|dmarc) (?:check|fail|policy)|suspend"
-    r"|account is disabled"
-    r"|\b(?:helo|ehlo) command|client host|sender(?:'s)? domain|domain of sender"
-    r"|(?<![\d.])5\.1\.[78]\b(?!\.\d)"
-)
-_BOUNCE_SUBJECT = re.compile(r"returned mail|undeliver(?:able|ed mail)|mail delivery fail")
-_FAILURE = re.compile(
-    r"undeliver|fail(?:ed|ure)|rejected|(?:not|n't) (?:be )?deliver|не доставлено"
-)
-_DELAY = re.compile(
-    r"\A.*(?:warning|delay)|warning (?:message )?only|only a (?:temporary failure|warning)"
-    r"|not yet been delivered|has been delayed|will (?:be retried|retry|keep trying|continue)"
-    r"|доставка (?:\w+ )?(?:задерж|отложена)|(?:пока|ещ[её]) не (?:было )?доставлено"
-    r"|попытки (?:доставки )?(?:будут )?продолж"
-)
+_NO_SUCH_MAILBOX = re.compile(vocabulary.NO_SUCH_MAILBOX)
+_NO_SUCH_DOMAIN = re.compile(vocabulary.NO_SUCH_DOMAIN)
+_TEMPORARY_FAILURE = re.compile(vocabulary.TEMPORARY_FAILURE)
+_OTHER_REASON = re.compile(vocabulary.OTHER_REJECTION)
+_BOUNCE_SUBJECT = re.compile(vocabulary.BOUNCE_SUBJECT)
+_FAILURE = re.compile(vocabulary.DELIVERY_FAILURE)
+_DELAY = re.compile(vocabulary.DELIVERY_DELAY)
 _HARMLESS_ACTIONS = frozenset({"delayed", "delivered", "deliverable", "relayed", "expanded"})
 _RETURNED_HEADERS = re.compile(r"^(?:received|return-path|dkim-signature):", re.MULTILINE)
 
@@ -70,25 +44,42 @@ def read_failure_report(message: Message) -> str | None:
     Returns None for any other email, including delay warnings, read receipts and absence notices.
     The fields of RFC 3464 decide where they are present.
     """
-    lines = [read_header(message, name) for name in ("Subject", "X-Failed-Recipients")]
-    for part in takewhile(lambda part: "rfc822" not in part.get_content_type(), message.walk()):
+    report = _read_report_text(message)
+    if _is_from_mail_server(message, report) and _reports_failure(report):
+        return report
+    return None
+
+
+def _read_report_text(message: Message) -> str:
+    """Return the subject and all that precedes the returned email, in lower case."""
+    lines = [read_header(message, "Subject"), read_header(message, "X-Failed-Recipients")]
+    for part in message.walk():
+        if "rfc822" in part.get_content_type():
+            break
         if part is not message:  # delivery status fields are parsed as headers
             lines += [f"{name}: {value}" for name, value in part.items()]
         if part.get_content_maintype() in {"text", "message", "multipart"}:
             lines.append(decode_part(part))
-    report = _RETURNED_HEADERS.split("\n".join(lines)[:MAX_REPORT_CHARS].lower())[0]
+    text = "\n".join(lines)[:MAX_REPORT_CHARS].lower()
+    return _RETURNED_HEADERS.split(text)[0]  # some servers paste the email into their text
+
+
+def _is_from_mail_server(message: Message, report: str) -> bool:
     sender = read_header(message, "From").lower()
-    is_from_server = (
-        "X-Failed-Recipients" in message
-        or "delivery-status" in read_header(message, "Content-Type")
-        or _MAIL_SERVER.search(sender)
-        or (re.search(r"post.?master", sender) and not _REPLY_SUBJECT.match(report))
-        or _BOUNCE_SUBJECT.match(report)
-        or (
-            read_header(message, "Return-Path") in {"<>", "<MAILER-DAEMON>"}
-            and _FAILURE.search(report)
-        )
-    )
+    if "X-Failed-Recipients" in message or "delivery-status" in read_header(
+        message, "Content-Type"
+    ):
+        return True
+    if _MAIL_SERVER.search(sender) or _BOUNCE_SUBJECT.match(report):
+        return True
+    if re.search(r"post.?master", sender) and not _REPLY_SUBJECT.match(report):
+        return True  # with "Re:", the postmaster is a person who answers us
+    has_no_return_path = read_header(message, "Return-Path") in {"<>", "<MAILER-DAEMON>"}
+    return has_no_return_path and bool(_FAILURE.search(report))
+
+
+def _reports_failure(report: str) -> bool:
     actions = re.findall(r"^action: *(\w+)", report, re.MULTILINE)
-    has_failed = {*actions} - _HARMLESS_ACTIONS if actions else not _DELAY.search(report)
-    return report if is_from_server and has_failed else None
+    if actions:
+        return any(action not in _HARMLESS_ACTIONS for action in actions)
+    return not _DELAY.search(report)

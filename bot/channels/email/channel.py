@@ -105,40 +105,44 @@ class EmailChannel:
         if rendered.page_count > 1:
             whole_list = RenderedButton(translate(Text("page-read-more")), rendered.source)
             rendered = replace(rendered, actions=(whole_list, *rendered.actions))
-        has_never_signed_in = recipient is not None and not recipient.has_signed_in
-        footer = [Text("email-footer-reply")] if self.accepts_replies else []
-        if recipient and has_never_signed_in:
-            footer += _describe_listings(store, recipient)
-        stop_label = translate(Text("email-stop-not-me" if has_never_signed_in else "email-stop"))
+        footer = []
+        if self.accepts_replies:
+            footer.append(Text("email-footer-reply"))
+        stop_button = None
+        if recipient:
+            if recipient.has_signed_in:
+                stop_label = Text("email-stop")
+            else:
+                footer += _describe_listings(store, recipient)
+                stop_label = Text("email-stop-not-me")
+            stop_button = RenderedButton(translate(stop_label), "", links.stop_url)
         email = render_email(
             rendered,
             to_url=links.to_url,
             footer=" ".join(map(translate, footer)),
             preface=preface,
-            stop=RenderedButton(stop_label, "", links.stop_url) if recipient else None,
+            stop=stop_button,
         )
-        return replace(
-            email,
-            subject=f"Re: {thread.reply_subject}" if thread.reply_subject else email.subject,
-            message_id=thread.message_id,
-            in_reply_to=thread.in_reply_to,
-        )
+        if thread.reply_subject:
+            email = replace(email, subject=f"Re: {thread.reply_subject}")
+        return replace(email, message_id=thread.message_id, in_reply_to=thread.in_reply_to)
 
     async def send_alone(self, to: Address, rendered: RenderedScreen) -> None:
         """Send a code or an account notice: outside any thread, and with plain links."""
-        app = self.app
-        email = render_email(
-            rendered,
-            to_url=lambda data: app.public_url + urls.to_path(app.renderer.codec, data),
-            footer="",
-        )
+
+        def to_url(data: str) -> str:
+            return self.app.public_url + urls.to_path(self.app.renderer.codec, data)
+
+        email = render_email(rendered, to_url=to_url, footer="")
         await self.mailer.send(to, email)
 
     async def reply_to_unknown_sender(self, to: Address, in_reply_to: str) -> None:
         """Send a fixed reply that explains how to sign in; raises DeliveryError on failure."""
-        is_open = self.app.cluster.get().is_open
-        how_to_sign_in = Text.of("email-from-stranger", address=self.app.public_url)
-        body = self.app.in_default_language(how_to_sign_in if is_open else Text("start-not-open"))
+        if self.app.cluster.get().is_open:
+            text = Text.of("email-from-stranger", address=self.app.public_url)
+        else:
+            text = Text("start-not-open")
+        body = self.app.in_default_language(text)
         subject = self.app.in_default_language(Text("email-from-stranger-subject"))
         await self.mailer.send(to, OutgoingEmail(subject, body, in_reply_to=in_reply_to))
 
@@ -162,6 +166,8 @@ def _describe_listings(store: Store, recipient: EmailRecipient) -> list[Text]:
     for listing in store.listings.list_for_person(recipient.person_id):
         organisation = store.organisations.get(listing.organisation_id).name
         name = store.people.get(listing.listed_by).name if listing.listed_by else None
-        key = "email-listed-by" if name else "email-listed"
-        texts.append(Text.of(key, name=name or "", organisation=organisation))
+        if name:
+            texts.append(Text.of("email-listed-by", name=name, organisation=organisation))
+        else:
+            texts.append(Text.of("email-listed", organisation=organisation))
     return texts

@@ -47,8 +47,9 @@ class ImapClient:
             unread = await run_in_thread(client.uids, AND(seen=False))
             for uid in sorted(unread, key=int)[:MAX_EMAILS_PER_POLL]:  # SEARCH has no order
                 self._fetch_attempts[uid] += 1
-                can_fetch = self._fetch_attempts[uid] <= MAX_FETCH_ATTEMPTS
-                content = await run_in_thread(_fetch_by_uid, client, uid) if can_fetch else b""
+                content = b""
+                if self._fetch_attempts[uid] <= MAX_FETCH_ATTEMPTS:
+                    content = await run_in_thread(_fetch_by_uid, client, uid)
                 del self._fetch_attempts[uid]
                 flags = [MailMessageFlags.SEEN]
                 if not await handle(uid, content):
@@ -67,7 +68,9 @@ class ImapClient:
         """
         async with self._session() as client:
             uids = await run_in_thread(client.uids, AND(subject=subject))
-            return await run_in_thread(_fetch_by_uid, client, uids[0]) if uids else b""
+            if not uids:
+                return b""
+            return await run_in_thread(_fetch_by_uid, client, uids[0])
 
     @asynccontextmanager
     async def _session(self) -> AsyncIterator[BaseMailBox]:
@@ -79,14 +82,17 @@ class ImapClient:
                 await run_in_thread(client.logout)
 
     def _connect(self) -> BaseMailBox:
-        host, is_tls = self._url.hostname or "", self._url.scheme == "imaps"
-        port = self._url.port or (993 if is_tls else 143)
+        host = self._url.hostname or ""
+        is_tls = self._url.scheme == "imaps"
+        default_port = 993 if is_tls else 143
+        port = self._url.port or default_port
         if is_loopback(host) and not is_tls:
             return MailBoxUnencrypted(host, port, timeout=IMAP_TIMEOUT_SECONDS)
         # Without an explicit context, imaplib verifies neither the certificate nor the host name.
         context = ssl.create_default_context()
         if is_loopback(host):  # its certificate is rarely issued for that name
-            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+            context.check_hostname = False
+            context.verify_mode = ssl.CERT_NONE
         client_class = MailBox if is_tls else MailBoxStartTls
         return client_class(host, port, timeout=IMAP_TIMEOUT_SECONDS, ssl_context=context)
 
@@ -102,7 +108,10 @@ class ImapClient:
 
 
 def _fetch_by_uid(client: BaseMailBox, uid: str) -> bytes:
-    """Use imaplib directly, because `BaseMailBox.fetch` would parse the email in this process."""
+    """Return an email's raw content without marking it as read.
+
+    This uses imaplib directly, because `BaseMailBox.fetch` would parse the email in this process.
+    """
     _, items = client.client.uid("FETCH", uid, f"(BODY.PEEK[]<0.{MAX_EMAIL_BYTES + 1}>)")
     return b"".join(item[1] for item in items if isinstance(item, tuple))
 

@@ -95,8 +95,13 @@ class EmailReceiver:
         if email.is_auto_reply or not email.address:
             return email.is_automatic
         facts = await self.database.read(lambda store: store.people.find_role_facts(email.sender))
-        listed = None if facts else await self.database.read(partial(_find_listed, email))
-        person = facts.person if facts else listed
+        person: Person | None
+        if facts:
+            person = facts.person
+            link_subject = None
+        else:  # somebody who has never signed in may do only what an emailed link may
+            person = await self.database.read(partial(_find_listed_person, email))
+            link_subject = NO_SUBJECT
         if person is None:
             if not (email.is_from_list or email.is_automatic):
                 await self._reply_to_unknown_sender(email)
@@ -108,12 +113,15 @@ class EmailReceiver:
             if is_recorded and not (email.text or email.attachments):
                 return True
             email = replace(email, text=f"{summary}\n\n{email.text}".strip())
+        sender = Sender(email.sender, person.name or "", link_subject=link_subject)
+        return await self._dispatch(email, sender, person.id)
+
+    async def _dispatch(self, email: IncomingEmail, sender: Sender, person_id: int) -> bool:
+        """Hand an email to the handlers, save its files and reply; False if it was not taken."""
         email = await self.database.read(partial(_mask_secret_codes, email))
-        person_id = person.id
         event, files = await self.database.read(partial(self._build_event, email, person_id))
         # Not the Message-ID alone, which a forger could guess and use first.
         update_id = derive_update_id(self._hash_for(email, f"{email.message_id} {email.text}"))
-        sender = Sender(email.sender, person.name or "", link_subject=None if facts else NO_SUBJECT)
         reply = await self.dispatcher.handle(IncomingUpdate(update_id, 0, sender, event))
         for file, content in files.items():
             if await self.database.read(partial(_is_awaited, file)):
@@ -151,7 +159,8 @@ class EmailReceiver:
             reply = await self.dispatcher.handle(
                 IncomingUpdate(derive_update_id(key), 0, sender, press)
             )
-            is_recorded = is_recorded and reply is not None and not reply.refused
+            if reply is None or reply.refused:
+                is_recorded = False
         title = meeting.title if meeting else None
         summary = Text.of("rsvp-from-calendar", status=email.calendar_status, title=title)
         return is_recorded, self.app.in_default_language(summary)
@@ -168,19 +177,19 @@ class EmailReceiver:
         """Return the event and its unsaved files. A shortened text is also attached in full."""
         quote, original = self._find_quote(email, person_id, store)
         text = remove_quotation(email.text[:MAX_TEXT_CHARS], original, self.sender_names)
-        if is_shortened := len(email.text) > MAX_TEXT_CHARS:
+        is_shortened = len(email.text) > MAX_TEXT_CHARS
+        if is_shortened:
             text = f"{text}…\n\n{self.app.in_default_language(Text('inbox-shortened'))}"
         files = self._read_files(email, person_id, store, with_full_text=is_shortened)
         full_text = next(iter(files)) if is_shortened else None
-        valid = [
-            file
-            for file, content in files.items()
-            if file is full_text or content_matches_extension(file.name, content)
-        ]
+        valid_files = []
+        for file, content in files.items():
+            if file is full_text or content_matches_extension(file.name, content):
+                valid_files.append(file)
         quota = remaining_bytes(
             store, email.sender, self.now(), is_unverified=not email.is_verified, owner_id=person_id
         )
-        accepted = _select_files(valid, quota)
+        accepted = _select_files(valid_files, quota)
 
         if not normalise_text(text):
             text = normalise_text(email.subject) or "—"
@@ -221,14 +230,16 @@ class EmailReceiver:
 
     def _find_quote(self, email: IncomingEmail, person_id: int, store: Store) -> tuple[Quote, str]:
         """Return the email being answered and its text; empty unless we sent it to this person."""
-        for delivery in map(store.emails.find_by_message_id, email.referenced_ids):
-            if delivery and delivery.person_id == person_id and delivery.body:
-                words = CodeMask(store).text(
-                    strip_html(RenderedScreen.from_json(delivery.body).html)
-                )
-                subject = message_subject(self.app, delivery)
-                quote = Quote(words, subject if subject.type else None)
-                return quote, self.channel.plain_text(store, email.sender, delivery)
+        for message_id in email.referenced_ids:
+            delivery = store.emails.find_by_message_id(message_id)
+            if delivery is None or delivery.person_id != person_id or not delivery.body:
+                continue
+            sent_html = RenderedScreen.from_json(delivery.body).html
+            sent_text = CodeMask(store).text(strip_html(sent_html))
+            subject = message_subject(self.app, delivery)
+            known_subject = subject if subject.type else None
+            original = self.channel.plain_text(store, email.sender, delivery)
+            return Quote(sent_text, known_subject), original
         return Quote("", None), ""
 
     def _hash_for(self, email: IncomingEmail, value: str) -> str:
@@ -259,7 +270,8 @@ class EmailReceiver:
 
         The fixed text and the daily limits make forged senders useless for relaying spam.
         """
-        kind, now = "unknown sender reply", self.now()
+        kind = "unknown sender reply"
+        now = self.now()
         sent_count = await self.database.read(lambda store: store.rate_limits.count(kind, "", now))
         if sent_count >= MAX_UNKNOWN_SENDERS_PER_DAY or not await self._claim_daily_reply(email):
             return
@@ -284,12 +296,15 @@ def _mask_secret_codes(email: IncomingEmail, store: Store) -> IncomingEmail:
     return replace(email, subject=mask.text(email.subject), text=mask.text(email.text))
 
 
-def _find_listed(email: IncomingEmail, store: Store) -> Person | None:
+def _find_listed_person(email: IncomingEmail, store: Store) -> Person | None:
+    """Return the sender if they are a meeting's guest or are listed for an organisation."""
     person = store.people.find_by_address(email.sender)
     if person is None:
         return None
     is_guest = store.meetings.list_ids_of_guest(person.id)
-    return person if is_guest or store.organisations.list_for_person(person.id) else None
+    if is_guest or store.organisations.list_for_person(person.id):
+        return person
+    return None
 
 
 def _is_awaited(file: NewFile, store: Store) -> bool:
@@ -298,6 +313,7 @@ def _is_awaited(file: NewFile, store: Store) -> bool:
 
 
 def _select_files(files: Iterable[NewFile], bytes_left: int) -> list[NewFile]:
+    """Return up to MAX_ATTACHMENTS files, skipping those too large or over the sender's quota."""
     selected = []
     for file in files:
         if file.size <= min(bytes_left, MAX_FILE_BYTES):

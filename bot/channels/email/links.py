@@ -29,7 +29,9 @@ class LinkBuilder:
     @property
     def stop_url(self) -> str:
         """The page that stops the mail; "" if the address is nobody's."""
-        return self._url(NO_SUBJECT, STOP_PATH) if self.recipient else ""
+        if self.recipient is None:
+            return ""
+        return self._url(NO_SUBJECT, STOP_PATH)
 
     def to_url(self, callback_data: str) -> str:
         """Return the link of a button, which is signed for that button's subject only."""
@@ -42,10 +44,10 @@ class LinkBuilder:
         """Replace a message's files with links, or with their names if it is about nothing."""
         if not rendered.files:
             return rendered
-        codec, files = self.app.renderer.codec, self.store.files.list_by_reference(rendered.files)
+        files = self.store.files.list_by_reference(rendered.files)
         subject = message_subject(self.app, delivery) if delivery else NO_SUBJECT
         if subject.type in self.app.features.record_types:
-            return with_file_links(rendered, subject, files, codec)
+            return with_file_links(rendered, subject, files, self.app.renderer.codec)
         block = RenderedBlock("text", "\n".join(html.escape(file.name) for file in files))
         return replace(rendered, document="", blocks=(*rendered.blocks, block))
 
@@ -60,7 +62,13 @@ def message_subject(app: AppContext, delivery: OutboxEmail) -> Subject:
     """Return what a message is about; without `about`, the subject of its first button with one."""
     if delivery.subject_type and delivery.subject_id:
         return Subject(delivery.subject_type, delivery.subject_id)
-    buttons = RenderedScreen.from_json(delivery.body).all_buttons if delivery.body else ()
-    callbacks = filter(None, (app.renderer.codec.find(button.data) for button in buttons))
-    subjects = map(subject_of, callbacks)
-    return next((each for each in subjects if find_subject_page(app, each)), NO_SUBJECT)
+    if not delivery.body:
+        return NO_SUBJECT
+    for button in RenderedScreen.from_json(delivery.body).all_buttons:
+        callback = app.renderer.codec.find(button.data)
+        if callback is None:
+            continue
+        subject = subject_of(callback)
+        if find_subject_page(app, subject):
+            return subject
+    return NO_SUBJECT

@@ -15,7 +15,10 @@ from bot.channels.email.rendering import Attachment, OutgoingEmail
 
 _MAX_ENCODED_WORD_BYTES = 39
 _POLICY = SMTP.clone(refold_source="none")
-"""The default would fold a long raw header, such as a URL or a message id, into encoded words."""
+"""The policy that leaves raw headers alone.
+
+The default one would fold a long header, such as a URL or a message id, into encoded words.
+"""
 
 
 def build_mime_message(
@@ -33,7 +36,10 @@ def build_mime_message(
     message.set_raw("To", to)
     message["Date"] = format_datetime(sent_at)
     message["Message-ID"] = _full_message_id(email.message_id or make_msgid(domain=domain), domain)
-    message["Auto-Submitted"] = "auto-replied" if email.is_auto_reply else "auto-generated"
+    if email.is_auto_reply:
+        message["Auto-Submitted"] = "auto-replied"
+    else:
+        message["Auto-Submitted"] = "auto-generated"
     if email.in_reply_to:
         for header in ("In-Reply-To", "References"):
             message.set_raw(header, _full_message_id(email.in_reply_to, domain))
@@ -77,7 +83,9 @@ def _split_for_encoding(text: str) -> Iterator[str]:
 
 
 def _full_message_id(message_id: str, domain: str) -> str:
-    return message_id if message_id.startswith("<") else f"<{message_id}@{domain}>"
+    if message_id.startswith("<"):
+        return message_id
+    return f"<{message_id}@{domain}>"
 
 
 def _attach(message: EmailMessage, file: Attachment) -> None:

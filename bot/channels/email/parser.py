@@ -21,16 +21,17 @@ from imap_tools import MailAttachment
 from bot.channels.email import body, bounces
 from bot.lib.address import EMAIL, Address
 from bot.lib.limited_process import LimitExceededError, run_limited
+from bot.lib.vocabulary.email import AUTO_REPLY_SUBJECT, REPLY_PREFIX
 
 MAX_EMAIL_BYTES = 30 * 1024 * 1024
-"""Enough for an attachment of 20 MB in base64."""
+"""The size limit of an email, which is enough for an attachment of 20 MB in base64."""
 
 MAX_PARTS = 200
-"""Also the limit of nesting, since every level is a part."""
+"""The most MIME parts in an email. It limits nesting too, since every level is a part."""
 
 MAX_HEADER_CHARS = 4000
 BASE_CPU_SECONDS = 3
-"""An email gets one more second for each megabyte."""
+"""The processor time for parsing an email, which gets one more second for each megabyte."""
 
 MAX_MESSAGE_ID_CHARS = 300
 MAX_SUBJECT_CHARS = 500
@@ -42,9 +43,8 @@ _SIGN_IN_CODE = re.compile(r"(?<![0-9])(?=([0-9](?:[\s-]?[0-9]){7})(?![0-9]))")
 _OUR_MESSAGE_ID = r"\b([0-9]{1,15}\.[0-9a-f]{20})@"
 _CALENDAR_TYPES = ("text/calendar", "application/ics")
 _AUTO_REPLY_HEADERS = ("X-Autoreply", "X-Autorespond", "X-Auto-Reply")
-_AUTO_REPLY_SUBJECT = re.compile(
-    r"(?:автоответ|автоматический ответ|auto(?:matic)?[- ]?reply|out of office)\b", re.IGNORECASE
-)
+_AUTO_REPLY_SUBJECT = re.compile(AUTO_REPLY_SUBJECT, re.IGNORECASE)
+_REPLY_PREFIXES = re.compile(rf"^(?:\s*{REPLY_PREFIX}\s*:)+", re.IGNORECASE)
 _QUOTED_STRING = re.compile(r'"(?:\\.|[^"\\])*"|\\.')
 _INNERMOST_COMMENT = re.compile(r"\([^()]*\)")
 _FAILED_CHECK = re.compile(r"\b(?:dmarc|dkim|spf)=(?:hard)?fail", re.IGNORECASE)
@@ -56,25 +56,27 @@ _PASSED_CHECK = re.compile(
 
 @dataclass(frozen=True)
 class IncomingEmail:
+    """An email other than a bounce, reduced to plain values that can leave the child process."""
+
     address: str
-    """The sender's, in lower case; "" unless there is exactly one."""
+    """The sender's address in lower case; "" unless there is exactly one."""
     message_id: str
-    """With angle brackets. Derived from the content if the header is missing or invalid."""
+    """The id in angle brackets; derived from the content if the header is missing or invalid."""
     subject: str
-    """Without "Re:" and "Fwd:" prefixes."""
+    """The subject without "Re:" and "Fwd:" prefixes."""
     text: str
-    """All of it, including quotations."""
+    """The whole text, including quotations."""
     referenced_ids: Sequence[str] = ()
     """Local parts of the ids of our emails in the same thread, newest first."""
     attachments: Sequence[tuple[str, str]] = ()
     """Names and contents in base64, which is decoded only if the sender is known."""
     is_automatic: bool = False
-    """Sent by a program; replying could start a loop."""
+    """Whether a program sent it, so that replying could start a loop."""
     is_auto_reply: bool = False
-    """An absence notice, read receipt or the like, which nobody needs to read."""
+    """Whether it is an absence notice, read receipt or the like, which nobody needs to read."""
     is_from_list: bool = False
     is_verified: bool = False
-    """Our own mail server confirms that it came from the sender's domain."""
+    """Whether our own mail server confirms that it came from the sender's domain."""
     possible_codes: Sequence[str] = ()
     """Whatever in it may be a sign-in code."""
     calendar_status: str = ""
@@ -107,7 +109,9 @@ async def parse_in_subprocess(content: bytes, *, authserv_id: str) -> IncomingEm
     cpu_seconds = BASE_CPU_SECONDS + len(content) // 1024**2
     parse = partial(parse_email, authserv_id=authserv_id)
     fields = await run_limited(parse, content, cpu_seconds=cpu_seconds)
-    return IncomingEmail(**fields) if "text" in fields else Bounce(**fields)
+    if "text" in fields:
+        return IncomingEmail(**fields)
+    return Bounce(**fields)
 
 
 def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bounce:
@@ -118,43 +122,41 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         authserv_id: The name of our receiving server, or a parent domain of it; "" trusts none.
     """
     message = _parse_mime(content)
-    senders = getaddresses([str(value) for value in message.get_all("From", [])])
-    addresses = {address.lower() for _, address in senders if "@" in address}
-    address = addresses.pop() if len(addresses) == 1 else ""
+    address = _read_sender_address(message)
     server = _find_verifying_server(message, _domain(address))
     report = bounces.read_failure_report(message)
     if report is not None and (returned_id := _find_returned_id(message, content)):
-        is_forged = not server and _FAILED_CHECK.search(str(message["Authentication-Results"]))
-        is_gone = bounces.is_unknown_mailbox(report) and not is_forged
-        gone = map(_decode_domain, bounces.ADDRESS.findall(report) if is_gone else [])
-        return Bounce(returned_id, sorted(set(gone)), _find_possible_codes(message))
-    message_id = body.read_header(message, "Message-ID")
-    if not re.fullmatch(r"<[!-~]+>", message_id) or len(message_id) > MAX_MESSAGE_ID_CHARS:
-        message_id = f"<{sha256(content).hexdigest()}@unnamed>"
-    references = f"{message['References']} {message['In-Reply-To']}"
+        gone_addresses = _list_gone_addresses(message, report, server)
+        return Bounce(returned_id, gone_addresses, _find_possible_codes(message))
+
     subject = body.read_header(message, "Subject")[:MAX_SUBJECT_CHARS]
     text = body.read_text(message).strip()
     if len(text) > MAX_TEXT_CHARS:
         raise LimitExceededError
+
     calendars = [part for part in message.walk() if part.get_content_type() in _CALENDAR_TYPES]
-    comment = next(filter(None, map(body.calendar_comment, calendars)), "")
-    uid, version, status = next(filter(None, map(body.calendar_reply, calendars)), ("", 0, ""))
+    comment = _find_calendar_comment(calendars)
+    uid, version, status = _find_calendar_reply(calendars)
     if status and _is_generated(message):  # the rest is the calendar's own wording
         text = comment
+    skipped_types = _CALENDAR_TYPES if status else ()
+
+    # A calendar labels its emails as automatic, although a person has answered or commented.
     is_personal = bool(comment or status)
     is_auto_reply = _is_auto_reply(message) and not is_personal
     is_generated = report is not None or (_is_generated(message) and not is_personal)
+    is_verified = bool(server and authserv_id) and f".{server}".endswith(f".{authserv_id}")
     return IncomingEmail(
-        _decode_domain(address),
-        message_id,
-        re.sub(r"^(?:\s*(?:re|ответ|fwd?)\s*:)+", "", subject, flags=re.IGNORECASE).strip(),
-        text,
-        [*dict.fromkeys(reversed(re.findall(_OUR_MESSAGE_ID, references)))],
-        _read_files(message, except_types=_CALENDAR_TYPES if status else ()),
+        address=_decode_domain(address),
+        message_id=_read_message_id(message, content),
+        subject=_REPLY_PREFIXES.sub("", subject).strip(),
+        text=text,
+        referenced_ids=_list_referenced_ids(message),
+        attachments=_read_files(message, except_types=skipped_types),
         is_automatic=is_auto_reply or is_generated,
         is_auto_reply=is_auto_reply,
         is_from_list="List-Id" in message or "Precedence" in message,
-        is_verified=bool(server and authserv_id) and f".{server}".endswith(f".{authserv_id}"),
+        is_verified=is_verified,
         possible_codes=_find_possible_codes(message),
         calendar_status=status,
         calendar_uid=uid,
@@ -162,8 +164,54 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
     )
 
 
+def _read_sender_address(message: Message) -> str:
+    """Return the address in From, in lower case; "" unless there is exactly one."""
+    senders = getaddresses([str(value) for value in message.get_all("From", [])])
+    addresses = {address.lower() for _, address in senders if "@" in address}
+    if len(addresses) != 1:
+        return ""
+    return addresses.pop()
+
+
+def _list_gone_addresses(message: Message, report: str, verifying_server: str | None) -> list[str]:
+    """Return the addresses in a bounce that reports a missing mailbox and does not look forged."""
+    has_failed_check = _FAILED_CHECK.search(str(message["Authentication-Results"]))
+    is_forged = has_failed_check and not verifying_server
+    if is_forged or not bounces.is_unknown_mailbox(report):
+        return []
+    return sorted({_decode_domain(address) for address in bounces.ADDRESS.findall(report)})
+
+
+def _read_message_id(message: Message, content: bytes) -> str:
+    message_id = body.read_header(message, "Message-ID")
+    if re.fullmatch(r"<[!-~]+>", message_id) and len(message_id) <= MAX_MESSAGE_ID_CHARS:
+        return message_id
+    return f"<{sha256(content).hexdigest()}@unnamed>"
+
+
+def _list_referenced_ids(message: Message) -> list[str]:
+    references = f"{message['References']} {message['In-Reply-To']}"
+    newest_first = reversed(re.findall(_OUR_MESSAGE_ID, references))
+    return list(dict.fromkeys(newest_first))
+
+
+def _find_calendar_comment(calendars: Sequence[Message]) -> str:
+    for calendar in calendars:
+        if comment := body.calendar_comment(calendar):
+            return comment
+    return ""
+
+
+def _find_calendar_reply(calendars: Sequence[Message]) -> tuple[str, int, str]:
+    """Return the UID, version and status of the first reply; empty values if there is none."""
+    for calendar in calendars:
+        if reply := body.calendar_reply(calendar):
+            return reply
+    return "", 0, ""
+
+
 def _parse_mime(content: bytes) -> Message:
-    """Apply the limits while the email is split, before any header is interpreted."""
+    """Split an email into its parts, applying the limits before any header is interpreted."""
     part_numbers = count(1)
 
     class LimitedMessage(Message):
@@ -204,13 +252,17 @@ def _find_verifying_server(message: Message, domain: str) -> str | None:
     results = _QUOTED_STRING.sub('""', header)
     while _INNERMOST_COMMENT.search(results):
         results = _INNERMOST_COMMENT.sub("", results)
-    if "dmarc=fail" in header or domain not in map(_domain, _PASSED_CHECK.findall(results)):
+    passed_domains = [_domain(identity) for identity in _PASSED_CHECK.findall(results)]
+    if "dmarc=fail" in header or domain not in passed_domains:
         return None
     return re.split(r"[ ;]", results)[0]
 
 
 def _find_returned_id(message: Message, content: bytes) -> str | None:
-    """Prefer a Message-ID header: the returned email may also refer to an earlier one."""
+    """Return the local part of the id of our email that a bounce returns.
+
+    A Message-ID header is preferred, because the returned email may also refer to an earlier one.
+    """
     text = "\n".join([content.decode("latin-1"), *map(body.decode_part, message.walk())])
     match = re.search(rf"(?i:message-id):\s*<?{_OUR_MESSAGE_ID}", text)
     match = match or re.search(_OUR_MESSAGE_ID, text)
@@ -221,7 +273,8 @@ def _find_possible_codes(message: Message) -> tuple[str, ...]:
     """Return what may be sign-in codes, as written, from the subject and all text parts."""
     parts = (part for part in message.walk() if part.get_content_maintype() == "text")
     texts = [body.read_header(message, "Subject"), *map(body.decode_part, parts)]
-    return tuple(dict.fromkeys(_SIGN_IN_CODE.findall(" | ".join(texts))))[:MAX_POSSIBLE_CODES]
+    distinct_codes = dict.fromkeys(_SIGN_IN_CODE.findall(" | ".join(texts)))
+    return tuple(distinct_codes)[:MAX_POSSIBLE_CODES]
 
 
 def _file_name(part: Message) -> str:
@@ -232,15 +285,21 @@ def _file_name(part: Message) -> str:
 
 
 def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[str, str]]:
-    """Put inline images last, so that the logos of a signature cannot displace a document."""
-    parts = sorted(message.walk(), key=lambda part: part.get_content_disposition() != "attachment")
-    return [
-        (_file_name(part), b64encode(content).decode())
-        for part in parts
-        if part.get_content_type() not in except_types
-        and not body.is_text(part)
-        and (content := body.read_bytes(part))
-    ]
+    """Return the name and the base64 content of each file.
+
+    Inline images come last, so that the logos of a signature cannot displace a document.
+    """
+    files = []
+    for part in sorted(message.walk(), key=_is_inline):
+        if part.get_content_type() in except_types or body.is_text(part):
+            continue
+        if content := body.read_bytes(part):
+            files.append((_file_name(part), b64encode(content).decode()))
+    return files
+
+
+def _is_inline(part: Message) -> bool:
+    return part.get_content_disposition() != "attachment"
 
 
 def _is_generated(message: Message) -> bool:

@@ -42,7 +42,7 @@ class MailboxPoller(Worker):
         fallback_channels: tuple[str, ...],
         now: Callable[[], datetime],
     ) -> None:
-        """A bounced message is sent again through the first of `fallback_channels`."""
+        """Create the worker. A bounced message is resent by the first of `fallback_channels`."""
         super().__init__()
         self._imap = imap
         self._receiver = receiver
@@ -59,19 +59,21 @@ class MailboxPoller(Worker):
     async def _attempt_message(self, uid: str, content: bytes) -> bool:
         self._stalls.record_progress()
         process = partial(self._process_message, uid, content)
-        return bool(await self._quarantine.attempt(f"email-{uid}", process))
+        input_id = f"{EMAIL}-{uid}"
+        return bool(await self._quarantine.attempt(input_id, process))
 
     async def _process_message(self, uid: str, content: bytes) -> bool:
         """Return False and tell the organisers if the email was refused or cannot be processed."""
         is_handled = True
         try:
             email = await self._parse(content)
-            codes = await self._database.transaction(partial(self._revoke, email.possible_codes))
-            email = _without_codes(email, codes) if isinstance(email, IncomingEmail) else email
+            codes = await self._database.transaction(
+                partial(self._revoke_codes, email.possible_codes)
+            )
             if isinstance(email, Bounce):
                 await self._database.transaction(partial(self._handle_bounce, email))
             else:
-                is_handled = await self._receiver.receive(email)
+                is_handled = await self._receiver.receive(_without_codes(email, codes))
         except DatabaseUnavailableError:
             raise
         except Exception:
@@ -93,13 +95,14 @@ class MailboxPoller(Worker):
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
-    def _revoke(self, possible_codes: Sequence[str], store: Store) -> list[str]:
+    def _revoke_codes(self, possible_codes: Sequence[str], store: Store) -> list[str]:
         """Cancel the sign-in codes that came back, whoever sent them: staff can read them."""
         return revoke_codes(Context(self._now(), store, self._receiver.app), possible_codes)
 
     def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""
-        now, delivery = self._now(), store.emails.find_by_message_id(bounce.message_id)
+        now = self._now()
+        delivery = store.emails.find_by_message_id(bounce.message_id)
         if delivery is None:
             return
         has_fallback = store.people.is_reachable(delivery.person_id, self._fallback_channels)
@@ -115,6 +118,7 @@ class MailboxPoller(Worker):
 
 def _without_codes(email: IncomingEmail, codes: Sequence[str]) -> IncomingEmail:
     for code in codes:
-        subject, text = (each.replace(code, "…") for each in (email.subject, email.text))
+        subject = email.subject.replace(code, "…")
+        text = email.text.replace(code, "…")
         email = replace(email, subject=subject, text=text)
     return email

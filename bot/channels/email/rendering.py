@@ -6,7 +6,6 @@ import html
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
-from itertools import starmap
 
 from bot.features.home.callbacks import ShowMenu
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
@@ -63,25 +62,37 @@ def render_email(
     link that stops the mail. Both versions have the same words, so that a quotation of either is
     recognised.
     """
-    paragraphs = ("\n".join(_block_lines(block, to_url)) for block in rendered.blocks)
-    body = "\n\n".join(filter(None, (preface, *paragraphs)))
-    links = [
-        (action.label, action.url or to_url(action.data), action.kind)
-        for action in sorted(rendered.actions, key=lambda action: _KIND_ORDER.index(action.kind))
-        if action.data != ShowMenu.TAG
-    ]
-    link_lines = "\n".join(f"{label}: {link}" for label, link, _ in links)
+    paragraphs = [preface]
+    for block in rendered.blocks:
+        paragraphs.append("\n".join(_block_lines(block, to_url)))
+    body = "\n\n".join(paragraph for paragraph in paragraphs if paragraph)
+
+    link_lines = []
+    buttons_html = ""
+    for action in sorted(rendered.actions, key=_position_of_kind):
+        if action.data == ShowMenu.TAG:
+            continue
+        url = action.url or to_url(action.data)
+        link_lines.append(f"{action.label}: {url}")
+        buttons_html += _button_html(action.label, url, action.kind)
+
+    unsubscribe_url = ""
     footer_html = html.escape(footer)
     if stop:
         footer += f"\n{stop.label}: {stop.url}"
         footer_html += f'<br><a href="{html.escape(stop.url)}">{html.escape(stop.label)}</a>'
-    text = "\n\n".join([html_to_text_with_urls(body), link_lines, footer])
+        unsubscribe_url = stop.url
+
+    text = "\n\n".join([html_to_text_with_urls(body), "\n".join(link_lines), footer])
     text = re.sub(r"\n{3,}", "\n\n", text).strip()
-    buttons = f"<div>{''.join(starmap(_button_html, links))}</div>"
-    html_body = _layout_html(sanitise_html(body), buttons, footer_html)
+    html_body = _layout_html(sanitise_html(body), f"<div>{buttons_html}</div>", footer_html)
     opening = (block.html for block in rendered.body[:2] if block.kind == "text")
     subject = derive_subject("\n".join([rendered.title, *opening]))
-    return OutgoingEmail(subject, text, html_body, unsubscribe_url=stop.url if stop else "")
+    return OutgoingEmail(subject, text, html_body, unsubscribe_url=unsubscribe_url)
+
+
+def _position_of_kind(button: RenderedButton) -> int:
+    return _KIND_ORDER.index(button.kind)
 
 
 def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator[str]:
@@ -91,8 +102,10 @@ def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator
         url = button.url or to_url(button.data)
         return f'<a href="{html.escape(url)}">{html.escape(button.label, quote=False)}</a>'
 
-    if block.html:
-        yield block.html if block.kind == "text" else f"<b>{block.html}</b>"
+    if block.html and block.kind == "text":
+        yield block.html
+    elif block.html:
+        yield f"<b>{block.html}</b>"
     for row in block.rows:
         title, *details = row.cells
         if block.kind == "facts":
@@ -101,8 +114,11 @@ def _block_lines(block: RenderedBlock, to_url: Callable[[str], str]) -> Iterator
         if row.link:
             title = link(RenderedButton(strip_html(title), row.link))
         marker = f"{row.number}." if block.is_numbered else "•"
-        parts = [f"{marker} {title}", *filter(None, details), *map(link, row.buttons)]
-        yield (" · " if block.columns else "\n").join(parts)
+        parts = [f"{marker} {title}"]
+        parts += [detail for detail in details if detail]
+        parts += [link(button) for button in row.buttons]
+        separator = " · " if block.columns else "\n"
+        yield separator.join(parts)
 
 
 def _layout_html(body: str, buttons: str, footer: str) -> str:
@@ -122,9 +138,13 @@ def derive_subject(body_html: str) -> str:
 
     The result is cut at a word boundary if it exceeds MAX_SUBJECT_CHARS.
     """
-    lines = (" ".join(line.split()) for line in strip_html(body_html).splitlines())
-    first, second, *_ = [*filter(None, lines), "", ""]
-    line = f"{first.rstrip('.:')}: {second}" if second and len(first) < MIN_SUBJECT_CHARS else first
-    if len(line) <= MAX_SUBJECT_CHARS:
-        return line
-    return line[:MAX_SUBJECT_CHARS].rsplit(" ", 1)[0].rstrip(",:;-—") + " …"
+    lines = [" ".join(line.split()) for line in strip_html(body_html).splitlines() if line.strip()]
+    if not lines:
+        return ""
+    subject = lines[0]
+    if len(subject) < MIN_SUBJECT_CHARS and len(lines) > 1:
+        subject = f"{subject.rstrip('.:')}: {lines[1]}"
+    if len(subject) <= MAX_SUBJECT_CHARS:
+        return subject
+    whole_words = subject[:MAX_SUBJECT_CHARS].rsplit(" ", 1)[0]
+    return whole_words.rstrip(",:;-—") + " …"

@@ -25,7 +25,7 @@ from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 
 SMTP_TIMEOUT_SECONDS = 20.0
 MAX_CONNECTIONS = 4
-"""More than one, so that a slow delivery does not delay sign-in codes."""
+"""The most connections at once. With only one, a slow delivery would delay sign-in codes."""
 
 IDLE_TIMEOUT_SECONDS = 10.0
 CHECK_INTERVAL = timedelta(minutes=1)
@@ -41,12 +41,13 @@ class SmtpClient:
     """Sends emails through `smtps://user:password@host:465` or `smtp://host:587`."""
 
     def __init__(self, url: str, sender: str, *, now: Callable[[], datetime]) -> None:
-        """`sender` is the From header: a bare address or `Name <address>`."""
+        """Create the client. `sender` is the From header: a bare address or `Name <address>`."""
         self._url = urlsplit(url)
         self._sender = sender
         self._now = now
         self._connection_slots = asyncio.Semaphore(MAX_CONNECTIONS)
         self._idle: list[tuple[float, aiosmtplib.SMTP]] = []
+        """The open connections that are not in use, each with the time of its release."""
         self._problem = ""
 
     def readiness_problems(self) -> list[str]:
@@ -121,8 +122,9 @@ class SmtpClient:
             with _translate_errors(is_sending_data=False):
                 await connection.connect()
                 if self._url.username:
-                    name, password = self._url.username, self._url.password or ""
-                    await connection.login(unquote(name), unquote(password))
+                    name = unquote(self._url.username)
+                    password = unquote(self._url.password or "")
+                    await connection.login(name, password)
         except BaseException:
             connection.close()
             raise
@@ -140,17 +142,20 @@ class SmtpClient:
         self._idle = [(since, connection) for since, connection in self._idle if since > cutoff]
 
     def _create_connection(self) -> aiosmtplib.SMTP:
-        """Require TLS whenever credentials go to a host other than loopback.
+        """Create a connection that requires TLS if credentials go to a host other than loopback.
 
         The certificate of a relay on loopback is not checked: it is rarely issued for that name.
         """
-        host, is_tls = self._url.hostname or "", self._url.scheme == "smtps"
+        host = self._url.hostname or ""
+        is_tls = self._url.scheme == "smtps"
+        default_port = 465 if is_tls else 587
         must_encrypt = bool(self._url.username) and not (is_tls or is_loopback(host))
+        start_tls = True if must_encrypt else None  # None means "if the server offers it"
         return aiosmtplib.SMTP(
             hostname=host,
-            port=self._url.port or (465 if is_tls else 587),
+            port=self._url.port or default_port,
             use_tls=is_tls,
-            start_tls=True if must_encrypt else None,
+            start_tls=start_tls,
             validate_certs=not is_loopback(host),
             timeout=SMTP_TIMEOUT_SECONDS,
         )
@@ -179,7 +184,8 @@ def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailu
 
     If `is_sending_data`, a broken connection means that the email may have been delivered.
     """
-    code, response = getattr(error, "code", 0), str(getattr(error, "message", ""))
+    code = getattr(error, "code", 0)
+    response = str(getattr(error, "message", ""))
     detail = f"{type(error).__name__} {code or ''}".strip()
     is_refused = isinstance(error, errors.SMTPAuthenticationError | errors.SMTPSenderRefused)
     if is_refused and code >= _MIN_PERMANENT_CODE:
@@ -197,6 +203,9 @@ def classify_smtp_error(error: Exception, *, is_sending_data: bool) -> SendFailu
 
 
 def _rejection_outcome(code: int, response: str) -> SendOutcome:
-    if code < _MIN_PERMANENT_CODE or "5.2.2" in response:
+    is_mailbox_full = "5.2.2" in response
+    if code < _MIN_PERMANENT_CODE or is_mailbox_full:
         return SendOutcome.NOT_SENT
-    return SendOutcome.RECIPIENT_GONE if is_unknown_mailbox(response) else SendOutcome.REJECTED
+    if is_unknown_mailbox(response):
+        return SendOutcome.RECIPIENT_GONE
+    return SendOutcome.REJECTED

@@ -1,0 +1,81 @@
+"""What mail programs and mail servers write, as sources of regular expressions.
+
+Each is a fragment that `bot.channels.email` may combine with others.
+"""
+
+# Subjects
+
+REPLY_PREFIX = r"(?:re|ответ|fwd?)"
+"""The word before the colon in the subject of a reply or a forwarded email; ответ is "reply"."""
+
+AUTO_REPLY_SUBJECT = r"(?:автоответ|автоматический ответ|auto(?:matic)?[- ]?reply|out of office)\b"
+"""The start of an absence notice's subject. The Russian is "auto-reply" and "automatic reply"."""
+
+# The lines above a quotation. Spaces are escaped, because these are used with `re.VERBOSE`.
+
+ORIGINAL_MESSAGE = r"(?:Original\ Message|Исходное\ сообщение)"
+"""The words in the rule above a quoted email."""
+
+FROM_HEADER = r"(?:From|От)"
+"""The name of the first header of a quoted email."""
+
+OTHER_HEADER = r"(?:Sent|Date|To|Cc|Subject|Отправлено|Дата|Кому|Копия|Тема)"
+"""The names of the headers that follow it, in the same order in both languages."""
+
+# Bounces and SMTP replies, in lower case. Numbers such as 5.1.1 are the status codes of RFC 3463.
+
+NO_SUCH_MAILBOX = (
+    r"(?<![\d.])5\.1\.(?:1|2|3|6|10)\b(?!\.\d)"
+    r"|\b(?:no such|unknown|invalid|not a (?:valid|known)) (?:local )?(?:user|mailbox|recipient)"
+    r"|\b(?:user|mail ?box|recipient|rcpt|account|address)(?: is| was)? "
+    r"(?:unknown|not found|not known|not listed|does not exist|doesn't exist)"
+    r"|no mail ?box (?:here|found|available)|no account by that name"
+    r"|user doesn't have a|(?:пользователь|ящик|адрес) не (?:найден|существует)"
+)
+"""The mailbox does not exist. The Russian is "user (mailbox, address) not found (nonexistent)"."""
+
+NO_SUCH_DOMAIN = (
+    r"\bunroute?able (?:mail )?(?:address|domain)|\bnxdomain\b|\bnull ?mx\b"
+    r"|\b(?:no such|unknown|invalid|non ?existent) (?:recipient |destination )?(?:host|domain)\b"
+    r"|\b(?:host|domain)(?: name)?(?: \S+\.\S+)?(?: is| was)? "
+    r"(?:unknown|not found|does not exist|doesn't exist)|домен не (?:найден|существует)"
+)
+"""The recipient's domain does not exist. The Russian is "domain not found (nonexistent)"."""
+
+TEMPORARY_FAILURE = r"(?<![\d.])4\.\d\.\d\b(?!\.\d)|try again|temporar"
+"""The failure may pass by itself."""
+
+OTHER_REJECTION = (
+    r"\bspam (?:message|detected)|as spam|b(?:lack|lock)list|quota|(?:box|is) full"
+    r"|sender (?:address|verif|rejected|unknown)"
+    r"|size (?:limit|exceed)|too (?:large|big)|\b(?:spf|dmarc) (?:check|fail|policy)|suspend"
+    r"|account is disabled"
+    r"|\b(?:helo|ehlo) command|client host|sender(?:'s)? domain|domain of sender"
+    r"|(?<![\d.])5\.1\.[78]\b(?!\.\d)"
+)
+"""The email was rejected although the mailbox may exist: as spam, for its size or its sender."""
+
+BOUNCE_SUBJECT = r"returned mail|undeliver(?:able|ed mail)|mail delivery fail"
+"""The start of a bounce's subject."""
+
+DELIVERY_FAILURE = r"undeliver|fail(?:ed|ure)|rejected|(?:not|n't) (?:be )?deliver|не доставлено"
+"""The email was not delivered, for whatever reason. The Russian is "not delivered"."""
+
+DELIVERY_DELAY = (
+    r"\A.*(?:warning|delay)|warning (?:message )?only|only a (?:temporary failure|warning)"
+    r"|not yet been delivered|has been delayed|will (?:be retried|retry|keep trying|continue)"
+    r"|доставка (?:\w+ )?(?:задерж|отложена)|(?:пока|ещ[её]) не (?:было )?доставлено"
+    r"|попытки (?:доставки )?(?:будут )?продолж"
+)
+"""The server is still trying.
+
+The Russian is "delivery is delayed (postponed)", "not yet delivered" and "attempts will continue".
+"""
+
+# Guessing the charset of a Russian text
+
+CAPITAL_THEN_SMALL = r"[А-Я][а-я]"
+"""A Russian capital letter before a small one, as at the start of a sentence."""
+
+SMALL_THEN_CAPITAL = r"[а-я][А-Я]"
+"""A small Russian letter before a capital, which is rare in a text that was decoded correctly."""
