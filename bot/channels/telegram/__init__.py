@@ -1,0 +1,21 @@
+"""Telegram: receiving updates, answering them, and sending the outbox's messages.
+
+* Coming in: `updates` polls, or takes what `webhook` receives, and `decode` makes events of it.
+* Going out: `replies` answers an update, `channel` serves the outbox, and `live_cards` keeps open
+  cards current, taking turns with replies through `edit_locks`.
+* Making calls: `sender`, with `message_layout`, `chart_photos` and `upload_cache`. Below it are
+  `client` and `request`, and `failures` says what an error means.
+* `startup` checks the token and sets the webhook and the bot's profile.
+
+python-telegram-bot is used only as the API client. Its `Updater` acknowledges updates before they
+are handled, so a crash would lose them. Our own loop acknowledges an update after its commit.
+
+Only Telegram's own JSON refusal is final. Any other answer, such as a relay's HTML page with
+status 403, counts as an outage and is retried: it closes no address, fails no message and does not
+blame the token. `request` extends the library's `HTTPXRequest` to make this distinction, and to
+tell a call that was never sent from one that may have arrived.
+
+A stored file is sent by its Telegram id. If that is refused, our copy is uploaded, as a plain
+document if need be; and if that fails too, those concerned are told. Only a chart is left out
+silently, since its numbers are also in the text.
+"""

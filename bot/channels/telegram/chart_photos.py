@@ -18,6 +18,7 @@ from bot.runtime.inbound.recent_dict import RecentDict
 PHOTO_TIMEOUT_SECONDS = 5.0
 PAUSE_AFTER_FAILURE_SECONDS = 60.0
 _NEXT_MESSAGE = 0
+"""Stands for the id of the message that is about to be sent below a chart."""
 
 log = structlog.get_logger("veche.charts")
 
@@ -34,32 +35,34 @@ class ChartPhotos:
         self._file_ids: dict[str, str] = RecentDict()
         self._hash_above_message: dict[tuple[int, int], str] = RecentDict()
         self.paused_until = 0.0
-        """In seconds on the rate limiter's clock."""
+        """The time until which charts are skipped, in seconds on the rate limiter's clock."""
 
     async def send(
         self, chat_id: int, chart: Chart[str], *, unless_above: int = _NEXT_MESSAGE
     ) -> bool:
         """Send a chart unless it is already above that message; return whether it was sent."""
-        key = chart.content_hash()
-        if self._is_paused() or self._hash_above_message.get((chat_id, unless_above)) == key:
+        chart_hash = chart.content_hash()
+        if self._is_paused() or self._hash_above_message.get((chat_id, unless_above)) == chart_hash:
             return False
-        photo = self._file_ids.get(key) or await chart_cache.charts.png_for_message(chart)
+        photo = self._file_ids.get(chart_hash) or await chart_cache.charts.png_for_message(chart)
         if not photo:
             return False
         await self._limiter.acquire_reply_slot(chat_id)
-        async with nullcontext() if key in self._file_ids else self._upload_lock:
-            message = await self._try_send(chat_id, self._file_ids.get(key, photo))
+        lock = nullcontext() if chart_hash in self._file_ids else self._upload_lock
+        async with lock:  # whoever held it may have uploaded this chart, so look for the id again
+            message = await self._try_send(chat_id, self._file_ids.get(chart_hash, photo))
         if message is None:
-            self._file_ids.pop(key, None)  # the id may have been refused
-        elif message.photo:
-            self._file_ids[key] = message.photo[-1].file_id
-            self._hash_above_message[chat_id, _NEXT_MESSAGE] = key
-        return message is not None
+            self._file_ids.pop(chart_hash, None)  # the id may have been refused
+            return False
+        if message.photo:
+            self._file_ids[chart_hash] = message.photo[-1].file_id
+            self._hash_above_message[chat_id, _NEXT_MESSAGE] = chart_hash
+        return True
 
     def record_message(self, chat_id: int, message_id: int) -> None:
         """Note a new message in the chat, which may be the one below a chart."""
-        if key := self._hash_above_message.pop((chat_id, _NEXT_MESSAGE), None):
-            self._hash_above_message[chat_id, message_id] = key
+        if chart_hash := self._hash_above_message.pop((chat_id, _NEXT_MESSAGE), None):
+            self._hash_above_message[chat_id, message_id] = chart_hash
 
     def _is_paused(self) -> bool:
         return self._limiter.clock() < self.paused_until

@@ -51,7 +51,7 @@ MAX_ENTITY_DEPTH = 8
 
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
 _START_CODE = re.compile(r"\d{1,9}-[\w-]+")
-"""Leaves out the link, quotes or words that were copied along with a code."""
+"""The code that connects a group, without the link, quotes or words copied along with it."""
 
 Json = dict[str, Any]
 
@@ -95,7 +95,8 @@ def log_unreadable_update(update_id: int, error: BaseException) -> None:
 
 def _check_limits(update: object) -> None:
     """Raise ValueError if a raw update is too large or too deeply nested to be decoded."""
-    level, count = [update], 1
+    level = [update]
+    count = 1
     for _ in range(MAX_UPDATE_DEPTH + 1):
         children: list[object] = []
         for value in level:
@@ -105,7 +106,8 @@ def _check_limits(update: object) -> None:
                 children += value
             elif isinstance(value, str) and len(value) > MAX_STRING_CHARS:
                 raise ValueError("a string is too long")
-        level, count = children, count + len(children)
+        level = children
+        count += len(children)
         if not level:
             return
         if count > MAX_UPDATE_VALUES:
@@ -124,44 +126,68 @@ def decode_update(update: Update) -> IncomingUpdate | None:
     if (change := update.my_chat_member) is not None:
         sender = _to_sender(change.from_user)
         return IncomingUpdate(update.update_id, change.chat.id, sender, _membership_event(change))
-    if (message := update.message or update.channel_post) and message.chat.type != Chat.PRIVATE:
+    message = update.message or update.channel_post
+    if message and message.chat.type != Chat.PRIVATE:
         return _decode_group_message(update.update_id, message)
+    return _decode_private_message(update)
+
+
+def _decode_private_message(update: Update) -> IncomingUpdate | None:
     message = update.message or update.edited_message
-    user = message.from_user if message else None
-    if message is None or user is None or user.is_bot or message.sender_chat is not None:
+    if message is None:
         return None
-    event = _message_event(message) if update.message else _edit_event(message)
+    user = _find_human_author(message)
+    if user is None:
+        return None
+    if update.message:
+        event = _message_event(message)
+    else:
+        event = _edit_event(message)
     if event is None or message.chat.type != Chat.PRIVATE:
         return None
     return IncomingUpdate(update.update_id, message.chat.id, _to_sender(user), event)
 
 
+def _find_human_author(message: Message) -> User | None:
+    """Return who wrote a message; None if it is from a bot or in the name of a chat."""
+    user = message.from_user
+    if user is None or user.is_bot or message.sender_chat is not None:
+        return None
+    return user
+
+
 def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | None:
-    """Only administrators can write in the name of the chat itself, as in a channel."""
-    chat, user = message.chat, message.from_user
+    """Decode a command in a group or channel, or the news that a group has a new id."""
+    chat = message.chat
     sender = Sender(telegram_address(chat.id), "")
     if message.migrate_to_chat_id:
         return IncomingUpdate(update_id, chat.id, sender, ChatUpgrade(message.migrate_to_chat_id))
     if old_id := message.migrate_from_chat_id:  # either notice may be lost
         return IncomingUpdate(update_id, old_id, sender, ChatUpgrade(chat.id))
+    # Only administrators can write in the name of the chat itself, as in a channel.
     is_by_chat = message.sender_chat is not None and message.sender_chat.id == chat.id
     if not is_by_chat:
-        if user is None or user.is_bot or message.sender_chat is not None:
+        user = _find_human_author(message)
+        if user is None:
             return None
         sender = _to_sender(user)
     text = _replace_surrogates(message.text)
-    if added := next((each for each in message.new_chat_members if each.is_bot), None):
-        text = f"/help@{added.username}"
+    added_bots = [member for member in message.new_chat_members if member.is_bot]
+    if added_bots:  # being added to a group is answered like a request for help
+        text = f"/help@{added_bots[0].username}"
     if not text.startswith("/") or message.forward_origin:
         return None
     command = _parse_command(text)
-    code = _START_CODE.search(command.payload) if command.name == "start" else None
+    code = ""
+    if command.name == "start" and (match := _START_CODE.search(command.payload)):
+        code = match[0]
+    topic_id = message.message_thread_id if message.is_topic_message else None
     event = GroupCommand(
         command.name,
         _chat_title(chat),
         bot_username=text.split()[0].partition("@")[2],
-        code=code[0] if code else "",
-        topic_id=message.message_thread_id if message.is_topic_message else None,
+        code=code,
+        topic_id=topic_id,
         is_by_admin=is_by_chat,
     )
     return IncomingUpdate(update_id, chat.id, sender, event)
@@ -172,7 +198,8 @@ def _chat_title(chat: Chat) -> str:
 
 
 def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpdate | None:
-    message, user = query.message, query.from_user
+    message = query.message
+    user = query.from_user
     if message is None or query.data is None or user.is_bot:
         return None
     if message.chat.type != Chat.PRIVATE:
@@ -193,7 +220,8 @@ def _decode_callback_query(update_id: int, query: CallbackQuery) -> IncomingUpda
 
 def _membership_event(change: ChatMemberUpdated) -> ChatMembership | ReachabilityChange:
     """Read the bot's rights: in a group any member posts, in a channel only by permission."""
-    member, chat = change.new_chat_member, change.chat
+    member = change.new_chat_member
+    chat = change.chat
     if chat.type == Chat.PRIVATE:
         return ReachabilityChange(member.status not in {ChatMember.BANNED, ChatMember.LEFT})
     is_channel = chat.type == Chat.CHANNEL
@@ -207,8 +235,10 @@ def _membership_event(change: ChatMemberUpdated) -> ChatMembership | Reachabilit
 
 
 def _edit_event(message: Message) -> MessageEdit | None:
-    """A live location and a reaction also arrive as edits."""
-    return MessageEdit() if message.edit_date and (message.text or message.caption) else None
+    """Return None unless a text was edited: a live location and a reaction arrive as edits too."""
+    if message.edit_date and (message.text or message.caption):
+        return MessageEdit()
+    return None
 
 
 def _message_event(message: Message) -> InboundEvent | None:
@@ -221,8 +251,11 @@ def _message_event(message: Message) -> InboundEvent | None:
         markup = _message_html(message)
         author = _forwarded_from(message)
         return TextMessage(text, message.date, markup, replied_to, author)
-    has_content = message.effective_attachment or message.checklist
-    return _file_event(message) or (UnsupportedMessage() if has_content else None)
+    if file_message := _file_event(message):
+        return file_message
+    if message.effective_attachment or message.checklist:
+        return UnsupportedMessage()
+    return None
 
 
 def _forwarded_from(message: Message) -> str | None:
@@ -240,17 +273,30 @@ def _replied_to(message: Message) -> RepliedTo | None:
     original = message.reply_to_message
     if original is None or original.from_user is None or not original.from_user.is_bot:
         return None
-    quoted = message.quote.text if message.quote else original.text or original.caption or ""
-    rows = original.reply_markup.inline_keyboard if original.reply_markup else ()
-    data = (button.callback_data for row in rows for button in row)
-    buttons = tuple(value for value in data if isinstance(value, str))
-    return RepliedTo(original.message_id, _replace_surrogates(quoted), buttons, bool(message.quote))
+    if message.quote:
+        text = message.quote.text
+    else:
+        text = original.text or original.caption or ""
+    buttons = _list_callback_data(original)
+    return RepliedTo(original.message_id, _replace_surrogates(text), buttons, bool(message.quote))
+
+
+def _list_callback_data(message: Message) -> tuple[str, ...]:
+    if message.reply_markup is None:
+        return ()
+    data = []
+    for row in message.reply_markup.inline_keyboard:
+        for button in row:
+            if isinstance(button.callback_data, str):
+                data.append(button.callback_data)
+    return tuple(data)
 
 
 def _file_event(message: Message) -> FileMessage | None:
+    largest_photo = message.photo[-1] if message.photo else None
     files = (
         ("document", message.document, ""),
-        ("photo", message.photo[-1] if message.photo else None, "photo.jpg"),
+        ("photo", largest_photo, "photo.jpg"),
         ("voice", message.voice, "voice.ogg"),
         ("audio", message.audio, "audio.mp3"),
         ("video", message.video, "video.mp4"),
@@ -258,10 +304,12 @@ def _file_event(message: Message) -> FileMessage | None:
     )
     for kind, file, default_name in files:
         if file is not None:
+            # Only a document can be empty; other media may merely come without their size.
+            default_size = 0 if kind == "document" else 1
             return FileMessage(
                 f"{kind}:{file.file_id}",
                 getattr(file, "file_name", None) or default_name,
-                file.file_size or int(kind != "document"),
+                file.file_size or default_size,
                 _message_html(message),
                 message.media_group_id or "",
                 replied_to=_replied_to(message),
@@ -275,15 +323,24 @@ def _message_html(message: Message) -> str:
     entities = message.entities + message.caption_entities
     if len(text) <= MAX_MESSAGE_UTF16_UNITS and _is_simple_formatting(entities):
         with suppress(UnicodeError):
-            return _replace_surrogates(message.text_html if message.text else message.caption_html)
+            markup = message.text_html if message.text else message.caption_html
+            return _replace_surrogates(markup)
     return html.escape(_replace_surrogates(text), quote=False)
 
 
 def _is_simple_formatting(entities: Sequence[MessageEntity]) -> bool:
-    """The library's conversion to HTML can take exponential time in the depth of nesting."""
+    """Return whether the entities are few and shallow enough to be converted to HTML.
+
+    The library's conversion can take exponential time in the depth of nesting.
+    """
+    if len(entities) > MAX_ENTITIES:
+        return False
     spans = [(entity.offset, entity.offset + entity.length) for entity in entities]
-    depths = (sum(left <= start and end <= right for left, right in spans) for start, end in spans)
-    return len(spans) <= MAX_ENTITIES and max(depths, default=0) <= MAX_ENTITY_DEPTH
+    for start, end in spans:
+        depth = sum(outer_start <= start and end <= outer_end for outer_start, outer_end in spans)
+        if depth > MAX_ENTITY_DEPTH:
+            return False
+    return True
 
 
 def _replace_surrogates(text: str | None) -> str:
@@ -292,11 +349,13 @@ def _replace_surrogates(text: str | None) -> str:
 
 
 def _parse_command(text: str) -> Command:
-    name, *rest = re.split(r"\s", text[1:], maxsplit=1)
-    return Command(name.split("@", 1)[0].lower(), "".join(rest).strip())
+    """Split a text such as "/start@our_bot 123" into the name "start" and the payload "123"."""
+    first_word, *rest = re.split(r"\s", text[1:], maxsplit=1)
+    name = first_word.partition("@")[0].lower()
+    return Command(name, "".join(rest).strip())
 
 
 def _to_sender(user: User) -> Sender:
-    """Use the id as the name if the name has no visible characters."""
+    """Convert a Telegram user. Their id serves as the name if that has no visible characters."""
     name = normalise_text(user.full_name)[:MAX_NAME_CHARS].rstrip() or str(user.id)
     return Sender(telegram_address(user.id), name, user.language_code or "")

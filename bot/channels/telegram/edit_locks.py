@@ -40,7 +40,8 @@ class EditLocks:
     @contextmanager
     def refreshing(self, chat_id: int, message_id: int) -> Iterator[None]:
         """Mark the message as being refreshed within the block, so that replies wait."""
-        finished = self._refreshing[chat_id, message_id] = asyncio.Event()
+        finished = asyncio.Event()
+        self._refreshing[chat_id, message_id] = finished
         try:
             yield
         finally:

@@ -102,12 +102,15 @@ def _outcome_for(error: BaseException) -> SendOutcome:
     for error_type, outcome in _OUTCOMES_BY_ERROR_TYPE:
         if isinstance(error, error_type):
             return outcome
+    message = str(error).lower()
     if isinstance(error, BadRequest):
-        message = str(error).lower()
-        outcomes = (outcome for phrase, outcome in _BAD_REQUEST_OUTCOMES if phrase in message)
-        return next(outcomes, SendOutcome.REJECTED)
-    is_too_large = "request entity too large" in str(error).lower()  # Telegram's status 413
-    return SendOutcome.REJECTED if is_too_large else SendOutcome.MAYBE_SENT
+        for phrase, outcome in _BAD_REQUEST_OUTCOMES:
+            if phrase in message:
+                return outcome
+        return SendOutcome.REJECTED
+    if "request entity too large" in message:  # Telegram's status 413
+        return SendOutcome.REJECTED
+    return SendOutcome.MAYBE_SENT
 
 
 def _failure_reason(outcome: SendOutcome, detail: str) -> str:
@@ -118,10 +121,12 @@ def _failure_reason(outcome: SendOutcome, detail: str) -> str:
         return ""
     if "blocked" in detail:
         return "blocked"
-    is_unknown = "initiate conversation" in detail or "not found" in detail
-    return "never started" if is_unknown else "unreachable"
+    if "initiate conversation" in detail or "not found" in detail:
+        return "never started"
+    return "unreachable"
 
 
 def _retry_after_seconds(error: RetryAfter) -> float:
     delay = error.retry_after
-    return clamp_retry_after(delay.total_seconds() if isinstance(delay, timedelta) else delay)
+    seconds = delay.total_seconds() if isinstance(delay, timedelta) else delay
+    return clamp_retry_after(seconds)

@@ -86,7 +86,7 @@ class LiveCardUpdater(SleepingWorker):
             log.warning("live card not registered", reason=str(error))
 
     def _has_work(self) -> bool:
-        """An open card can change with time alone."""
+        """Return whether any card is open, since a card can change with time alone."""
         return self._has_cards
 
     async def _run_once(self) -> None:
@@ -96,7 +96,8 @@ class LiveCardUpdater(SleepingWorker):
         )
         self._has_cards = bool(cards)
         open_ids = {card.id for card in cards}
-        self._checked_at = {key: at for key, at in self._checked_at.items() if key in open_ids}
+        for closed_id in self._checked_at.keys() - open_ids:
+            del self._checked_at[closed_id]
         for card in cards:
             if self._is_due(card, now):
                 self._checked_at[card.id] = now
@@ -106,11 +107,13 @@ class LiveCardUpdater(SleepingWorker):
 
     def _is_due(self, card: LiveCard, now: datetime) -> bool:
         """Use the absolute difference, because the clock can jump backwards."""
-        last = max(card.opened_at, self._checked_at.get(card.id, card.opened_at))
-        return card.id not in self._refresh_tasks and abs(now - last) >= REFRESH_INTERVAL
+        if card.id in self._refresh_tasks:
+            return False
+        last_seen_at = max(card.opened_at, self._checked_at.get(card.id, card.opened_at))
+        return abs(now - last_seen_at) >= REFRESH_INTERVAL  # the clock can jump backwards
 
     async def _refresh_or_close(self, card: LiveCard, now: datetime) -> None:
-        """Close the card after an unexpected error, which would recur on every pass."""
+        """Refresh a card; close it after an unexpected error, which would recur on every pass."""
         try:
             await self._refresh(card, now)
         except DatabaseUnavailableError:
@@ -119,16 +122,18 @@ class LiveCardUpdater(SleepingWorker):
             log.exception(
                 "live card closed after an error", callback_data=card.callback_data, exc_info=error
             )
-            await self._database.transaction(lambda store: store.live_cards.delete(card))
+            await self._close(card)
 
     async def _refresh(self, card: LiveCard, now: datetime) -> None:
         chat_id = card.telegram_id
         if self.edit_locks.is_replying(chat_id) or self._rate_limiter.edit_delay(chat_id):
             return
         is_active = card.is_dormant or now - card.opened_at < LIVE_CARD_TTL
-        reply = await self._render_card(card) if is_active else None
+        reply = None
+        if is_active:
+            reply = await self._render_card(card)
         if reply is None or not reply.rendered.html:
-            await self._database.transaction(lambda store: store.live_cards.delete(card))
+            await self._close(card)
         elif reply.rendered.content_hash() != card.digest or not reply.live_callback:
             await self._update_message(card, reply)
 
@@ -137,13 +142,14 @@ class LiveCardUpdater(SleepingWorker):
         if self.edit_locks.is_replying(card.telegram_id):
             return
         with self.edit_locks.refreshing(card.telegram_id, card.message_id):
-            if not await self._database.transaction(
+            is_unchanged = await self._database.transaction(
                 lambda store: store.live_cards.is_unchanged(card)
-            ):
-                return
-            content = (
-                replace(reply.rendered, buttons=()) if card.has_lost_buttons else reply.rendered
             )
+            if not is_unchanged:
+                return
+            content = reply.rendered
+            if card.has_lost_buttons:
+                content = replace(content, buttons=())
             should_close = not reply.live_callback and not card.is_dormant
             digest = reply.rendered.content_hash()
             try:
@@ -151,17 +157,23 @@ class LiveCardUpdater(SleepingWorker):
             except DeliveryError as error:
                 failure = error.failure
                 log.info("live card edit failed", outcome=failure.outcome, reason=failure.detail)
-                should_close, digest = failure.outcome in PERMANENT_OUTCOMES, UNKNOWN_DIGEST
+                should_close = failure.outcome in PERMANENT_OUTCOMES
+                digest = UNKNOWN_DIGEST
         if should_close:
-            await self._database.transaction(lambda store: store.live_cards.delete(card))
+            await self._close(card)
         else:
             await self._database.transaction(
                 lambda store: store.live_cards.update_digest(card, digest)
             )
 
+    async def _close(self, card: LiveCard) -> None:
+        await self._database.transaction(lambda store: store.live_cards.delete(card))
+
     def _on_refresh_done(self, card: LiveCard, task: asyncio.Task[None]) -> None:
         del self._refresh_tasks[card.id]
-        error = None if task.cancelled() else task.exception()
+        if task.cancelled():
+            return
+        error = task.exception()
         if isinstance(error, DatabaseUnavailableError):
             log.warning("live card refresh postponed", reason=str(error))
         elif error:

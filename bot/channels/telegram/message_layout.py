@@ -61,8 +61,10 @@ def split_into_messages(
         return [MessagePart(text, markup, document)]
     elif document:
         parts.append(MessagePart("", document=document))
-    *chunks, last = split_html(text)
-    return [*parts, *map(MessagePart, chunks), MessagePart(last, markup)]
+    *chunks, last_chunk = split_html(text)
+    parts.extend(MessagePart(chunk) for chunk in chunks)
+    parts.append(MessagePart(last_chunk, markup))
+    return parts
 
 
 def _takes_caption(document: str | InputFile, text: str) -> bool:
@@ -80,7 +82,9 @@ def fits_in_caption(rendered: RenderedScreen) -> bool:
 def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
     """Yield recordings, photos, then documents: an album cannot mix them or hold just one file."""
     album_kinds = ("photo:", "document:")
-    yield from (MessagePart("", document=f) for f in files if not f.startswith(album_kinds))
+    for file in files:
+        if not file.startswith(album_kinds):
+            yield MessagePart("", document=file)
     for kind in album_kinds:
         same_kind = tuple(file for file in files if file.startswith(kind))
         if len(same_kind) == 1:
@@ -91,7 +95,9 @@ def _album_parts(files: Sequence[str]) -> Iterator[MessagePart]:
 
 def inline_keyboard(rendered: RenderedScreen) -> InlineKeyboardMarkup | None:
     """Return the screen's buttons as an inline keyboard, or None if it has none."""
-    rows = [[_inline_button(button) for button in row] for row in rendered.buttons]
+    rows = []
+    for row in rendered.buttons:
+        rows.append([_inline_button(button) for button in row])
     return InlineKeyboardMarkup(rows) if rows else None
 
 
@@ -132,12 +138,14 @@ def _paragraphs(text: str) -> Iterator[str]:
 
 def _has_balanced_tags(text: str) -> bool:
     tags: list[str] = _TAG.findall(text)
-    return sum(tag.startswith("</") for tag in tags) * 2 == len(tags)
+    closing_tags = [tag for tag in tags if tag.startswith("</")]
+    return 2 * len(closing_tags) == len(tags)
 
 
 def _split_oversized(text: str) -> Iterator[str]:
     if _has_balanced_tags(text) and _telegram_length(text) <= MessageLimit.MAX_TEXT_LENGTH:
-        yield from [text] if text else []
+        if text:
+            yield text
         return
     plain = _strip_tags(text)
     for start in range(0, len(plain), _SAFE_CHUNK_CHARS):

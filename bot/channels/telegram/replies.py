@@ -31,7 +31,7 @@ from bot.runtime.inbound.reply import PendingReply, Reply, exceeds_message_limit
 from bot.runtime.inbound.throttling import Throttle
 
 MAX_ATTEMPTS_WHEN_QUEUED = 3
-"""Limits the attempts only when another reply to the same person is waiting."""
+"""The limit of attempts while another reply to the same person waits; otherwise there is none."""
 UPLOAD_STATUS_DELAY_SECONDS = 1.0
 """How long a file may take to render before the chat shows the "sending a file" status."""
 
@@ -40,7 +40,7 @@ MIN_BACKOFF_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
 _MAX_TRACKED_CHATS = 10_000
 _PAGE_BUTTON_PREFIXES = (f"{ShowPage.TAG}:", mark_permanent(f"{ShowPage.TAG}:"))
-"""Turning a page does not send the chart again."""
+"""How the data of a paging button begins. Turning a page does not send the chart again."""
 
 log = structlog.get_logger("veche.replies")
 
@@ -66,9 +66,9 @@ class ReplySender:
     live_cards: LiveCardUpdater
     translator: Translator
     list_commands: Callable[[frozenset[Role], Language], Sequence[tuple[str, str]]]
-    """Returns (name, description) pairs."""
+    """A function that lists the (name, description) of each command for these roles."""
     cancel_receipts: Callable[[tuple[int, ...]], None]
-    """Gets the outbox ids of receipts made redundant by a sent reply."""
+    """A function that cancels the receipts that a reply has made redundant, by outbox id."""
     _keyboard_messages: dict[int, KeyboardMessage] = field(
         default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
     )
@@ -90,23 +90,32 @@ class ReplySender:
         If the callback query has expired, the alert is sent as a message. Does nothing for other
         events. Failures are logged, not raised.
         """
-        event, rendered = pending.incoming.event, pending.reply.rendered
-        if isinstance(event, GroupPress):
-            url = next((button.url for button in rendered.actions), "")
-            answer = partial(self.sender.answer_callback, event.query_id, rendered.alert, url=url)
-            with _log_delivery_failure(pending.incoming):
-                await self._retry(pending, partial(answer, show_alert=bool(rendered.alert)))
-        if not isinstance(event, ButtonPress):
-            return
-        query_id, alert = event.query_id, rendered.alert
-        show_alert = bool(alert) and not rendered.has_only_buttons
+        event = pending.incoming.event
         with _log_delivery_failure(pending.incoming):
-            in_time = await self._retry(
-                pending, lambda: self.sender.answer_callback(query_id, alert, show_alert=show_alert)
-            )
-            if alert and not in_time:
-                alert_reply = Reply(RenderedScreen(html.escape(alert, quote=False)))
-                await self._send(self.prepare(pending.incoming, alert_reply))
+            if isinstance(event, GroupPress):
+                await self._answer_group_press(pending, event.query_id)
+            elif isinstance(event, ButtonPress):
+                await self._answer_private_press(pending, event.query_id)
+
+    async def _answer_group_press(self, pending: PendingReply, query_id: str) -> None:
+        """Show the reply's alert as a pop-up, or open the link of its first button."""
+        rendered = pending.reply.rendered
+        alert = rendered.alert
+        url = rendered.actions[0].url if rendered.actions else ""
+        answer = partial(
+            self.sender.answer_callback, query_id, alert, url=url, show_alert=bool(alert)
+        )
+        await self._retry(pending, answer)
+
+    async def _answer_private_press(self, pending: PendingReply, query_id: str) -> None:
+        rendered = pending.reply.rendered
+        alert = rendered.alert
+        show_alert = bool(alert) and not rendered.has_only_buttons
+        answer = partial(self.sender.answer_callback, query_id, alert, show_alert=show_alert)
+        was_in_time = await self._retry(pending, answer)
+        if alert and not was_in_time:
+            alert_reply = Reply(RenderedScreen(html.escape(alert, quote=False)))
+            await self._send(self.prepare(pending.incoming, alert_reply))
 
     async def deliver(self, pending: PendingReply) -> None:
         """Show a reply by editing the pressed message or sending a new one, with retries.
@@ -125,15 +134,17 @@ class ReplySender:
             await self._update_command_menu(pending.incoming, pending.reply)
 
     async def _answer_in_group(self, pending: PendingReply) -> None:
-        """A press has had its pop-up, and a command is answered in its topic."""
-        event, reply = pending.incoming.event, pending.reply
+        """Answer a command in its topic. A press needs nothing more, having had its pop-up."""
+        event = pending.incoming.event
+        reply = pending.reply
         if isinstance(event, GroupCommand):
             rendered = replace(reply.rendered, topic_id=event.topic_id)
             pending.reply = replace(reply, rendered=rendered)
             await self._retry(pending, lambda: self._send_once(pending))
 
     async def _edit_or_send(self, pending: PendingReply) -> None:
-        event, rendered = pending.incoming.event, pending.reply.rendered
+        event = pending.incoming.event
+        rendered = pending.reply.rendered
         if not isinstance(event, ButtonPress):
             if not await self._try_edit_album_reply(pending):
                 await self._send(pending)
@@ -152,7 +163,9 @@ class ReplySender:
         return can_edit and await self._try_edit(pending, previous.message_id)
 
     async def _try_edit_pressed_message(self, pending: PendingReply, event: ButtonPress) -> bool:
-        chat_id, message_id = pending.incoming.chat_id, event.message_id
+        """Show the reply in place of the pressed message; return False if a new one is needed."""
+        chat_id = pending.incoming.chat_id
+        message_id = event.message_id
         if message_id is None or not pending.reply.can_replace_message(event):
             return False
         chart = None if pending.reply.edit_in_place else pending.reply.rendered.chart
@@ -166,14 +179,16 @@ class ReplySender:
 
     async def _replace_buttons(self, pending: PendingReply, message_id: int | None) -> None:
         if message_id is not None:
-            chat_id, rendered = pending.incoming.chat_id, pending.reply.rendered
+            chat_id = pending.incoming.chat_id
+            rendered = pending.reply.rendered
             await self._retry(
                 pending, lambda: self.sender.replace_buttons(chat_id, message_id, rendered)
             )
 
     async def _try_edit(self, pending: PendingReply, message_id: int) -> bool:
         pending.has_started = True
-        chat_id, rendered = pending.incoming.chat_id, pending.reply.rendered
+        chat_id = pending.incoming.chat_id
+        rendered = pending.reply.rendered
         try:
             await self._retry(pending, lambda: self.sender.edit_text(chat_id, message_id, rendered))
         except DeliveryError as error:
@@ -210,23 +225,25 @@ class ReplySender:
         try:
             message_id, _ = await asyncio.gather(sending, self._remove_previous_buttons(pending))
         except DeliveryError as error:
-            pending.may_have_arrived |= error.failure.outcome is SendOutcome.MAYBE_SENT
+            if error.failure.outcome is SendOutcome.MAYBE_SENT:
+                pending.may_have_arrived = True
             raise
         return message_id
 
     async def _send_content(self, chat_id: int, reply: Reply, *, is_repeat: bool) -> int:
         if reply.file is None:
-            return await self._send_text(chat_id, reply, "delivery-repeat" if is_repeat else "")
+            note = Text("delivery-repeat") if is_repeat else None
+            return await self._send_text(chat_id, reply, note)
         try:
             content = await self._render_file(chat_id, reply.file)
         except Exception:
             log.exception("file not rendered")
-            return await self._send_text(chat_id, reply, "delivery-without-file")
+            return await self._send_text(chat_id, reply, Text("delivery-without-file"))
         name = reply.file.name
         return await self.sender.send_file(chat_id, reply.rendered, name=name, content=content)
 
-    async def _send_text(self, chat_id: int, reply: Reply, preface_key: str) -> int:
-        preface = self.translator.to_html(Text(preface_key), reply.language) if preface_key else ""
+    async def _send_text(self, chat_id: int, reply: Reply, note: Text | None) -> int:
+        preface = self.translator.to_html(note, reply.language) if note else ""
         return await self.sender.send(chat_id, reply.rendered, preface=preface)
 
     async def _render_file(self, chat_id: int, file: TextFile | LazyFile) -> bytes:
@@ -266,17 +283,19 @@ class ReplySender:
         Raises DeliveryError on a permanent failure, or after MAX_ATTEMPTS_WHEN_QUEUED attempts if
         another reply is waiting.
         """
-        attempts, backoff = 0, MIN_BACKOFF_SECONDS
+        attempts = 0
+        backoff_seconds = MIN_BACKOFF_SECONDS
         while True:
             try:
                 return await await_for_future(call)
             except DeliveryError as error:
-                failure, attempts = error.failure, attempts + 1
+                failure = error.failure
+                attempts += 1
                 is_last = pending.has_next and attempts >= MAX_ATTEMPTS_WHEN_QUEUED
                 if is_last or failure.new_chat_id or failure.outcome in PERMANENT_OUTCOMES:
                     raise
-            await self.rate_limiter.sleep(backoff)
-            backoff = min(2 * backoff, MAX_BACKOFF_SECONDS)
+            await self.rate_limiter.sleep(backoff_seconds)
+            backoff_seconds = min(2 * backoff_seconds, MAX_BACKOFF_SECONDS)
 
     async def _update_command_menu(self, incoming: IncomingUpdate, reply: Reply) -> None:
         """Set the chat's commands if the user's roles or language have changed."""
@@ -284,7 +303,8 @@ class ReplySender:
         is_current = self._command_menus.get(incoming.chat_id) == menu_key
         if is_current or Role.STRANGER in reply.roles:
             return
-        menu = [BotCommand(name, text) for name, text in self.list_commands(*menu_key)]
+        commands = self.list_commands(reply.roles, reply.language)
+        menu = [BotCommand(name, description) for name, description in commands]
         scope = BotCommandScopeChat(incoming.chat_id)
         await self.sender.call_api(lambda client: client.set_my_commands(menu, scope=scope))
         self._command_menus[incoming.chat_id] = menu_key

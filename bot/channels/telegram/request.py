@@ -25,7 +25,7 @@ from bot.channels.telegram.decode import Json, is_update, load_first_update, par
 from bot.channels.telegram.failures import NotSentError, clamp_retry_after
 
 CONNECT_TIMEOUT_SECONDS = 10.0
-"""For a free connection of the pool, and the handshakes with the proxy and the server."""
+"""The time to get a free connection and to shake hands with the proxy and the server."""
 READ_TIMEOUT_SECONDS = 30.0
 UPLOAD_TIMEOUT_SECONDS = 120.0
 
@@ -35,13 +35,16 @@ class _Call:
     """The progress of one HTTP request."""
 
     connect_deadline: asyncio.Timeout
-    """Needed because httpx waits for a silent SOCKS proxy without a limit."""
+    """Our own time limit, because httpx waits for a silent SOCKS proxy for ever."""
     is_sent: bool = False
     """Whether the server may have received any of the request."""
     close_socket: Callable[[], Awaitable[None]] | None = None
 
     async def trace(self, event: str, info: dict[str, Any]) -> None:
-        """The callback of httpx's "trace" extension. A CONNECT request only opens a tunnel."""
+        """Record the progress that httpx reports through its "trace" extension.
+
+        A CONNECT request does not count as sending: it only opens a tunnel through a proxy.
+        """
         if event == "http11.send_request_headers.started" and info["request"].method != b"CONNECT":
             self.is_sent = True
             self.connect_deadline.reschedule(None)
@@ -56,11 +59,11 @@ class BotApiRequest(HTTPXRequest):
     """A pool of connections to the Bot API, direct or through an HTTP or SOCKS5 proxy."""
 
     def __init__(self, max_connections: int, proxy_url: str) -> None:
-        """`proxy_url` is "" for none; proxies named in the environment are ignored."""
+        """Create the pool. `proxy_url` is "" for none; proxies in the environment are ignored."""
         self._proxy_url = proxy_url or None
         self._calls: set[_Call] = set()
         self._free_connections = asyncio.Semaphore(max_connections)
-        """Calls wait here, because the pool goes through its whole queue after every request."""
+        """Where calls wait. The pool's own queue is slow: it is scanned after every request."""
         super().__init__(
             connection_pool_size=max_connections,
             proxy=self._proxy_url,
@@ -140,11 +143,15 @@ class UpdatesRequest(BotApiRequest):
                 raise
             response = {"ok": True, "result": [first]}  # the next poll brings the rest
         if response["ok"]:
-            response["result"] = [
-                fields if parse_update(fields) else {"update_id": fields["update_id"]}
-                for fields in response["result"]
-                if is_update(fields)
-            ]
+            updates = []
+            for fields in response["result"]:
+                if not is_update(fields):
+                    continue
+                if parse_update(fields):
+                    updates.append(fields)
+                else:
+                    updates.append({"update_id": fields["update_id"]})
+            response["result"] = updates
         return response
 
 

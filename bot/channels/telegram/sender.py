@@ -36,7 +36,7 @@ NO_MESSAGE_ID = 0
 NO_LINK_PREVIEW = LinkPreviewOptions(is_disabled=True)
 DEFAULT_MESSAGES_PER_SECOND = 1.0
 SLOT_LIFETIME_SECONDS = 1.0
-"""After a longer wait for a chart, messages are paced again, or they would all leave at once."""
+"""How long a turn to send stays valid. Messages that waited longer for a chart queue again."""
 T = TypeVar("T")
 
 
@@ -114,7 +114,9 @@ class TelegramSender:
     ) -> int:
         """Upload a file, captioned with the screen if it fits; return the last message's id."""
         file = InputFile(content, filename=name)
-        return (await self._send_parts(chat_id, split_into_messages(rendered, "", file)))[-1]
+        parts = split_into_messages(rendered, document=file)
+        message_ids = await self._send_parts(chat_id, parts)
+        return message_ids[-1]
 
     async def show_upload_status(self, chat_id: int) -> None:
         """Show the "sending a file" status in the chat for a few seconds."""
@@ -123,7 +125,8 @@ class TelegramSender:
 
     async def edit_text(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
         """Replace a message's text and buttons, using plain text if the HTML is rejected."""
-        part, markup = MessagePart(rendered.html), inline_keyboard(rendered)
+        part = MessagePart(rendered.html)
+        markup = inline_keyboard(rendered)
         try:
             await self._edit_part(chat_id, message_id, part, markup)
         except DeliveryError as error:
@@ -139,9 +142,12 @@ class TelegramSender:
         The likelier edit is tried first, because a rejected call also counts towards the rate
         limit.
         """
-        first_choice, fallback = self.edit_text, self._edit_caption
         if fits_in_caption(rendered):
-            first_choice, fallback = fallback, first_choice
+            first_choice = self._edit_caption
+            fallback = self.edit_text
+        else:
+            first_choice = self.edit_text
+            fallback = self._edit_caption
         try:
             await first_choice(chat_id, message_id, rendered)
         except DeliveryError as error:
@@ -245,7 +251,7 @@ class TelegramSender:
     async def _send_parts(self, chat_id: int, parts: Sequence[MessagePart]) -> tuple[int, ...]:
         message_ids: tuple[int, ...] = ()
         for index, part in enumerate(parts):
-            if index:
+            if index > 0:  # the caller has waited for the first message
                 await self._rate_limiter.acquire_reply_slot(chat_id)
             if len(part.album) > 1:
                 self._rate_limiter.reserve(chat_id, messages=len(part.album) - 1)
@@ -260,7 +266,11 @@ class TelegramSender:
         return message_ids
 
     async def _send_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
-        """If Telegram rejects the HTML, send plain text; if it may be a file, send that anew."""
+        """Send one part, and try another way if Telegram rejects it.
+
+        Rejected HTML is sent as plain text, a rejected album file by file, and a rejected file as
+        an upload of our copy.
+        """
         try:
             return await self._send_once(chat_id, part)
         except DeliveryError as error:
@@ -283,7 +293,10 @@ class TelegramSender:
         self, chat_id: int, part: MessagePart, file: str | InputFile, uploads: UploadCache
     ) -> tuple[int, ...]:
         """Upload the local copy, as a document if need be. Failing that, say that it is missing."""
-        for kind in dict.fromkeys((_attachment_kind(file), "document")):
+        kinds = [_attachment_kind(file)]
+        if "document" not in kinds:
+            kinds.append("document")
+        for kind in kinds:
             try:
                 copy = await uploads.read_copy(file) if isinstance(file, str) else file
                 with self._report_to(self._rate_limiter.messages, chat_id):
@@ -293,26 +306,32 @@ class TelegramSender:
                     raise
                 if part.parse_mode and failures.is_markup_error(error.failure):
                     return await self._send_part(chat_id, part.without_formatting())
-        sent = await self._send_part(chat_id, replace(part, document=None)) if part.text else ()
-        await uploads.report_not_sent(chat_id, file if isinstance(file, str) else None)
-        return sent
+        message_ids: tuple[int, ...] = ()
+        if part.text:
+            message_ids = await self._send_part(chat_id, replace(part, document=None))
+        reference = file if isinstance(file, str) else None
+        await uploads.report_not_sent(chat_id, reference)
+        return message_ids
 
     async def _send_once(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         with self._report_to(self._rate_limiter.messages, chat_id):
             if part.album:
-                inputs = [await self._resolve_file(file) for file in part.album]
-                album = await self.call_api(
-                    lambda client: _send_album(client, chat_id, part, inputs)
-                )
-                for file, source, message in zip(part.album, inputs, album, strict=True):
-                    await self._save_file_id(file, source, message)
-                return tuple(message.message_id for message in album)
-            document = part.document
-            if not document:
-                sent = await self.call_api(lambda client: _send_text(client, chat_id, part))
-                return (sent.message_id,)
-            source = await self._resolve_file(document) if isinstance(document, str) else document
-            return await self._send_attachment(chat_id, part, source, _attachment_kind(document))
+                return await self._send_album_part(chat_id, part)
+            if not part.document:
+                message = await self.call_api(lambda client: _send_text(client, chat_id, part))
+                return (message.message_id,)
+            source = part.document
+            if isinstance(source, str):
+                source = await self._resolve_file(source)
+            kind = _attachment_kind(part.document)
+            return await self._send_attachment(chat_id, part, source, kind)
+
+    async def _send_album_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
+        sources = [await self._resolve_file(reference) for reference in part.album]
+        messages = await self.call_api(lambda client: _send_album(client, chat_id, part, sources))
+        for reference, source, message in zip(part.album, sources, messages, strict=True):
+            await self._save_file_id(reference, source, message)
+        return tuple(message.message_id for message in messages)
 
     async def _send_attachment(
         self, chat_id: int, part: MessagePart, source: str | InputFile, kind: str
@@ -363,7 +382,9 @@ async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> M
 def _attachment_kind(file: str | InputFile) -> str:
     if isinstance(file, str):
         return file.partition(":")[0]
-    return "photo" if file.mimetype == "image/png" else "document"
+    if file.mimetype == "image/png":
+        return "photo"
+    return "document"
 
 
 async def _send_file(
@@ -392,7 +413,10 @@ async def _send_file(
 
 
 def _require_message(result: object) -> Message:
-    """The library returns a result of `true` as it is, whichever method was called."""
+    """Raise TypeError unless a call has returned a message.
+
+    The library passes on a result of `true` as it is, whichever method was called.
+    """
     if not isinstance(result, Message):
         raise TypeError("the response is not a message")
     return result

@@ -36,6 +36,8 @@ log = structlog.get_logger("veche.startup")
 
 @dataclass(frozen=True)
 class TelegramStartup:
+    """Connects the bot to Telegram, and then watches its webhook and keeps its profile current."""
+
     sender: TelegramSender
     update_receiver: UpdateReceiver
     app_context: AppContext
@@ -69,7 +71,10 @@ class TelegramStartup:
             await wait_for_event(stop, RENAME_CHECK_SECONDS)
 
     async def watch_webhook(self, stop: asyncio.Event) -> None:
-        """Ask until `stop` whether updates get through: if not, they would merely cease."""
+        """Ask Telegram regularly, until `stop`, whether its updates get through to the webhook.
+
+        A broken webhook causes no error on our side: updates just stop coming.
+        """
         past_error_at = None  # Telegram keeps reporting its last error after it has recovered
         while self.settings.webhook_url and not stop.is_set():
             await wait_for_event(stop, WEBHOOK_CHECK_SECONDS)
@@ -80,10 +85,12 @@ class TelegramStartup:
                 continue
             if not info.pending_update_count:
                 past_error_at = info.last_error_date
-            is_past = (
-                info.url == self.settings.webhook_url and info.last_error_date == past_error_at
-            )
-            if not is_past and (fault := find_webhook_fault(info, self.settings.webhook_url)):
+            is_our_url = info.url == self.settings.webhook_url
+            has_new_error = info.last_error_date != past_error_at
+            fault = ""
+            if has_new_error or not is_our_url:
+                fault = find_webhook_fault(info, self.settings.webhook_url)
+            if fault:
                 self.update_receiver.record_failure(SendFailure(SendOutcome.NOT_SENT, detail=fault))
             else:
                 self.update_receiver.mark_ready()
@@ -121,23 +128,24 @@ class TelegramStartup:
 
     async def _publish_in(self, language: Language, code: str | None) -> None:
         """Set the commands and both descriptions for this Telegram language code."""
-        call, cluster = self.sender.call_api, self.app_context.cluster_name
+        call = self.sender.call_api
+        cluster = self.app_context.cluster_name
         translate = self.app_context.renderer.translator.for_language(language)
 
         commands = list(self.list_commands(frozenset({Role.PERSON}), language))
         menu = await call(lambda client: client.get_my_commands(DEFAULT_MENU_SCOPE, code))
-        if [(each.command, each.description) for each in menu] != commands:
+        if [(entry.command, entry.description) for entry in menu] != commands:
             await call(lambda client: client.set_my_commands(commands, DEFAULT_MENU_SCOPE, code))
 
         description = translate("start-description", cluster=cluster)
-        before_start = await call(lambda client: client.get_my_description(code))
-        if before_start.description != description:
+        current_description = await call(lambda client: client.get_my_description(code))
+        if current_description.description != description:
             await call(lambda client: client.set_my_description(description, code))
 
         about = translate("start-short-description", cluster=cluster)
         about = shorten(about, BotDescriptionLimit.MAX_SHORT_DESCRIPTION_LENGTH, placeholder="…")
-        in_profile = await call(lambda client: client.get_my_short_description(code))
-        if in_profile.short_description != about:
+        current_about = await call(lambda client: client.get_my_short_description(code))
+        if current_about.short_description != about:
             await call(lambda client: client.set_my_short_description(about, code))
 
     async def _configure_webhook(self) -> None:

@@ -63,17 +63,18 @@ class UpdateReceiver:
         failpoints: FailPoints,
         on_answered: Callable[[IncomingUpdate], None],
     ) -> None:
-        """`on_answered` is called once the reply to an update is sent or has failed permanently."""
+        """Create the receiver. `on_answered` is called once a reply is sent or given up."""
         self._dispatcher = dispatcher
         self._reply_sender = reply_sender
         self._quarantine = quarantine
         self._failpoints = failpoints
         self._on_answered = on_answered
         self._latest_tasks: dict[tuple[Address, int], _UpdateTasks] = {}
-        """By sender and chat: a reply that waits for a busy group must not delay private ones."""
+        """The latest work by sender and chat, so that a busy group delays no private reply."""
         self._seen_updates: dict[int, asyncio.Task[Reply | None] | None] = RecentDict(
             MAX_SEEN_UPDATES
         )
+        """By update id: the task that is handling the update, or None once that is done."""
         self._stalls = StallDetector("update loop", STUCK_AFTER_SECONDS)
         self._problem = "updates have not been requested yet"
         self.is_failing = False
@@ -84,11 +85,14 @@ class UpdateReceiver:
 
     def readiness_problems(self) -> list[str]:
         """Return why updates are not arriving, for /readyz; empty if they are."""
-        return [self._problem] if self._problem else self._stalls.problems()
+        if self._problem:
+            return [self._problem]
+        return self._stalls.problems()
 
     def mark_ready(self) -> None:
         """Clear the readiness problem after the webhook was set or a poll succeeded."""
-        self._problem, self.is_failing = "", False
+        self._problem = ""
+        self.is_failing = False
 
     async def accept_json(self, fields: Json) -> None:
         """Handle a webhook's update and return after its commit; the reply follows later.
@@ -100,11 +104,12 @@ class UpdateReceiver:
             await self._accept_untrusted(update)
 
     async def _accept_untrusted(self, update: Update) -> None:
-        throttle = self._reply_sender.throttle
+        async def decode_and_handle() -> None:
+            incoming = _decode_or_drop(update, self._reply_sender.throttle)
+            await self._handle_once(incoming)
+
         with self._stalls.watch():
-            await self._quarantine.attempt(
-                _input_id(update), lambda: self._handle_once(_decode_or_drop(update, throttle))
-            )
+            await self._quarantine.attempt(_input_id(update), decode_and_handle)
 
     async def accept(self, update: Update) -> None:
         """Like `accept_json` for a trusted update, without the checks for floods and crashes.
@@ -131,7 +136,7 @@ class UpdateReceiver:
             return
         update_id = incoming.update_id
         handle_task = self._seen_updates.get(update_id)
-        if handle_task is None and update_id not in self._seen_updates:
+        if update_id not in self._seen_updates:
             previous = self._latest_tasks.get((incoming.sender.address, incoming.chat_id))
             handle_task = asyncio.create_task(self._handle(incoming, previous))
             self._seen_updates[update_id] = handle_task
@@ -151,7 +156,8 @@ class UpdateReceiver:
     ) -> None:
         key = (incoming.sender.address, incoming.chat_id)
         previous = self._latest_tasks.get(key)
-        current = self._latest_tasks[key] = _UpdateTasks(handle_task)
+        current = _UpdateTasks(handle_task)
+        self._latest_tasks[key] = current
         current.reply_task = asyncio.create_task(self._reply(incoming, current, previous))
         current.reply_task.add_done_callback(lambda _: self._discard_tasks(key, current))
 
@@ -181,13 +187,15 @@ class UpdateReceiver:
     ) -> None:
         """Answer a callback query at once, and deliver the reply itself in order."""
         await asyncio.wait([current.handle_task])
-        succeeded = not current.handle_task.cancelled() and current.handle_task.exception() is None
-        reply = current.handle_task.result() if succeeded else None
+        reply = None
+        if not current.handle_task.cancelled() and current.handle_task.exception() is None:
+            reply = current.handle_task.result()
         if reply is None:
             current.pending_reply = previous.pending_reply if previous else None
             await _wait_for_reply(previous)
         else:
-            current.pending_reply = pending = self._reply_sender.prepare(incoming, reply)
+            pending = self._reply_sender.prepare(incoming, reply)
+            current.pending_reply = pending
             await asyncio.gather(
                 self._reply_sender.answer_callback(pending),
                 self._deliver_in_order(pending, current, previous),
@@ -255,8 +263,10 @@ class UpdateReceiver:
         If another instance polls with the same token, each poll interrupts the other's. Back off
         then, and log about once a minute.
         """
-        is_repeated = self._problem == _describe_poll_failure(failure)
-        self._problem, self.is_failing = _describe_poll_failure(failure), True
+        problem = _describe_poll_failure(failure)
+        is_repeated = problem == self._problem
+        self._problem = problem
+        self.is_failing = True
         if failure.outcome is not SendOutcome.CONFLICT:
             if not is_repeated:
                 log.warning(self._problem)
@@ -269,6 +279,7 @@ class UpdateReceiver:
         return self._conflict_backoff
 
     async def _handle_batch(self, batch: Sequence[Update], stop: asyncio.Event) -> bool:
+        """Handle updates concurrently; return False, after a pause, if any was not committed."""
         tasks = []
         for update in batch:
             tasks.append(asyncio.create_task(self._accept_untrusted(update)))
@@ -276,10 +287,11 @@ class UpdateReceiver:
                 await asyncio.wait(tasks)  # later updates must not overtake it
         results = await asyncio.gather(*tasks, return_exceptions=True)
         errors = {str(result): result for result in results if isinstance(result, Exception)}
-        for reason in errors:
+        self.storage_problem = ""
+        for reason, error in errors.items():
             log.error("updates cannot be saved", reason=reason)
-        unsaved = (k for k, error in errors.items() if isinstance(error, DatabaseUnavailableError))
-        self.storage_problem = next(unsaved, "")
+            if isinstance(error, DatabaseUnavailableError) and not self.storage_problem:
+                self.storage_problem = reason
         if errors:
             await wait_for_event(stop, RETRY_DELAY_SECONDS)
         return not errors
@@ -328,6 +340,7 @@ def _input_id(update: Update) -> str:
 
 
 def _decode_or_drop(update: Update, throttle: Throttle) -> IncomingUpdate | None:
+    """Decode an update; return None if it is to be ignored, malformed or part of a flood."""
     try:
         user = None if update.my_chat_member else update.effective_user
         if user and throttle.is_flooding(telegram_address(user.id)):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from datetime import datetime
 
-from telegram import InputFile, Message
+from telegram import Audio, Document, InputFile, Message, PhotoSize, Video, VideoNote, Voice
 
 from bot.framework.app_context import AppContext
 from bot.framework.request import Context
@@ -64,9 +64,11 @@ class UploadCache:
     async def save_file_id(self, reference: str, message: Message) -> None:
         """Save the id of a file just uploaded, unless it went as another kind of attachment."""
         kind = reference.partition(":")[0]
-        uploaded = (
-            message.photo[-1] if kind == "photo" and message.photo else getattr(message, kind)
-        )
+        uploaded: PhotoSize | Document | Audio | Voice | Video | VideoNote | None
+        if kind == "photo" and message.photo:
+            uploaded = message.photo[-1]
+        else:
+            uploaded = getattr(message, kind)
 
         def save(store: Store) -> None:
             if file := store.files.find(reference, channel=TELEGRAM):
@@ -78,11 +80,12 @@ class UploadCache:
     async def report_not_sent(self, chat_id: int, reference: str | None) -> None:
         """Queue the notices that a stored file was not sent; None means a file in a reply."""
         address = telegram_address(chat_id)
+        private_address = address if chat_id > 0 else None  # the id of a group is negative
 
         def report(store: Store) -> None:
             context = Context(self._now(), store, self._app)
             if reference:
-                file_notices.report_not_sent(context, address if chat_id > 0 else None, reference)
+                file_notices.report_not_sent(context, private_address, reference)
             else:
                 file_notices.report_reply_not_sent(context, address)
 
