@@ -1,0 +1,17 @@
+"""The website, which shows the same screens as the chat and has no handlers of its own.
+
+* A GET request: `routes` finds the screen that the path names (`urls`), `cards` lays it out with
+  its sections, and `rendering` fills a template, with the help of `navigation` and `markup`.
+  `files` makes the responses for downloads and recordings.
+* A POST request: `actions` turns it into an event for the dispatcher, and `redirects` chooses the
+  page that shows the reply. The reply waits for that page in `screen_cache`.
+* Forms: `form_pages` and `form_view` show on one page what the chat asks step by step.
+* Access: `login`, `sessions`, `limits` and `security_headers`.
+* Pages without a session: `email_links` and `projector`.
+
+A route without side effects becomes a link, and its handler runs on a read-only connection, so a
+GET request cannot change data. Any other route becomes a button that posts. A link to such a
+route, as in an email, opens a page that offers the button.
+
+If a screen takes typed text, its page has a field, which every action of the page submits first.
+"""

@@ -69,8 +69,10 @@ class WebActions:
     async def _return_with_text(
         self, request: Request, visitor: Visitor, reply: Reply, path: str = ""
     ) -> Response:
+        """Show a reply as the status of the page, and put the typed text back into its field."""
         viewer = await self.pages.read_as(visitor, basic_viewer)
-        entered = {"typed": (await read_form_field(request, "typed"))[:_MAX_REFILLED_CHARS]}
+        typed_text = await read_form_field(request, "typed")
+        entered = {"typed": typed_text[:_MAX_REFILLED_CHARS]}
         status = SavedReply(reply, viewer.access, entered=entered)
         self.pages.screens.set_status(visitor.session_key, status)
         return redirect(path or referring_url(request))
@@ -91,18 +93,20 @@ class WebActions:
         data = await read_form_field(request, "data") + await read_form_field(request, "date")
         target = await read_form_field(request, "target")
         if target and (text := await read_form_field(request, "typed")):
-            markup, now = html.escape(text, quote=False), self.sessions.now()
-            message = TextMessage(text, now, markup, target=target)
+            markup = html.escape(text, quote=False)
+            message = TextMessage(text, self.sessions.now(), markup, target=target)
             reply = await self.handle(request, visitor, message)
             is_accepted = not reply.refused and (reply.takes_text or reply.rendered.source)
-            if is_accepted and data in {"", target}:
+            is_other_button_pressed = data not in {"", target}
+            if is_accepted and not is_other_button_pressed:
                 return await self.redirect_to_reply(request, visitor, reply)
             if reply.refused or not reply.takes_text:
                 return await self._return_with_text(request, visitor, reply)
         event = ButtonPress(data or target, "", message_id=page_message_id(csrf_token))
         reply = await self.handle(request, visitor, event)
         is_consent = isinstance(self.pages.app_context.renderer.codec.find(data), GiveConsent)
-        if is_consent and not reply.refused and (visitor.next_path != "/" or visitor.pending_data):
+        has_pending_step = visitor.next_path != "/" or visitor.pending_data
+        if is_consent and has_pending_step and not reply.refused:
             return await self.continue_after_sign_in(request, visitor)
         return await self.redirect_to_reply(request, visitor, reply)
 
@@ -111,14 +115,14 @@ class WebActions:
 
         If they have yet to consent, that waits in the cookie. A start link asks for consent itself.
         """
-        is_registered = (await self.pages.read_as(visitor, basic_viewer)).is_registered
-        if not (is_registered or visitor.next_path.startswith(_START_LINK_PATH)):
+        viewer = await self.pages.read_as(visitor, basic_viewer)
+        if not (viewer.is_registered or visitor.next_path.startswith(_START_LINK_PATH)):
             response = redirect("/")
             self.sessions.auth.set_session_cookie(response, visitor)
             return response
         arrived = replace(visitor, next_path="/", pending_data="")
         response = redirect(visitor.next_path)
-        if is_registered and visitor.pending_data:
+        if viewer.is_registered and visitor.pending_data:
             reply = await self.handle(request, arrived, ButtonPress(visitor.pending_data, ""))
             response = await self.redirect_to_reply(request, arrived, reply, visitor.next_path)
         self.sessions.auth.set_session_cookie(response, arrived)
@@ -160,8 +164,10 @@ class WebActions:
         source = self.pages.app_context.renderer.codec.find(reply.rendered.source)
         if isinstance(source, ResumeForm) and (draft := await self.find_draft(visitor, source)):
             return await self.redirect_to_form(visitor, reply, draft, origin=origin)
-        find_url = partial(find_destination, reply=reply, origin=origin)
-        url = await self.pages.read_as(visitor, find_url) if reply.rendered.blocks else referrer
+        url: str | None = referrer
+        if reply.rendered.blocks:
+            find_url = partial(find_destination, reply=reply, origin=origin)
+            url = await self.pages.read_as(visitor, find_url)
         if reply.has_secret:  # a status is shown once, and "Back" must not reveal the choice
             screens.discard(visitor.session_key)
             url = url or "/"
@@ -192,7 +198,8 @@ class WebActions:
         entered: Mapping[str, str] = {},
     ) -> Response:
         """Redirect to the page of a draft, which shows the reply above its fields."""
-        screens, path = self.pages.screens, form_path(draft.form, draft.subject)
+        screens = self.pages.screens
+        path = form_path(draft.form, draft.subject)
         access = (await self.pages.read_as(visitor, basic_viewer)).access
         reply = await self.pages.read_as(
             visitor, partial(without_chat_step, draft=draft, reply=reply)

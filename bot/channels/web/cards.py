@@ -42,17 +42,21 @@ class Card:
 
     @property
     def has_long_list(self) -> bool:
+        """Whether the card has an address and a list of many rows or several pages."""
         rendered = self.rendered
+        if not rendered.source:
+            return False
         row_count = sum(len(block.rows) for block in rendered.blocks if block.kind == "table")
-        return bool(rendered.source) and (
-            row_count >= MIN_LONG_LIST_ROWS or rendered.page_count > 1
-        )
+        return row_count >= MIN_LONG_LIST_ROWS or rendered.page_count > 1
 
     @property
     def targets(self) -> set[str]:
         """The callback data and URLs that this card and its sections already show or offer."""
-        own = {button.data or button.url for button in self.rendered.actions}
-        return own.union([self.rendered.source], *(section.targets for section in self.sections))
+        targets = {button.data or button.url for button in self.rendered.actions}
+        targets.add(self.rendered.source)
+        for section in self.sections:
+            targets |= section.targets
+        return targets
 
 
 def load_screen(request: Request, path: str) -> Screen:
@@ -77,7 +81,9 @@ def load_screen(request: Request, path: str) -> Screen:
 def _home_path(request: Request) -> str:
     if is_waiting_applicant(request):
         return "/applications"
-    return f"/p/{ShowDashboard.TAG}" if request.has_permission(Permission.READ) else "/c/start"
+    if request.has_permission(Permission.READ):
+        return f"/p/{ShowDashboard.TAG}"
+    return "/c/start"
 
 
 def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
@@ -88,8 +94,9 @@ def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:
     request = replace(request, query=query.get("q", "").strip())
 
     def render(screen: Screen, path: str, anchor: str = "") -> Card:
-        params = query if query.get("in", "") == anchor else {}
-        viewport = Viewport(page_index(params), ROWS_PER_PAGE)
+        is_paged_card = query.get("in", "") == anchor
+        page = page_index(query) if is_paged_card else 0
+        viewport = Viewport(page, ROWS_PER_PAGE)
         rendered = request.render(screen, Language(screen.language or request.language), viewport)
         return Card(
             rendered, path, screen.file, request.query, anchor, text_input=screen.text_input
@@ -125,27 +132,35 @@ def find_linked_button(
     linked = codec.find(data)
     if linked is None:
         return None
-    unresolved = {acting.FIELD: 0} if getattr(linked, acting.FIELD, None) == 0 else {}
-    matches = {
-        offered: button
-        for button in buttons
-        if isinstance(offered := codec.find(button.data), type(linked))
-        and replace(offered, **unresolved) == linked
-    }
-    return next(iter(matches.values())) if len(matches) == 1 else matches.get(linked)
+    is_organisation_open = getattr(linked, acting.FIELD, None) == 0
+    matches = {}
+    for button in buttons:
+        offered = codec.find(button.data)
+        if not isinstance(offered, type(linked)):
+            continue
+        comparable = offered
+        if is_organisation_open:
+            comparable = replace(offered, **{acting.FIELD: 0})
+        if comparable == linked:
+            matches[offered] = button
+    if len(matches) == 1:
+        (only_button,) = matches.values()
+        return only_button
+    return matches.get(linked)
 
 
 def without_offered(card: Card, offered: RenderedButton) -> Card:
     """Remove the button that is offered above the card, unless it is one of several options."""
-    remaining = (
-        button
-        for button in card.rendered.actions
-        if button.kind == ButtonKind.OPTION or button.data != offered.data
-    )
+    remaining = []
+    for button in card.rendered.actions:
+        if button.kind == ButtonKind.OPTION or button.data != offered.data:
+            remaining.append(button)
     return replace(card, rendered=replace(card.rendered, actions=tuple(remaining)))
 
 
 def page_index(query: Mapping[str, str]) -> int:
     """Convert the parameter `page`, counted from 1, to an index; 0 if it is missing or invalid."""
     number = query.get("page", "")[:4]
-    return max(int(number) - 1, 0) if number.isdecimal() else 0
+    if not number.isdecimal():
+        return 0
+    return max(int(number) - 1, 0)

@@ -40,7 +40,7 @@ from bot.framework.policies import decode_and_authorise
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 from bot.framework.records.files import build_file, get_listed_file
 from bot.framework.records.models import StoredFile
-from bot.framework.rendered import RenderedBlock, RenderedScreen
+from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.request import Request, Sender
 from bot.framework.screen import ButtonKind, LazyFile, Text, TextFile
 from bot.lib.refusal import Refusal
@@ -96,12 +96,18 @@ class EmailLinkPages:
         """Return the callback that the path names; "" if there is no such callback."""
         data = urls.to_callback_data(self._codec, "/" + request.path_params["path"])
         callback = self._codec.find(data)
-        return self._codec.encode(callback) if callback else ""
+        if callback is None:
+            return ""
+        return self._codec.encode(callback)
 
     def _ordinary_path(self, data: str) -> str:
-        return urls.to_path(self._codec, data) if self._codec.find(data) else "/"
+        """Return the path of a callback's page for those who have a session."""
+        if self._codec.find(data) is None:
+            return "/"
+        return urls.to_path(self._codec, data)
 
     def _is_open(self, link: EmailLink, data: str) -> bool:
+        """Return whether the link may use this callback without a session."""
         callback = self._codec.find(data)
         return callback is not None and is_open_to_link(self._app, callback, link.subject)
 
@@ -114,10 +120,13 @@ class EmailLinkPages:
         if visitor is None:
             return None
         person_id = await self._read_as(visitor.sender, lambda request: request.actor.person_id)
-        return visitor.sender if person_id == link.recipient.person_id else None
+        if person_id != link.recipient.person_id:
+            return None
+        return visitor.sender
 
     async def _show(self, request: HttpRequest, link: EmailLink) -> Response:
-        data, session = self._named_data(request), await self._find_own_session(request, link)
+        data = self._named_data(request)
+        session = await self._find_own_session(request, link)
         if "file" in request.query_params or self._is_file(data):
             return await self._download(request, link, data, session or link.sender)
         if session:
@@ -128,11 +137,14 @@ class EmailLinkPages:
         self, request: HttpRequest, link: EmailLink, data: str, status: Reply | None = None
     ) -> Response:
         """Show the page of `data` or else the link's subject, and the button still to press."""
-        page = find_subject_page(self._app, link.subject)
-        candidates = [data, self._codec.encode(page)] if page else [data]
+        paths = []
+        if data:
+            paths.append(self._ordinary_path(data))
+        if subject_page := find_subject_page(self._app, link.subject):
+            paths.append(self._ordinary_path(self._codec.encode(subject_page)))
 
         def load(bot_request: Request) -> Card | None:
-            for path in (self._ordinary_path(each) for each in candidates if each):
+            for path in paths:
                 with suppress(Refusal, ReadOnlyError):
                     card = load_card(bot_request, path, request.query_params)
                     if card.rendered.blocks:
@@ -140,7 +152,9 @@ class EmailLinkPages:
             return None
 
         card = await self._read_as(link.sender, load)
-        return await self._render(link, card, wanted="" if status else data, status=status)
+        if status:
+            return await self._render(link, card, status=status)
+        return await self._render(link, card, wanted=data)
 
     async def _press(self, request: HttpRequest, link: EmailLink) -> Response:
         """Press a button that the link may use; for any other, email the sign-in code."""
@@ -158,7 +172,8 @@ class EmailLinkPages:
 
     async def _dispatch(self, link: EmailLink, data: str) -> Reply:
         update_id = derive_update_id(secrets.token_hex())  # the declared actions are idempotent
-        chat_id, press = derive_update_id(link.token), ButtonPress(data, "")
+        chat_id = derive_update_id(link.token)
+        press = ButtonPress(data, "")
         incoming = IncomingUpdate(update_id, chat_id, link.sender, press, is_from_web=True)
         try:
             reply = await self.actions.dispatcher.handle(incoming)
@@ -167,14 +182,18 @@ class EmailLinkPages:
         return reply or self._alert(link, Text("flood-warning"))
 
     async def _ask_to_sign_in(self, request: HttpRequest, link: EmailLink, data: str) -> Response:
-        """After the code, a pressed button takes effect; otherwise the link's page is opened."""
+        """Email a sign-in code, and lead to the field for it.
+
+        After the code, a pressed button takes effect; otherwise the link's page is opened.
+        """
         callback = self._codec.find(data)
         is_action = callback is not None and not self._app.routes[type(callback)].is_read_only
+        pending_data = data if is_action else ""
         return await self.login.ask_for_code(
             request,
             link.recipient.address,
             next_path=self._ordinary_path(data or self._named_data(request)),
-            pending_data=data if is_action else "",
+            pending_data=pending_data,
         )
 
     async def _download(
@@ -205,32 +224,51 @@ class EmailLinkPages:
         self, link: EmailLink, card: Card | None, *, wanted: str = "", status: Reply | None = None
     ) -> Response:
         """Render a card; None if the link may read nothing. `wanted` is the email's button."""
-        prefix, is_read_only = LINK_PATH + link.token, self.actions.dispatcher.is_read_only_callback
+        prefix = LINK_PATH + link.token
         language = Language(link.recipient.language)
+        cards = []
+        shown_targets: set[str] = set()
+        if card:
+            cards = [card, *card.sections]
+            shown_targets = card.targets
 
         def is_plain_link(data: str) -> bool:
-            return self._is_open(link, data) and (is_read_only(data) or self._is_file(data))
+            if not self._is_open(link, data):
+                return False
+            return self.actions.dispatcher.is_read_only_callback(data) or self._is_file(data)
 
-        cards = [card, *card.sections] if card else []
-        parts = await self._read_as(
-            link.sender, lambda request: [_for_link_page(request, each, prefix) for each in cards]
-        )
-        buttons = [button for part in parts for button in part.rendered.all_buttons]
-        is_pending = bool(wanted) and not is_plain_link(wanted)
-        unpressed = find_linked_button(self._codec, buttons, wanted) if is_pending else None
+        def is_code_needed(data: str) -> bool:
+            return bool(data) and not self._is_open(link, data)
+
+        def load_parts(request: Request) -> list[Card]:
+            return [_for_link_page(request, part, prefix) for part in cards]
+
+        parts = await self._read_as(link.sender, load_parts)
+        buttons: list[RenderedButton] = []
+        for part in parts:
+            buttons += part.rendered.all_buttons
+
+        unpressed = None
+        if wanted and not is_plain_link(wanted):
+            unpressed = find_linked_button(self._codec, buttons, wanted)
+        if unpressed:
+            parts = [without_offered(part, unpressed) for part in parts]
+
+        if card and not wanted:
+            form_path = card.path
+        else:
+            form_path = self._ordinary_path(wanted)
         return self.actions.pages.render_template(
             "email_link.html",
             language,
-            parts=[without_offered(part, unpressed) for part in parts] if unpressed else parts,
+            parts=parts,
             status=status,
-            shown_targets=card.targets if card else (),
+            shown_targets=shown_targets,
             prefix=prefix,
-            form_action=prefix + (self._ordinary_path(wanted) if wanted or not card else card.path),
+            form_action=prefix + form_path,
             unpressed=unpressed,
-            needs_code=not card or (bool(wanted) and not self._is_open(link, wanted)),
-            has_code_buttons=any(
-                each.data and not self._is_open(link, each.data) for each in buttons
-            ),
+            needs_code=card is None or is_code_needed(wanted),
+            has_code_buttons=any(is_code_needed(button.data) for button in buttons),
             to_path=lambda data: prefix + urls.to_path(self._codec, data),
             is_read_only=is_plain_link,
             without_actions=without_actions,
@@ -238,17 +276,20 @@ class EmailLinkPages:
         )
 
     async def _stop_mail(self, request: HttpRequest) -> Response:
-        """Ask, and on POST stop the mail. Mail providers post here too (RFC 8058)."""
-        link, pages = await self._verify(request), self.actions.pages
+        """Ask whether to stop the mail, and on POST stop it. Mail providers post too (RFC 8058)."""
+        link = await self._verify(request)
+        pages = self.actions.pages
         if link is None:
             language = pages.browser_language(request)
             message = pages.translate("email-stop-invalid", language)
             response = pages.render_template("error.html", language, message=message)
             response.status_code = HTTPStatus.NOT_FOUND
             return response
-        is_stopped, is_busy = link.recipient.is_stopped, False
+        is_stopped = link.recipient.is_stopped
+        is_busy = False
         if request.method == "POST":
-            address, now = link.recipient.address, self.actions.sessions.now()
+            address = link.recipient.address
+            now = self.actions.sessions.now()
             try:
                 await self.actions.database.transaction(
                     lambda store: store.email_stops.add(address, now)
@@ -264,25 +305,24 @@ class EmailLinkPages:
             is_stopped=is_stopped,
             is_busy=is_busy,
         )
-        response.status_code = HTTPStatus.SERVICE_UNAVAILABLE if is_busy else HTTPStatus.OK
+        if is_busy:
+            response.status_code = HTTPStatus.SERVICE_UNAVAILABLE
         return response
 
 
 def _for_link_page(request: Request, card: Card, prefix: str) -> Card:
     """Link a card's files, and drop its charts and ways back, which need a session."""
     rendered = card.rendered
-    files = {
-        str(each.id): each.name for each in request.store.files.list_by_reference(rendered.files)
-    }
+    stored_files = request.store.files.list_by_reference(rendered.files)
+    file_names = {str(file.id): file.name for file in stored_files}
     if card.file:
-        files[_GENERATED_FILE] = card.file.name
+        file_names[_GENERATED_FILE] = card.file.name
     blocks = [block for block in rendered.blocks if not block.chart]
     base_url = html.escape(request.app.public_url + prefix + card.path)
-    blocks += [
-        RenderedBlock("text", f'<a href="{base_url}?file={key}">{html.escape(name)}</a>')
-        for key, name in files.items()
-    ]
-    actions = tuple(each for each in rendered.actions if each.kind != ButtonKind.BACK)
+    for key, name in file_names.items():
+        file_link = f'<a href="{base_url}?file={key}">{html.escape(name)}</a>'
+        blocks.append(RenderedBlock("text", file_link))
+    actions = tuple(button for button in rendered.actions if button.kind != ButtonKind.BACK)
     return replace(card, rendered=replace(rendered, blocks=tuple(blocks), actions=actions))
 
 

@@ -20,11 +20,14 @@ _IMAGE_SIGNATURES = {
 }
 _IMAGE_EXTENSIONS = (".jpg", ".jpeg", ".png", ".gif")
 _RECORDING_TYPES = {
-    **dict.fromkeys((".ogg", ".oga", ".opus"), "audio/ogg"),
+    ".ogg": "audio/ogg",
+    ".oga": "audio/ogg",
+    ".opus": "audio/ogg",
     ".mp3": "audio/mpeg",
     ".m4a": "audio/mp4",
     ".wav": "audio/wav",
-    **dict.fromkeys((".mp4", ".mov"), "video/mp4"),
+    ".mp4": "video/mp4",
+    ".mov": "video/mp4",
 }
 _BYTE_RANGE = re.compile(r"bytes=([0-9]{1,12})-([0-9]{0,12})")
 _MAX_PHOTO_BYTES = 10 * 1024 * 1024
@@ -52,17 +55,22 @@ def recording_type(name: str) -> str:
 def recording_response(
     content: bytes, media_type: str, byte_range: str, headers: Mapping[str, str]
 ) -> Response:
-    """Return a recording, or the part that a Range header asks for, without which Safari is mute.
+    """Return a recording, or the part of it that a Range header asks for.
+
+    Safari plays nothing from a server that does not support ranges.
 
     Source: RFC 9110, section 14, which allows any other form of range to be ignored.
     """
-    headers, size = {**headers, "Accept-Ranges": "bytes"}, len(content)
-    match = _BYTE_RANGE.fullmatch(byte_range)
-    first, last = (int(match[1]), min(int(match[2] or size), size - 1)) if match else (0, -1)
-    if first > last:
-        return Response(content, media_type=media_type, headers=headers)
-    headers["Content-Range"] = f"bytes {first}-{last}/{size}"
-    return Response(content[first : last + 1], HTTPStatus.PARTIAL_CONTENT, headers, media_type)
+    headers = {**headers, "Accept-Ranges": "bytes"}
+    size = len(content)
+    if match := _BYTE_RANGE.fullmatch(byte_range):
+        first = int(match[1])
+        last = min(int(match[2] or size), size - 1)
+        if first <= last:
+            headers["Content-Range"] = f"bytes {first}-{last}/{size}"
+            part = content[first : last + 1]
+            return Response(part, HTTPStatus.PARTIAL_CONTENT, headers, media_type)
+    return Response(content, media_type=media_type, headers=headers)
 
 
 def can_send_as_photo(content: bytes) -> bool:
@@ -72,7 +80,9 @@ def can_send_as_photo(content: bytes) -> bool:
 
 def failure_text(error: Exception) -> Text:
     """Say why there is no download: a stored file is not there, or a generated one failed."""
-    return Text("page-file-missing" if isinstance(error, DeliveryError) else "page-without-file")
+    if isinstance(error, DeliveryError):
+        return Text("page-file-missing")
+    return Text("page-without-file")
 
 
 def download_response(name: str, content: bytes, headers: Mapping[str, str]) -> Response:

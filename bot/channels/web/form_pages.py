@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
@@ -58,30 +59,37 @@ class FormPages:
         viewer = await self.pages.read_as(visitor, load_viewer)
         path = urls.form_path(draft.form, draft.subject)
         saved = self.pages.screens.find(visitor.session_key, viewer.access, path)
-        saved = saved if saved and saved.draft_version == draft.version else None
-        load = partial(load_form_view, draft=draft, entered=saved.entered if saved else {})
+        reply = None
+        entered: Mapping[str, str] = {}
+        if saved and saved.draft_version == draft.version:
+            reply = saved.reply
+            entered = saved.entered
+        load = partial(load_form_view, draft=draft, entered=entered)
         view = await self.pages.read_as(visitor, load)
-        if "edit" in request.query_params or (saved and saved.reply.field_errors):
+        if "edit" in request.query_params or (reply and reply.field_errors):
             view = replace(view, last_step=None)
         return self.pages.render_in_layout(
-            visitor, viewer, "form.html", form_view=view, path=path, reply=saved and saved.reply
+            visitor, viewer, "form.html", form_view=view, path=path, reply=reply
         )
 
     async def submit(self, request: HttpRequest, visitor: Visitor) -> Response:
         """Store the uploads and dispatch all fields as one event."""
-        address, texts = _form_address(request), await self._read_texts(request)
+        address = _form_address(request)
+        texts = await self._read_texts(request)
         draft = await self.actions.find_draft(visitor, address)
         try:
             files = await self._store_uploads(request, visitor, draft) if draft else {}
         except DatabaseUnavailableError:
             return await self.refuse(request, visitor, "page-busy")
+        draft_version = _to_number(await read_form_field(request, "draft"))
+        data = await read_form(request)
         post = FormPost(
             address.form_name,
             address.form_subject,
-            _to_number(await read_form_field(request, "draft")),
+            draft_version,
             texts,
             files,
-            removed=tuple(map(str, (await read_form(request)).getlist("remove"))),
+            removed=tuple(str(value) for value in data.getlist("remove")),
             saves_only="save" in request.query_params,
         )
         reply = await self.actions.handle(request, visitor, post)
@@ -95,43 +103,61 @@ class FormPages:
             return await self.actions.redirect_with_alert(
                 request, visitor, Text("page-out-of-date")
             )
-        reply = self.actions.alert_reply(await self.pages.read_as(visitor, basic_viewer), Text(key))
+        viewer = await self.pages.read_as(visitor, basic_viewer)
+        reply = self.actions.alert_reply(viewer, Text(key))
         draft = await self.actions.find_draft(visitor, _form_address(request))
         return await self._redirect(request, visitor, reply, draft)
 
     async def _redirect(
         self, request: HttpRequest, visitor: Visitor, reply: Reply, before: Draft | None
     ) -> Response:
-        """Return to the form for as long as its draft exists, with the input that it lacks.
+        """Return to the form for as long as its draft exists, and otherwise show the reply.
 
-        The value of a suggestion's button was not typed, so it is not put into the field.
+        `before` is the draft as it was before the POST. What was typed but not saved is put back
+        into its fields.
         """
         draft = await self.actions.find_draft(visitor, _form_address(request))
         if draft is None:
             return await self.actions.redirect_to_reply(request, visitor, reply)
-        texts, is_saved = await self._read_texts(request), draft != before
+        texts = await self._read_texts(request)
+        is_saved = draft != before
         if is_saved:
-            texts = {
-                q.key: text
-                for q in self.pages.app_context.forms[draft.form].form.questions
-                if (text := texts.get(q.key)) and q.key not in draft.answers
-                if text not in (value for _, value in q.suggest(draft.answers).answers)
-            }
+            texts = self._select_unsaved_texts(draft, texts)
         response = await self.actions.redirect_to_form(visitor, reply, draft, entered=texts)
-        response.headers["location"] += "" if is_saved else "?edit"
+        if not is_saved:
+            response.headers["location"] += "?edit"
         return response
+
+    def _select_unsaved_texts(self, draft: Draft, texts: Mapping[str, str]) -> dict[str, str]:
+        """Return the typed texts for which the draft has no answer, by question.
+
+        The value of a suggestion's button was not typed, so it is left out.
+        """
+        unsaved = {}
+        for question in self.pages.app_context.forms[draft.form].form.questions:
+            text = texts.get(question.key)
+            if not text or question.key in draft.answers:
+                continue
+            suggested_values = [value for _, value in question.suggest(draft.answers).answers]
+            if text not in suggested_values:
+                unsaved[question.key] = text
+        return unsaved
 
     async def _read_texts(self, request: HttpRequest) -> dict[str, str]:
         """Take each question's first non-empty value, or all the ticked options of a picker."""
         data = await read_form(request)
         route = self.pages.app_context.forms.get(request.path_params["name"])
+        if route is None:
+            return {}
         texts = {}
-        for question in route.form.questions if route else ():
-            if question.key in data:
-                values = list(filter(None, map(normalise_field, data.getlist(question.key))))
-                texts[question.key] = " ".join(
-                    values if question.widget is Widget.CHECKBOXES else values[:1]
-                )
+        for question in route.form.questions:
+            if question.key not in data:
+                continue
+            values = [normalise_field(value) for value in data.getlist(question.key)]
+            values = [value for value in values if value]
+            if question.widget is not Widget.CHECKBOXES:
+                values = values[:1]
+            texts[question.key] = " ".join(values)
         if sum(map(len, texts.values())) > MAX_FORM_BYTES:
             raise HTTPException(413)
         return texts
@@ -142,12 +168,13 @@ class FormPages:
         data = await read_form(request)
         files: dict[str, list[FileMessage]] = {}
         for question in self.pages.app_context.forms[draft.form].form.questions:
-            for upload in data.getlist(f"{question.key}-file") if question.accepts_files else ():
+            if not question.accepts_files:
+                continue
+            for upload in data.getlist(f"{question.key}-file"):
                 if isinstance(upload, UploadFile) and upload.filename:  # an unused input has none
                     async with self._quota_lock:
-                        files.setdefault(question.key, []).append(
-                            await self._store(visitor, upload)
-                        )
+                        file = await self._store(visitor, upload)
+                    files.setdefault(question.key, []).append(file)
         return files
 
     async def _store(self, visitor: Visitor, upload: UploadFile) -> FileMessage:
@@ -169,14 +196,15 @@ class FormPages:
 
 
 def _load_uploader(request: Request) -> tuple[int, int, bool]:
-    store, sender = request.store, request.actor.address
-    return request.actor.id, remaining_bytes(store, sender, request.now), is_outsider(store, sender)
+    """Return the user's id, how many bytes they may still upload, and if they are an outsider."""
+    actor = request.actor
+    quota = remaining_bytes(request.store, actor.address, request.now)
+    return actor.id, quota, is_outsider(request.store, actor.address)
 
 
 def _form_address(request: HttpRequest) -> ResumeForm:
-    return ResumeForm(
-        _to_number(request.path_params.get("subject", "")), request.path_params["name"]
-    )
+    subject_id = _to_number(request.path_params.get("subject", ""))
+    return ResumeForm(subject_id, request.path_params["name"])
 
 
 def _to_number(text: str) -> int:
@@ -185,6 +213,7 @@ def _to_number(text: str) -> int:
 
 
 def _subject_path(request: Request, address: ResumeForm) -> str:
+    """Return the path of the record that a form is about; "/" if the user can open none."""
     codec = request.app.renderer.codec
     with suppress(Refusal), suppress_write_attempt(request.store):
         route = authorise_form(request, address.form_name, address.form_subject)

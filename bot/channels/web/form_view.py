@@ -21,6 +21,8 @@ from storage.database import suppress_write_attempt
 
 @dataclass(frozen=True)
 class Field:
+    """A question as the template shows it."""
+
     question: Question
     label: Text
     value: str
@@ -29,11 +31,13 @@ class Field:
     files: Mapping[str, str]
     """The names of saved files, by reference."""
     condition: Mapping[str, list[str]]
-    """See `find_condition`."""
+    """The answers on which it depends whether the field is shown; see `find_condition`."""
 
 
 @dataclass(frozen=True)
 class FormView:
+    """Everything that the page of a form shows."""
+
     form: Form
     draft: Draft
     fields: list[Field]
@@ -47,7 +51,8 @@ class FormView:
 
 def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -> FormView:
     """Describe the page of an authorised draft. `entered` is input that has not been saved."""
-    route, subject = request.app.forms[draft.form], None
+    route = request.app.forms[draft.form]
+    subject = None
     with suppress(Refusal), suppress_write_attempt(request.store):
         if draft.subject:
             subject = request.render(route.refresh(request, draft.subject), request.language)
@@ -55,13 +60,15 @@ def load_form_view(request: Request, draft: Draft, entered: Mapping[str, str]) -
         text_keys.submit_key(route.form), "form-complete"
     )
     questions = fields.page_questions(route.form, draft.answers)
+    if route.needs_confirmation:
+        submit_label = Text("page-next")
+    else:
+        submit_label = route.form.submit_label or Text(submit_key)
     return FormView(
         route.form,
         draft,
         [_load_field(request, draft, question, entered) for question in questions],
-        Text("page-next")
-        if route.needs_confirmation
-        else route.form.submit_label or Text(submit_key),
+        submit_label,
         request.app.renderer.codec.encode(LeaveForm(draft.version)),
         subject,
         _render_last_step(request, draft),
@@ -106,6 +113,7 @@ def _render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:
 def without_chat_step(request: Request, draft: Draft, reply: Reply) -> Reply:
     """Keep only what a reply adds to the draft's question or review, such as a list of matches."""
     step = request.render(services.show_step(request, draft), request.language)
-    rendered = without_actions(reply.rendered, [step.source, *(each.data for each in step.actions)])
+    step_targets = [step.source, *(button.data for button in step.actions)]
+    rendered = without_actions(reply.rendered, step_targets)
     blocks = tuple(block for block in rendered.blocks if block not in step.blocks)
     return replace(reply, rendered=replace(rendered, blocks=blocks, source=""))

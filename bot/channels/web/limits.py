@@ -22,11 +22,11 @@ from bot.runtime.inbound.recent_dict import RecentDict
 
 MAX_UPLOAD_BYTES = 3 * MAX_FILE_BYTES
 MAX_OPEN_REQUESTS = 16
-"""Per session. Bounds the memory and temporary files that its downloads and uploads hold."""
+"""The limit for one session, which bounds the memory and temporary files that it can hold."""
 
 SESSION_BURST = 120
 ANONYMOUS_BURST = 600
-"""Per network: enough for sixty people in one hall to sign in at once."""
+"""The requests that one network may make at once: enough for a hall of sixty to sign in."""
 
 _MANY_PART_OPTIONS = re.compile(rb"\r\n(?i:content-disposition):(?:[^\r;]*+;){20}")
 
@@ -40,16 +40,18 @@ class RateLimit:
     def __init__(self, clock: Callable[[], float], *, burst: int, interval_seconds: float) -> None:
         self._clock = clock
         self._burst = burst
-        self._interval = interval_seconds
+        self._interval_seconds = interval_seconds
         self._refilled_at: RecentDict[str, float] = RecentDict(10_000)
+        """By key: the time at which its whole allowance is available again."""
 
     def allows(self, key: str) -> bool:
-        return self._refilled_at.get(key, 0) <= self._clock() + (self._burst - 1) * self._interval
+        max_backlog_seconds = (self._burst - 1) * self._interval_seconds
+        return self._refilled_at.get(key, 0) <= self._clock() + max_backlog_seconds
 
     def charge(self, key: str, events: int = 1) -> None:
         """Count events against the key's allowance; a negative number gives them back."""
         start = max(self._refilled_at.get(key, 0), self._clock())
-        self._refilled_at[key] = start + events * self._interval
+        self._refilled_at[key] = start + events * self._interval_seconds
 
 
 class RequestLimits:
@@ -105,8 +107,9 @@ class RequestLimits:
             self._open_requests.remove(session_key)
 
     async def _refuse_body(self, request: Request, _error: Exception) -> Response:
-        limits = {"characters": MAX_MESSAGE_UTF16_UNITS, "files": MAX_FORM_FILES}
-        return self._error_page(request, 413, "page-too-large", **limits)
+        return self._error_page(
+            request, 413, "page-too-large", characters=MAX_MESSAGE_UTF16_UNITS, files=MAX_FORM_FILES
+        )
 
     def _error_page(self, request: Request, status: int, key: str, **values: int) -> Response:
         language = self._pages.browser_language(request)
@@ -124,23 +127,27 @@ def _limit_body(request: Request, max_bytes: int) -> Receive:
     """
     content_type = request.headers.get("content-type", "")
     has_extra_options = content_type.count(";") > 1  # such as the slow charset "punycode"
-    boundary = None if has_extra_options else parse_options_header(content_type)[1].get(b"boundary")
-    is_multipart = content_type.lower().startswith("multipart/")
-    separator = b"--" + boundary if boundary and is_multipart else b"&"
-    size, separators, tail = 0, 0, b""
+    separator = b"&"
+    if content_type.lower().startswith("multipart/") and not has_extra_options:
+        _, options = parse_options_header(content_type)
+        if boundary := options.get(b"boundary"):
+            separator = b"--" + boundary
+    size = 0
+    separator_count = 0
+    tail = b""  # the end of the previous chunk, in which a separator may have begun
 
     async def receive() -> Message:
-        nonlocal size, separators, tail
+        nonlocal size, separator_count, tail
         if has_extra_options or int(request.headers.get("content-length", 0)) > max_bytes:
             raise HTTPException(413)
         message = await request.receive()
         data = tail + message.get("body", b"")
         size += len(data) - len(tail)
-        separators += data.count(separator) - tail.count(separator)
+        separator_count += data.count(separator) - tail.count(separator)
         tail = data[-len(separator) - len(b"--") :]
         is_padded = any(separator + end in data for end in (b" ", b"\t", b"-- ", b"--\t"))
         is_slow = is_padded or _MANY_PART_OPTIONS.search(data)
-        if size > max_bytes or separators > MAX_FORM_FIELDS + MAX_FORM_FILES or is_slow:
+        if size > max_bytes or separator_count > MAX_FORM_FIELDS + MAX_FORM_FILES or is_slow:
             raise HTTPException(413)
         return message
 

@@ -45,7 +45,7 @@ EMAILS_PER_NETWORK = 60
 CODE_PATH = "/login/code"
 _MAX_ENTERED_CHARS = 1000
 _MAX_REFILLED_CHARS = 100
-_CODE_PAGE_NOTES = {"wait": "page-email-wait", "many": "code-only-if-known"}
+_NOTE_TEXT_KEYS = {"wait": "page-email-wait", "many": "code-only-if-known"}
 """What the parameter `note` of the code page may say."""
 
 T = TypeVar("T")
@@ -62,7 +62,7 @@ class EmailLimits:
     """
 
     def __init__(self, clock: Callable[[], float]) -> None:
-        """`clock` returns monotonic seconds."""
+        """Create the limits. `clock` returns monotonic seconds."""
         limit = partial(RateLimit, clock)
         self._repeats = limit(burst=1, interval_seconds=60)
         self._addresses_by_network = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
@@ -72,7 +72,7 @@ class EmailLimits:
 
     def charge_address(self, email: str, network: str) -> bool:
         """Count a request, unless it is over a limit that holds for every address."""
-        return _charge_all(self._of_address(email, network))
+        return _charge_all(self._limits_of_address(email, network))
 
     def charge_shared(self, email: str, network: str) -> bool:
         """Count an email, unless it is over a limit that holds only for unknown addresses."""
@@ -81,15 +81,16 @@ class EmailLimits:
     def refund(self, email: str, network: str) -> None:
         """Stop counting an email that was not sent, or whose code its recipient has entered."""
         mailbox = (self._mailboxes, canonical_mailbox(email))
-        for limit, key in (*self._of_address(email, network), mailbox):
+        for limit, key in (*self._limits_of_address(email, network), mailbox):
             limit.charge(key, -1)
 
-    def _of_address(self, email: str, network: str) -> list[tuple[RateLimit, str]]:
+    def _limits_of_address(self, email: str, network: str) -> list[tuple[RateLimit, str]]:
         pair = f"{network} {email}"
         return [(self._repeats, pair), (self._addresses_by_network, pair), (self._addresses, email)]
 
 
 def _charge_all(limits: list[tuple[RateLimit, str]]) -> bool:
+    """Count an event against every limit, or against none if one of them does not allow it."""
     if not all(limit.allows(key) for limit, key in limits):
         return False
     for limit, key in limits:
@@ -125,7 +126,8 @@ class EmailLogin:
 
     async def _submit_email(self, request: Request) -> Response:
         entered = (await read_form_field(request, "email"))[:_MAX_ENTERED_CHARS]
-        refilled, next_path = entered[:_MAX_REFILLED_CHARS], await read_next_path(request)
+        refilled = entered[:_MAX_REFILLED_CHARS]
+        next_path = await read_next_path(request)
         if not is_same_origin(request):
             return self._email_page(request, refilled, next_path, Text("page-send-again"))
         try:
@@ -151,8 +153,8 @@ class EmailLogin:
             next_path: The local page to open after the code, and after consent if it is needed.
             pending_data: An encoded callback to press at that point, or "".
         """
-        auth, network = self.actions.sessions.auth, client_network(request.client)
-        earlier = auth.read_code_request(request)
+        network = client_network(request.client)
+        earlier = self.actions.sessions.auth.read_code_request(request)
         browser_key = earlier.browser_key if earlier else secrets.token_urlsafe()
         code_request = CodeRequest(browser_key, email, next_path, pending_data)
         failure_page = partial(self._email_page, request, email, next_path)
@@ -186,7 +188,8 @@ class EmailLogin:
         return response
 
     def _code_email(self, request: Request, code: str) -> OutgoingEmail:
-        app, language = self.actions.pages.app_context, self.actions.pages.browser_language(request)
+        app = self.actions.pages.app_context
+        language = self.actions.pages.browser_language(request)
         message = views.code_email(app.cluster_name, code, Text("code-email-to-sign-in"))
         return render_email(app.renderer.render(message, language), to_url=str, footer="")
 
@@ -210,8 +213,9 @@ class EmailLogin:
         code_request = self.actions.sessions.auth.read_code_request(request)
         if code_request is None:
             return redirect("/login")
-        note = _CODE_PAGE_NOTES.get(request.query_params.get("note", ""))
-        return self._code_page(request, code_request, note=Text(note) if note else None)
+        note_key = _NOTE_TEXT_KEYS.get(request.query_params.get("note", ""))
+        note = Text(note_key) if note_key else None
+        return self._code_page(request, code_request, note=note)
 
     async def _submit_code(self, request: Request) -> Response:
         auth = self.actions.sessions.auth
@@ -248,12 +252,15 @@ class EmailLogin:
     def _email_page(
         self, request: Request, email: str, next_path: str, error: Text | None = None
     ) -> Response:
-        pages, is_signed_out = self.actions.pages, "left" in request.query_params
-        variables = {"email": email, "next": next_path, "is_signed_out": is_signed_out}
-        language = pages.browser_language(request)
-        has_bot = TELEGRAM in pages.app_context.channels
+        pages = self.actions.pages
         return pages.render_template(
-            "login.html", language, error=error, has_bot=has_bot, **variables
+            "login.html",
+            pages.browser_language(request),
+            error=error,
+            has_bot=TELEGRAM in pages.app_context.channels,
+            email=email,
+            next=next_path,
+            is_signed_out="left" in request.query_params,
         )
 
     def _code_page(
@@ -265,14 +272,16 @@ class EmailLogin:
         error: Text | None = None,
     ) -> Response:
         pages = self.actions.pages
-        sent = Text.of("code-sent", email=code_request.email, minutes=rules.CODE_MINUTES)
-        variables = {
-            "email": code_request.email,
-            "next": code_request.next_path,
-            "note": note or sent,
-        }
-        language = pages.browser_language(request)
-        return pages.render_template("login_code.html", language, error=error, **variables)
+        if note is None:
+            note = Text.of("code-sent", email=code_request.email, minutes=rules.CODE_MINUTES)
+        return pages.render_template(
+            "login_code.html",
+            pages.browser_language(request),
+            error=error,
+            email=code_request.email,
+            next=code_request.next_path,
+            note=note,
+        )
 
 
 @dataclass
@@ -287,17 +296,20 @@ class LinkLogin:
         return [Route(path, self._ask), Route(path, self._sign_in, methods=["POST"])]
 
     async def _ask(self, request: Request) -> Response:
-        """Say whose link it is and wait for a press: it may be a preview, or a stranger's link."""
+        """Say whose link it is, and wait for a press before signing in.
+
+        The request may come from a link preview, or the link may be a stranger's.
+        """
         link = rules.hash_text(request.path_params["token"])
-        sessions, pages = self.actions.sessions, self.actions.pages
+        sessions = self.actions.sessions
+        pages = self.actions.pages
         visitor = await sessions.find_visitor(request)
 
         def find_people(store: Store) -> tuple[Person | None, Person | None]:
-            address, find = (
-                store.sessions.find_link(link, sessions.now()),
-                store.people.find_by_address,
-            )
-            return (find(address) if address else None, find(visitor.address) if visitor else None)
+            address = store.sessions.find_link(link, sessions.now())
+            owner = store.people.find_by_address(address) if address else None
+            current = store.people.find_by_address(visitor.address) if visitor else None
+            return owner, current
 
         owner, current = await self.actions.database.read(find_people)
         if owner and current and owner.id == current.id:
@@ -323,13 +335,15 @@ class LinkLogin:
             return visitor
 
         visitor = None
-        with suppress(DatabaseUnavailableError):
-            visitor = await _transact(self.actions, use_link) if is_same_origin(request) else None
+        if is_same_origin(request):
+            with suppress(DatabaseUnavailableError):
+                visitor = await _transact(self.actions, use_link)
         if visitor is None:
             return await self._ask(request)
         return await self.actions.continue_after_sign_in(request, visitor)
 
 
 async def _transact(actions: WebActions, unit: Callable[[Context], T]) -> T:
-    app, now = actions.pages.app_context, actions.sessions.now
+    app = actions.pages.app_context
+    now = actions.sessions.now
     return await actions.database.transaction(lambda store: unit(Context(now(), store, app)))

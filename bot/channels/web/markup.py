@@ -20,9 +20,12 @@ _LINKABLE = re.compile(
     """,
     re.DOTALL | re.VERBOSE,
 )
-"""URLs and commands in user input do not match unless it is `Linkified`; see `Text.values`."""
+"""A URL, email address, telephone number or command, or else a tag to be skipped.
 
-SECTION_LABELS = {
+URLs and commands in user input do not match unless it is `Linkified`; see `Text.values`.
+"""
+
+SECTION_TEXT_KEYS = {
     "/applications": "menu-applications",
     "/ballots": "menu-ballots",
     "/cooperation": "menu-cooperation",
@@ -45,28 +48,36 @@ def to_page_html(html: str, *, translate: Callable[[str], str]) -> Markup:
 
     def link(match: re.Match[str]) -> str:
         text = match[0]
+        if match.lastgroup is None:  # a tag, or a link that is there already
+            return text
+        digits = "".join(filter(str.isdecimal, text))
         targets = {
             "url": text,
             "email": f"mailto:{text}",
-            "phone": f"tel:+{''.join(filter(str.isdecimal, text))}",
+            "phone": f"tel:+{digits}",
             "command": f"/c{text}",
         }
-        label = escape(translate(SECTION_LABELS[text])) if text in SECTION_LABELS else text
-        return f'<a href="{targets[match.lastgroup]}">{label}</a>' if match.lastgroup else text
+        label = text
+        if text in SECTION_TEXT_KEYS:
+            label = escape(translate(SECTION_TEXT_KEYS[text]))
+        return f'<a href="{targets[match.lastgroup]}">{label}</a>'
 
-    html = _EXPANDABLE_QUOTE.sub(
-        rf"<details><summary>{translate('page-read-more')}</summary><blockquote>\1</blockquote></details>",
-        _LINKABLE.sub(link, sanitise_html(html)),
-    )
+    html = _LINKABLE.sub(link, sanitise_html(html))
+    read_more = translate("page-read-more")
+    folded_quote = rf"<details><summary>{read_more}</summary><blockquote>\1</blockquote></details>"
+    html = _EXPANDABLE_QUOTE.sub(folded_quote, html)
     html = html.replace('<a href="http', '<a target="_blank" rel="noopener" href="http')
-    return Markup(html.replace("<tg-spoiler>", "<span>").replace("</tg-spoiler>", "</span>"))  # noqa: S704 - sanitised above
+    html = html.replace("<tg-spoiler>", "<span>").replace("</tg-spoiler>", "</span>")
+    return Markup(html)  # noqa: S704 - sanitised above
 
 
 def name_sections(text: str, *, translate: Callable[[str], str]) -> str:
     """Replace the commands of sections with their names in plain text, such as an alert."""
-    return _LINKABLE.sub(
-        lambda match: (
-            translate(SECTION_LABELS[match[0]]) if match[0] in SECTION_LABELS else match[0]
-        ),
-        text,
-    )
+
+    def section_name(match: re.Match[str]) -> str:
+        key = SECTION_TEXT_KEYS.get(match[0])
+        if key is None:
+            return match[0]
+        return translate(key)
+
+    return _LINKABLE.sub(section_name, text)

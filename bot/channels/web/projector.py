@@ -21,6 +21,7 @@ from storage.database import Database
 from storage.store import Store
 
 REFRESH_SECONDS = 5
+"""How often the browser reloads the page."""
 
 
 @dataclass
@@ -34,7 +35,7 @@ class ProjectorPage:
         return Route(projector.PATH + "{token}", self._show)
 
     async def _show(self, request: HttpRequest) -> Response:
-        """The hall reads it, so it is in the cluster's language whatever the laptop's is."""
+        """Show the meeting's state in the cluster's language, whatever that of the browser is."""
         app = self.pages.app_context
 
         def load(store: Store) -> tuple[RenderedScreen, str | None] | None:
@@ -42,18 +43,21 @@ class ProjectorPage:
             meeting = projector.find_meeting(context, request.path_params["token"])
             if meeting is None:
                 return None
-            shown = projector.projector_screen(context, meeting)
+            content = projector.projector_screen(context, meeting)
             link = projector.check_in_link(context, meeting)
-            return app.renderer.render(shown, app.default_language), link
+            return app.renderer.render(content, app.default_language), link
 
         loaded = await self.database.read(load)
-        ended = screen(Heading(Text("projector-ended")))
-        rendered, link = loaded or (app.renderer.render(ended, app.default_language), None)
+        qr_svg = None
+        if loaded:
+            rendered, check_in_link = loaded
+            if check_in_link:
+                qr_svg = render_qr_svg(check_in_link)
+        else:
+            ended = screen(Heading(Text("projector-ended")))
+            rendered = app.renderer.render(ended, app.default_language)
         response = self.pages.render_template(
-            "projector.html",
-            app.default_language,
-            rendered=rendered,
-            qr_svg=render_qr_svg(link) if link else None,
+            "projector.html", app.default_language, rendered=rendered, qr_svg=qr_svg
         )
         if loaded:
             response.headers["Refresh"] = str(REFRESH_SECONDS)

@@ -12,6 +12,7 @@ from starlette.requests import Request as HttpRequest
 from bot.channels.web import urls
 from bot.channels.web.cards import load_screen
 from bot.features.home.callbacks import ShowMenu
+from bot.framework.rendered import RenderedButton
 from bot.framework.request import Request
 from bot.framework.screen import ButtonKind, Screen
 from bot.lib.refusal import Refusal
@@ -25,7 +26,9 @@ def referring_url(request: HttpRequest) -> str:
     """Return the local path and query of the page that a form was posted from; "/" if unknown."""
     pattern = r"https?://[^/]+(/(?:\w[\w/:=%.-]*)?(?:\?[\w=&%+*.~-]{0,1000})?)"
     match = re.fullmatch(pattern, request.headers.get("referer", ""), re.ASCII)
-    return match[1] if match and request.method == "POST" else "/"
+    if match and request.method == "POST":
+        return match[1]
+    return "/"
 
 
 def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
@@ -34,8 +37,13 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
     The user returns to `origin`, with its query and page number, if the reply is that screen, one
     of its sections or a short receipt. Any other card or list is shown at its own address.
     """
-    codec, source = request.app.renderer.codec, reply.rendered.source
-    if not (reply.rendered.title if source else _is_receipt(request, reply)):
+    codec = request.app.renderer.codec
+    source = reply.rendered.source
+    if source:
+        needs_own_page = not reply.rendered.title
+    else:
+        needs_own_page = not _is_receipt(request, reply)
+    if needs_own_page:
         return None
     path, separator, query = origin.partition("?")
     screen = Screen(())
@@ -43,12 +51,16 @@ def find_destination(request: Request, reply: Reply, origin: str) -> str | None:
         screen = load_screen(request, unquote(path))
     if screen.source:
         url = urls.to_path(codec, codec.encode(screen.source)) + separator + query
-        sections = [each.callback for each in screen.buttons if each.kind is ButtonKind.SECTION]
+        sections = [
+            button.callback for button in screen.buttons if button.kind is ButtonKind.SECTION
+        ]
         if not source or codec.decode(source) == screen.source:
             return url
         if codec.decode(source) in sections:
             return f"{url}#{urls.to_anchor(codec, source)}"
-    return urls.to_path(codec, source) if source else None
+    if not source:
+        return None
+    return urls.to_path(codec, source)
 
 
 def _is_receipt(request: Request, reply: Reply) -> bool:
@@ -56,12 +68,14 @@ def _is_receipt(request: Request, reply: Reply) -> bool:
     rendered = reply.rendered
     if reply.file or rendered.files or any(block.kind == "table" for block in rendered.blocks):
         return False
-    callbacks = filter(
-        None, (request.app.renderer.codec.find(each.data) for each in rendered.actions)
-    )
-    has_only_links = all(request.app.routes[type(each)].is_read_only for each in callbacks)
+    has_only_links = all(_is_link(request, button) for button in rendered.actions)
     is_final = reply.permanent or (has_only_links and not rendered.title)
     return is_final and len(rendered.html) <= _MAX_RECEIPT_CHARS
+
+
+def _is_link(request: Request, button: RenderedButton) -> bool:
+    callback = request.app.renderer.codec.find(button.data)
+    return callback is None or request.app.routes[type(callback)].is_read_only
 
 
 def to_status(reply: Reply) -> Reply:
@@ -69,7 +83,9 @@ def to_status(reply: Reply) -> Reply:
     rendered = reply.rendered
     if not rendered.source:
         return reply
-    is_menu = rendered.source == ShowMenu.TAG
-    navigation = set(ButtonKind) if is_menu else {ButtonKind.SECTION, ButtonKind.BACK}
-    actions = tuple(each for each in rendered.actions if each.kind not in navigation)
+    if rendered.source == ShowMenu.TAG:
+        navigation_kinds = set(ButtonKind)
+    else:
+        navigation_kinds = {ButtonKind.SECTION, ButtonKind.BACK}
+    actions = tuple(button for button in rendered.actions if button.kind not in navigation_kinds)
     return replace(reply, rendered=replace(rendered, blocks=rendered.status, actions=actions))

@@ -65,38 +65,54 @@ class PageRenderer:
         A screen reached through a link to a state-changing button says that the button still has
         to be pressed.
         """
+        codec = self.app_context.renderer.codec
         if card.rendered.source.startswith(f"{ResumeForm.TAG}:"):
-            path = urls.to_path(self.app_context.renderer.codec, card.rendered.source)
-            return redirect(path)
-        data = urls.to_callback_data(self.app_context.renderer.codec, card.path)
-        files = [file for each in (card, *card.sections) for file in each.rendered.files]
-        source = card.rendered.source or data
-        back = (each.data for each in card.rendered.actions if each.kind == ButtonKind.BACK)
-        parent = next((each for each in back if each != ShowMenu.TAG), "")
-        viewer = await self.read_as(
-            visitor, lambda request: navigation.load_viewer(request, source, files, parent)
+            return redirect(urls.to_path(codec, card.rendered.source))
+        data = urls.to_callback_data(codec, card.path)
+        files = list(card.rendered.files)
+        for section in card.sections:
+            files += section.rendered.files
+        load_viewer = partial(
+            navigation.load_viewer,
+            callback_data=card.rendered.source or data,
+            files=files,
+            parent_data=_find_parent_data(card),
         )
-        buttons = () if self.dispatcher.is_read_only_callback(data) else card.rendered.all_buttons
-        unpressed = find_linked_button(self.app_context.renderer.codec, buttons, data)
+        viewer = await self.read_as(visitor, load_viewer)
+
+        unpressed = None
+        if not self.dispatcher.is_read_only_callback(data):
+            unpressed = find_linked_button(codec, card.rendered.all_buttons, data)
+        shown_card = card
+        unpressed_label = ""
+        if unpressed:
+            shown_card = without_offered(card, unpressed)
+            unpressed_label = unpressed.label
         return self.render_in_layout(
             visitor,
             viewer,
             "screen.html",
-            card=without_offered(card, unpressed) if unpressed else card,
-            unpressed_label=unpressed.label if unpressed else "",
+            card=shown_card,
+            unpressed_label=unpressed_label,
             unpressed_data=data,
             **self._text_field_variables(card),
         )
 
     def _text_field_variables(self, card: Card) -> dict[str, object]:
-        """On a card with a field, post the actions: a link would drop the typed text."""
+        """Return the template's variables for a card with a text field; {} for any other.
+
+        All its actions except Back are then posted, because a link would drop the typed text.
+        """
         if not (card.text_input and card.text_input.label):
             return {}
-        posted = {each.data for each in card.rendered.actions if each.kind != ButtonKind.BACK}
-        is_read_only = self.dispatcher.is_read_only_callback
+        posted = {button.data for button in card.rendered.actions if button.kind != ButtonKind.BACK}
+
+        def is_link(data: str) -> bool:
+            return data not in posted and self.dispatcher.is_read_only_callback(data)
+
         return {
             "text_target": self.app_context.renderer.codec.encode(card.text_input.target),
-            "is_read_only": lambda data: data not in posted and is_read_only(data),
+            "is_read_only": is_link,
         }
 
     def render_in_layout(
@@ -108,6 +124,7 @@ class PageRenderer:
         """
         csrf_token = self.auth.create_csrf_token(visitor)
         self.throttle.grant_free_press(session_chat_id(visitor), page_message_id(csrf_token))
+        variables.setdefault("is_read_only", self.dispatcher.is_read_only_callback)
         return self.render_template(
             template,
             viewer.language,
@@ -122,7 +139,7 @@ class PageRenderer:
             to_path=partial(urls.to_path, self.app_context.renderer.codec),
             without_actions=without_actions,
             menu_data=self.app_context.renderer.codec.encode(ShowMenu()),
-            **{"is_read_only": self.dispatcher.is_read_only_callback, **variables},
+            **variables,
         )
 
     async def read_as(self, visitor: Visitor, load: Callable[[Request], T]) -> T:
@@ -143,24 +160,32 @@ class PageRenderer:
         translator = self.app_context.renderer.translator
         translate = translator.for_language(language)
         page_html = partial(to_page_html, translate=translate)
-        logo = self.app_context.cluster.get().logo
-        page = (
-            _template_environment()
-            .get_template(template)
-            .render(
-                cluster=self.app_context.cluster_name,
-                logo_url=f"/logo?{sha256(logo.encode()).hexdigest()[:8]}" if logo else "",
-                language=language,
-                translate=translate,
-                format_datetime=lambda at: translator.format_datetime(at, language),
-                plain_text=html_to_plain_text,
-                page_html=page_html,
-                name_sections=partial(name_sections, translate=translate),
-                text_html=lambda text: page_html(translator.to_html(text, language)),
-                **variables,
-            )
+        logo_url = ""
+        if logo := self.app_context.cluster.get().logo:
+            logo_version = sha256(logo.encode()).hexdigest()[:8]
+            logo_url = f"/logo?{logo_version}"
+        page_template = _template_environment().get_template(template)
+        page = page_template.render(
+            cluster=self.app_context.cluster_name,
+            logo_url=logo_url,
+            language=language,
+            translate=translate,
+            format_datetime=lambda at: translator.format_datetime(at, language),
+            plain_text=html_to_plain_text,
+            page_html=page_html,
+            name_sections=partial(name_sections, translate=translate),
+            text_html=lambda text: page_html(translator.to_html(text, language)),
+            **variables,
         )
         return HTMLResponse(restore_links(page), headers=SECURITY_HEADERS)
+
+
+def _find_parent_data(card: Card) -> str:
+    """Return the data of the card's first Back button that leads elsewhere than to the menu."""
+    for button in card.rendered.actions:
+        if button.kind == ButtonKind.BACK and button.data != ShowMenu.TAG:
+            return button.data
+    return ""
 
 
 def _request_chart(chart: Chart[str]) -> str:
@@ -170,10 +195,10 @@ def _request_chart(chart: Chart[str]) -> str:
 
 
 def page_message_id(csrf_token: str) -> int:
-    """Hash a page's CSRF token into a number that the core uses as its message id."""
+    """Hash a page's CSRF token into a number that the runtime uses as its message id."""
     return int.from_bytes(sha256(csrf_token.encode()).digest()[:6])
 
 
 def session_chat_id(visitor: Visitor) -> int:
-    """Hash the session key into a number that the core uses as the browser's chat id."""
+    """Hash the session key into a number that the runtime uses as the browser's chat id."""
     return int.from_bytes(sha256(visitor.session_key.encode()).digest()[:6])

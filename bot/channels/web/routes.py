@@ -69,12 +69,14 @@ class WebRoutes:
                 alert, message=Text.of("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS)
             ),
         )
-        forms, form_paths = FormPages(self.actions), ("/forms/{name}", "/forms/{name}/{subject}")
+        forms = FormPages(self.actions)
         # A form reports a text that is too long beside its field.
         submit = protected(forms.submit, on_invalid_form=forms.refuse, on_long_text=forms.submit)
         return [
-            *(Route(path, protected(forms.show)) for path in form_paths),
-            *(Route(path, submit, methods=["POST"]) for path in form_paths),
+            Route("/forms/{name}", protected(forms.show)),
+            Route("/forms/{name}/{subject}", protected(forms.show)),
+            Route("/forms/{name}", submit, methods=["POST"]),
+            Route("/forms/{name}/{subject}", submit, methods=["POST"]),
             Route("/now/{token}", protected(self._show_saved_reply)),
             Route("/c/{name}/{code}", protected(self._show_deep_link)),
             Route("/press", protected(self.actions.submit_button), methods=["POST"]),
@@ -109,7 +111,8 @@ class WebRoutes:
         if not viewer.is_registered:
             return redirect("/")
         data = urls.to_callback_data(self.pages.app_context.renderer.codec, path)
-        code = 403 if await self.pages.read_as(visitor, partial(is_forbidden, data=data)) else 404
+        is_closed_to_roles = await self.pages.read_as(visitor, partial(is_forbidden, data=data))
+        code = 403 if is_closed_to_roles else 404
         response = self.pages.render_in_layout(
             visitor, viewer, "missing.html", code=code, reason=refusal_text(refusal)
         )
@@ -132,7 +135,8 @@ class WebRoutes:
         return await self._show_page(request, visitor)
 
     async def _show_saved_reply(self, request: Request, visitor: Visitor) -> Response:
-        viewer, path = await self.pages.read_as(visitor, basic_viewer), request.scope["path"]
+        viewer = await self.pages.read_as(visitor, basic_viewer)
+        path = request.scope["path"]
         saved = self.screens.find(visitor.session_key, viewer.access, path)
         if saved is None:
             return redirect("/")
@@ -145,8 +149,10 @@ class WebRoutes:
         viewer = await self.pages.read_as(visitor, basic_viewer)
         saved = self.screens.find(visitor.session_key, viewer.access, path)
         file = saved.reply.file if saved else None
-        with suppress(Refusal, ReadOnlyError):
-            file = file or (await self.pages.read_as(visitor, partial(load_screen, path=path))).file
+        if file is None:
+            with suppress(Refusal, ReadOnlyError):
+                screen = await self.pages.read_as(visitor, partial(load_screen, path=path))
+                file = screen.file
         if file is None:
             return redirect("/")
         try:
@@ -165,8 +171,10 @@ class WebRoutes:
         reference = self.sessions.auth.verify_file_token(
             visitor, viewer.access, request.path_params["signed"]
         )
-        stored = await self.actions.file_store.read(reference) if reference else None
-        if reference and stored is None and not inline:
+        if not reference:
+            return redirect("/")
+        stored = await self.actions.file_store.read(reference)
+        if stored is None and not inline:
             return await self.actions.redirect_with_alert(
                 request, visitor, Text("page-file-missing")
             )
@@ -189,11 +197,12 @@ class WebRoutes:
             return await self._show_refusal(visitor, request.scope["path"], refusal)
         except (DeliveryError, RenderError) as error:
             return await self.actions.redirect_with_alert(request, visitor, failure_text(error))
-        if "inline" in request.query_params and (media_type := detect_image_type(content)):
-            return Response(content, media_type=media_type, headers=SECURITY_HEADERS)
-        if "inline" in request.query_params and (media_type := recording_type(file.name)):
-            byte_range = request.headers.get("range", "")
-            return recording_response(content, media_type, byte_range, SECURITY_HEADERS)
+        if "inline" in request.query_params:
+            if media_type := detect_image_type(content):
+                return Response(content, media_type=media_type, headers=SECURITY_HEADERS)
+            if media_type := recording_type(file.name):
+                byte_range = request.headers.get("range", "")
+                return recording_response(content, media_type, byte_range, SECURITY_HEADERS)
         return download_response(file.name, content, SECURITY_HEADERS)
 
     async def _show_chart(self, request: Request, visitor: Visitor) -> Response:

@@ -15,6 +15,8 @@ _REPLIES_PER_SESSION = 8
 
 @dataclass(frozen=True)
 class SavedReply:
+    """A reply that waits for the GET request which follows a redirect."""
+
     reply: Reply
     access: str
     """The `Viewer.access` for which it was rendered. It is not shown once that has changed."""
@@ -23,7 +25,7 @@ class SavedReply:
     entered: Mapping[str, str] = field(default_factory=dict)
     """Refused input to put back, by the name of its field."""
     draft_version: int = 0
-    """On the page of a form, the reply is shown until the draft changes."""
+    """The version of the form's draft. The reply is shown on its page until that changes."""
 
 
 class ScreenCache:
@@ -38,7 +40,9 @@ class ScreenCache:
 
     def pop_status(self, session_key: str, access: str) -> SavedReply | None:
         status = self._statuses.pop(session_key, None)
-        return status if status and status.access == access else None
+        if status is None or status.access != access:
+            return None
+        return status
 
     def add(self, session_key: str, saved: SavedReply, path: str = "") -> str:
         """Save a reply and return the path of its page, which works only in this session."""
@@ -50,7 +54,9 @@ class ScreenCache:
 
     def find(self, session_key: str, access: str, path: str) -> SavedReply | None:
         saved = self._replies.get(session_key, RecentDict()).get(path)
-        return saved if saved and saved.access == access else None
+        if saved is None or saved.access != access:
+            return None
+        return saved
 
     def discard(self, session_key: str) -> None:
         self._statuses.pop(session_key, None)

@@ -24,7 +24,7 @@ SECURITY_HEADERS = {
     "X-Content-Type-Options": "nosniff",
     "Cache-Control": "no-store",
 }
-"""They forbid third-party content, framing, MIME sniffing and caching."""
+"""The headers that forbid third-party content, framing, MIME sniffing and caching."""
 
 
 def redirect(path: str) -> Response:

@@ -25,11 +25,14 @@ from storage.database import Database, DatabaseUnavailableError
 from storage.store import Store
 
 CODE_REQUEST_TTL = timedelta(days=1)
-"""Longer than a code lives, so that asking for another one keeps the page and the press."""
+"""How long a browser remembers that it has asked for a code.
+
+This is longer than a code lives, so that asking for another keeps the wanted page and button.
+"""
 ERASURE_RECEIPT_TTL = timedelta(minutes=10)
 FILE_LINK_SECONDS = 24 * 60 * 60
 MAX_FORM_BYTES = 64 * 1024
-"""For a form without files, and for each text field of an upload."""
+"""The size limit for a form without files, and for each text field of an upload."""
 MAX_FORM_FIELDS = 60
 MAX_FORM_FILES = 20
 _TOKEN_BYTES = 16
@@ -92,11 +95,12 @@ class Authenticator:
     """Creates and verifies signed values. Does not use the database."""
 
     def __init__(self, secret: str, *, is_secure: bool) -> None:
-        """`is_secure` means HTTPS."""
+        """Create the signer. `is_secure` means that the site is served over HTTPS."""
         self._secret = secret.encode()
         self._signer = URLSafeTimedSerializer(secret)
         prefix = "__Host-" if is_secure else ""
-        self.cookie_name, self._code_cookie_name = f"{prefix}visitor", f"{prefix}code"
+        self.cookie_name = f"{prefix}visitor"
+        self._code_cookie_name = f"{prefix}code"
         self._cookie_attributes = "Secure; SameSite=lax" if is_secure else "SameSite=lax"
 
     def create_file_token(self, visitor: Visitor, access: str, reference: str) -> str:
@@ -130,8 +134,11 @@ class Authenticator:
         payload = self._read_cookie(request, self.cookie_name, SESSION_TTL)
         if payload is None:
             return None
-        visitor = Visitor(Address(*payload[:2]), *payload[2:])
-        return replace(visitor, accept_language=request.headers.get("accept-language", ""))
+        channel, address, session_key, next_path, pending_data = payload
+        accept_language = request.headers.get("accept-language", "")
+        return Visitor(
+            Address(channel, address), session_key, next_path, pending_data, accept_language
+        )
 
     def set_code_request(self, response: Response, code_request: CodeRequest) -> None:
         value = self._signer.dumps(astuple(code_request), salt="code")
@@ -145,7 +152,7 @@ class Authenticator:
         return CodeRequest(*payload) if payload else None
 
     def _write_cookie(self, response: Response, name: str, value: str, ttl: timedelta) -> None:
-        """A cookie is deleted with the same attributes, as browsers require."""
+        """Set a cookie, or delete it if `ttl` is zero. Both need the same attributes."""
         max_age = int(ttl.total_seconds())
         attributes = f"Max-Age={max_age}; Path=/; HttpOnly; {self._cookie_attributes}"
         response.headers.append("set-cookie", f"{name}={value}; {attributes}")
@@ -194,12 +201,14 @@ class SessionGuard:
         """
 
         async def check_and_call(request: Request) -> Response:
-            claimed = self.auth.read_session_cookie(request)
+            cookie_visitor = self.auth.read_session_cookie(request)
             # The body is read first, or a slow one would outlast the end of its session.
-            is_forged = claimed is not None and not await self._passes_csrf_check(request, claimed)
+            is_forged = cookie_visitor is not None and not await self._passes_csrf_check(
+                request, cookie_visitor
+            )
             visitor = await self.find_visitor(request)
             if visitor is None:
-                signed_out = "&left=1" if claimed else ""
+                signed_out = "&left=1" if cookie_visitor else ""
                 target = f"{request.url.path}?{request.url.query}".rstrip("?")
                 return redirect(f"/login?next={quote(target)}{signed_out}")
             if is_forged:
@@ -218,8 +227,10 @@ class SessionGuard:
 
     async def find_visitor(self, request: Request) -> Visitor | None:
         """Return the browser's visitor if their session is open."""
-        claimed = self.auth.read_session_cookie(request)
-        return await self._find_current(claimed) if claimed else None
+        cookie_visitor = self.auth.read_session_cookie(request)
+        if cookie_visitor is None:
+            return None
+        return await self._find_current(cookie_visitor)
 
     async def _find_current(self, visitor: Visitor) -> Visitor | None:
         """Return the visitor under the session's present address; None if it has ended.
@@ -233,7 +244,8 @@ class SessionGuard:
                 return None
             if session.address:
                 return replace(visitor, address=session.address)
-            return None if store.people.find_role_facts(visitor.address) else visitor
+            has_consented = store.people.find_role_facts(visitor.address) is not None
+            return None if has_consented else visitor
 
         return await self.database.read(find)
 

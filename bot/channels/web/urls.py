@@ -28,6 +28,7 @@ def to_path(codec: CallbackCodec, data: str) -> str:
 
 
 def form_path(form_name: str, subject: int) -> str:
+    """Return the path of a form's page. A `subject` of 0, for a form about nothing, is left out."""
     return f"/forms/{form_name}/{subject}".removesuffix("/0")
 
 
@@ -45,4 +46,6 @@ def to_callback_data(codec: CallbackCodec, path: str) -> str:
 def to_anchor(codec: CallbackCodec, data: str) -> str:
     """Return the HTML id of a screen that is a section of another page, such as "agenda"."""
     name = to_path(codec, data).rpartition("/")[2]
-    return name if name.replace("-", "").isalpha() else data.replace(":", "-")
+    if name.replace("-", "").isalpha():
+        return name
+    return data.replace(":", "-")
