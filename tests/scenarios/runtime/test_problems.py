@@ -12,7 +12,7 @@ from pydantic import SecretStr
 from bot.app.admin.backups import BackupWorker
 from bot.app.admin.checks import check_cluster, find_backup_problems
 from bot.app.admin.integrity import IntegrityWorker
-from bot.app.server.alerts import _group
+from bot.app.server.alerts import _group_by_incident
 from bot.app.server.health import can_serve, list_problems
 from bot.app.server.instance import Instance
 from bot.features.home.callbacks import ShowStatus
@@ -182,7 +182,9 @@ async def test_nothing_is_acknowledged_once_the_database_file_is_deleted(cluster
 
 def test_a_suddenly_full_disk_is_one_incident() -> None:
     codes = ("database-blocked", "disk-full", "worker-failing", "backup-failed")
-    assert _group([Problem(Text(f"problem-{code}")) for code in codes], ()).keys() == {"disk-full"}
+    assert _group_by_incident([Problem(Text(f"problem-{code}")) for code in codes], ()).keys() == {
+        "disk-full"
+    }
 
 
 async def invert_page_of_decisions(world: World) -> None:
