@@ -21,7 +21,7 @@ from bot.framework.screen import Button, Screen, Text
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Ballot, Outcome
+    from bot.features.assembly.models import Ballot, BallotSubjectKind, Outcome
     from bot.framework.acting import ActingFor
     from bot.framework.records.declaration import RecordType
     from bot.lib.reports.spreadsheet_writer import Table
@@ -92,7 +92,7 @@ DeepLinkHandler = Callable[[Request, str], Screen | None]
 
 @dataclass(frozen=True)
 class BallotSubject:
-    """A kind of object that ballots decide on. Its button is labelled `ballot-subject-<kind>`."""
+    """The hooks of a kind of object that ballots decide on, such as a document."""
 
     show: Callable[[Request, Ballot], Screen]
     """Shows voters the object, without changing anything."""
@@ -324,7 +324,7 @@ class Feature:
     on_merged: tuple[Callable[[Context, int], None], ...] = ()
     """Called with the id of the organisation into which another has just been merged."""
 
-    ballot_subjects: Mapping[str, BallotSubject] = field(default_factory=dict)
+    ballot_subjects: Mapping[BallotSubjectKind, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""
 
     participant_card: tuple[SubjectHandler, ...] = ()

@@ -12,6 +12,7 @@ from typing import Any
 from bot.features.assembly.models import (
     Ballot,
     BallotBox,
+    BallotSubjectKind,
     Option,
     PaperCount,
     RollEntry,
@@ -57,7 +58,7 @@ class BallotRepository(Repository):
         """Return all of them by agenda item, then in the order of voting."""
         return self._sql.list_of("list_ballots_of_meeting", ballot_from_row, meeting_id=meeting_id)
 
-    def list_for_subject(self, kind: str, subject_id: int) -> list[Ballot]:
+    def list_for_subject(self, kind: BallotSubjectKind, subject_id: int) -> list[Ballot]:
         """Return all of them, cancelled ones too, oldest first."""
         return self._sql.list_of(
             "list_ballots_on_subject", ballot_from_row, kind=kind, id=subject_id
@@ -73,7 +74,8 @@ class BallotRepository(Repository):
 
 def _columns(ballot: Ballot) -> dict[str, object]:
     params = asdict(ballot)
-    terms, paper_count = params.pop("terms"), params["paper_count"]
+    terms = params.pop("terms")
+    paper_count = params["paper_count"]
     options = [[option.key, option.title] for option in ballot.options]
     return {
         **params,

@@ -1,0 +1,72 @@
+"""The assembly: bodies, their meetings and ballots, and the minutes and decisions that result.
+
+How the records fit together
+----------------------------
+
+A `Body` is a list of organisations with its own voting rules. The general assembly is body 1, and
+its list is the register of participants. A `Meeting` belongs to one body and has agenda items, and
+every `Ballot` belongs to an agenda item.
+
+An `AbsenteeVote` is stored as a row of `meetings` too: a meeting without a hall, with one agenda
+item for each question. That is why both have the same ballots and minutes. They are separate record
+types, and users never read the word "meeting" about an absentee vote.
+
+Polls decide nothing, and have their own tables.
+
+The life of a ballot
+--------------------
+
+A ballot is prepared, opened, counted and then final. It can be cancelled until it is final. Opening
+fixes its roll and rules. What staff entered can be corrected until the result is final, and each
+correction counts the ballot again. Only `operations` writes votes, verdicts and finality.
+
+A vote is an organisation's *own* if its representative pressed it, was listed before the opening
+(or by a colleague who was), and has no expired power of attorney. An organiser has own votes for
+one organisation at most. `classify_press` in `counting/rules.py` decides this. Any other vote
+counts too, but whoever casts it can neither see nor replace an own vote.
+
+`finalise` in `operations/ballots.py` makes a result final. It is called for two reasons: the own
+votes of at least two people decide a remote ballot by themselves, or the minutes are signed. It
+enters the decision in the register and closes the milestone that the ballot names. It also applies
+the result to the ballot's subject (`Feature.ballot_subjects`): a body to fill, or a version of a
+document to adopt.
+
+Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built.
+Whoever issued an edition cannot sign it.
+
+Ballots and the journal
+-----------------------
+
+The journal keeps a hash of a ballot's question, rules and roll at the opening, of each vote, of the
+ballot file (docs/ballot-file.md) at every count, and of the final result and its decision.
+`find_mismatches` in `operations/integrity.py` compares the tables with those hashes, and a mismatch
+keeps a result from becoming final. Code that changes an opened ballot must therefore journal the
+change.
+
+A secret vote's choice is stored apart from its voter, as an entry in the ballot's single row of
+`secret_votes`, which is sorted and padded. Buttons that carry a choice are `IS_CONFIDENTIAL`, so
+they are neither hashed nor logged. The reply with the tracking code `has_secret`, so it is never
+queued.
+
+Subpackages
+-----------
+
+Each imports only from those below it, and links to those above it through callbacks.
+
+* `meetings`: the list of meetings, and a meeting's form, card and notice.
+* `agenda`: an item's screen, notes, motions, shows of hands and paper totals.
+* `absentee`: the Ballots section, absentee votes and the guide to legal forms.
+* `minutes`: issuing, signing and reissuing minutes, and their Word files.
+* `attendance`: RSVPs, check-in and the projector.
+* `action_items`: giving action items under an agenda item.
+* `ballots`: a ballot's form and card, voting, results and verification.
+* `decisions`: the register of decisions, and dissents.
+* `polls`: informal questions to a body.
+* `bodies`: bodies, their rules and their election.
+* `operations`: the changes to meetings, attendance, ballots and votes that the others share.
+* `counting`: pure rules for majorities, the Schulze method, own votes and the ballot file.
+
+The modules beside this one serve them all: `models`, `callbacks`, `policies` and `views`.
+`handlers` merges what the subpackages register, and `setup_checklist` leads a new cluster to its
+first meeting.
+"""

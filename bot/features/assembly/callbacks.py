@@ -1,6 +1,10 @@
-"""The buttons of the assembly.
+"""The callbacks of the assembly: what each button or link asks for, and the values it carries.
 
-Those for Edit, Delete, History and files serve every record, and are in `bot.framework.records`.
+A field named `acting_for` is the id of the organisation for which the user acts. If it is 0, the
+organisation is worked out, or asked for, when the button is pressed.
+
+The callbacks for Edit, Delete, History and files serve every record, and are in
+`bot.framework.records`.
 """
 
 from __future__ import annotations
@@ -55,7 +59,7 @@ class ShowPoll(Callback, tag="poll"):
 
 
 class ShowPollFor(Callback, tag="pollfor"):
-    """The options as one organisation has marked them."""
+    """Show the options of a poll as one organisation has marked them."""
 
     poll_id: int
     organisation_id: int
@@ -92,7 +96,7 @@ class ShowNextMeeting(Callback, tag="mtgnext"):
 
 
 class ShowAgenda(Callback, tag="agenda"):
-    """The items and the files of a meeting."""
+    """Show the agenda items and the files of a meeting."""
 
     meeting_id: int
 
@@ -119,7 +123,7 @@ class RecordRsvp(Callback, tag="rsvp"):
     answer: Rsvp
     acting_for: int = 0
     version: int = 0
-    """Of the answer that staff saw when they entered this one."""
+    """The version of the answer that staff saw when they entered this one."""
 
 
 class CheckIn(Callback, tag="here"):
@@ -129,6 +133,8 @@ class CheckIn(Callback, tag="here"):
 
 
 class Arrivals(StrEnum):
+    """Which organisations `CheckInAll` checks in."""
+
     PROMISED = "promised"
     EVERYBODY = "everybody"
 
@@ -166,7 +172,7 @@ class ShowProjectorLink(Callback, tag="projector"):
 # Agenda and voting in the hall
 
 NoteLengths = Annotated[str, 20]
-"""Those of an item's three sections of notes, separated by spaces."""
+"""The lengths of an item's three sections of notes, separated by spaces."""
 HandMark = Annotated[str, 11]
 """A built-in choice, an option's letter, or "absent"."""
 
@@ -182,11 +188,11 @@ class NewAgendaItem(Callback, tag="itemnew"):
 class GoToItem(Callback, tag="itemgo"):
     agenda_item_id: int
     number: int
-    """Of the item that was the current one when the button was shown."""
+    """The number of the item that was the current one when the button was shown."""
 
 
 class AddNote(Callback, tag="itemnote"):
-    """Where a text typed on an item's screen goes."""
+    """Add the text that is typed on an item's screen to its notes."""
 
     agenda_item_id: int
 
@@ -194,9 +200,9 @@ class AddNote(Callback, tag="itemnote"):
 class UndoNote(Callback, tag="itemundo"):
     agenda_item_id: int
     digest: int
-    """Of the notes, with the one that is to be undone."""
+    """A digest of the notes, including the one that is to be undone."""
     lengths: NoteLengths
-    """As they were before it."""
+    """The lengths that the notes had before that one was added."""
 
 
 class FinishMeeting(Callback, tag="mtgend"):
@@ -208,13 +214,13 @@ class NewMotion(Callback, tag="motion"):
 
 
 class ShowHands(Callback, tag="hands"):
-    """The screen on which those who run a meeting hold and correct one of its ballots."""
+    """Show the screen on which those who run a meeting hold or correct one of its ballots."""
 
     ballot_id: int
 
 
 class AskForHands(Callback, tag="handsof"):
-    """The same screen, with buttons that enter this mark."""
+    """Show the screen of `ShowHands`, with buttons that enter this mark."""
 
     ballot_id: int
     mark: HandMark
@@ -229,7 +235,10 @@ class EnterHand(Callback, tag="hand"):
 
 
 class EnterOtherHands(Callback, tag="handrest"):
-    """Give the mark to all the others present, and count. If prepared: "Unanimously"."""
+    """Give the mark to all the others who are present, and count the ballot.
+
+    On a ballot that is only prepared, this is the button "Unanimously".
+    """
 
     ballot_id: int
     attendance_checksum: int
@@ -336,7 +345,7 @@ class ShowBallotSubject(Callback, tag="bltabout"):
 
 
 Choice = Annotated[str, 20]
-"""As in `Vote.choice`."""
+"""A vote's choice, written as in `Vote.choice`."""
 
 
 class StartVoting(Callback, tag="votes"):
@@ -365,7 +374,7 @@ class CastVote(Callback, tag="cv"):
 
 
 class EnterVote(Callback, tag="phoned"):
-    """Asks staff for which organisation, and shows its choices."""
+    """Ask staff for which organisation they enter a vote, and show its choices."""
 
     ballot_id: int
     acting_for: int
@@ -389,19 +398,19 @@ class ShowAllMinutes(Callback, tag="mins"):
 
 
 class ShowMinutesFiles(Callback, tag="minfiles"):
-    """Extracts, earlier editions and the other language."""
+    """List the extracts, the earlier editions and the file in the other language."""
 
     minutes_id: int
 
 
 class IssueMinutes(Callback, tag="minissue"):
-    """Also reissues them."""
+    """Issue the minutes, or reissue them as a new edition."""
 
     minutes_id: int
 
 
 class CloseWithoutMinutes(Callback, tag="minnone"):
-    """Cancels an absentee vote that has ended without deciding anything."""
+    """Cancel an absentee vote that has ended without deciding anything."""
 
     minutes_id: int
 
@@ -413,27 +422,27 @@ class FixMinutesTypo(Callback, tag="mintypo"):
 class SignMinutes(Callback, tag="minsign"):
     minutes_id: int
     number: int
-    """Of the edition that was shown."""
+    """The number of the edition that was shown."""
     fingerprint: int
-    """Of the dissents that were shown."""
+    """A fingerprint of the dissents that were shown."""
 
 
 class AddMinutesScan(Callback, tag="minscan"):
     minutes_id: int
     number: int
-    """Of the edition that was signed."""
+    """The number of the edition that was signed."""
 
 
 class GetMinutesScan(Callback, tag="mingetscan"):
     minutes_id: int
     number: int
-    """Of the edition."""
+    """The number of the edition."""
 
 
 class GetMinutesFile(Callback, tag="minfile"):
     minutes_id: int
     number: int
-    """Of the edition; 0 for the latest one, or for the draft."""
+    """The number of the edition; 0 for the latest one, or for the draft."""
     language: Language
 
 
@@ -471,7 +480,7 @@ class WithdrawDissent(Callback, tag="undissent"):
 
 
 class ChooseDissent(Callback, tag="dissentto"):
-    """Asks which of a meeting's ballots the dissent is about."""
+    """Ask which of a meeting's ballots the dissent is about."""
 
     minutes_id: int
 

@@ -10,12 +10,16 @@ from enum import StrEnum
 ASSEMBLY_ID = 1
 """The id of the general assembly, which is built in."""
 CHECK_IN_LEAD = timedelta(hours=1)
+"""How long before its start a meeting counts as running, so that people can check in."""
 OVERRUN = timedelta(hours=6)
 """How long after its announced end a meeting that nobody has finished counts as running."""
 CLOSING_GRACE = timedelta(seconds=1)
 """Votes cast during the second that a deadline names still count."""
 
-FOR, AGAINST, ABSTAIN, AGAINST_ALL = "for", "against", "abstain", "against_all"
+FOR = "for"
+AGAINST = "against"
+ABSTAIN = "abstain"
+AGAINST_ALL = "against_all"
 BUILT_IN_CHOICES = (FOR, AGAINST, ABSTAIN, AGAINST_ALL)
 LEGAL_FORM_KEYS = (
     "association",
@@ -29,12 +33,12 @@ LEGAL_FORM_KEYS = (
 )
 """The option keys of the ready-made ballot on the legal form."""
 UNDISCLOSED = "secret"
-"""Stored with the voter in place of the choice in a secret ballot."""
+"""The placeholder that is stored with the voter of a secret ballot, instead of the choice."""
 
 Ranking = tuple[tuple[str, ...], ...]
 """Groups of equally ranked option keys, best first."""
 Pairwise = Mapping[tuple[str, str], int]
-"""(option, rival) -> how many voters prefer the option."""
+"""For each (option, rival), how many voters prefer the option to the rival."""
 
 
 # Bodies
@@ -95,7 +99,7 @@ class Body:
 
     id: int = 0
     name: str | None
-    """None only for the general assembly, whose name is in the locales."""
+    """Its name; None only for the general assembly, whose name is in the locales."""
     member_ids: tuple[int, ...] = ()
     """Its present members; empty for the general assembly, whose list is the register."""
     terms: VotingTerms = VotingTerms()
@@ -120,13 +124,15 @@ class Member:
     organisation_id: int
     name: str
     votes: bool
-    """False for an observer in the general assembly."""
+    """Whether it has a vote. An observer in the general assembly has none."""
 
 
 # Meetings
 
 
 class Stage(StrEnum):
+    """Where a meeting or an absentee vote stands at a given moment."""
+
     BEFORE = "before"
     RUNNING = "running"
     AFTER = "after"
@@ -138,7 +144,7 @@ class Meeting:
 
     id: int = 0
     ref: str
-    """Random; the UID of the calendar event."""
+    """A random reference, which is the UID of the calendar event."""
     body_id: int = ASSEMBLY_ID
     title: str
     starts_at: datetime
@@ -146,7 +152,7 @@ class Meeting:
     place: str | None = None
     link: str | None = None
     files: str = ""
-    """References, separated by spaces."""
+    """The references of its files, separated by spaces."""
     chair_id: int | None = None
     secretary_id: int | None = None
     current_item_id: int | None = None
@@ -164,10 +170,16 @@ class Meeting:
         return False
 
     def stage(self, now: datetime) -> Stage:
-        """Return RUNNING from when check-in opens until it is closed, or should have been."""
+        """Return the stage at `now`.
+
+        A meeting is RUNNING from the opening of check-in until it is closed or cancelled. If nobody
+        closes it, it ends OVERRUN after its announced end.
+        """
         if self.closed_at or self.cancel_reason or now >= self.ends_at + OVERRUN:
             return Stage.AFTER
-        return Stage.BEFORE if now < self.starts_at - CHECK_IN_LEAD else Stage.RUNNING
+        if now < self.starts_at - CHECK_IN_LEAD:
+            return Stage.BEFORE
+        return Stage.RUNNING
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -179,7 +191,10 @@ class AbsenteeVote(Meeting):
     is_extended: bool = False
     """Whether it has had its one more day because of that."""
     announced_result: str | None = None
-    """The verdicts of the last result message, so that a recount is told only if they change."""
+    """A summary of the verdicts in the last result message.
+
+    A recount is announced only if it changes this summary.
+    """
     ballots: tuple[Ballot, ...] = ()
     """Its questions, if it was loaded as a record; `store.meetings` leaves them out."""
 
@@ -193,7 +208,9 @@ class AbsenteeVote(Meeting):
             return Stage.AFTER
         if self.called_at is None:
             return Stage.BEFORE
-        return Stage.RUNNING if now < self.ends_at + CLOSING_GRACE else Stage.AFTER
+        if now < self.ends_at + CLOSING_GRACE:
+            return Stage.RUNNING
+        return Stage.AFTER
 
 
 @dataclass(frozen=True)
@@ -215,7 +232,7 @@ class AgendaItem:
     speaker: str | None = None
     duration_minutes: int | None = None
     files: str = ""
-    """References, separated by spaces."""
+    """The references of its files, separated by spaces."""
     is_late: bool = False
     """Whether it was added after the notice was sent."""
     is_reached: bool = False
@@ -282,8 +299,9 @@ class Seat:
     """Whether somebody else checked it in."""
     attendee_id: int | None = None
     attendee_name: str | None = None
-    """Only for an attendee who is not a known person, like `attendee_position`."""
+    """The name of an attendee who is not a known person."""
     attendee_position: str | None = None
+    """The job title of an attendee who is not a known person."""
 
     @property
     def is_in_hall(self) -> bool:
@@ -302,6 +320,8 @@ class BallotKind(StrEnum):
 
 
 class Procedure(StrEnum):
+    """How the votes of a ballot are cast and published."""
+
     OPEN = "open"
     """Published by name with the result."""
     SECRET = "secret"  # noqa: S105 - not a password
@@ -311,6 +331,8 @@ class Procedure(StrEnum):
 
 
 class Verdict(StrEnum):
+    """What the count of a ballot has decided."""
+
     ADOPTED = "adopted"
     NOT_ADOPTED = "not_adopted"
     NO_QUORUM = "no_quorum"
@@ -320,6 +342,15 @@ class Verdict(StrEnum):
     """Options are tied for a seat or for a place in the run-off."""
     ORDERED = "ordered"
     """The ballot has no seats and only puts its options in order."""
+
+
+class BallotSubjectKind(StrEnum):
+    """What a ballot decides outside the meeting, and so what `Ballot.subject_id` refers to."""
+
+    BODY = "body"
+    """An election, whose winners become the members of the body."""
+    DOCUMENT = "document"
+    """The adoption of one version of a document. The id is that of the version."""
 
 
 @dataclass(frozen=True)
@@ -334,7 +365,7 @@ class PaperCount:
     """What was found in the ballot box."""
 
     issued: int
-    """Papers handed out. Their recipients took part, even if they cast none."""
+    """How many papers were handed out. Whoever got one took part, even without casting it."""
     invalid: int
     totals: Mapping[str, int]
     """Valid papers by choice. Marks are counted for each option separately."""
@@ -345,7 +376,7 @@ class Ballot:
     """A question under an agenda item: prepared, opened, closed and counted, and then final."""
 
     id: int = 0
-    """Also its public number."""
+    """Its id, which is also its public number."""
     meeting_id: int = 0
     agenda_item_id: int = 0
     question: str
@@ -353,22 +384,26 @@ class Ballot:
     """An editorial correction, which stands beside words that can no longer change."""
     kind: BallotKind = BallotKind.MOTION
     options: tuple[Option, ...] = ()
-    """Without the built-in choices; empty for a motion."""
+    """Its options, without the built-in choices; empty for a motion."""
     seats: int = 1
     """How many options win; 0 if they are only put in order."""
     max_marks: int = 1
+    """How many options one vote may name."""
     procedure: Procedure = Procedure.OPEN
     terms: VotingTerms = VotingTerms()
-    """Until it opens, only the majority that was asked for; see `apply_body_terms`."""
+    """The rules by which it is counted.
+
+    Until it opens, they hold only the majority that was asked for; see `apply_body_terms`.
+    """
     is_procedural: bool = False
-    """An amendment or a point of procedure, which is minuted and never enters the register."""
+    """Whether it is an amendment or a point of procedure: minuted, but never registered."""
     left_out_ids: tuple[int, ...] = ()
     """Members that have no vote in this ballot."""
     left_out_reason: str | None = None
     previous_id: int | None = None
     """The round before this one."""
-    subject_kind: str | None = None
-    """The key in `Feature.ballot_subjects` of what it decides outside the meeting."""
+    subject_kind: BallotSubjectKind | None = None
+    """What it decides outside the meeting; `Feature.ballot_subjects` applies the result."""
     subject_id: int | None = None
     milestone_id: int | None = None
     """The action item that its decision completes."""
@@ -380,10 +415,10 @@ class Ballot:
     paper_count: PaperCount | None = None
     closed_at: datetime | None = None
     verdict: Verdict | None = None
-    """Set with `closed_at`. A recount can change it until it is final."""
+    """The result of its count, set with `closed_at`. A recount can change it until it is final."""
     final_at: datetime | None = None
     file_sha256: str | None = None
-    """Of the ballot file, once it is final."""
+    """The SHA-256 of its ballot file, once it is final."""
     cancel_reason: str | None = None
 
     @property
@@ -393,6 +428,7 @@ class Ballot:
 
     @property
     def awaits_signature(self) -> bool:
+        """Whether it is counted, but neither final nor cancelled."""
         return bool(self.verdict and not self.final_at and not self.cancel_reason)
 
     @property
@@ -415,20 +451,27 @@ class Ballot:
     @property
     def has_selection(self) -> bool:
         """Whether the count puts the options in order, rather than looking for one winner."""
-        is_plain = self.kind is BallotKind.CHOICE and self.seats == self.max_marks == 1
-        return not (self.is_for_or_against or is_plain)
+        if self.is_for_or_against:
+            return False
+        is_single_choice = self.kind is BallotKind.CHOICE and self.seats == self.max_marks == 1
+        return not is_single_choice
 
     @property
     def built_in_choices(self) -> tuple[str, ...]:
+        """The choices that it offers besides its options."""
         if self.is_for_or_against:
             return (FOR, AGAINST, ABSTAIN)
-        return (AGAINST_ALL, ABSTAIN) if self.seats else (ABSTAIN,)
+        if self.seats:
+            return (AGAINST_ALL, ABSTAIN)
+        return (ABSTAIN,)
 
     @property
     def keys(self) -> tuple[str, ...]:
         """The keys of everything that can be voted for, in the order of the buttons."""
-        options = () if self.is_for_or_against else self.options
-        return (*(option.key for option in options), *self.built_in_choices)
+        if self.is_for_or_against:
+            return self.built_in_choices
+        option_keys = tuple(option.key for option in self.options)
+        return option_keys + self.built_in_choices
 
 
 @dataclass(frozen=True)
@@ -444,12 +487,20 @@ class RollEntry:
     """The people who could vote for it at the opening."""
 
 
+class RollChangeKind(StrEnum):
+    ADDED = "added"
+    """An organisation has joined the roll."""
+    REMOVED = "removed"
+    """An organisation has left the roll."""
+    LISTED = "listed"
+    """Staff have listed a representative."""
+
+
 @dataclass(frozen=True)
 class RollChange:
     """One difference between a ballot's voters and those of its body's previous ballot."""
 
-    kind: str
-    """One of "added", "removed" and "listed", which is for a representative whom staff listed."""
+    kind: RollChangeKind
     organisation: str
     person: str | None
     """The name of the representative who was listed, unless it is unknown or erased."""
@@ -462,6 +513,7 @@ class VoteSource(StrEnum):
     ENTERED = "entered"
     """Staff entered it in a remote ballot."""
     HAND = "hand"
+    """Somebody entered it from a show of hands in a hall."""
     LISTED_LATE = "listed_late"
     """Pressed by somebody whom staff listed after the opening."""
     EXPIRED_POWER = "expired_power"
@@ -485,9 +537,9 @@ class Vote:
     """Who pressed or entered it."""
     at: datetime
     tracking_code: str | None = None
-    """Identifies the vote in the ballot file. Stored with the vote only in an open ballot."""
+    """The vote's code in the ballot file. It is stored with the vote only in an open ballot."""
     salt: str | None = None
-    """Keeps readers of the journal from guessing the choice behind its commitment."""
+    """Random text that keeps readers of the journal from guessing the choice from its hash."""
 
     @property
     def is_own(self) -> bool:
@@ -499,14 +551,15 @@ class BallotBox:
     """Everything from which a ballot is counted, apart from its paper totals."""
 
     roll: tuple[RollEntry, ...]
-    """By name, with those who were left out."""
+    """The roll, sorted by name, including the organisations that were left out."""
     votes: Mapping[int, Vote]
-    """By organisation id. In a secret ballot they only say who voted."""
+    """The votes by organisation id. In a secret ballot they only say who voted."""
     secret_choices: Mapping[str, str] = field(default_factory=dict)
-    """By tracking code."""
+    """The choices of a secret ballot, by tracking code."""
 
     @property
     def voters(self) -> tuple[RollEntry, ...]:
+        """The roll without the organisations that were left out."""
         return tuple(entry for entry in self.roll if not entry.is_left_out)
 
 
@@ -524,7 +577,10 @@ class Outcome:
     invalid: int = 0
     """Invalid papers."""
     tallies: Mapping[str, int] = field(default_factory=dict)
-    """By `Ballot.keys`: marks, or in a ranking first preferences. Empty if `is_withheld`."""
+    """The marks, or in a ranking the first preferences, for each of `Ballot.keys`.
+
+    Empty if the outcome `is_withheld`.
+    """
     base: int = 0
     """The number of which the threshold is a share."""
     needed: int = 0
@@ -532,14 +588,14 @@ class Outcome:
     leader_votes: int = 0
     """Votes for the motion or for the leading option."""
     winners: tuple[str, ...] = ()
-    """FOR, or option keys, best first. In a tie for the last seat, those certain of one."""
+    """FOR, or the options that won, best first. In a tie for a seat, those certain of one."""
     leaders: tuple[str, ...] = ()
     """The options that reach the run-off; in a tie, only the one certain to."""
     tied: tuple[str, ...] = ()
     order: Ranking = ()
     """All options by place, where the ballot `has_selection`."""
     pairwise: Pairwise = field(default_factory=dict)
-    """Only in a ranking."""
+    """The comparison of every two options; empty unless the ballot is a ranking."""
 
     @property
     def is_withheld(self) -> bool:
@@ -554,7 +610,7 @@ class Decision:
     id: int
     year: int
     number: int
-    """Within the year, across all bodies."""
+    """Its number within the year, counted across all bodies."""
     ballot_id: int
     meeting_id: int
     body_id: int

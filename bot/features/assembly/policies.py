@@ -1,7 +1,7 @@
 """Who may see and run meetings, and see and change their items, ballots and minutes.
 
 Every participant reads every body's meetings, and a guest their own. Whether a vote is valid is
-decided in `services/votes.py`.
+decided in `operations/votes.py`.
 """
 
 from __future__ import annotations
@@ -18,7 +18,10 @@ T = TypeVar("T")
 
 
 def may_see(request: Request, meeting: Meeting) -> bool:
-    """An absentee vote is for staff only until it is sent."""
+    """Return whether the user may see a meeting or an absentee vote.
+
+    Until an absentee vote is sent, only staff see it.
+    """
     if meeting.is_remote and meeting.called_at is None:
         return request.actor.is_organiser
     if request.has_permission(Permission.READ):
@@ -28,14 +31,21 @@ def may_see(request: Request, meeting: Meeting) -> bool:
 
 
 def runs_meeting(request: Request, meeting: Meeting) -> bool:
-    """Staff do, and its chair and secretary while they may see it, but not by an emailed link."""
-    if request.actor.is_organiser:
+    """Return whether the user may run a meeting.
+
+    Staff may. So may its chair and secretary while they can see it, but not by an emailed link.
+    """
+    actor = request.actor
+    if actor.is_organiser:
         return True
-    is_officer = request.actor.person_id in {meeting.chair_id, meeting.secretary_id} - {None}
-    return is_officer and request.actor.link_subject is None and may_see(request, meeting)
+    if actor.person_id is None or actor.link_subject is not None:
+        return False
+    is_officer = actor.person_id in {meeting.chair_id, meeting.secretary_id}
+    return is_officer and may_see(request, meeting)
 
 
 def _by_meeting(get_meeting: Callable[[Request, T], Meeting]) -> dict[Permission, Condition]:
+    """Build the conditions of a policy, given the way from a record to its meeting."""
     visible = Condition(lambda request, record: may_see(request, get_meeting(request, record)))
     run = Condition(lambda request, record: runs_meeting(request, get_meeting(request, record)))
     return {
@@ -63,13 +73,16 @@ _OF_MEETING = _by_meeting(lambda _request, meeting: meeting)
 _OF_PART = _by_meeting(_get_parent)
 
 MEETING_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_MEETING)
-"""Also that of an absentee vote."""
+"""The policy of a meeting or an absentee vote."""
 PART_POLICY = Policy(any_object={Permission.MANAGE}, only_if=_OF_PART)
-"""That of an agenda item or a ballot."""
+"""The policy of an agenda item or a ballot."""
 BODY_POLICY = Policy(any_object={Permission.READ, Permission.MANAGE})
 
 POLICIES = {
     "minutes": Policy({Permission.MANAGE}, _OF_MEETING, load=_load_meeting),
     "decision": Policy({Permission.MANAGE}, _OF_PART, load=_load_decision),
 }
-"""Those of the types that are not a `RecordType`. A handler's `minutes` is the `Meeting`."""
+"""The policies of the objects that have no `RecordType`.
+
+Minutes have the id of their meeting, so a handler's `minutes` parameter receives the `Meeting`.
+"""

@@ -28,7 +28,7 @@ def show_checklist(request: Request) -> Screen:
     store = request.store
     total = len(store.bodies.list_members(ASSEMBLY_ID))
     listings = store.listings.list_of_participants()
-    joined = len({each.organisation_id for each in listings if each.has_signed_in})
+    joined = len({listing.organisation_id for listing in listings if listing.has_signed_in})
     have_most_joined = 2 * joined > total
     has_meeting = store.meetings.has_any(is_remote=False)
     if have_most_joined and (has_meeting or store.meetings.has_any(is_remote=True)):
@@ -36,10 +36,13 @@ def show_checklist(request: Request) -> Screen:
     if joined and store.meetings.has_any(is_remote=False, must_be_closed=True):
         raise Refusal("checklist-done")
 
-    joining = Text.of("checklist-joined", joined=joined, total=total)
+    if total:
+        joining = Text.of("checklist-joined", joined=joined, total=total)
+    else:
+        joining = Text("checklist-wait")
     steps = [
         _step(Text.of("checklist-add", count=total), is_done=total > 0),
-        _step(joining if total else Text("checklist-wait"), is_done=0 < total == joined),
+        _step(joining, is_done=total > 0 and joined == total),
         _step(Text("checklist-meeting"), is_done=has_meeting),
     ]
     actions = []
@@ -53,7 +56,10 @@ def show_checklist(request: Request) -> Screen:
         actions.append(Button(Text("checklist-invite"), ShowNotJoined()))
     if total and not has_meeting:
         call_meeting = Button(Text("checklist-call-meeting"), NewMeeting())
-        actions.insert(0 if have_most_joined else len(actions), call_meeting)
+        if have_most_joined:
+            actions.insert(0, call_meeting)
+        else:
+            actions.append(call_meeting)
     next_step, *others = actions
     return screen(
         Heading(Text("checklist")),
@@ -64,7 +70,9 @@ def show_checklist(request: Request) -> Screen:
 
 
 def _step(text: Text, *, is_done: bool) -> Row:
-    return Row(Text.of("checklist-step-done", step=text) if is_done else text)
+    if is_done:
+        return Row(Text.of("checklist-step-done", step=text))
+    return Row(text)
 
 
 FEATURE = routes.feature()

@@ -14,4 +14,6 @@ def body_name(body: Body) -> str | Text:
 
 def show_meeting(meeting: Meeting) -> Callback:
     """Return the callback of the card of a meeting or an absentee vote."""
-    return (callbacks.ShowAbsenteeVote if meeting.is_remote else callbacks.ShowMeeting)(meeting.id)
+    if meeting.is_remote:
+        return callbacks.ShowAbsenteeVote(meeting.id)
+    return callbacks.ShowMeeting(meeting.id)

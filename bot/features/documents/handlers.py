@@ -8,9 +8,9 @@ from dataclasses import replace
 
 from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.callbacks import ShowBallot, ShowBallotSubject
-from bot.features.assembly.models import Ballot
+from bot.features.assembly.models import Ballot, BallotSubjectKind
 from bot.features.documents import callbacks, forms, policies, services, views
-from bot.features.documents.models import BALLOT_SUBJECT, Document, DocumentVersion, VersionStatus
+from bot.features.documents.models import Document, DocumentVersion, VersionStatus
 from bot.features.documents.review import handlers as review_handlers
 from bot.features.documents.review import services as reviews
 from bot.features.documents.word.rules import Readability
@@ -130,7 +130,8 @@ routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
     callbacks.ShowDocuments, path="/documents", menu=("menu-documents", 7), command="documents"
 )
 def show_documents(request: Request) -> Screen:
-    is_staff, own_ids = request.actor.is_organiser, request.list_acting_ids()
+    is_staff = request.actor.is_organiser
+    own_ids = request.list_acting_ids()
     versions = defaultdict(list)
     for version in request.store.documents.list_all_versions():
         if version.is_public or is_staff or version.drafter_id in own_ids:
@@ -226,7 +227,8 @@ def submit_document(request: Request, answers: Answers) -> Screen:
 
 @routes.page(callbacks.ShowVersion, path="/documents/versions/{}", allows_email_link=True)
 def show_version(request: Request, document_version: DocumentVersion) -> Screen:
-    version, changes = document_version, services.find_changes(request, document_version)
+    version = document_version
+    changes = services.find_changes(request, document_version)
     is_drafter = policies.is_drafter(request, version.drafter_id)
     is_unread = version.readability is None and version.edition > 1 and not version.cancel_reason
     refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id)).as_primary()
@@ -272,7 +274,8 @@ def describe_upload(request: Request, document: Document, answers: Answers) -> T
 
 
 def _describe_publishing(request: Request, title: str | Text, file: str) -> Text:
-    name, count = services.file_name(request, file), len(list_participants(request))
+    name = services.file_name(request, file)
+    count = len(list_participants(request))
     question = Text.of("version-preview-sending", title=title, name=name, count=count)
     return Text.of("lines", lines=(question, *unreachable_lines(request)))
 
@@ -339,7 +342,7 @@ def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen
     code = find_document_code(document_version.title)
     ballot = Ballot(
         question=services.ballot_question(request, document_version),
-        subject_kind=BALLOT_SUBJECT,
+        subject_kind=BallotSubjectKind.DOCUMENT,
         subject_id=document_version.id,
         milestone_id=request.store.action_items.find_id_by_code(code) if code else None,
     )
@@ -377,7 +380,8 @@ def prepare_review(request: Request, document_version: DocumentVersion) -> Answe
 def describe_review(request: Request, document_version: DocumentVersion) -> Text:
     version = document_version
     ids = reviews.list_asked_ids(request, version.drafter_id)
-    title, name = views.version_title(version), services.file_name(request, version.file)
+    title = views.version_title(version)
+    name = services.file_name(request, version.file)
     lines = [Text.of("review-preview", title=title, name=name, count=len(ids))]
     if any(
         each.is_in_review for each in request.store.documents.list_versions(version.document_id)
@@ -410,6 +414,6 @@ FEATURE = merge_features(
     [
         routes.feature(DOCUMENT, VERSION),
         review_handlers.FEATURE,
-        Feature(ballot_subjects={BALLOT_SUBJECT: _ADOPTION}),
+        Feature(ballot_subjects={BallotSubjectKind.DOCUMENT: _ADOPTION}),
     ]
 )

@@ -8,9 +8,6 @@ from enum import StrEnum
 
 from bot.features.documents.word.rules import Readability
 
-BALLOT_SUBJECT = "document"
-"""The kind of ballot subject. Its id is that of a `DocumentVersion`."""
-
 
 @dataclass(frozen=True)
 class Document:

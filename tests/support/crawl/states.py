@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from bot.features.assembly import callbacks as assembly
 from bot.features.documents import callbacks as documents
-from bot.features.documents.models import BALLOT_SUBJECT, Conclusion
+from bot.features.documents.models import Conclusion
 from bot.features.home import callbacks as home
 from bot.features.home.places import option_id
 from bot.features.people import callbacks as people
@@ -104,7 +104,7 @@ STATES = (
     *(
         State(
             [assembly.ShowBallotSubject(PREPARED_BALLOTS[0])],
-            sql=f"""UPDATE ballots SET subject_kind = '{BALLOT_SUBJECT}', subject_id = {version_id}
+            sql=f"""UPDATE ballots SET subject_kind = 'document', subject_id = {version_id}
                 WHERE id = {PREPARED_BALLOTS[0]}""",
         )
         for version_id in (1, 3)  # a private draft, and a version in review

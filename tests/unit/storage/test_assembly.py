@@ -11,6 +11,7 @@ from bot.features.assembly.models import (
     AgendaItem,
     Ballot,
     BallotKind,
+    BallotSubjectKind,
     Meeting,
     Option,
     Procedure,
@@ -119,7 +120,7 @@ async def test_ballot_round_trip(db: DatabaseHarness):
         max_marks=2,
         left_out_ids=(2,),
         left_out_reason="Кандидат",
-        subject_kind="body",
+        subject_kind=BallotSubjectKind.BODY,
         subject_id=1,
     )
     saved = await db.run(lambda s: s.ballots.add(election))

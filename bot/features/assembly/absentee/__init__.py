@@ -1,0 +1,12 @@
+"""Absentee votes: one or more ballots that a body decides remotely, by a deadline.
+
+An absentee vote is stored as a meeting without a hall, with one agenda item for each question. It
+is scheduled, opened with one notice for all its questions, and closed by a job. If the bot or
+Telegram was down for over an hour of its last day, it runs one more working day, once.
+
+* `forms`, `services`, `views` and `handlers`: the vote from its form to its result.
+* `rules`: deadlines, and how a typed list becomes several questions.
+* `proposals`: lets other packages open the form with a ballot that is already worded.
+* `overview`: the Ballots section of the menu.
+* `guide` and `legal_forms`: the guide to legal forms, and the ready-made ballot on them.
+"""

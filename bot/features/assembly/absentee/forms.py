@@ -10,7 +10,7 @@ from datetime import UTC, datetime
 from bot.features.assembly.absentee import rules
 from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.bodies.forms import pick_body
-from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Option
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, BallotSubjectKind, Option
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
@@ -29,7 +29,7 @@ from bot.lib.refusal import Refusal
 
 MAX_QUESTIONS = 20
 MAX_TEXT_CHARS = 3500
-"""Leaves room in one chat message for the lines below the questions."""
+"""The limit for all questions together. It leaves room for the other lines of a chat message."""
 
 DEADLINE = "absentee_open_until"
 BODY = "absentee_body"
@@ -56,24 +56,31 @@ def _deadline_question() -> Question:
     def parse(text: str, context: ParseContext) -> str:
         if text == NOW:
             raise Refusal("date-shape", typed=text)
-        return text if text == USUAL else time_question.parse(text, context)
+        if text == USUAL:
+            return text
+        return time_question.parse(text, context)
+
+    def display(answer: str) -> Text | datetime:
+        if answer == USUAL:
+            return Text("absentee-deadline-usual")
+        return datetime.fromisoformat(answer)
 
     return replace(
         time_question,
         parse=parse,
         choices=(USUAL,),
         label_prefix="absentee-deadline",
-        display=lambda value: (
-            Text("absentee-deadline-usual") if value == USUAL else datetime.fromisoformat(value)
-        ),
+        display=display,
         default=USUAL,
         tell=Tell.ALWAYS,
     )
 
 
 def _list_coming_items(context: Context) -> dict[int, str]:
-    items = context.store.absentee_votes.list_coming_items(context.now)
-    return {id_: f"{at.astimezone(context.app.zone):%d.%m}: {title}" for id_, at, title in items}
+    labels = {}
+    for item_id, starts_at, title in context.store.absentee_votes.list_coming_items(context.now):
+        labels[item_id] = f"{starts_at.astimezone(context.app.zone):%d.%m}: {title}"
+    return labels
 
 
 def _unless_at_meeting(question: Question) -> Question:
@@ -111,7 +118,7 @@ PROPOSAL_FORM = Form(
         *ballot_forms.RULE_QUESTIONS,
     ),
 )
-"""The same for a prefilled ballot, which may also go to an item of a coming meeting."""
+"""The form of a prefilled ballot, which may also go to an item of a coming meeting."""
 QUESTION_FORM = Form(
     "absentee_question",
     (ballot_forms.TEXT_QUESTION, *_BALLOT_QUESTIONS, *ballot_forms.RULE_QUESTIONS),
@@ -119,10 +126,15 @@ QUESTION_FORM = Form(
 
 
 def initial_answers(context: Context) -> Answers:
-    """Propose to open at the end of quiet hours while they last. "Now" ignores them."""
+    """Return the answers with which the form opens.
+
+    During quiet hours it proposes to open the vote when they end. The answer "Now" ignores them.
+    """
+    answers = ballot_forms.initial_answers(context)
     opens_at = context.app.calendar.next_sending_time(context.now)
-    later = {} if opens_at == context.now else {OPENS_AT: opens_at.astimezone(UTC).isoformat()}
-    return ballot_forms.initial_answers(context) | later
+    if opens_at != context.now:
+        answers[OPENS_AT] = opens_at.astimezone(UTC).isoformat()
+    return answers
 
 
 def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:
@@ -130,25 +142,50 @@ def prefill(ballot: Ballot, body_id: int) -> dict[str, str]:
 
     What its subject or previous round has fixed is not asked, and is carried in the preset.
     """
-    hidden = [*ballot_forms.list_fixed_keys(ballot), *([BODY, ITEM] if ballot.previous_id else [])]
-    preset = {name: getattr(ballot, name) for name in _PRESET_FIELDS} | {
-        "options": [(option.key, option.title) for option in ballot.options],
-        "body_id": body_id,
-    }
+    hidden = list(ballot_forms.list_fixed_keys(ballot))
+    if ballot.previous_id:
+        hidden += [BODY, ITEM]
     answers = {key: value for key, value in ballot_forms.to_answers(ballot).items() if value}
     return {
         ballot_forms.KIND: str(ballot.kind),
         **answers,
         BODY: str(body_id),
         HIDDEN_KEY: " ".join(hidden),
-        PRESET_KEY: json.dumps(preset),
+        PRESET_KEY: _write_preset(ballot, body_id),
     }
 
 
-_PRESET_FIELDS = (
-    *("question", "kind", "seats", "max_marks"),
-    *("previous_id", "subject_kind", "subject_id"),
-)
+def _write_preset(ballot: Ballot, body_id: int) -> str:
+    """Return as JSON what the draft must remember of a ballot, although the form may not ask it."""
+    preset = {
+        "question": ballot.question,
+        "kind": ballot.kind,
+        "seats": ballot.seats,
+        "max_marks": ballot.max_marks,
+        "previous_id": ballot.previous_id,
+        "subject_kind": ballot.subject_kind,
+        "subject_id": ballot.subject_id,
+        "options": [(option.key, option.title) for option in ballot.options],
+        "body_id": body_id,
+    }
+    return json.dumps(preset)
+
+
+def _read_preset(text: str) -> Ballot:
+    preset = json.loads(text)
+    subject_kind = None
+    if preset["subject_kind"] is not None:
+        subject_kind = BallotSubjectKind(preset["subject_kind"])
+    return Ballot(
+        question=preset["question"],
+        kind=BallotKind(preset["kind"]),
+        seats=preset["seats"],
+        max_marks=preset["max_marks"],
+        previous_id=preset["previous_id"],
+        subject_kind=subject_kind,
+        subject_id=preset["subject_id"],
+        options=tuple(Option(key, title) for key, title in preset["options"]),
+    )
 
 
 def read_body_id(answers: Answers, default: int) -> int:
@@ -158,22 +195,23 @@ def read_body_id(answers: Answers, default: int) -> int:
 
 def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
     """Return the unsaved ballots of a submitted form: several, for a numbered list of motions."""
-    base = Ballot(question="")
     if PRESET_KEY in answers:
-        preset = json.loads(answers[PRESET_KEY])
-        base = Ballot(
-            **{name: preset[name] for name in _PRESET_FIELDS}
-            | {"kind": BallotKind(preset["kind"])},
-            options=tuple(Option(*pair) for pair in preset["options"]),
-        )
+        base = _read_preset(answers[PRESET_KEY])
+    else:
+        base = Ballot(question="")
     ballot = ballot_forms.from_answers(context, answers, base)
-    if ballot.options or ballot.subject_kind or ballot.previous_id:
+    if not is_plain_motion(ballot):
         return [ballot]
-    first, *others = rules.split_questions(ballot.question)  # the first one decides the milestone
-    return [
-        replace(ballot, question=first),
-        *(replace(ballot, question=text, milestone_id=None) for text in others),
-    ]
+    first, *others = rules.split_questions(ballot.question)
+    motions = [replace(ballot, question=first)]
+    for question in others:  # only the first one closes the milestone
+        motions.append(replace(ballot, question=question, milestone_id=None))
+    return motions
+
+
+def is_plain_motion(ballot: Ballot) -> bool:
+    """Return whether a ballot is only its words, and so can be an item of a numbered list."""
+    return not (ballot.options or ballot.subject_kind or ballot.previous_id)
 
 
 def join_questions(ballots: Sequence[Ballot]) -> str:

@@ -33,17 +33,31 @@ from bot.framework.records.declaration import (
     Responding,
 )
 from bot.framework.records.editing import created
-from bot.framework.request import Request
+from bot.framework.records.models import Response
+from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Facts, Row, Screen, Table, Text, Value, screen
 from bot.lib.refusal import Refusal
 
 
 def _list_editable(request: Request, vote: AbsenteeVote) -> Collection[str]:
-    own_keys = {forms.DEADLINE, forms.BODY, forms.OPENS_AT, forms.FILES}
+    keys = {forms.DEADLINE, forms.BODY, forms.OPENS_AT, forms.FILES}
     if any(ballot.previous_id for ballot in vote.ballots):
-        own_keys.remove(forms.BODY)
-    return own_keys | {*record.list_editable(request, vote.ballots[0])}
+        keys.remove(forms.BODY)  # a next round stays with the body of the first
+    keys.update(record.list_editable(request, vote.ballots[0]))
+    return keys
+
+
+def _entry_button(vote: AbsenteeVote, response: Response) -> Button | None:
+    """Return the button for entering a phoned vote; None if every question is secret."""
+    if all(ballot.is_secret for ballot in views.list_standing(vote)):
+        return None
+    return ballot_views.entry_button(vote, response)
+
+
+def _list_scheduled_ids(context: Context) -> list[int]:
+    votes = context.store.meetings.list_all(is_remote=True)
+    return [vote.id for vote in votes if not (vote.closed_at or vote.cancel_reason)]
 
 
 ABSENTEE_VOTE = RecordType[AbsenteeVote](
@@ -73,19 +87,9 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         chooses_own_time=True,
         cancellation_notice=views.cancellation_notice,
     ),
-    responding=Responding(
-        entry_button=lambda vote, response: (
-            ballot_views.entry_button(vote, response)
-            if any(not ballot.is_secret for ballot in views.list_standing(vote))
-            else None
-        )
-    ),
+    responding=Responding(entry_button=_entry_button),
     rescheduling=Rescheduling(
-        list_scheduled_ids=lambda context: [
-            each.id
-            for each in context.store.meetings.list_all(is_remote=True)
-            if not (each.closed_at or each.cancel_reason)
-        ],
+        list_scheduled_ids=_list_scheduled_ids,
         only_moves_later=lambda vote: bool(vote.called_at),
     ),
     files=lambda vote: vote.files.split(),
@@ -106,43 +110,45 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowBallots)
 def show_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
     vote = absentee_vote
     part = _result_part(request, vote) if vote.closed_at else _open_part(request, vote)
-    body, reason = request.store.bodies.get(vote.body_id), vote.cancel_reason
-    is_unsent = vote.stage(request.now) is Stage.BEFORE
-    facts = {
-        "label-absentee_body": None if body.is_assembly else body_name(body),
-        "absentee-state": views.status(vote, request.now),
-        f"label-{forms.DEADLINE}": vote.ends_at if is_unsent else None,
-    }
 
-    return card(
-        request,
-        vote,
-        Text.of("ballot-cancelled-because", reason=reason) if reason else None,
-        *part.blocks,
-        Facts(facts),
-        Table(_list_links(vote), lambda row: row),
-        heading=views.heading(vote).text,
-        buttons=part.buttons,
-    )
+    facts: dict[str, Value] = {}
+    body = request.store.bodies.get(vote.body_id)
+    if not body.is_assembly:
+        facts["label-absentee_body"] = body_name(body)
+    facts["absentee-state"] = views.status(vote, request.now)
+    if vote.stage(request.now) is Stage.BEFORE:
+        facts["label-absentee_open_until"] = vote.ends_at
+
+    blocks: list[Block] = []
+    if vote.cancel_reason:
+        blocks.append(Text.of("ballot-cancelled-because", reason=vote.cancel_reason))
+    blocks += part.blocks
+    blocks.append(Facts(facts))
+    blocks.append(Table(_list_links(vote), lambda row: row))
+    return card(request, vote, *blocks, heading=views.heading(vote).text, buttons=part.buttons)
 
 
 def _list_links(vote: AbsenteeVote) -> list[Row]:
-    """As rows they leave room for Cancel among the buttons."""
-    rows = [
-        Row(
-            Text.of("absentee-to-numbered", number=number)
-            if vote.ballots[1:]
-            else Text("absentee-to-question"),
-            link=callbacks.ShowBallot(ballot.id),
-        )
-        for number, ballot in enumerate(vote.ballots, 1)
-    ]
-    return rows + [Row(each.label, link=each.callback) for each in views.reference_buttons(vote)]
+    """Return the links to each question and to what is voted on.
+
+    They are rows rather than buttons, to leave room for Cancel among the buttons.
+    """
+    rows = []
+    for number, ballot in enumerate(vote.ballots, 1):
+        if len(vote.ballots) == 1:
+            label = Text("absentee-to-question")
+        else:
+            label = Text.of("absentee-to-numbered", number=number)
+        rows.append(Row(label, link=callbacks.ShowBallot(ballot.id)))
+    for button in views.reference_buttons(vote):
+        rows.append(Row(button.label, link=button.callback))
+    return rows
 
 
 def _open_part(request: Request, vote: AbsenteeVote) -> Screen:
     """Return the questions, with what the user can do before the count."""
-    stage, is_staff = vote.stage(request.now), request.actor.is_organiser
+    stage = vote.stage(request.now)
+    is_staff = request.actor.is_organiser
     buttons: list[Button] = []
     has_choices = False
     if stage is Stage.BEFORE:
@@ -150,9 +156,10 @@ def _open_part(request: Request, vote: AbsenteeVote) -> Screen:
         if len(vote.ballots) < forms.MAX_QUESTIONS:
             buttons.append(Button(Text("absentee-add-question"), callbacks.AddQuestion(vote.id)))
     elif stage is Stage.RUNNING:
-        own_ids = {*absentee.list_voter_ids(request, vote)} & {*request.list_acting_ids()}
+        own_ids = set(absentee.list_voter_ids(request, vote)) & set(request.list_acting_ids())
+        all_responses = responses.list_for(request, vote)
         answered_ids = {
-            r.organisation_id for r in responses.list_for(request, vote) if r.answered_at
+            response.organisation_id for response in all_responses if response.answered_at
         }
         if own_ids - answered_ids:
             buttons += views.voting_buttons(vote)
@@ -172,16 +179,13 @@ def _open_part(request: Request, vote: AbsenteeVote) -> Screen:
 
 
 def _result_part(request: Request, vote: AbsenteeVote) -> Screen:
+    """Return the results of a closed vote, with its minutes and any next round."""
     outcomes = {ballot.id: ballots.count(request, ballot) for ballot in views.list_standing(vote)}
     minutes = card_part(request, vote)
-    next_rounds = (
-        views.next_round_buttons(request, vote, outcomes) if request.actor.is_organiser else []
-    )
-    return screen(
-        *views.result_blocks(vote, outcomes),
-        *minutes.blocks,
-        buttons=[*minutes.buttons, *next_rounds],
-    )
+    buttons = list(minutes.buttons)
+    if request.actor.is_organiser:
+        buttons += views.next_round_buttons(request, vote, outcomes)
+    return screen(*views.result_blocks(vote, outcomes), *minutes.blocks, buttons=buttons)
 
 
 # Creating
@@ -191,28 +195,35 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     """Say what will be asked, of how many and until when, and name those it will not reach."""
     vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
     first = vote.ballots[0]
-    lines: list[Text] = []
-    if fixed_keys := ballot_forms.list_fixed_keys(first):  # the review does not list them
-        is_wording_fixed = ballot_forms.QUESTION in fixed_keys
-        lines += [Text.of("as-is", text=first.question)] if is_wording_fixed else []
-        lines += [Text.of("ballot-listed-option", option=each.title) for each in first.options]
-    if first.subject_kind:
-        subject = request.app.features.ballot_subjects[first.subject_kind]
+    lines = _describe_fixed_content(first)
+    subject = ballots.find_subject(request, first)
+    if subject:
         lines += subject.list_preview_notes(request, first)
     if answers.get(forms.ITEM):
         return Text.of("lines", lines=(Text("absentee-preview-at-meeting"), *lines))
-    ids = [
-        each.organisation_id for each in build_roll(request, vote, first) if not each.is_left_out
-    ]
-    preview = Text.of("absentee-preview", count=len(ids), at=vote.ends_at)
+
+    roll = build_roll(request, vote, first)
+    voter_ids = [entry.organisation_id for entry in roll if not entry.is_left_out]
+    preview = Text.of("absentee-preview", count=len(voter_ids), at=vote.ends_at)
     if len(vote.ballots) > 1:
         lines.append(Text.of("absentee-preview-questions", count=len(vote.ballots)))
-    unable = list_unable_to_vote(request, ids)
-    if unable and first.is_secret:
-        lines.append(Text.of("absentee-preview-no-secret-vote", names=", ".join(unable)))
+    unable_names = list_unable_to_vote(request, voter_ids)
+    if unable_names and first.is_secret:
+        lines.append(Text.of("absentee-preview-no-secret-vote", names=", ".join(unable_names)))
     else:
-        lines += unreachable_names_lines(unable)
+        lines += unreachable_names_lines(unable_names)
     return Text.of("lines", lines=(preview, *lines))
+
+
+def _describe_fixed_content(ballot: Ballot) -> list[Text]:
+    """Return the question and options that the form does not ask for, and so does not review."""
+    fixed_keys = ballot_forms.list_fixed_keys(ballot)
+    lines = []
+    if ballot_forms.QUESTION in fixed_keys:
+        lines.append(Text.of("as-is", text=ballot.question))
+    if ballot_forms.OPTIONS in fixed_keys:
+        lines += [Text.of("ballot-listed-option", option=option.title) for option in ballot.options]
+    return lines
 
 
 @routes.form(
@@ -238,12 +249,12 @@ def submit_proposal(request: Request, answers: Answers) -> Screen:
     if not answers.get(forms.ITEM):
         return submit_vote(request, answers)
     item = request.store.agenda.get(int(answers[forms.ITEM]))
-    shown = screen()
+    last_card = screen()
     for ballot in forms.read_ballots(request, answers):
         services.check_may_propose(request, ballot)
         placed = replace(ballot, meeting_id=item.meeting_id, agenda_item_id=item.id)
-        shown = created(request, record.BALLOT, request.store.ballots.add(placed).id)
-    return shown
+        last_card = created(request, record.BALLOT, request.store.ballots.add(placed).id)
+    return last_card
 
 
 def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> Answers:
@@ -292,27 +303,30 @@ def show_ballot(request: Request, ballot: Ballot) -> Screen:
 @routes.button(callbacks.NextRound, refresh=show_ballot)
 def propose_next_round(request: Request, ballot: Ballot) -> Screen:
     body_id = request.store.meetings.get(ballot.meeting_id).body_id
-    following = replace(ballots.prepare_next_round(request, ballot), is_procedural=False)
-    return propose(request, following, body_id=body_id)
+    next_round = replace(ballots.prepare_next_round(request, ballot), is_procedural=False)
+    return propose(request, next_round, body_id=body_id)
 
 
 @routes.button(callbacks.SendCorrected, refresh=show_ballot)
 def propose_corrected(request: Request, ballot: Ballot) -> Screen:
-    """Ask for the wording again. Motions that were cancelled together come as one list."""
+    """Open the form with a cancelled ballot, and ask for its wording again.
+
+    Motions that were cancelled together come back as one numbered list.
+    """
     if not ballot.cancel_reason:
         raise Refusal("button-expired")
     vote = request.store.meetings.get(ballot.meeting_id)
-    motions = [
-        each
-        for each in request.store.ballots.list_for_meeting(vote.id)
-        if each.cancel_reason == vote.cancel_reason
-        and not (each.options or each.subject_kind or each.previous_id)
-    ]
-    is_list = len(motions) > 1 and ballot in motions
-    question = forms.join_questions(motions) if is_list else ballot.correction or ballot.question
-    again = replace(ballot, question=question, correction=None, opened_at=None)
+    cancelled_together = []
+    for other in request.store.ballots.list_for_meeting(vote.id):
+        if other.cancel_reason == vote.cancel_reason and forms.is_plain_motion(other):
+            cancelled_together.append(other)
+    if len(cancelled_together) > 1 and ballot in cancelled_together:
+        question = forms.join_questions(cancelled_together)
+    else:
+        question = ballot.correction or ballot.question
+    draft = replace(ballot, question=question, correction=None, opened_at=None)
     files = {forms.FILES: vote.files}
-    return propose(request, again, body_id=vote.body_id, answers=files, ask=ballot_forms.QUESTION)
+    return propose(request, draft, body_id=vote.body_id, answers=files, ask=ballot_forms.QUESTION)
 
 
 def show_body(request: Request, body: Body) -> Screen:

@@ -55,8 +55,9 @@ def load_guide() -> Guide:
     """Load the bundled guide to legal forms; the result is cached."""
     path = Path(__file__).with_name("legal_forms.json")
     data = json.loads(path.read_text(encoding="utf-8"))
-    forms = tuple(
-        LegalForm(**{**form, "fit": Suitability(form["fit"]), "laws": tuple(form["laws"])})
-        for form in data["forms"]
-    )
-    return Guide(data["disclaimer"], forms)
+    forms = []
+    for fields in data["forms"]:
+        fields["fit"] = Suitability(fields["fit"])
+        fields["laws"] = tuple(fields["laws"])
+        forms.append(LegalForm(**fields))
+    return Guide(data["disclaimer"], tuple(forms))

@@ -18,7 +18,7 @@ from bot.framework.records import responses
 from bot.framework.records.callbacks import ShowCallList
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Row, Screen, Status, Table, Text, screen
+from bot.framework.screen import Block, Button, Heading, Row, Screen, Status, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
@@ -36,51 +36,55 @@ def _list_open(request: Request) -> list[Meeting | Ballot]:
     running = request.store.absentee_votes.list_running()
     remote_ids = {vote.id for vote in running}
     unfinished = request.store.ballots.list_unfinished()
-    in_halls = [each for each in unfinished if each.is_open and each.meeting_id not in remote_ids]
+    in_halls = [
+        ballot for ballot in unfinished if ballot.is_open and ballot.meeting_id not in remote_ids
+    ]
     return [*in_halls, *running]
 
 
 @routes.page(callbacks.ShowBallots, path="/ballots", command="ballots", menu=("menu-ballots", 2))
 def show_ballots(request: Request) -> Screen:
     """List what is open, every result that awaits a signature, and the other absentee votes."""
-    current, all_votes = _list_open(request), request.store.meetings.list_all(is_remote=True)
-    unsigned = [each for each in request.store.ballots.list_unfinished() if each.awaits_signature]
-    unsigned_ids, remote_ids = {each.meeting_id for each in unsigned}, {v.id for v in all_votes}
-    others = [vote for vote in all_votes if vote not in current and may_see(request, vote)]
-    items = [
-        *current,
-        *(ballot for ballot in unsigned if ballot.meeting_id not in remote_ids),
-        *sorted(others, key=lambda vote: vote.id not in unsigned_ids),
-    ]
+    store = request.store
+    open_items = _list_open(request)
+    all_votes = store.meetings.list_all(is_remote=True)
+    remote_ids = {vote.id for vote in all_votes}
+    unsigned = [ballot for ballot in store.ballots.list_unfinished() if ballot.awaits_signature]
+    unsigned_meeting_ids = {ballot.meeting_id for ballot in unsigned}
+    unsigned_in_halls = [ballot for ballot in unsigned if ballot.meeting_id not in remote_ids]
+    other_votes = [vote for vote in all_votes if vote not in open_items and may_see(request, vote)]
+    other_votes.sort(key=lambda vote: vote.id not in unsigned_meeting_ids)  # unsigned ones first
+    items = [*open_items, *unsigned_in_halls, *other_votes]
 
     def to_row(item: Meeting | Ballot) -> Row:
         row = _to_row(item, request.now)
-        if isinstance(item, Meeting) and item.id in unsigned_ids:
+        if isinstance(item, Meeting) and item.id in unsigned_meeting_ids:
             return replace(row, details=[Status(Text("absentee-state-unsigned"), "warning")])
         return row
 
-    new = Button(Text("absentee-new"), callbacks.NewAbsenteeVote()).as_primary()
+    buttons = []
+    if request.actor.is_organiser:
+        buttons.append(Button(Text("absentee-new"), callbacks.NewAbsenteeVote()).as_primary())
+    buttons += [
+        Button(Text("ballots-decisions"), callbacks.ShowDecisions()),
+        Button(Text("ballots-polls"), callbacks.ShowPolls()).as_section(),
+        Button(Text("guide"), callbacks.ShowGuide()),
+        menu_button(),
+    ]
+    content: Block = Table(items, to_row) if items else Text("ballots-none")
     return screen(
-        Heading(Text("menu-ballots")),
-        Table(items, to_row) if items else Text("ballots-none"),
-        buttons=[
-            new if request.actor.is_organiser else None,
-            Button(Text("ballots-decisions"), callbacks.ShowDecisions()),
-            Button(Text("ballots-polls"), callbacks.ShowPolls()).as_section(),
-            Button(Text("guide"), callbacks.ShowGuide()),
-            menu_button(),
-        ],
-        source=callbacks.ShowBallots(),
+        Heading(Text("menu-ballots")), content, buttons=buttons, source=callbacks.ShowBallots()
     )
 
 
 @routes.page(callbacks.ShowOpenBallots, dashboard=("ballots-open", 30))
 def show_open_ballots(request: Request) -> Screen:
-    if not (current := _list_open(request)):
+    open_items = _list_open(request)
+    if not open_items:
         raise Refusal("ballots-none-open")
     return screen(
         Heading(Text("ballots-open")),
-        Table(current, lambda item: _to_row(item, request.now)),
+        Table(open_items, lambda item: _to_row(item, request.now)),
         buttons=[Button(Text("menu-ballots"), callbacks.ShowBallots()).as_back()],
         source=callbacks.ShowOpenBallots(),
     )
@@ -90,24 +94,20 @@ def _list_staff_tasks(request: Request) -> list[Task]:
     """Ask for the next round of a run-off or a tie, and for calls on a vote's last day."""
     if not request.actor.is_organiser:
         return []
-    repository = request.store.absentee_votes
-    tasks = [
-        Task(
-            None,
-            Text.of("absentee-task-next-round", question=shorten(ballot.question)),
-            Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id)),
-        )
-        for ballot in repository.list_undecided()
-    ]
-    for vote in repository.list_running():
-        if (
-            vote.stage(request.now) is Stage.RUNNING
-            and vote.ends_at - request.now <= rules.LAST_DAY
-        ):
-            count = sum(not each.answered_at for each in responses.list_for(request, vote))
-            text = Text.of("absentee-task-call", title=vote.title, count=count)
+    tasks = []
+    for ballot in request.store.absentee_votes.list_undecided():
+        text = Text.of("absentee-task-next-round", question=shorten(ballot.question))
+        next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
+        tasks.append(Task(None, text, next_round))
+    for vote in request.store.absentee_votes.list_running():
+        is_last_day = vote.ends_at - request.now <= rules.LAST_DAY
+        if not is_last_day or vote.stage(request.now) is not Stage.RUNNING:
+            continue
+        awaited = sum(not response.answered_at for response in responses.list_for(request, vote))
+        if awaited:
+            text = Text.of("absentee-task-call", title=vote.title, count=awaited)
             call = Button(Text("call-list-button"), ShowCallList.of(vote))
-            tasks += [Task(vote.ends_at, text, call, priority=PRIORITY_AT_RISK)] if count else []
+            tasks.append(Task(vote.ends_at, text, call, priority=PRIORITY_AT_RISK))
     return tasks
 
 

@@ -39,9 +39,15 @@ def propose(
     services.check_may_propose(request, ballot)
     if ballot.is_on_paper:
         ballot = replace(ballot, procedure=Procedure.SECRET)
-    form, prefilled = forms.PROPOSAL_FORM, {**forms.prefill(ballot, body_id), **(answers or {})}
-    shown = open_form_with_defaults(request, form, answers=prefilled)
+    form = forms.PROPOSAL_FORM
+    prefilled = forms.prefill(ballot, body_id)
+    if answers:
+        prefilled.update(answers)
+    first_screen = open_form_with_defaults(request, form, answers=prefilled)
+
     draft = request.store.drafts.find_open(request.actor.id)
-    if draft and ask in {q.key for q in engine.applicable_questions(form, draft.answers)}:
-        return save_and_show_step(request, engine.jump_to_question(form, draft, str(ask)))
-    return shown
+    if draft and ask:
+        keys = {question.key for question in engine.applicable_questions(form, draft.answers)}
+        if ask in keys:
+            return save_and_show_step(request, engine.jump_to_question(form, draft, ask))
+    return first_screen

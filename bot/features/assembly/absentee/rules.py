@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from datetime import UTC, datetime, time, timedelta
 
+from bot.lib.vocabulary.ballots import QUESTION_LABEL_PATTERN, QUESTIONS_HEADING_PATTERN
 from bot.lib.work_calendar import WorkCalendar
 
 USUAL_WORKING_DAYS = 5
@@ -15,36 +16,43 @@ CHECK_INTERVAL = timedelta(minutes=5)
 """How often the last day is checked for an outage."""
 
 _MINUTE = timedelta(minutes=1)
-_NUMBER = re.compile(r"(?i:(?:вопрос|question|item) (?:№ ?)?)?([0-9]{1,2})[.):](?![0-9]) ?")
-_HEADING = re.compile(r"(?i)(?:вопросы|повестка|на голосование|questions|agenda|motions)\b.{0,50}")
+_NUMBER = re.compile(rf"(?i:{QUESTION_LABEL_PATTERN})?([0-9]{{1,2}})([.):])(?![0-9]) ?")
+"""Matches "1. ", "2)" or "Question 3: ". The groups are the number and the mark after it."""
+_HEADING = re.compile(rf"(?i){QUESTIONS_HEADING_PATTERN}\b.{{0,50}}")
 
 
 def split_questions(text: str) -> list[str]:
     """Return the items of a list that is numbered from 1, or else the whole text as one question.
 
-    A list that follows words such as «Утвердить смету:» belongs to them. Unnumbered lines and
-    sub-items stay with the item above.
+    A heading such as "Questions:" is dropped. After any other words, such as "Approve the budget:",
+    the list is part of one question. Unnumbered lines stay with the item above, and so do
+    sub-items, which have another mark: "2)" in a list that began with "1.".
     """
     lines = text.splitlines()
     if lines and _HEADING.fullmatch(lines[0]):
         lines = lines[1:]
     items: list[str] = []
-    style = ""
+    list_mark = None
     for line in lines:
-        number = _NUMBER.match(line)
-        if number and int(number[1]) == len(items) + 1 and number[0].rstrip().endswith(style):
-            items.append(line[number.end() :])
-            style = number[0].rstrip()[-1]
+        match = _NUMBER.match(line)
+        if match and int(match[1]) == len(items) + 1 and list_mark in {None, match[2]}:
+            items.append(line[match.end() :])
+            list_mark = match[2]
         elif items:
             items[-1] += f"\n{line}"
         else:
             return [text]
     items = [item.strip().rstrip(";") for item in items]
-    return items if len(items) > 1 and all(items) else [text]
+    if len(items) > 1 and all(items):
+        return items
+    return [text]
 
 
 def earliest_deadline(calendar: WorkCalendar, sent_at: datetime, working_days: int) -> datetime:
-    """Return when that many working days have passed. In quiet hours they have not yet begun."""
+    """Return when that many working days have passed since the notice.
+
+    If it is sent during quiet hours, the days are counted from their end.
+    """
     start = calendar.next_sending_time(sent_at).astimezone(calendar.zone)
     day = calendar.add_working_days(start.date(), working_days)
     return datetime.combine(day, time(start.hour, start.minute), calendar.zone).astimezone(UTC)
@@ -67,19 +75,24 @@ def round_up_deadline(calendar: WorkCalendar, at: datetime) -> datetime:
 def extended_deadline(calendar: WorkCalendar, deadline: datetime, now: datetime) -> datetime:
     """Return the full hour one working day after the deadline, or after now if that is later."""
     later = earliest_deadline(calendar, max(deadline, now), 1).astimezone(calendar.zone)
-    return (later + timedelta(minutes=-later.minute % 60)).astimezone(UTC)
+    to_full_hour = timedelta(minutes=-later.minute % 60)
+    return (later + to_full_hour).astimezone(UTC)
 
 
 def count_down_minutes(
     deadline: datetime, due_at: datetime, up_since: datetime | None, *, is_telegram_down: bool
 ) -> int:
-    """Return how much of the last day a check finds to have been lost since the one before.
+    """Return how many minutes of the last day were lost to outages since the previous check.
 
     Args:
-        due_at: When the check should have run.
-        up_since: When the bot last came up. If that was later, it has been off in between.
+        due_at: When this check should have run.
+        up_since: When the bot last started. If that was after `due_at`, it was off in between.
+        is_telegram_down: Whether Telegram fails now, which counts as a whole CHECK_INTERVAL.
     """
     last_day_start = deadline - LAST_DAY
-    off_time = min(up_since or due_at, deadline) - max(due_at, last_day_start)
-    outage = CHECK_INTERVAL if is_telegram_down and due_at > last_day_start else timedelta()
-    return (max(off_time, timedelta()) + outage) // _MINUTE
+    off_from = max(due_at, last_day_start)
+    off_until = min(up_since or due_at, deadline)
+    lost = max(off_until - off_from, timedelta())
+    if is_telegram_down and due_at > last_day_start:
+        lost += CHECK_INTERVAL
+    return lost // _MINUTE

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -10,7 +10,14 @@ from bot.features.assembly.absentee import forms, rules, views
 from bot.features.assembly.ballots import record
 from bot.features.assembly.counting.rules import has_every_own_vote
 from bot.features.assembly.minutes.services import issue_automatically
-from bot.features.assembly.models import CLOSING_GRACE, AbsenteeVote, AgendaItem, Ballot, Stage
+from bot.features.assembly.models import (
+    CLOSING_GRACE,
+    AbsenteeVote,
+    AgendaItem,
+    Ballot,
+    Outcome,
+    Stage,
+)
 from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.features.assembly.operations.roll import build_roll
 from bot.framework.forms.engine import Answers, QuestionNeededError
@@ -24,7 +31,7 @@ from bot.lib.refusal import Refusal
 
 OPEN_JOB = "open absentee vote"
 WATCH_JOB = "watch absentee vote"
-"""Runs every few minutes of the last day to notice outages, and at the deadline closes the vote."""
+"""The job that looks for outages during a vote's last day, and closes the vote at its deadline."""
 CATCH_UP_JOB = "catch up with absentee votes"
 
 
@@ -54,18 +61,23 @@ def _reload(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
 
 
 def audience(context: Context, vote: AbsenteeVote) -> Audience:
-    """The roll. Contacts, and the people of those left out of every question, are only informed."""
-    roll = context.store.absentee_votes.list_roll(vote.id)
-    if not roll:
+    """Return who gets the notice: the people of the organisations on the roll.
+
+    Contacts, and the people of an organisation that is left out of every question, are only
+    informed.
+    """
+    has_vote_by_id = context.store.absentee_votes.list_roll(vote.id)
+    if not has_vote_by_id:
         return Audience()
-    by_organisation = context.store.listings.list_by_organisation()
-    listings = [listing for id_ in roll for listing in by_organisation.get(id_, ())]
-    voter_ids = {
-        listing.person_id
-        for listing in listings
-        if roll[listing.organisation_id] and not listing.is_contact
-    }
-    return Audience(list(roll), informed_ids={each.person_id for each in listings} - voter_ids)
+    listings_by_organisation = context.store.listings.list_by_organisation()
+    listed_ids = set()
+    voter_ids = set()
+    for organisation_id, has_vote in has_vote_by_id.items():
+        for listing in listings_by_organisation.get(organisation_id, ()):
+            listed_ids.add(listing.person_id)
+            if has_vote and not listing.is_contact:
+                voter_ids.add(listing.person_id)
+    return Audience(list(has_vote_by_id), informed_ids=listed_ids - voter_ids)
 
 
 # Preparing
@@ -105,7 +117,9 @@ def _earliest_deadline(context: Context, vote: AbsenteeVote) -> datetime:
 
 
 def _check_length(context: Context, vote: AbsenteeVote) -> None:
-    if vote.ends_at < (earliest := _earliest_deadline(context, vote)):
+    """Ask for the deadline again if the vote would be shorter than its body's minimum."""
+    earliest = _earliest_deadline(context, vote)
+    if vote.ends_at < earliest:
         days = context.store.bodies.get(vote.body_id).min_ballot_days
         reason = Refusal("absentee-too-short", days=days, earliest=earliest)
         raise QuestionNeededError(reason, {forms.DEADLINE: None})
@@ -141,11 +155,17 @@ def check_may_propose(context: Context, ballot: Ballot) -> None:
     """Raise Refusal if an unsaved ballot's subject or previous round no longer calls for it."""
     if ballot.previous_id:
         ballots.prepare_next_round(context, context.store.ballots.get(ballot.previous_id))
-    if ballot.subject_kind:
-        context.app.features.ballot_subjects[ballot.subject_kind].check_may_open(context, ballot)
+    subject = ballots.find_subject(context, ballot)
+    if subject:
+        subject.check_may_open(context, ballot)
 
 
 def save_edit(request: Request, old: AbsenteeVote, answers: Answers) -> None:
+    """Save the edit form of a vote. An unsent vote opens if its time has come.
+
+    Raises:
+        QuestionNeededError: If the deadline is too soon, or moves earlier after the notice.
+    """
     vote = apply_answers(request, old, answers)
     if not old.called_at:
         _check_length(request, vote)
@@ -168,7 +188,10 @@ def is_relied_on(context: Context, vote: AbsenteeVote) -> bool:
 
 
 def delete(request: Request, vote: AbsenteeVote) -> None:
-    """Its ballots get an entry in the history too, so that their buttons say what happened."""
+    """Delete a vote with its ballots.
+
+    Each ballot gets an entry in the history too, so that its old buttons say what happened.
+    """
     for ballot in request.store.ballots.list_for_meeting(vote.id):
         request.store.changes.erase_values(Subject.of(ballot))
         request.store.changes.add(Subject.of(ballot), Action.DELETED, request.actor.id, request.now)
@@ -176,9 +199,12 @@ def delete(request: Request, vote: AbsenteeVote) -> None:
 
 
 def cancel(request: Request, vote: AbsenteeVote, reason: str) -> Button | None:
-    """Its ballots get an entry in the history too, which also ends their editing.
+    """Cancel a vote with its ballots, and delete its files, which nobody could delete later.
 
-    The files go: nobody could delete them later.
+    Each ballot gets an entry in the history too, which also ends its editing.
+
+    Returns:
+        The button that sends a corrected vote; None if every question was already cancelled.
     """
     standing = views.list_standing(vote)
     for subject in map(Subject.of, standing):
@@ -210,7 +236,8 @@ def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
     if vote.stage(context.now) is not Stage.BEFORE:
         raise Refusal("absentee-is-sent")
     vote = replace(vote, starts_at=context.now, called_at=context.now)
-    if vote.ends_at < (earliest := _earliest_deadline(context, vote)):
+    earliest = _earliest_deadline(context, vote)
+    if vote.ends_at < earliest:
         vote = replace(vote, ends_at=rules.round_up_deadline(context.app.calendar, earliest))
     context.store.meetings.update(vote)
     for ballot in views.list_standing(vote):
@@ -221,6 +248,7 @@ def open_vote(context: Context, vote: AbsenteeVote) -> AbsenteeVote:
 
 
 def open_on_schedule(job: JobContext) -> None:
+    """Open a vote and send its notice. If that is refused, undo it and tell staff why."""
     vote = find(job, int(job.key))
     if vote is None or vote.stage(job.now) is not Stage.BEFORE:
         return
@@ -245,7 +273,8 @@ def schedule_catch_up(context: Context) -> None:
 def catch_up(job: JobContext) -> None:
     """Send running votes to those who were listed since, and give a new voter the buttons."""
     for running in job.store.absentee_votes.list_running():
-        if (vote := find(job, running.id)) and vote.stage(job.now) is Stage.RUNNING:
+        vote = find(job, running.id)
+        if vote and vote.stage(job.now) is Stage.RUNNING:
             copies.update_copies(job, vote)
             copies.catch_up(job, vote)
 
@@ -262,7 +291,8 @@ def _schedule_watch(context: Context, vote: AbsenteeVote) -> None:
 
 def watch(job: JobContext) -> None:
     """Add up the downtime of the last day, and after the deadline close the vote or extend it."""
-    vote, availability = find(job, int(job.key)), job.app.availability
+    vote = find(job, int(job.key))
+    availability = job.app.availability
     if vote is None or vote.closed_at or vote.cancel_reason:
         return
     lost_minutes = rules.count_down_minutes(
@@ -283,6 +313,7 @@ def watch(job: JobContext) -> None:
 
 
 def _extend(context: Context, vote: AbsenteeVote) -> None:
+    """Give a vote one more working day because of an outage, and tell everybody."""
     deadline = rules.extended_deadline(context.app.calendar, vote.ends_at, context.now)
     vote = replace(vote, ends_at=deadline, is_extended=True)
     context.store.meetings.update(vote)
@@ -301,11 +332,12 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
 
 
 def _with_staff(context: Context, others: Audience) -> Audience:
-    staff_ids = [each.person_id for each in context.store.organisers.list_all()]
+    staff_ids = [organiser.person_id for organiser in context.store.organisers.list_all()]
     return Audience(others.organisation_ids, staff_ids)
 
 
 def may_close_early(context: Context, vote: AbsenteeVote) -> bool:
+    """Return whether every organisation has cast its own vote on every question."""
     return vote.stage(context.now) is Stage.RUNNING and all(
         has_every_own_vote(context.store.votes.load_box(ballot))
         for ballot in views.list_standing(vote)
@@ -322,36 +354,43 @@ def close(context: Context, vote: AbsenteeVote) -> None:
 
 def tell_result(context: Context, vote: AbsenteeVote) -> None:
     """Issue the minutes if all is final, and tell the body and staff unless nothing has changed."""
+    store = context.store
     issue_automatically(context, vote)
     outcomes = {ballot.id: ballots.count(context, ballot) for ballot in views.list_standing(vote)}
-    summary = "; ".join(
-        " ".join([str(ballot.id), str(outcome.verdict), *outcome.winners, *outcome.leaders])
-        + (" final" if ballot.final_at else "")
-        for ballot, outcome in zip(views.list_standing(vote), outcomes.values(), strict=True)
-    )
-    if (summary or "cancelled") == vote.announced_result:
+    summary = _summarise_result(vote, outcomes)
+    if summary == vote.announced_result:
         return
-    store = context.store
-    store.absentee_votes.save_progress(replace(vote, announced_result=summary or "cancelled"))
+    store.absentee_votes.save_progress(replace(vote, announced_result=summary))
 
-    message = views.result_notice(context, vote, outcomes)
-    for_staff = message.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
+    for_members = views.result_notice(context, vote, outcomes)
+    for_staff = for_members.prepend_buttons(*views.next_round_buttons(context, vote, outcomes))
     member_ids = {member.organisation_id for member in store.bodies.list_members(vote.body_id)}
     roll_ids = store.absentee_votes.list_roll(vote.id).keys()
     everybody = _with_staff(context, Audience(member_ids | roll_ids))
-    key, send_at = context.app.new_ref(), context.app.calendar.next_sending_time(context.now)
-    context.notify_each(
-        Notification(
-            each,
-            for_staff if each.person_id in everybody.person_ids else message,
-            RESULT,
-            key,
-            not_before=send_at,
-            about=vote,
+    key = context.app.new_ref()
+    send_at = context.app.calendar.next_sending_time(context.now)
+    notifications = []
+    for addressee in store.copies.list_addressees(everybody):
+        if addressee.person_id == context.actor_id:
+            continue
+        is_staff = addressee.person_id in everybody.person_ids
+        notice = for_staff if is_staff else for_members
+        notifications.append(
+            Notification(addressee, notice, RESULT, key, not_before=send_at, about=vote)
         )
-        for each in store.copies.list_addressees(everybody)
-        if each.person_id != context.actor_id
-    )
+    context.notify_each(notifications)
+
+
+def _summarise_result(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> str:
+    """Return the value of `announced_result`, such as "7 adopted for final; 8 no_quorum"."""
+    summaries = []
+    for ballot in views.list_standing(vote):
+        outcome = outcomes[ballot.id]
+        words = [str(ballot.id), str(outcome.verdict), *outcome.winners, *outcome.leaders]
+        if ballot.final_at:
+            words.append("final")
+        summaries.append(" ".join(words))
+    return "; ".join(summaries) or "cancelled"
 
 
 def tell_recount(job: JobContext) -> None:

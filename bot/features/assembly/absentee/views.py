@@ -29,10 +29,11 @@ from bot.framework.screen import (
 from bot.lib.refusal import Refusal
 
 MAX_FULL_RESULTS = 2
-"""With more questions, the result message has one line of numbers for each."""
+"""With more questions than this, a result message has only one line of numbers for each."""
 
 
 def list_standing(vote: AbsenteeVote) -> list[Ballot]:
+    """Return the ballots that have not been cancelled."""
     return [ballot for ballot in vote.ballots if not ballot.cancel_reason]
 
 
@@ -49,9 +50,8 @@ def status(vote: Meeting, now: datetime) -> Status:
     if vote.stage(now) is Stage.RUNNING:
         deadline = Deadline(ShortTime(vote.ends_at, now))
         return Status(Text.of("absentee-state-running", at=deadline), "active")
-    return Status(
-        Text.of("absentee-state-closed", at=ShortTime(vote.closed_at or vote.ends_at, now))
-    )
+    closed_at = ShortTime(vote.closed_at or vote.ends_at, now)
+    return Status(Text.of("absentee-state-closed", at=closed_at))
 
 
 def left_out_line(context: Context, vote: Meeting, ballot: Ballot) -> Text | None:
@@ -59,17 +59,18 @@ def left_out_line(context: Context, vote: Meeting, ballot: Ballot) -> Text | Non
         return None
     roll = context.store.votes.list_roll(ballot.id) or build_roll(context, vote, ballot)
     names = ", ".join(entry.name for entry in roll if entry.is_left_out)
-    return (
-        Text.of("absentee-left-out", names=names, reason=ballot.left_out_reason) if names else None
-    )
+    if not names:
+        return None
+    return Text.of("absentee-left-out", names=names, reason=ballot.left_out_reason)
 
 
 def _numbered_question(number: int, ballot: Ballot) -> Text:
     if ballot.cancel_reason:  # its words may have been the mistake
         return Text.of("absentee-withdrawn", number=number, reason=ballot.cancel_reason)
-    correction = Text.of("ballot-corrected", text=ballot.correction) if ballot.correction else None
-    question = Text.of("absentee-numbered", number=number, question=ballot.question)
-    return Text.of("lines", lines=tuple(filter(None, (question, correction))))
+    wording = [Text.of("absentee-numbered", number=number, question=ballot.question)]
+    if ballot.correction:
+        wording.append(Text.of("ballot-corrected", text=ballot.correction))
+    return Text.of("lines", lines=tuple(wording))
 
 
 def question_blocks(
@@ -87,18 +88,22 @@ def question_blocks(
         return [*wording, left_out_line(context, vote, ballot)]
     blocks: list[Block | None] = []
     for number, ballot in enumerate(vote.ballots, 1):
-        options = "; ".join(option.title for option in ballot.options)
-        details = [
-            Text.of("absentee-options", options=options) if options else None,
-            Text("absentee-is-secret") if ballot.is_secret else None,
-            left_out_line(context, vote, ballot),
-        ]
         question = _numbered_question(number, ballot)
-        blocks.append(question if ballot.cancel_reason else lines(question, *details))
+        if ballot.cancel_reason:
+            blocks.append(question)
+            continue
+        details = []
+        if ballot.options:
+            titles = "; ".join(option.title for option in ballot.options)
+            details.append(Text.of("absentee-options", options=titles))
+        if ballot.is_secret:
+            details.append(Text("absentee-is-secret"))
+        blocks.append(lines(question, *details, left_out_line(context, vote, ballot)))
     return blocks
 
 
 def takes_one_press(vote: AbsenteeVote) -> bool:
+    """Return whether one press casts the whole vote, so that a notice can offer the choices."""
     first, *others = vote.ballots
     return not (others or first.is_secret or ballot_views.takes_several(first))
 
@@ -112,19 +117,19 @@ def voting_buttons(vote: AbsenteeVote) -> list[Button]:
 def reference_buttons(vote: AbsenteeVote) -> list[Button]:
     """Return the ways to what is being voted on: a document, or the guide to legal forms."""
     standing = list_standing(vote)
-    buttons = [
-        Button(Text(f"ballot-subject-{each.subject_kind}"), callbacks.ShowBallotSubject(each.id))
-        for each in standing[:1]
-        if each.subject_kind
-    ]
+    if not standing:
+        return []
+    buttons = []
+    subject_button = ballot_views.subject_button(standing[0])
+    if subject_button:
+        buttons.append(subject_button)
     if any(ballot.is_on_legal_form for ballot in standing):
         buttons.append(Button(Text("guide"), callbacks.ShowGuide()))
     return buttons
 
 
 def _heading(key: str, vote: AbsenteeVote) -> Heading:
-    first, *others = vote.ballots
-    return Heading(Text.of(key, number=str(first.id), count=1 + len(others)))
+    return Heading(Text.of(key, number=str(vote.ballots[0].id), count=len(vote.ballots)))
 
 
 def heading(vote: AbsenteeVote) -> Heading:
@@ -138,30 +143,35 @@ def _body_line(context: Context, vote: Meeting) -> Text | None:
 
 def notice(context: Context, vote: AbsenteeVote) -> Screen:
     """Return the one message that announces all questions. It loses its buttons at the close."""
-    standing, is_open = list_standing(vote) or vote.ballots, not vote.closed_at
-    first, has_buttons = standing[0], is_open and takes_one_press(vote)
-    is_uniform = all(ballot.procedure is first.procedure for ballot in standing)
-    deadline = Text.of("absentee-deadline", at=Deadline(vote.ends_at))
+    standing = list_standing(vote) or vote.ballots
+    first = standing[0]
+    is_open = not vote.closed_at
+    has_choices = is_open and takes_one_press(vote)
+
+    terms = [_body_line(context, vote)]
+    buttons = []
+    if is_open:
+        terms.append(Text.of("absentee-deadline", at=Deadline(vote.ends_at)))
+        if all(ballot.procedure is first.procedure for ballot in standing):
+            terms.append(ballot_views.publicity_text(first))
+        buttons += voting_buttons(vote)
+    else:
+        terms.append(Text("absentee-is-over"))
+    buttons += reference_buttons(vote)
+    buttons.append(ballot_views.details_button(first))
+    if not has_choices:
+        buttons.append(open_button(vote))
     return screen(
         heading(vote),
-        *question_blocks(context, vote, has_buttons=has_buttons),
-        lines(
-            _body_line(context, vote),
-            deadline if is_open else Text("absentee-is-over"),
-            ballot_views.publicity_text(first) if is_open and is_uniform else None,
-        ),
+        *question_blocks(context, vote, has_buttons=has_choices),
+        lines(*terms),
         roll_change_line(context, first),
-        buttons=[
-            *(voting_buttons(vote) if is_open else ()),
-            *reference_buttons(vote),
-            ballot_views.details_button(first),
-            None if has_buttons else open_button(vote),
-        ],
+        buttons=buttons,
     )
 
 
 def cancellation_notice(vote: AbsenteeVote) -> Screen:
-    """Name the vote, which has been relied on, so that its voters know which one it was."""
+    """Return the notice of a cancellation. It names the vote, so that voters know which it was."""
     return screen(Text.of("absentee-cancelled-notice", title=vote.title, reason=vote.cancel_reason))
 
 
@@ -196,41 +206,51 @@ def result_blocks(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[B
 
 
 def short_result(ballot: Ballot, outcome: Outcome) -> list[Text]:
-    verdict = Text.of("absentee-verdict", verdict=ballot_views.status(ballot).text)
+    """Return the verdict, and a line with the numbers of a motion or of the leading options."""
+    result = [Text.of("absentee-verdict", verdict=ballot_views.status(ballot).text)]
     if outcome.is_withheld:
-        return [verdict]
-    leading = outcome.winners or (*outcome.leaders, *outcome.tied)
-    keys = ballot.keys if ballot.is_for_or_against else leading
-    tallies = [ballot_views.tally(ballot, outcome, key).text for key in keys]
-    return [verdict, ballot_views.join_texts(tallies)] if tallies else [verdict]
+        return result
+    if ballot.is_for_or_against:
+        keys = ballot.keys
+    else:
+        keys = outcome.winners or (*outcome.leaders, *outcome.tied)
+    if keys:
+        tallies = [ballot_views.tally(ballot, outcome, key).text for key in keys]
+        result.append(ballot_views.join_texts(tallies))
+    return result
 
 
 def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> Screen:
-    edition = context.store.minutes.find_latest(vote.id)
-    is_awaiting = any(ballot.awaits_signature for ballot in vote.ballots)
-    is_short = len(vote.ballots) > MAX_FULL_RESULTS  # a full result says that itself
-    minutes = Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(vote.id))
-    return screen(
+    blocks = [
         _heading("absentee-result-heading", vote),
         _body_line(context, vote),
         *result_blocks(vote, outcomes),
-        Text("absentee-awaits-signature") if is_awaiting and is_short else None,
-        buttons=[minutes if edition and not is_awaiting else None, open_button(vote)],
-    )
+    ]
+    buttons = []
+    if any(ballot.awaits_signature for ballot in vote.ballots):
+        if len(vote.ballots) > MAX_FULL_RESULTS:  # a full result says that itself
+            blocks.append(Text("absentee-awaits-signature"))
+    elif context.store.minutes.find_latest(vote.id):
+        buttons.append(Button(Text("ballot-to-minutes"), callbacks.ShowMinutes(vote.id)))
+    buttons.append(open_button(vote))
+    return screen(*blocks, buttons=buttons)
 
 
 def next_round_buttons(
     context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]
 ) -> list[Button]:
-    """Offer the next round unless a question was rejected; its own card offers that."""
-    return [
-        Button(
-            Text.of("absentee-next-round", number=number, count=len(vote.ballots)),
-            callbacks.NextRound(ballot.id),
-        )
-        for number, ballot in enumerate(vote.ballots, 1)
-        if ballot.id in outcomes
-        and may_have_next_round(ballot, outcomes[ballot.id])
-        and ballot.verdict is not Verdict.NOT_ADOPTED
-        and not context.store.ballots.find_next_round(ballot.id)
-    ][:MAX_FULL_RESULTS]
+    """Return the buttons that call a next round for the first undecided questions.
+
+    A rejected question gets none here; its own card offers to repeat it.
+    """
+    buttons = []
+    for number, ballot in enumerate(vote.ballots, 1):
+        outcome = outcomes.get(ballot.id)
+        if outcome is None or ballot.verdict is Verdict.NOT_ADOPTED:
+            continue
+        if not may_have_next_round(ballot, outcome):
+            continue
+        if not context.store.ballots.find_next_round(ballot.id):
+            label = Text.of("absentee-next-round", number=number, count=len(vote.ballots))
+            buttons.append(Button(label, callbacks.NextRound(ballot.id)))
+    return buttons[:MAX_FULL_RESULTS]

@@ -1,0 +1,13 @@
+"""One ballot, whether it is held in a hall or remotely: its form, its screens and voting.
+
+* `forms` and `record`: preparing, editing, deleting and cancelling it.
+* `cards`, `details` and `downloads`: its card, its details page and its file.
+* `views` and `roll_changes`: the parts of those screens that other packages show too.
+* `voting`: the voting buttons and the receipt. `voters` says what a user may see and cast.
+* `hall`: sends an open ballot to the representatives who are in the hall.
+* `typed`: answers typed votes and tracking codes. Typed words never cast a vote.
+* `verification`: reports ballots that differ from the journal.
+* `restore`: cancels the voting that a restored backup has interrupted.
+
+Votes are saved in `assembly.operations` and counted in `assembly.counting`.
+"""

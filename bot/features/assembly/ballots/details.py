@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 from itertools import combinations
+from typing import NamedTuple
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import downloads, views
@@ -13,7 +14,15 @@ from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.rules import count_box
 from bot.features.assembly.decisions.views import dissent_blocks
-from bot.features.assembly.models import Ballot, BallotBox, BallotKind, Meeting, Outcome, RollEntry
+from bot.features.assembly.models import (
+    Ballot,
+    BallotBox,
+    BallotKind,
+    LegalForce,
+    Meeting,
+    Outcome,
+    VoteSource,
+)
 from bot.features.assembly.operations import integrity
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import runs_meeting
@@ -37,12 +46,36 @@ from bot.framework.screen import (
 from bot.lib.reports import spreadsheet_writer
 
 _VOTE_COLUMNS = ("ballot-column-organisation", "ballot-column-vote", "ballot-column-source")
+_LEGAL_FORCE_LABELS = {
+    LegalForce.ADVISORY: Text("ballot-force-advisory"),
+    LegalForce.FOUNDING_PREPARATORY: Text("ballot-force-founding_preparatory"),
+    LegalForce.STATUTORY: Text("ballot-force-statutory"),
+}
+_SOURCE_TEXT_KEYS = {
+    VoteSource.OWN: "ballot-source-own",
+    VoteSource.ENTERED: "ballot-source-entered",
+    VoteSource.HAND: "ballot-source-hand",
+    VoteSource.LISTED_LATE: "ballot-source-listed_late",
+    VoteSource.EXPIRED_POWER: "ballot-source-expired_power",
+    VoteSource.ORGANISER: "ballot-source-organiser",
+}
+
+
+class _VoteLine(NamedTuple):
+    organisation: str
+    vote: Text
+    source: Text | None
+    """How and by whom the vote was cast; None if there is no vote."""
 
 
 def show_details(request: Request, ballot: Ballot) -> Screen:
-    """Before the opening it shows the rules and the roll that the ballot would get now."""
+    """Show a ballot's rules, roll and count.
+
+    Before the opening, these are the rules and the roll that the ballot would get now.
+    """
     store = request.store
-    meeting, box = store.meetings.get(ballot.meeting_id), store.votes.load_box(ballot)
+    meeting = store.meetings.get(ballot.meeting_id)
+    box = store.votes.load_box(ballot)
     body = store.bodies.get(meeting.body_id)
     if not ballot.opened_at:
         ballot = replace(ballot, terms=apply_body_terms(ballot, body.terms))
@@ -60,135 +93,166 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
         "ballot-fact-closed": ballot.closed_at,
         "ballot-fact-final": ballot.final_at,
     }
-    code_input = TextInput(source, Text("ballot-code-field"))
-    is_electronic_secret = ballot.is_secret and not ballot.is_on_paper
-    download = Button(Text("ballot-file"), GetGeneratedFile.of(ballot, downloads.FILE))
-    previous = Button(Text("ballot-previous-round"), callbacks.ShowBallot(ballot.previous_id or 0))
-    return screen(
+    blocks: list[Block | None] = [
         heading,
         *views.question_blocks(ballot, lists_options=not ballot.verdict),
         Facts(facts),
-        None if ballot.verdict and not ballot.is_secret else views.publicity_text(ballot),
-        Text("ballot-secrecy-limits") if is_electronic_secret else None,
-        *(_describe_count(ballot, box) if ballot.verdict else ()),
-        Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")),
-        roll_changes_table(request, ballot) if ballot.opened_at else None,
-        _roll_table(request, meeting, ballot, box),
-        Table(
-            [entry for entry in box.roll if entry.is_left_out],
-            lambda entry: Row(entry.name),
-            caption=Text.of("ballot-left-out", reason=ballot.left_out_reason),
-        ),
-        buttons=[
-            download if ballot.verdict else None,
-            previous if ballot.previous_id else None,
-            back,
-        ],
-        source=source,
-        text_input=code_input if ballot.verdict and box.votes else None,
-    )
+    ]
+    if ballot.is_secret or not ballot.verdict:
+        blocks.append(views.publicity_text(ballot))
+    if ballot.is_secret and not ballot.is_on_paper:
+        blocks.append(Text("ballot-secrecy-limits"))
+    if ballot.verdict:
+        blocks += _describe_count(ballot, box)
+    blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
+    if ballot.opened_at:
+        blocks.append(roll_changes_table(request, ballot))
+    blocks.append(_roll_table(request, meeting, ballot, box))
+    blocks.append(_left_out_table(ballot, box))
+
+    code_input = None
+    if ballot.verdict and box.votes:
+        code_input = TextInput(source, Text("ballot-code-field"))
+    buttons = [*_list_buttons(ballot), back]
+    return screen(*blocks, buttons=buttons, source=source, text_input=code_input)
+
+
+def _list_buttons(ballot: Ballot) -> list[Button]:
+    buttons = []
+    if ballot.verdict:
+        buttons.append(Button(Text("ballot-file"), GetGeneratedFile.of(ballot, downloads.FILE)))
+    if ballot.previous_id is not None:
+        show_previous = callbacks.ShowBallot(ballot.previous_id)
+        buttons.append(Button(Text("ballot-previous-round"), show_previous))
+    return buttons
 
 
 def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
-    terms, eligible = ballot.terms, len(box.voters)
+    terms = ballot.terms
+    eligible = len(box.voters)
     quorum = Text.of(
         "ballot-rule-quorum",
         rule=terms.quorum.value,
         needed=quorum_needed(terms.quorum, eligible),
         eligible=eligible,
     )
-    majority = Text.of("ballot-rule-majority", rule=terms.threshold.value, base=terms.base.value)
-    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
-        majority = Text("ballot-rule-schulze")
-    force = "procedural" if ballot.is_procedural else terms.legal_force
-    return {
+    facts: dict[str, Value] = {
         "ballot-fact-quorum": quorum,
-        "ballot-fact-majority": majority if ballot.seats else Text("ballot-rule-order-only"),
-        "ballot-fact-seats": ballot.seats if ballot.seats > 1 else None,
-        "ballot-fact-marks": ballot.max_marks if views.takes_several(ballot) else None,
-        "ballot-fact-force": Text(f"ballot-force-{force}"),
+        "ballot-fact-majority": _describe_majority(ballot),
     }
+    if ballot.seats > 1:
+        facts["ballot-fact-seats"] = ballot.seats
+    if views.takes_several(ballot):
+        facts["ballot-fact-marks"] = ballot.max_marks
+    if ballot.is_procedural:
+        facts["ballot-fact-force"] = Text("ballot-force-procedural")
+    else:
+        facts["ballot-fact-force"] = _LEGAL_FORCE_LABELS[terms.legal_force]
+    return facts
+
+
+def _describe_majority(ballot: Ballot) -> Text:
+    if not ballot.seats:
+        return Text("ballot-rule-order-only")
+    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
+        return Text("ballot-rule-schulze")
+    terms = ballot.terms
+    return Text.of("ballot-rule-majority", rule=terms.threshold.value, base=terms.base.value)
 
 
 def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:
     outcome = count_box(ballot, box)
     keys = views.list_ordered_keys(ballot, outcome)
-    has_codes = bool(box.votes) and not outcome.is_withheld
-    return [
-        views.lines(
-            Text.of("ballot-file-hash", sha256=file_sha256(write_ballot_file(ballot, box))),
-            Text("ballot-code-hint") if has_codes else None,
-        ),
-        Table(
-            keys,
-            lambda key: Row(views.tally(ballot, outcome, key)),
-            caption=Text("ballot-all-options"),
-        ),
-        _pairwise_table(ballot, outcome, keys) if outcome.pairwise else None,
+    file_lines = [Text.of("ballot-file-hash", sha256=file_sha256(write_ballot_file(ballot, box)))]
+    if box.votes and not outcome.is_withheld:
+        file_lines.append(Text("ballot-code-hint"))
+
+    def to_row(key: str) -> Row:
+        return Row(views.tally(ballot, outcome, key))
+
+    blocks: list[Block | None] = [
+        views.lines(*file_lines),
+        Table(keys, to_row, caption=Text("ballot-all-options")),
     ]
+    if outcome.pairwise:
+        blocks.append(_pairwise_table(ballot, outcome, keys))
+    return blocks
 
 
 def _pairwise_table(ballot: Ballot, outcome: Outcome, keys: list[str]) -> Table[tuple[str, str]]:
-    """A row for every two options fits a phone, unlike a matrix."""
+    """Return a row with the score of every two options. A matrix would not fit a phone."""
 
     def to_row(pair: tuple[str, str]) -> Row:
         first, second = pair
         score = f"{outcome.pairwise[first, second]} : {outcome.pairwise[second, first]}"
-        option, rival = views.key_text(ballot, first), views.key_text(ballot, second)
+        option = views.key_text(ballot, first)
+        rival = views.key_text(ballot, second)
         return Row(Text.of("ballot-pair", option=option, rival=rival, score=score))
 
     return Table(list(combinations(keys, 2)), to_row, caption=Text("ballot-pairwise"))
 
 
 def _roll_table(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Block:
-    """Until the count, only those who run the meeting see who has voted, and nobody sees how."""
+    """Return the roll, with the votes that the user may see.
+
+    Until the count, only those who run the meeting see who has voted, and nobody sees how.
+    """
     caption = Text("ballot-roll")
     sees_turnout = ballot.verdict or (ballot.is_open and runs_meeting(request, meeting))
     if ballot.is_on_paper or not sees_turnout:
         return Table(box.voters, lambda entry: Row(entry.name), caption=caption)
-    votes = _describe_votes(request, meeting, ballot, box)
-    return Table(votes, lambda vote: Row(vote[0], vote[1:]), _VOTE_COLUMNS, caption=caption)
+
+    def to_row(line: _VoteLine) -> Row:
+        return Row(line.organisation, (line.vote, line.source))
+
+    lines = _describe_votes(request, meeting, ballot, box)
+    return Table(lines, to_row, _VOTE_COLUMNS, caption=caption)
+
+
+def _left_out_table(ballot: Ballot, box: BallotBox) -> Block:
+    names = [entry.name for entry in box.roll if entry.is_left_out]
+    return Table(names, Row, caption=Text.of("ballot-left-out", reason=ballot.left_out_reason))
 
 
 def _describe_votes(
     context: Context, meeting: Meeting, ballot: Ballot, box: BallotBox
-) -> list[tuple[str, Text, Text | None]]:
-    """Return (organisation, vote, how it was cast) for each voter on the roll."""
-    names = context.store.votes.list_voter_names(ballot.id)
-
-    def describe(entry: RollEntry) -> tuple[str, Text, Text | None]:
+) -> list[_VoteLine]:
+    """Return a line for each voter on the roll. Only a counted open ballot shows the choices."""
+    person_names = context.store.votes.list_voter_names(ballot.id)
+    lines = []
+    for entry in box.voters:
         vote = box.votes.get(entry.organisation_id)
         if vote is None:
-            is_absent = not (meeting.is_remote or entry.is_present)
-            return entry.name, Text("ballot-roll-absent" if is_absent else "ballot-roll-none"), None
-        is_public = ballot.verdict and not ballot.is_secret
-        choice = views.choice_text(ballot, vote.choice) if is_public else Text("ballot-roll-voted")
-        person = names[entry.organisation_id]
-        return entry.name, choice, Text.of(f"ballot-source-{vote.source}", person=person)
-
-    return list(map(describe, box.voters))
+            if meeting.is_remote or entry.is_present:
+                lines.append(_VoteLine(entry.name, Text("ballot-roll-none"), None))
+            else:
+                lines.append(_VoteLine(entry.name, Text("ballot-roll-absent"), None))
+            continue
+        if ballot.verdict and not ballot.is_secret:
+            choice = views.choice_text(ballot, vote.choice)
+        else:
+            choice = Text("ballot-roll-voted")
+        source = Text.of(_SOURCE_TEXT_KEYS[vote.source], person=person_names[entry.organisation_id])
+        lines.append(_VoteLine(entry.name, choice, source))
+    return lines
 
 
 def export_votes(context: Context, language: Language) -> spreadsheet_writer.Table:
     """Build a row for each voter of each counted ballot, the latest first, except on paper."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    store, rows = context.store, []
-    for ballot in map(store.ballots.get, reversed(store.ballots.list_opened_ids())):
+    store = context.store
+    rows = []
+    for ballot_id in reversed(store.ballots.list_opened_ids()):
+        ballot = store.ballots.get(ballot_id)
         if ballot.verdict is None or ballot.is_on_paper:
             continue
-        meeting, box = store.meetings.get(ballot.meeting_id), store.votes.load_box(ballot)
+        meeting = store.meetings.get(ballot.meeting_id)
+        box = store.votes.load_box(ballot)
         result = translate(Text.of("as-is", text=views.status(ballot)))
-        rows += [
-            (
-                str(ballot.id),
-                ballot.question,
-                result,
-                name,
-                translate(vote),
-                translate(how) if how else "",
-            )
-            for name, vote, how in _describe_votes(context, meeting, ballot, box)
-        ]
+        for line in _describe_votes(context, meeting, ballot, box):
+            vote = translate(line.vote)
+            source = translate(line.source) if line.source else ""
+            rows.append((str(ballot.id), ballot.question, result, line.organisation, vote, source))
     columns = ("table-vote-number", "table-vote-question", "table-vote-result", *_VOTE_COLUMNS)
     header = tuple(translate(Text(key)) for key in columns)
     title = translate(Text("table-votes"))

@@ -12,7 +12,11 @@ FILE = "file"
 
 
 def ballot_file(context: Context, ballot: Ballot) -> TextFile:
-    """Raise Refusal before the count, and if the ballot differs from the journal."""
+    """Return the file from which anybody can recount the ballot.
+
+    Raises:
+        Refusal: If the ballot is not counted yet, or differs from the journal.
+    """
     if not ballot.verdict:
         raise Refusal("ballot-file-not-yet")
     if integrity.find_mismatches(context.store, ballot.id):

@@ -12,6 +12,7 @@ from bot.features.assembly.counting.choices import MAX_OPTIONS
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
+    BallotSubjectKind,
     Option,
     Procedure,
     Threshold,
@@ -36,6 +37,7 @@ from bot.framework.screen import Text
 from bot.lib.parsing.text import paragraph_parser, reason_parser, strip_list_markers
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.ballots import BUILT_IN_CHOICE_PATTERN
 
 MAX_QUESTION_CHARS = 1000
 MAX_OPTION_CHARS = 80
@@ -59,8 +61,8 @@ LEFT_OUT_REASON = "ballot_left_out_reason"
 
 ELECTION = "election"
 """A kind in the form only: a choice among organisations, whose winners become a body's list."""
-BODY_SUBJECT = "body"
 NO_SEATS = "order"
+"""The answer about seats for a ballot that only puts its options in order."""
 
 _REPLACED_KEY = "ballot_replaced_options"
 """The entry of a draft that keeps typed look-alikes of built-in choices. It is not submitted."""
@@ -78,16 +80,13 @@ _MAJORITIES = {
     ),
     "all": VotingTerms(threshold=Threshold.UNANIMOUS, base=ThresholdBase.ELIGIBLE),
 }
-_BUILT_IN_LOOK_ALIKE = re.compile(
-    r"(?:я )?(?:голосую )?(?:"
-    r"против(?: вс[ея]\w*| обо[ие]х)?(?: (?:кандидат|вариант|предлож|перечисл)\w*)*"
-    r"|воздерж(?:ал\w*|ать?ся|усь|иваюсь|иваемся|имся|ание)(?: от голосования)?"
-    r"|ни (?:за )?(?:кого|один|одного|одна|одно)(?: из)?"
-    r"(?: (?:них|\w+нных|кандидат\w*|вариант\w*))*"
-    r"|никто|никого|ничего"
-    r")|(?:i )?(?:abstain(?:ed)?|abstention|against(?: all| both| everyone| everybody)?(?: \w+s)?"
-    r"|(?:none|neither)(?: of (?:the above|these|them))?|nobody|no one|nota)"
-)
+"""The terms that each answer to the question about the majority asks for."""
+_IMPOSSIBLE_CHOICE_TEXT_KEYS = {
+    ELECTION: "ballot-impossible-election",
+    "most_votes": "ballot-impossible-most_votes",
+    Procedure.PAPER: "ballot-impossible-paper",
+}
+_BUILT_IN_LOOK_ALIKE = re.compile(BUILT_IN_CHOICE_PATTERN)
 """Matches the folded words of an option that means "against all" or "abstain"."""
 
 parse_question = paragraph_parser(MAX_QUESTION_CHARS)
@@ -122,36 +121,47 @@ def _is_built_in(title: str) -> bool:
 
 
 def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
-    """Let the built-in choices stand in for their look-alikes, and note that for the review."""
-    lines = text.splitlines()
-    replaced = [
-        line for line in lines if any(map(_is_built_in, strip_list_markers([line.strip()])))
-    ]
-    kept = "\n".join(line for line in lines if line not in replaced)
+    """Parse typed options, leaving out those that mean "against all" or "abstain".
+
+    The built-in choices stand in for them, and the review says so. If no other option is left, the
+    whole text goes to `parse_options`, which refuses it.
+    """
+    option_lines = []
+    replaced_lines = []
+    for line in text.splitlines():
+        if any(_is_built_in(title) for title in strip_list_markers([line.strip()])):
+            replaced_lines.append(line)
+        else:
+            option_lines.append(line)
+    options_text = "\n".join(option_lines)
+    if not options_text.strip():
+        options_text = text
     return {
-        OPTIONS: parse_options(kept if kept.strip() else text, context),
-        _REPLACED_KEY: "\n".join(replaced) or None,
+        OPTIONS: parse_options(options_text, context),
+        _REPLACED_KEY: "\n".join(replaced_lines) or None,
     }
 
 
 def _note_replaced(answers: Answers) -> list[Text]:
-    titles = strip_list_markers(map(str.strip, answers.get(_REPLACED_KEY, "").splitlines()))
+    lines = answers.get(_REPLACED_KEY, "").splitlines()
+    titles = strip_list_markers(line.strip() for line in lines)
     return [Text.of("ballot-built-in-instead", option=title) for title in titles]
 
 
 def _seats_question(key: str, choices: tuple[str, ...], when: Condition) -> Question:
+    numbers = [str(number) for number in range(1, MAX_OPTIONS + 1)]
+
     def parse(text: str, _context: ParseContext) -> str:
-        if text.strip() not in {*choices, *map(str, range(1, MAX_OPTIONS + 1))}:
+        answer = text.strip()
+        if answer not in choices and answer not in numbers:
             raise Refusal("ballot-seats-shape", most=MAX_OPTIONS)
-        return text.strip()
+        return answer
+
+    def display(answer: str) -> Text | str:
+        return Text("ballot-seats-order") if answer == NO_SEATS else answer
 
     return Question(
-        key,
-        parse,
-        choices=choices,
-        label_prefix="ballot-seats",
-        when=when,
-        display=lambda value: Text("ballot-seats-order") if value == NO_SEATS else value,
+        key, parse, choices=choices, label_prefix="ballot-seats", when=when, display=display
     )
 
 
@@ -163,7 +173,7 @@ def _limit_choice(question: Question, choice: str, is_possible: Condition) -> Qu
 
     def parse(text: str, context: ParseContext) -> str:
         if not offers(text, context.answers):
-            raise Refusal(f"ballot-impossible-{choice}")
+            raise Refusal(_IMPOSSIBLE_CHOICE_TEXT_KEYS[choice])
         return question.parse(text, context)
 
     return replace(question, offers=offers, parse=parse)
@@ -182,17 +192,24 @@ def _leaves_out(answers: Answers) -> bool:
 
 
 def _list_electable_bodies(context: Context) -> dict[int, str]:
-    """A guest who runs a meeting may not read about the cluster's bodies."""
+    """Return {id: name} of the bodies that an election can fill.
+
+    A guest who runs a meeting gets none, since guests may not read about the cluster's bodies.
+    """
     if isinstance(context, Request) and not context.has_permission(Permission.READ):
         return {}
-    bodies = context.store.bodies.list_all()
-    return {
-        body.id: body.name or "" for body in bodies if not (body.is_assembly or body.cancel_reason)
-    }
+    names = {}
+    for body in context.store.bodies.list_all():
+        if not (body.is_assembly or body.cancel_reason):
+            names[body.id] = body.name or ""
+    return names
 
 
 def _list_open_milestones(context: Context) -> dict[int, str]:
-    """Only staff close milestones, so only they may let a ballot do it."""
+    """Return {id: title} of the milestones that a ballot can close.
+
+    Only staff close milestones, so anybody else gets none.
+    """
     if isinstance(context, Request) and not context.actor.is_organiser:
         return {}
     items = context.store.action_items.list_open()
@@ -204,7 +221,10 @@ def _list_milestone_titles(context: Context) -> dict[int, str]:
 
 
 def _takes_options(answers: Answers) -> bool:
-    """An opened ballot's kind is hidden, though the titles of its options may not be."""
+    """Return whether the form asks for options.
+
+    It also does when the kind is hidden, as in an opened ballot, whose options can be retitled.
+    """
     return _has_options(answers) or not _is_shown(KIND)(answers)
 
 
@@ -283,47 +303,79 @@ BALLOT_FORM = Form(
 
 def initial_answers(context: Context) -> dict[str, str]:
     """Hide what a new ballot cannot have."""
-    hidden = [CORRECTION] if _list_electable_bodies(context) else [CORRECTION, ELECTED_BODY]
+    hidden = [CORRECTION]
+    if not _list_electable_bodies(context):
+        hidden.append(ELECTED_BODY)
     return {HIDDEN_KEY: " ".join(hidden)}
 
 
 def list_fixed_keys(ballot: Ballot) -> tuple[str, ...]:
     """Return the questions that a ballot's subject or previous round has answered for good."""
-    if ballot.subject_kind not in {None, BODY_SUBJECT}:
+    if ballot.subject_kind not in {None, BallotSubjectKind.BODY}:
         return (QUESTION, *_CONTENT_KEYS, IS_PROCEDURAL)
-    return _CONTENT_KEYS if ballot.previous_id else ()
+    if ballot.previous_id:
+        return _CONTENT_KEYS
+    return ()
 
 
 def to_answers(ballot: Ballot) -> dict[str, str]:
     """Return the answers that can still be changed."""
-    is_election = ballot.subject_kind == BODY_SUBJECT
-    seats = str(ballot.seats or NO_SEATS)
-    majorities = {(terms.threshold, terms.base): name for name, terms in _MAJORITIES.items()}
     answers = {
         QUESTION: ballot.question,
-        KIND: ELECTION if is_election else str(ballot.kind),
-        OPTIONS: "" if is_election else "\n".join(option.title for option in ballot.options),
-        SEATS: "1" if is_election else seats,
-        ELECTED_BODY: str(ballot.subject_id) if is_election else "",
-        CANDIDATES: to_picked(int(option.key) for option in ballot.options if is_election),
-        ELECTED_SEATS: seats if is_election else "",
+        **_content_to_answers(ballot),
         PROCEDURE: str(ballot.procedure),
-        MAJORITY: majorities.get((ballot.terms.threshold, ballot.terms.base), "most_votes"),
+        MAJORITY: _majority_to_answer(ballot.terms),
         IS_PROCEDURAL: YES if ballot.is_procedural else NO,
         MILESTONE: str(ballot.milestone_id or ""),
         LEAVES_OUT: YES if ballot.left_out_ids else NO,
         LEFT_OUT: to_picked(ballot.left_out_ids),
         LEFT_OUT_REASON: ballot.left_out_reason or "",
     }
-    answers = {key: value for key, value in answers.items() if key not in list_fixed_keys(ballot)}
+    for key in list_fixed_keys(ballot):
+        del answers[key]
     if not ballot.opened_at:
         return answers
-    keys = [QUESTION, *([OPTIONS] if answers.get(OPTIONS) else [])] if may_reword(ballot) else []
-    keys += [] if ballot.final_at else [IS_PROCEDURAL, MILESTONE]
-    answers = {key: answers[key] for key in keys if key in answers}
+
+    editable_keys = []
+    if may_reword(ballot):
+        editable_keys.append(QUESTION)
+        if answers.get(OPTIONS):
+            editable_keys.append(OPTIONS)
+    if not ballot.final_at:
+        editable_keys += [IS_PROCEDURAL, MILESTONE]
+    answers = {key: answers[key] for key in editable_keys if key in answers}
     if ballot.correction or not may_reword(ballot):
         answers[CORRECTION] = ballot.correction or ""
     return answers
+
+
+def _content_to_answers(ballot: Ballot) -> dict[str, str]:
+    """Return the answers about a ballot's kind, options and seats."""
+    seats = str(ballot.seats or NO_SEATS)
+    if ballot.subject_kind is BallotSubjectKind.BODY:
+        return {
+            KIND: ELECTION,
+            OPTIONS: "",
+            SEATS: "1",
+            ELECTED_BODY: str(ballot.subject_id),
+            CANDIDATES: to_picked(int(option.key) for option in ballot.options),
+            ELECTED_SEATS: seats,
+        }
+    return {
+        KIND: str(ballot.kind),
+        OPTIONS: "\n".join(option.title for option in ballot.options),
+        SEATS: seats,
+        ELECTED_BODY: "",
+        CANDIDATES: "",
+        ELECTED_SEATS: "",
+    }
+
+
+def _majority_to_answer(terms: VotingTerms) -> str:
+    for answer, offered in _MAJORITIES.items():
+        if offered.threshold is terms.threshold and offered.base is terms.base:
+            return answer
+    return "most_votes"
 
 
 def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
@@ -342,7 +394,9 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
     if IS_PROCEDURAL in answers:
         ballot = replace(ballot, is_procedural=answers[IS_PROCEDURAL] == YES)
     if MILESTONE in answers:
-        ballot = replace(ballot, milestone_id=next(iter(picked_ids(answers[MILESTONE])), None))
+        milestone_ids = picked_ids(answers[MILESTONE])
+        milestone_id = milestone_ids[0] if milestone_ids else None
+        ballot = replace(ballot, milestone_id=milestone_id)
     if _leaves_out(answers):
         ids = tuple(picked_ids(answers[LEFT_OUT]))
         ballot = replace(ballot, left_out_ids=ids, left_out_reason=answers[LEFT_OUT_REASON])
@@ -356,34 +410,59 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
 
 
 def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
-    options: tuple[Option, ...] = ()
-    kind, seats, body_id = answers[KIND], "1", None
-    if kind == ELECTION:
-        kind, seats, body_id = BallotKind.CHOICE, answers[ELECTED_SEATS], int(answers[ELECTED_BODY])
-        ids, names = picked_ids(answers[CANDIDATES]), questions.list_organisation_names(context)
-        options = tuple(Option(str(id_), name) for id_, name in names.items() if id_ in ids)
-        if len(options) > MAX_OPTIONS:
-            raise Refusal("ballot-too-many-options", most=MAX_OPTIONS)
-    elif kind != BallotKind.MOTION:
-        options, seats = (
-            _build_options(ballot.options, answers[OPTIONS].splitlines()),
-            answers[SEATS],
-        )
-    seat_count = 0 if seats == NO_SEATS else int(seats)
-    is_unlimited = kind == BallotKind.RANKING or not seat_count
+    """Return the ballot with the kind, options, seats and elected body of the answers."""
+    subject_kind = None
+    subject_id = None
+    if answers[KIND] == ELECTION:
+        kind = BallotKind.CHOICE
+        options = _build_candidates(context, picked_ids(answers[CANDIDATES]))
+        seats = _read_seats(answers[ELECTED_SEATS])
+        subject_kind = BallotSubjectKind.BODY
+        subject_id = int(answers[ELECTED_BODY])
+    elif answers[KIND] == BallotKind.MOTION:
+        kind = BallotKind.MOTION
+        options = ()
+        seats = 1
+    else:
+        kind = BallotKind(answers[KIND])
+        options = _build_options(ballot.options, answers[OPTIONS].splitlines())
+        seats = _read_seats(answers[SEATS])
+
+    if kind is BallotKind.RANKING or not seats:
+        max_marks = len(options)
+    else:
+        max_marks = min(seats, len(options))
     return replace(
         ballot,
-        kind=BallotKind(kind),
+        kind=kind,
         options=options,
-        seats=seat_count,
-        max_marks=max(1, len(options) if is_unlimited else min(seat_count, len(options))),
-        subject_kind=BODY_SUBJECT if body_id else None,
-        subject_id=body_id,
+        seats=seats,
+        max_marks=max(1, max_marks),
+        subject_kind=subject_kind,
+        subject_id=subject_id,
     )
 
 
+def _read_seats(answer: str) -> int:
+    return 0 if answer == NO_SEATS else int(answer)
+
+
+def _build_candidates(context: Context, organisation_ids: Sequence[int]) -> tuple[Option, ...]:
+    """Return an option for each organisation, with the organisation's id as its key."""
+    options = []
+    for organisation_id, name in questions.list_organisation_names(context).items():
+        if organisation_id in organisation_ids:
+            options.append(Option(str(organisation_id), name))
+    if len(options) > MAX_OPTIONS:
+        raise Refusal("ballot-too-many-options", most=MAX_OPTIONS)
+    return tuple(options)
+
+
 def _build_options(old: Sequence[Option], titles: Sequence[str]) -> tuple[Option, ...]:
-    """A title that stays keeps its key, which may stand for a legal form."""
+    """Return an option for each title. A new title gets the lowest number that is free as its key.
+
+    A title that stays keeps its key, which may stand for a legal form.
+    """
     keys = {option.title: option.key for option in old}
     free_keys = (key for key in map(str, count(1)) if key not in keys.values())
     return tuple(Option(keys.get(title) or next(free_keys), title) for title in titles)

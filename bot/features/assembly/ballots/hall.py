@@ -15,9 +15,12 @@ from bot.framework.screen import Screen
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
+    """Return the queued notice with the ballot's present words; False if the voting is over."""
     ballot = context.store.ballots.get(subject.id)
     meeting = context.store.meetings.get(ballot.meeting_id)
-    return is_taking_votes(context, meeting, ballot) and voting_notice(ballot)
+    if not is_taking_votes(context, meeting, ballot):
+        return False
+    return voting_notice(ballot)
 
 
 HALL_BALLOT = MessageKind("hall ballot", before_send=_current_notice)
@@ -35,18 +38,15 @@ def send_ballot(
     """
     if not is_taking_votes(context, meeting, ballot):
         return
-    box, listings = (
-        context.store.votes.load_box(ballot),
-        context.store.listings.list_by_organisation(),
-    )
-    recipients = [
-        listing
-        for entry in box.voters
-        if entry.is_present and entry.organisation_id not in box.votes
-        if only_ids is None or entry.organisation_id in only_ids
-        for listing in listings.get(entry.organisation_id, ())
-        if not listing.is_contact
-    ]
+    box = context.store.votes.load_box(ballot)
+    listings_by_organisation = context.store.listings.list_by_organisation()
+    recipients = []
+    for entry in box.voters:
+        if only_ids is not None and entry.organisation_id not in only_ids:
+            continue
+        if entry.is_present and entry.organisation_id not in box.votes:
+            listings = listings_by_organisation.get(entry.organisation_id, ())
+            recipients += [listing for listing in listings if not listing.is_contact]
     context.notify_all(recipients, voting_notice(ballot), kind=HALL_BALLOT, about=ballot)
 
 
@@ -58,9 +58,13 @@ def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collecti
 
 def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
     """Edit the messages in place, so that nobody votes on words that have been corrected."""
-    notice, key = voting_notice(ballot), context.app.new_ref()
-    context.notify_each(
-        Notification(
+    notice = voting_notice(ballot)
+    key = context.app.new_ref()
+    replacements = []
+    for copy in context.store.copies.list_current(Subject.of(ballot)):
+        if copy.kind != HALL_BALLOT.name or not copy.message_id:
+            continue
+        replacement = Notification(
             copy,
             notice,
             copies.REPLACEMENT,
@@ -68,6 +72,5 @@ def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
             about=ballot,
             replaces_message_id=copy.message_id,
         )
-        for copy in context.store.copies.list_current(Subject.of(ballot))
-        if copy.kind == HALL_BALLOT.name and copy.message_id
-    )
+        replacements.append(replacement)
+    context.notify_each(replacements)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import cards, details, typed, verification, voting
 from bot.features.assembly.models import Ballot
+from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.feature import Feature, merge_features
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
@@ -27,7 +28,7 @@ def show_ballot_details(request: Request, ballot: Ballot) -> Screen:
 
 @routes.page(callbacks.ShowBallotSubject, permission=Permission.READ)
 def show_ballot_subject(request: Request, ballot: Ballot) -> Screen:
-    subject = request.app.features.ballot_subjects.get(ballot.subject_kind or "")
+    subject = find_subject(request, ballot)
     if subject is None:
         raise Refusal("button-expired")
     return subject.show(request, ballot)

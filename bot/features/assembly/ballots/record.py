@@ -25,11 +25,13 @@ from bot.framework.screen import Button, Text
 
 
 def list_editable(request: Request, ballot: Ballot) -> Collection[str]:
+    """Return the keys of the form's questions that the user may change in this ballot."""
     keys = set(forms.to_answers(ballot))
     if request.store.meetings.get(ballot.meeting_id).is_remote:
         keys.discard(forms.IS_PROCEDURAL)
-    is_without_bodies = forms.ELECTED_BODY in forms.initial_answers(request)[HIDDEN_KEY]
-    return keys - {forms.ELECTED_BODY} if is_without_bodies else keys
+    if forms.ELECTED_BODY in forms.initial_answers(request)[HIDDEN_KEY]:  # no body can be elected
+        keys.discard(forms.ELECTED_BODY)
+    return keys
 
 
 def save_answers(request: Request, ballot: Ballot, answers: Answers) -> None:
@@ -55,7 +57,7 @@ def _update_absentee_vote(context: Context, meeting: Meeting) -> None:
 
 
 def _delete(request: Request, ballot: Ballot) -> None:
-    """An absentee vote goes with its last question."""
+    """Delete a ballot. If it is an absentee vote's only question, delete the whole vote."""
     meeting = request.store.meetings.get(ballot.meeting_id)
     if not meeting.is_remote:
         request.store.ballots.delete(ballot.id)
@@ -77,10 +79,13 @@ def _cancel(request: Request, ballot: Ballot, reason: str) -> Button | None:
 
 
 def _update_or_cancel(request: Request, meeting: Meeting, reason: str | None) -> None:
-    """Cancel an absentee vote that has nothing left to vote on. A counted one keeps its minutes."""
-    reasons = [each.cancel_reason for each in request.store.ballots.list_for_meeting(meeting.id)]
-    if all(reasons) and not meeting.closed_at:
-        editing.cancel_record(request, meeting, reason or str(reasons[-1]))
+    """Update an absentee vote that has lost a question, or cancel it if none is left.
+
+    A vote that has been counted is never cancelled here, so that it keeps its minutes.
+    """
+    questions = request.store.ballots.list_for_meeting(meeting.id)
+    if all(ballot.cancel_reason for ballot in questions) and not meeting.closed_at:
+        editing.cancel_record(request, meeting, reason or str(questions[-1].cancel_reason))
     else:
         _update_absentee_vote(request, meeting)
 

@@ -35,25 +35,22 @@ def cancel_open_ballots(context: Context) -> None:
 def _announce(
     context: Context, meeting: Meeting, record: Meeting | Ballot, title: str, reason: str
 ) -> None:
-    """Whoever has the record's notice learns of it from the recall."""
+    """Note a cancellation in the record's history, and tell the body's members and staff.
+
+    Whoever has the record's notice learns of it when that is recalled, and gets no second message.
+    """
     store = context.store
     store.changes.add(Subject.of(record), Action.CANCELLED, None, context.now, new_value=reason)
-    told_ids = {
-        copy.person_id for copy in copies.list_notices(context, record) if copy.may_have_arrived
-    }
+    notices = copies.list_notices(context, record)
+    notified_ids = {copy.person_id for copy in notices if copy.may_have_arrived}
     copies.update_copies(context, record)
+
     audience = Audience(
         [member.organisation_id for member in store.bodies.list_members(meeting.body_id)],
         [organiser.person_id for organiser in store.organisers.list_all()],
     )
-    context.notify_all(
-        (each for each in store.copies.list_addressees(audience) if each.person_id not in told_ids),
-        screen(
-            Text.of(
-                "ballot-cancelled-by-restore", title=title, reason=Text("ballot-restore-reason")
-            ),
-            buttons=[Button(Text("record-open"), show_meeting(meeting))],
-        ),
-        kind=VOTING_CANCELLED,
-        about=record,
-    )
+    addressees = store.copies.list_addressees(audience)
+    recipients = [person for person in addressees if person.person_id not in notified_ids]
+    text = Text.of("ballot-cancelled-by-restore", title=title, reason=Text("ballot-restore-reason"))
+    notice = screen(text, buttons=[Button(Text("record-open"), show_meeting(meeting))])
+    context.notify_all(recipients, notice, kind=VOTING_CANCELLED, about=record)

@@ -21,50 +21,61 @@ from bot.framework.screen import Row, Screen, Table, Text, screen
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
-
-_OPENING = r"(?:\d+\W+)?(?:(?:я|мы|голосу\w+|наш голос|i|we|vote)\W+)*"
-_TYPED_VOTE = re.compile(
-    _OPENING + r"(?:за|против(?: всех)?|воздерж\w+|for|against(?: all)?|abstain)\W*"
+from bot.lib.vocabulary.ballots import (
+    FOR_OR_AGAINST_PATTERN,
+    VOTE_CHOICE_PATTERN,
+    VOTE_OPENING_PATTERN,
 )
-_VOTE_FOR_SOMEBODY = re.compile(_OPENING + r"(?:за|против|for|against)\W+(.+)")
+
+_OPENING = rf"(?:\d+\W+)?(?:{VOTE_OPENING_PATTERN}\W+)*"
+"""Matches what may precede a choice: the number of a question, and words such as "we vote"."""
+_TYPED_VOTE = re.compile(rf"{_OPENING}{VOTE_CHOICE_PATTERN}\W*")
+_VOTE_FOR_SOMEBODY = re.compile(rf"{_OPENING}{FOR_OR_AGAINST_PATTERN}\W+(.+)")
 _STEM_CHARS = 3
 
 
 def is_typed_vote(text: str) -> bool:
-    """Return whether the whole text is just a vote, such as «за» or "We vote against!"."""
+    """Return whether the whole text is just a vote, such as "for" or "We vote against!"."""
     return _TYPED_VOTE.fullmatch(fold_case(text).strip()) is not None
 
 
 def names_a_choice(ballot: Ballot, text: str) -> bool:
-    """Return whether a text is a vote, an option's title, or «голосую за» and part of one."""
+    """Return whether a text is a vote, an option's title, or "I vote for" and part of a title."""
     text = fold_case(text).strip(' .!«»"')
     titles = [fold_case(option.title).strip(' .!«»"') for option in ballot.options]
     if is_typed_vote(text) or text in titles:
         return True
     match = _VOTE_FOR_SOMEBODY.fullmatch(text)
-    return match is not None and not _stems(match[1]).isdisjoint(_stems(" ".join(titles)))
+    if match is None:
+        return False
+    common_stems = _stems(match[1]) & _stems(" ".join(titles))
+    return bool(common_stems)
 
 
 def _stems(text: str) -> set[str]:
-    """They are short because Russian inflects names: «Анна», «за Анну»."""
+    """Return the first letters of each word.
+
+    The stems are short because Russian inflects names: "for Anna" («Анна») is «за Анну».
+    """
     return {word[:_STEM_CHARS] for word in re.findall(r"\w{3,}", text)}
 
 
 def _list_named_ballots(request: Request, text: str) -> list[Ballot]:
     """Return the open ballots of the user's organisations in which the text reads like a vote."""
-    return [
-        ballot
-        for ballot in request.store.ballots.list_unfinished()
-        if ballot.is_open
-        and names_a_choice(ballot, text)
-        and list_own_voters(request, ballot, request.store.votes.load_box(ballot))
-    ]
+    named = []
+    for ballot in request.store.ballots.list_unfinished():
+        if ballot.is_open and names_a_choice(ballot, text):
+            box = request.store.votes.load_box(ballot)
+            if list_own_voters(request, ballot, box):
+                named.append(ballot)
+    return named
 
 
 def _link_table(ballots: Sequence[Ballot]) -> Table[Ballot]:
-    return Table(
-        ballots, lambda each: Row(views.short_question(each), link=callbacks.ShowBallot(each.id))
-    )
+    def to_row(ballot: Ballot) -> Row:
+        return Row(views.short_question(ballot), link=callbacks.ShowBallot(ballot.id))
+
+    return Table(ballots, to_row)
 
 
 def _secret_warning(ballots: Sequence[Ballot]) -> Screen | None:
@@ -74,7 +85,7 @@ def _secret_warning(ballots: Sequence[Ballot]) -> Screen | None:
 
 
 def answer_typed_vote(request: Request, message: FreeMessage) -> Screen | None:
-    """Answer a message such as «за» with the ballot's buttons."""
+    """Answer a message such as "for" with the ballot's buttons; None if it is no vote."""
     text = strip_html(message.content.html)
     ballots = _list_named_ballots(request, text)
     if warning := _secret_warning(ballots):
@@ -99,30 +110,41 @@ def look_up_tracking_code(request: Request, message: FreeMessage) -> Screen | No
 
     An unknown code is recognised only by its looks, and so not while a form awaits an answer.
     """
-    store, text = request.store, strip_html(message.content.html)
-    if not (code := find_tracking_code(text)):
+    store = request.store
+    text = strip_html(message.content.html)
+    code = find_tracking_code(text)
+    if not code:
         return None
-    ballot = store.ballots.find(store.votes.find_ballot_id_by_code(code) or 0)
-    if ballot is None and (
-        not looks_like_only_a_code(text) or store.drafts.find_open(request.actor.id)
-    ):
-        return None
-    if not (ballot and ballot.verdict and request.has_permission(Permission.READ)):
+    ballot_id = store.votes.find_ballot_id_by_code(code)
+    if ballot_id is None:
+        if not looks_like_only_a_code(text) or store.drafts.find_open(request.actor.id):
+            return None
         return screen(Text("ballot-code-not-published"))
-    if integrity.find_mismatches(store, ballot.id):
+    ballot = store.ballots.get(ballot_id)
+    if not (ballot.verdict and request.has_permission(Permission.READ)):
+        return screen(Text("ballot-code-not-published"))
+    return _show_vote_with_code(request, ballot, code)
+
+
+def _show_vote_with_code(request: Request, ballot: Ballot, code: str) -> Screen:
+    if integrity.find_mismatches(request.store, ballot.id):
         raise Refusal("ballot-altered")
-    box = store.votes.load_box(ballot)
-    choices = {vote.tracking_code: vote.choice for vote in box.votes.values()}
-    found = Text("result-withheld")
-    if not count_box(ballot, box).is_withheld:
-        found = views.choice_text(ballot, box.secret_choices.get(code) or choices[code])
+    box = request.store.votes.load_box(ballot)
+    if count_box(ballot, box).is_withheld:
+        choice = Text("result-withheld")
+    else:
+        open_choices = {vote.tracking_code: vote.choice for vote in box.votes.values()}
+        choice = views.choice_text(ballot, box.secret_choices.get(code) or open_choices[code])
     heading = Text.of(
         "ballot-code-found", number=str(ballot.id), question=views.short_question(ballot)
     )
-    return screen(views.lines(heading, found), buttons=[views.card_button(ballot)])
+    return screen(views.lines(heading, choice), buttons=[views.card_button(ballot)])
 
 
 def refuse_other_than_code(_request: Request, _target: object, message: FreeMessage) -> None:
-    """A code never gets here from the field of the details page: the lookup takes it first."""
+    """Refuse a text that was typed into the code field of the details page.
+
+    A real code never gets here, because `look_up_tracking_code` takes it first.
+    """
     if message.is_from_field:
         raise Refusal("ballot-code-not-published")

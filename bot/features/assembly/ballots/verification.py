@@ -19,17 +19,18 @@ def find_altered_ballots(context: Context) -> list[Problem]:
 def find_altered_results(context: Context) -> list[Problem]:
     """Compare only the results that await a signature, which a mismatch keeps from being final."""
     unfinished = context.store.ballots.list_unfinished()
-    return _find_problems(context, (each.id for each in unfinished if each.verdict))
+    return _find_problems(context, (ballot.id for ballot in unfinished if ballot.verdict))
 
 
 def _find_problems(context: Context, ballot_ids: Iterable[int]) -> list[Problem]:
-    """Cancelling an altered ballot ends its problem."""
-    return [
-        Problem(Text.of("problem-ballot-altered", number=str(id_), parts=", ".join(parts)))
-        for id_ in ballot_ids
-        if (parts := integrity.find_mismatches(context.store, id_))
-        and not _was_cancelled(context, id_)
-    ]
+    """Return a problem for each altered ballot. Cancelling such a ballot ends its problem."""
+    problems = []
+    for ballot_id in ballot_ids:
+        parts = integrity.find_mismatches(context.store, ballot_id)
+        if parts and not _was_cancelled(context, ballot_id):
+            text = Text.of("problem-ballot-altered", number=str(ballot_id), parts=", ".join(parts))
+            problems.append(Problem(text))
+    return problems
 
 
 def _was_cancelled(context: Context, ballot_id: int) -> bool:

@@ -3,21 +3,28 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from functools import reduce
+from itertools import chain
 from string import ascii_uppercase
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import choice_from_keys, selected_keys, winning_options
 from bot.features.assembly.models import (
+    ABSTAIN,
+    AGAINST,
+    AGAINST_ALL,
     BUILT_IN_CHOICES,
+    FOR,
     AbsenteeVote,
     Ballot,
     BallotKind,
+    BallotSubjectKind,
     Outcome,
+    Procedure,
     Threshold,
     Verdict,
 )
+from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import MAX_LABEL_WIDTH, label_width, shorten_label
 from bot.framework.records.models import Response
 from bot.framework.screen import (
@@ -33,18 +40,57 @@ from bot.framework.screen import (
 )
 
 MAX_RESULT_OPTIONS = 7
-"""A result has bars for so many options, so that it fits a phone. The details have all."""
+"""How many options get a bar in a result, so that it fits a phone. The details list all."""
+
+_SUBJECT_LABELS = {
+    BallotSubjectKind.BODY: Text("ballot-subject-body"),
+    BallotSubjectKind.DOCUMENT: Text("ballot-subject-document"),
+}
+_CHOICE_LABELS = {
+    FOR: Text("ballot-choice-for"),
+    AGAINST: Text("ballot-choice-against"),
+    ABSTAIN: Text("ballot-choice-abstain"),
+    AGAINST_ALL: Text("ballot-choice-against_all"),
+}
+_TALLY_LABELS = {
+    FOR: Text("result-choice-for"),
+    AGAINST: Text("result-choice-against"),
+    ABSTAIN: Text("result-choice-abstain"),
+    AGAINST_ALL: Text("result-choice-against_all"),
+}
+_VERDICT_LABELS = {
+    Verdict.ADOPTED: Text("ballot-verdict-adopted"),
+    Verdict.NOT_ADOPTED: Text("ballot-verdict-not_adopted"),
+    Verdict.NO_QUORUM: Text("ballot-verdict-no_quorum"),
+    Verdict.RUN_OFF: Text("ballot-verdict-run_off"),
+    Verdict.TIE: Text("ballot-verdict-tie"),
+    Verdict.ORDERED: Text("ballot-verdict-ordered"),
+}
+_PROCEDURAL_VERDICT_LABELS = _VERDICT_LABELS | {
+    Verdict.ADOPTED: Text("ballot-verdict-procedural-adopted"),
+    Verdict.NOT_ADOPTED: Text("ballot-verdict-procedural-not_adopted"),
+}
+_PUBLICITY_TEXTS = {
+    Procedure.OPEN: Text("ballot-publicity-open"),
+    Procedure.SECRET: Text("ballot-publicity-secret"),
+    Procedure.PAPER: Text("ballot-publicity-paper"),
+}
 
 
 def lines(*texts: Text | None) -> Text | None:
     """Return the texts that are not None as one paragraph; None if there are none."""
-    present = tuple(filter(None, texts))
-    return Text.of("lines", lines=present) if present else None
+    present = tuple(text for text in texts if text is not None)
+    if not present:
+        return None
+    return Text.of("lines", lines=present)
 
 
 def join_texts(texts: Iterable[Text]) -> Text:
     """Join at least one text with semicolons, since titles may contain commas."""
-    return reduce(lambda before, last: Text.of("ballot-and", before=before, last=last), texts)
+    joined, *others = texts
+    for text in others:
+        joined = Text.of("ballot-and", before=joined, last=text)
+    return joined
 
 
 def number(ballot: Ballot) -> Text:
@@ -65,8 +111,13 @@ def mark_if_procedural(ballot: Ballot, question: str) -> Text:
 def key_text(ballot: Ballot, key: str) -> Text:
     """Return the label of one of `Ballot.keys`."""
     if key in BUILT_IN_CHOICES:
-        return Text(f"ballot-choice-{key}")
-    return Text.of("as-is", text=next(each.title for each in ballot.options if each.key == key))
+        return _CHOICE_LABELS[key]
+    return Text.of("as-is", text=_option_title(ballot, key))
+
+
+def _option_title(ballot: Ballot, key: str) -> str:
+    titles = {option.key: option.title for option in ballot.options}
+    return titles[key]
 
 
 def choice_text(ballot: Ballot, choice: str) -> Text:
@@ -86,21 +137,21 @@ def status(ballot: Ballot) -> Status:
     if ballot.cancel_reason:
         return Status(Text("ballot-state-cancelled"), "bad")
     if ballot.verdict is None:
-        is_open = ballot.is_open
-        return Status(Text("ballot-state-open"), "active") if is_open else _PREPARED
+        if ballot.is_open:
+            return Status(Text("ballot-state-open"), "active")
+        return Status(Text("ballot-state-prepared"))
     verdict = verdict_text(ballot, ballot.verdict)
     if ballot.awaits_signature and ballot.verdict is not Verdict.NO_QUORUM:
         return Status(Text.of("ballot-state-unsigned", verdict=verdict), "warning")
-    return Status(verdict, "good" if ballot.verdict is Verdict.ADOPTED else "neutral")
-
-
-_PREPARED = Status(Text("ballot-state-prepared"))
+    if ballot.verdict is Verdict.ADOPTED:
+        return Status(verdict, "good")
+    return Status(verdict, "neutral")
 
 
 def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
-    if ballot.is_procedural and verdict in {Verdict.ADOPTED, Verdict.NOT_ADOPTED}:
-        return Text(f"ballot-verdict-procedural-{verdict}")
-    return Text(f"ballot-verdict-{verdict}")
+    if ballot.is_procedural:
+        return _PROCEDURAL_VERDICT_LABELS[verdict]
+    return _VERDICT_LABELS[verdict]
 
 
 # The question
@@ -108,25 +159,31 @@ def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
 
 def question_blocks(ballot: Ballot, *, lists_options: bool = True) -> list[Block]:
     """Return the wording with its correction. A single candidate is always named."""
-    correction = Text.of("ballot-corrected", text=ballot.correction) if ballot.correction else None
-    options: Sequence[Text] = ()
+    wording = [Text.of("as-is", text=ballot.question)]
+    if ballot.correction:
+        wording.append(Text.of("ballot-corrected", text=ballot.correction))
+    if ballot.is_procedural:
+        wording.append(Text("ballot-procedural"))
+
+    options = []
     if len(ballot.options) == 1:
-        options = [Text.of("ballot-single-option", option=ballot.options[0].title)]
+        options.append(Text.of("ballot-single-option", option=ballot.options[0].title))
     elif lists_options:
-        options = [Text.of("ballot-listed-option", option=each.title) for each in ballot.options]
-    mark = Text("ballot-procedural") if ballot.is_procedural else None
-    question = lines(Text.of("as-is", text=ballot.question), correction, mark)
-    return list(filter(None, (question, lines(*options))))
+        for option in ballot.options:
+            options.append(Text.of("ballot-listed-option", option=option.title))
+
+    paragraphs = [lines(*wording), lines(*options)]
+    return [paragraph for paragraph in paragraphs if paragraph is not None]
 
 
 def has_long_options(ballot: Ballot) -> bool:
     """Return whether a phone would cut the title of an option on its button."""
-    return any(label_width(f"✓ 1. {each.title}") > MAX_LABEL_WIDTH for each in ballot.options)
+    return any(label_width(f"✓ 1. {option.title}") > MAX_LABEL_WIDTH for option in ballot.options)
 
 
 def publicity_text(ballot: Ballot) -> Text:
     """Say whether votes are published by name, and whether they can be changed."""
-    return Text(f"ballot-publicity-{ballot.procedure}")
+    return _PUBLICITY_TEXTS[ballot.procedure]
 
 
 def takes_several(ballot: Ballot) -> bool:
@@ -148,8 +205,9 @@ def marking_hint(ballot: Ballot) -> Text | None:
 def voting_buttons(ballot: Ballot) -> list[Button]:
     """Return the buttons of a notice, which are the same for every recipient.
 
-    In an email they become links. Those are logged, and each would undo the marks before it, so
-    only a vote that takes one press is offered there.
+    The choices are offered only if an open vote takes one press; otherwise one button leads to the
+    card. That is because an email turns buttons into links: a link is logged, which would expose a
+    secret choice, and it cannot carry the marks that were made before it.
     """
     if ballot.is_on_paper:
         return []
@@ -165,25 +223,36 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
         organisation_id: 0 to find out at the press; never in a secret ballot, because the question
             "For which organisation?" is stored together with the button.
     """
-    marks = chosen if chosen.isupper() else ""
+    marks = chosen if chosen.isupper() else ""  # a built-in choice is in lower case
     buttons = []
     for index, key in enumerate(ballot.keys):
-        label, choice = key_text(ballot, key), choice_from_keys(ballot, [key])
+        label = key_text(ballot, key)
         is_toggle = takes_several(ballot) and key not in BUILT_IN_CHOICES
-        is_chosen = choice == chosen
         if is_toggle:
             letter = ascii_uppercase[index]
             is_chosen = letter in marks
             choice = marks.replace(letter, "") if is_chosen else marks + letter
             if is_chosen and ballot.kind is BallotKind.RANKING:
                 label = _numbered(marks.index(letter) + 1, label)
-        callback = (
-            callbacks.Choose(ballot.id, organisation_id, choice)
-            if is_toggle or ballot.is_secret
-            else callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
-        )
+        else:
+            choice = choice_from_keys(ballot, [key])
+            is_chosen = choice == chosen
+
+        callback: Callback
+        if is_toggle or ballot.is_secret:  # the vote is confirmed by another press
+            callback = callbacks.Choose(ballot.id, organisation_id, choice)
+        else:
+            version = ballot.wording_version
+            callback = callbacks.CastVote(ballot.id, organisation_id, version, choice)
         buttons.append(Button(label, callback).as_ballot_option(is_chosen=is_chosen))
     return buttons
+
+
+def subject_button(ballot: Ballot) -> Button | None:
+    """Return the button to the body or document that the ballot decides on, if there is one."""
+    if ballot.subject_kind is None:
+        return None
+    return Button(_SUBJECT_LABELS[ballot.subject_kind], callbacks.ShowBallotSubject(ballot.id))
 
 
 def details_button(ballot: Ballot) -> Button:
@@ -213,7 +282,7 @@ def start_voting_button(vote: AbsenteeVote) -> Button:
 
 def entry_button(vote: AbsenteeVote, response: Response) -> Button:
     """Return the call list's button with which staff enter or correct a phoned vote."""
-    label = Text("ballot-correct-entry" if response.answered_at else "ballot-enter-vote")
+    label = Text("ballot-correct-entry") if response.answered_at else Text("ballot-enter-vote")
     return Button(label, callbacks.StartVoting(vote.id, response.organisation_id))
 
 
@@ -224,40 +293,54 @@ def result_blocks(ballot: Ballot, outcome: Outcome, *, sha256: str | None = None
     """Return the verdict, bars and numbers of a counted ballot, without its question.
 
     Args:
-        sha256: That of the ballot file, for the check code of a result that is not final yet.
+        sha256: The hash of the ballot file, for the check code of a result that is not final yet.
     """
-    shown, hidden_count = _list_shown_keys(ballot, outcome)
+    blocks: list[Block] = [_verdict_lines(ballot, outcome)]
+    shown_keys, hidden_count = _list_shown_keys(ballot, outcome)
+    if shown_keys:
+        blocks.append(Bars([tally(ballot, outcome, key, is_short=True) for key in shown_keys]))
+
+    figures = []
+    if hidden_count:
+        figures.append(Text.of("result-more-options", count=hidden_count))
+    figures += _figures(ballot, outcome)
     sha256 = ballot.file_sha256 or sha256
-    figures = lines(
-        Text.of("result-more-options", count=hidden_count) if hidden_count else None,
-        *_figures(ballot, outcome),
-        Text.of("result-check-code", code=check_code(sha256)) if sha256 else None,
-    )
-    bars = Bars([tally(ballot, outcome, key, is_short=True) for key in shown]) if shown else None
-    return list(filter(None, (_verdict_lines(ballot, outcome), bars, figures)))
+    if sha256:
+        figures.append(Text.of("result-check-code", code=check_code(sha256)))
+    blocks.append(Text.of("lines", lines=tuple(figures)))
+    return blocks
 
 
-def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text | None:
-    def named(label: str, keys: Sequence[str]) -> Text | None:
-        titles = (key_text(ballot, key) for key in keys)
-        return Text.of(label, options=join_texts(titles), count=len(keys)) if keys else None
+def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
+    """Return the verdict, and name the options that won, lead or are tied."""
 
-    winners = [option.title for option in winning_options(ballot, outcome)]
-    winners_key = "result-elected" if ballot.subject_kind == "body" else "result-winners"
-    return lines(
-        Text.of(
-            "result-verdict",
-            verdict=verdict_text(ballot, outcome.verdict),
-            state=_result_state(ballot, outcome),
-        ),
-        Text.of(winners_key, options="; ".join(winners)) if winners else None,
-        named("result-leaders", outcome.leaders),
-        named("result-tied", outcome.tied),
-    )
+    def join_titles(keys: Sequence[str]) -> Text:
+        return join_texts(key_text(ballot, key) for key in keys)
+
+    verdict = verdict_text(ballot, outcome.verdict)
+    texts = [Text.of("result-verdict", verdict=verdict, state=_result_state(ballot, outcome))]
+    winners = winning_options(ballot, outcome)
+    if winners:
+        titles = "; ".join(option.title for option in winners)
+        if ballot.subject_kind is BallotSubjectKind.BODY:
+            texts.append(Text.of("result-elected", options=titles))
+        else:
+            texts.append(Text.of("result-winners", options=titles))
+    if outcome.leaders:
+        leaders = join_titles(outcome.leaders)
+        texts.append(Text.of("result-leaders", options=leaders, count=len(outcome.leaders)))
+    if outcome.tied:
+        tied = join_titles(outcome.tied)
+        texts.append(Text.of("result-tied", options=tied, count=len(outcome.tied)))
+    return Text.of("lines", lines=tuple(texts))
 
 
 def _result_state(ballot: Ballot, outcome: Outcome) -> str:
-    """Only a decision takes effect with the signature; other results merely become final."""
+    """Return the selector by which the message `result-verdict` says how settled a result is.
+
+    A decision is "unsigned", because it takes effect with the signature. Any other result is only
+    "correctable" until then.
+    """
     if ballot.cancel_reason:
         return "cancelled"
     if outcome.verdict is Verdict.NO_QUORUM:
@@ -265,7 +348,9 @@ def _result_state(ballot: Ballot, outcome: Outcome) -> str:
     if ballot.final_at:
         return "final"
     is_decision = bool(outcome.winners) or outcome.verdict is Verdict.ORDERED
-    return "unsigned" if is_decision and not ballot.is_procedural else "correctable"
+    if is_decision and not ballot.is_procedural:
+        return "unsigned"
+    return "correctable"
 
 
 def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:
@@ -273,8 +358,9 @@ def list_ordered_keys(ballot: Ballot, outcome: Outcome) -> list[str]:
     if ballot.is_for_or_against or outcome.is_withheld:
         return []
     if outcome.order:
-        return [key for place in outcome.order for key in place]
-    return sorted((each.key for each in ballot.options), key=lambda key: -outcome.tallies[key])
+        return list(chain.from_iterable(outcome.order))
+    keys = [option.key for option in ballot.options]
+    return sorted(keys, key=lambda key: -outcome.tallies[key])
 
 
 def _list_shown_keys(ballot: Ballot, outcome: Outcome) -> tuple[list[str], int]:
@@ -287,22 +373,27 @@ def _list_shown_keys(ballot: Ballot, outcome: Outcome) -> tuple[list[str], int]:
 
 
 def tally(ballot: Ballot, outcome: Outcome, key: str, *, is_short: bool = False) -> Progress:
-    """Return the votes for a key or, since first preferences mislead, its place in a ranking."""
+    """Return the bar of one of `Ballot.keys`, with its number of votes.
+
+    In a ranking, first preferences would mislead. There an option is shown with its place, and its
+    bar is the share of the other options that are placed below it.
+    """
     votes = outcome.tallies[key]
     if key in BUILT_IN_CHOICES:
-        label = Text(f"result-choice-{key}")
+        label = _TALLY_LABELS[key]
         return Progress(Text.of("result-tally", choice=label, votes=votes), votes, outcome.voted)
-    title = next(each.title for each in ballot.options if each.key == key)
-    title = shorten_label(title) if is_short else title
+    title = _option_title(ballot, key)
+    if is_short:
+        title = shorten_label(title)
     if ballot.kind is not BallotKind.RANKING:
         return Progress(Text.of("result-tally", choice=title, votes=votes), votes, outcome.voted)
     index = next(index for index, place in enumerate(outcome.order) if key in place)
-    above, below = (sum(map(len, part)) for part in (outcome.order[:index], outcome.order[index:]))
-    beaten = below - len(outcome.order[index])
-    return Progress(_numbered(above + 1, title), beaten, len(ballot.options) - 1)
+    options_above = sum(len(place) for place in outcome.order[:index])
+    options_below = sum(len(place) for place in outcome.order[index + 1 :])
+    return Progress(_numbered(options_above + 1, title), options_below, len(ballot.options) - 1)
 
 
-def _figures(ballot: Ballot, outcome: Outcome) -> list[Text | None]:
+def _figures(ballot: Ballot, outcome: Outcome) -> list[Text]:
     turnout = Text.of(
         "result-turnout",
         took_part=outcome.took_part,
@@ -311,18 +402,18 @@ def _figures(ballot: Ballot, outcome: Outcome) -> list[Text | None]:
     )
     if outcome.is_withheld:
         return [turnout, Text("result-withheld")]
+
+    figures = [turnout]
     silent_count = outcome.took_part - outcome.voted
+    if silent_count and not ballot.is_on_paper:
+        figures.append(Text.of("result-silent", count=silent_count))
+    if outcome.invalid:
+        figures.append(Text.of("result-invalid", count=outcome.invalid))
     has_threshold = ballot.terms.threshold is not Threshold.PLURALITY
     is_decisive = outcome.verdict not in {Verdict.NO_QUORUM, Verdict.ORDERED}
-    empty_seats = ballot.seats - len(outcome.winners) if outcome.winners else 0
-    return [
-        turnout,
-        Text.of("result-silent", count=silent_count)
-        if silent_count and not ballot.is_on_paper
-        else None,
-        Text.of("result-invalid", count=outcome.invalid) if outcome.invalid else None,
-        Text.of("result-needed", needed=outcome.needed) if has_threshold and is_decisive else None,
-        Text.of("result-empty-seats", count=empty_seats)
-        if empty_seats > 0 and ballot.has_selection
-        else None,
-    ]
+    if has_threshold and is_decisive:
+        figures.append(Text.of("result-needed", needed=outcome.needed))
+    empty_seats = ballot.seats - len(outcome.winners)
+    if ballot.has_selection and outcome.winners and empty_seats > 0:
+        figures.append(Text.of("result-empty-seats", count=empty_seats))
+    return figures

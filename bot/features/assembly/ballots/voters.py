@@ -11,7 +11,7 @@ from bot.framework.request import Request
 
 @dataclass(frozen=True)
 class Voter:
-    """An organisation on a ballot's roll, as one user finds it."""
+    """An organisation on a ballot's roll, from the point of view of one user."""
 
     organisation_id: int
     name: str
@@ -30,21 +30,36 @@ class Voter:
 
 
 def load_voter(request: Request, ballot: Ballot, box: BallotBox, entry: RollEntry) -> Voter:
-    """Whoever cannot replace a vote does not see it, and staff see only what staff entered."""
-    source, vote = votes.find_source(request, box, entry), box.votes.get(entry.organisation_id)
-    is_entered = source is VoteSource.ENTERED
-    if source is None or ballot.is_secret:
-        may_vote, is_visible = bool(source) and not (vote or is_entered), False
+    """Return what the user may see and do for one organisation on the roll.
+
+    Whoever cannot replace a vote does not see it, and staff see only what staff entered.
+    """
+    source = votes.find_source(request, box, entry)
+    vote = box.votes.get(entry.organisation_id)
+    is_entering = source is VoteSource.ENTERED
+    if source is None:
+        may_vote = False
+    elif ballot.is_secret:
+        may_vote = vote is None and not is_entering
     else:
-        may_vote = source is VoteSource.OWN or not (vote and vote.is_own)
-        is_visible = may_vote and not (is_entered and vote and vote.source.is_pressed)
-    visible_vote = vote if is_visible else None
-    return Voter(entry.organisation_id, entry.name, source, bool(vote), visible_vote, may_vote)
+        may_vote = vote is None or not vote.is_own or source is VoteSource.OWN
+
+    visible_vote = None
+    if vote and may_vote and not (is_entering and vote.source.is_pressed):
+        visible_vote = vote
+    return Voter(
+        organisation_id=entry.organisation_id,
+        name=entry.name,
+        source=source,
+        has_voted=vote is not None,
+        visible_vote=visible_vote,
+        may_vote=may_vote,
+    )
 
 
 def get_voter(request: Request, ballot: Ballot, box: BallotBox, organisation_id: int) -> Voter:
     """Return an organisation that has a vote in the ballot."""
-    entry = next(each for each in box.voters if each.organisation_id == organisation_id)
+    entry = next(entry for entry in box.voters if entry.organisation_id == organisation_id)
     return load_voter(request, ballot, box, entry)
 
 
@@ -59,7 +74,6 @@ def list_enterable_ids(request: Request, ballot: Ballot, box: BallotBox) -> set[
     """Return the organisations for which the user, as staff, can enter or correct a vote."""
     if ballot.is_secret:
         return set()
-    settled_ids = {id_ for id_, vote in box.votes.items() if vote.is_own}
-    return (
-        {each.organisation_id for each in box.voters} - settled_ids - {*request.list_acting_ids()}
-    )
+    voter_ids = {entry.organisation_id for entry in box.voters}
+    ids_with_own_vote = {vote.organisation_id for vote in box.votes.values() if vote.is_own}
+    return voter_ids - ids_with_own_vote - set(request.list_acting_ids())

@@ -14,7 +14,7 @@ from bot.features.assembly.ballots.voters import (
     list_own_voters,
 )
 from bot.features.assembly.counting.choices import check_choice
-from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote
+from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, Meeting, Vote, VoteSource
 from bot.features.assembly.operations import ballots, votes
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.messages import MessageKind
@@ -33,6 +33,12 @@ TELL_ENTRIES_JOB = "notify of entered votes"
 NEXT_ENTRY_WAIT = timedelta(minutes=10)
 """How long the message about a phoned vote waits for the answers to the remaining questions."""
 
+_NOT_OWN_EXPLANATIONS = {
+    VoteSource.LISTED_LATE: Text("ballot-not-own-listed_late"),
+    VoteSource.EXPIRED_POWER: Text("ballot-not-own-expired_power"),
+    VoteSource.ORGANISER: Text("ballot-not-own-organiser"),
+}
+
 routes = Routes(Permission.VOTE)
 
 
@@ -43,7 +49,11 @@ def _list_voter_ids(request: Request, ballot: Ballot) -> list[int]:
 
 
 _VOTERS = Acting(among=_list_voter_ids, with_former=True)
-"""A roll is fixed, and what was entered for anybody on it must remain correctable."""
+"""The organisations for which one can act in a ballot.
+
+Former participants are included: the roll is fixed, and what was entered for anybody on it must
+remain correctable.
+"""
 
 
 @routes.button(callbacks.Choose, refresh=cards.show_card, acting=_VOTERS)
@@ -60,8 +70,8 @@ def choose(
     voter = get_voter(request, ballot, box, acting_for.organisation_id)
     if voter.is_entered and ballot.is_secret:
         raise Refusal("ballot-secret-no-entry")
-    if not (voter.is_entered or votes.is_taking_votes(request, meeting, ballot)):
-        raise Refusal("ballot-is-on-paper" if ballot.is_on_paper else "ballot-is-not-open")
+    if not voter.is_entered:
+        votes.check_is_taking_votes(request, meeting, ballot)
     if not voter.may_vote:
         key = "ballot-secret-vote-stands" if ballot.is_secret else "ballot-own-vote-stands"
         raise Refusal(key, name=voter.name)
@@ -70,42 +80,40 @@ def choose(
         return cards.show_card(request, ballot)
 
     alert = None
-    if choice.isupper():
+    if choice.isupper():  # letters that mark options, rather than a built-in choice
         if len(choice) > ballot.max_marks:
             alert = Text.of("ballot-too-many-marks", most=ballot.max_marks)
-        marks = choice[: ballot.max_marks]
-        choice = marks if ballot.kind is BallotKind.RANKING else "".join(sorted(marks))
+        choice = choice[: ballot.max_marks]
+        if ballot.kind is not BallotKind.RANKING:
+            choice = "".join(sorted(choice))
     if choice:
         check_choice(ballot, choice)
     return replace(_voting_screen(ballot, voter, choice), alert=alert)
 
 
 def _voting_screen(ballot: Ballot, voter: Voter, choice: str) -> Screen:
-    target, vote = (ballot.id, voter.organisation_id), voter.visible_vote
-    chosen = choice or (vote.choice if vote and not views.takes_several(ballot) else "")
-    pending = None
-    if choice:
-        key = "ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open"
-        pending = Text.of(key, choice=views.choice_text(ballot, choice))
-    cast = callbacks.CastVote(*target, ballot.wording_version, choice)
-    confirm = Button(Text("ballot-confirm"), cast).as_primary()
-    take_back = Button(Text("ballot-take-back"), callbacks.TakeBackVote(*target))
-    return screen(
+    organisation_id = voter.organisation_id
+    note = Text("ballot-entering") if voter.is_entered else views.publicity_text(ballot)
+    blocks = [
         Heading(views.number(ballot)),
         *views.question_blocks(ballot, lists_options=views.has_long_options(ballot)),
-        views.lines(
-            cards.voter_line(ballot, voter),
-            Text("ballot-entering") if voter.is_entered else views.publicity_text(ballot),
-            views.marking_hint(ballot),
-        ),
-        pending,
-        buttons=[
-            *views.choice_buttons(ballot, voter.organisation_id, chosen),
-            confirm if choice else None,
-            take_back.as_destructive() if voter.is_entered and voter.has_voted else None,
-            Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back(),
-        ],
-    )
+        views.lines(cards.voter_line(ballot, voter), note, views.marking_hint(ballot)),
+    ]
+
+    chosen = choice
+    if not choice and voter.visible_vote and not views.takes_several(ballot):
+        chosen = voter.visible_vote.choice
+    buttons = views.choice_buttons(ballot, organisation_id, chosen)
+    if choice:
+        key = "ballot-confirm-secret" if ballot.is_secret else "ballot-confirm-open"
+        blocks.append(Text.of(key, choice=views.choice_text(ballot, choice)))
+        cast = callbacks.CastVote(ballot.id, organisation_id, ballot.wording_version, choice)
+        buttons.append(Button(Text("ballot-confirm"), cast).as_primary())
+    if voter.is_entered and voter.has_voted:
+        take_back = callbacks.TakeBackVote(ballot.id, organisation_id)
+        buttons.append(Button(Text("ballot-take-back"), take_back).as_destructive())
+    buttons.append(Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back())
+    return screen(*blocks, buttons=buttons)
 
 
 def show_after_vote(request: Request, ballot: Ballot) -> Screen:
@@ -130,12 +138,17 @@ def _secret_reminder(ballot: Ballot) -> Screen:
 def cast_vote(
     request: Request, ballot: Ballot, acting_for: ActingFor, version: int, choice: callbacks.Choice
 ) -> Screen:
-    """Save a vote and return its receipt. That of a secret vote is the only copy of its code."""
+    """Save a vote and return its receipt.
+
+    The receipt of a secret vote is the only copy of its tracking code, so it is never queued. A
+    reminder without the code is queued in its place.
+    """
     if version != ballot.wording_version:
         card = cards.show_card(request, ballot).prepend(Text("ballot-was-reworded"))
         return replace(card, is_refusal=True)
     receipt = votes.cast_vote(request, ballot, acting_for.organisation_id, choice)
-    meeting, vote = request.store.meetings.get(ballot.meeting_id), receipt.vote
+    meeting = request.store.meetings.get(ballot.meeting_id)
+    vote = receipt.vote
     if vote != receipt.previous:
         _tell_others(request, meeting, ballot, acting_for, receipt)
 
@@ -145,54 +158,62 @@ def cast_vote(
     else:
         key = "ballot-receipt-entered" if acting_for.is_entered else "ballot-receipt"
         text = Text.of(key, choice=views.choice_text(ballot, choice), **values)
-    is_marked = vote.source.is_pressed and not vote.is_own
-    shown = screen(
-        views.lines(text, Text(f"ballot-not-own-{vote.source}") if is_marked else None),
+    receipt_screen = screen(
+        views.lines(text, _NOT_OWN_EXPLANATIONS.get(vote.source)),
         buttons=_list_next_steps(request, meeting, ballot, acting_for),
     )
     if ballot.is_secret:
         key = f"{ballot.id}:{vote.organisation_id}"
         request.queue_receipt(_secret_reminder(ballot), key=key, is_chat_only=True)
-        return replace(shown, has_secret=True)
-    return request.queue_receipt(shown, key=str(vote.tracking_code))
+        return replace(receipt_screen, has_secret=True)
+    return request.queue_receipt(receipt_screen, key=str(vote.tracking_code))
 
 
 def _list_next_steps(
     request: Request, meeting: Meeting, ballot: Ballot, acting_for: ActingFor
-) -> list[Button | None]:
-    ballot, organisation_id = request.store.ballots.get(ballot.id), acting_for.organisation_id
-    buttons: list[Button | None] = []
-    if following := _find_unanswered(request, meeting, acting_for):
-        choose_next = callbacks.Choose(following.id, organisation_id, "")
+) -> list[Button]:
+    """Return the buttons under a receipt."""
+    ballot = request.store.ballots.get(ballot.id)  # an entered vote may have made it final
+    organisation_id = acting_for.organisation_id
+    buttons = []
+    next_ballot = _find_unanswered(request, meeting, acting_for)
+    if next_ballot:
+        choose_next = callbacks.Choose(next_ballot.id, organisation_id, "")
         buttons.append(Button(Text("ballot-next-question"), choose_next).as_primary())
     elif not acting_for.is_entered:
-        voters = list_own_voters(request, ballot, votes.load_accessible_box(request, ballot))
-        waiting = [v for v in voters if v.may_vote and not (v.has_voted or v.is_entered)]
-        buttons += [cards.vote_for_button(ballot, each) for each in waiting]
+        box = votes.load_accessible_box(request, ballot)
+        for voter in list_own_voters(request, ballot, box):
+            if voter.may_vote and not (voter.has_voted or voter.is_entered):
+                buttons.append(cards.vote_for_button(ballot, voter))
     if not (ballot.is_secret or ballot.final_at):
         change = callbacks.Choose(ballot.id, organisation_id, "")
         buttons.append(Button(Text("ballot-change-vote"), change))
     if acting_for.is_entered and meeting.is_remote and ballot.is_open:
-        return [*buttons, Button(Text("call-list-button"), ShowCallList.of(meeting))]
-    return [*buttons, views.card_button(ballot)]
+        buttons.append(Button(Text("call-list-button"), ShowCallList.of(meeting)))
+    else:
+        buttons.append(views.card_button(ballot))
+    return buttons
 
 
 def _list_open_ballots(request: Request, meeting: Meeting, acting_for: ActingFor) -> list[Ballot]:
-    """Return those in which the user's kind of vote can be cast."""
-    return [
-        each
-        for each in request.store.ballots.list_for_meeting(meeting.id)
-        if votes.is_taking_votes(request, meeting, each)
-        and not (acting_for.is_entered and each.is_secret)
-    ]
+    """Return the ballots that take the user's vote now. Staff cannot enter a secret one."""
+    open_ballots = []
+    for ballot in request.store.ballots.list_for_meeting(meeting.id):
+        if acting_for.is_entered and ballot.is_secret:
+            continue
+        if votes.is_taking_votes(request, meeting, ballot):
+            open_ballots.append(ballot)
+    return open_ballots
 
 
 def _find_unanswered(request: Request, meeting: Meeting, acting_for: ActingFor) -> Ballot | None:
     awaited_ids = request.store.votes.list_awaited_ballot_ids(
         meeting.id, acting_for.organisation_id
     )
-    open_ballots = _list_open_ballots(request, meeting, acting_for)
-    return next((each for each in open_ballots if each.id in awaited_ids), None)
+    for ballot in _list_open_ballots(request, meeting, acting_for):
+        if ballot.id in awaited_ids:
+            return ballot
+    return None
 
 
 def _tell_others(
@@ -202,8 +223,12 @@ def _tell_others(
     acting_for: ActingFor,
     receipt: votes.Receipt,
 ) -> None:
-    """A hand in a hall is reported with the minutes instead."""
-    vote, previous = receipt.vote, receipt.previous
+    """Tell an organisation of a vote that staff entered, or a person that theirs was replaced.
+
+    A hand that was entered in a hall is reported with the minutes instead.
+    """
+    vote = receipt.vote
+    previous = receipt.previous
     if acting_for.is_entered and meeting.is_remote:
         has_more = _find_unanswered(request, meeting, acting_for) is not None
         due_at = request.now + NEXT_ENTRY_WAIT if has_more else request.now
@@ -216,39 +241,37 @@ def _tell_others(
 @routes.job(TELL_ENTRIES_JOB)
 def tell_entries(job: JobContext) -> None:
     """Send an organisation one message with all that staff have entered in an absentee vote."""
+    store = job.store
     meeting_id, organisation_id = map(int, job.key.split(":"))
-    entries = [
-        (ballot, vote)
-        for ballot in job.store.ballots.list_for_meeting(meeting_id)
-        if not ballot.cancel_reason
-        and (vote := job.store.votes.load_box(ballot).votes.get(organisation_id))
-        and not vote.source.is_pressed
-    ]
+    entries = _list_entered_votes(job, meeting_id, organisation_id)
     if not entries:
         return
-    meeting, name = (
-        job.store.meetings.get(meeting_id),
-        job.store.organisations.get(organisation_id).name,
-    )
-    answers = (
-        Text.of(
+    meeting = store.meetings.get(meeting_id)
+    name = store.organisations.get(organisation_id).name
+
+    lines = [Text.of("ballot-vote-entered", name=name, count=len(entries))]
+    for ballot, vote in entries:
+        answer = Text.of(
             "ballot-entered-answer",
             number=str(ballot.id),
             question=views.short_question(ballot),
             choice=views.choice_text(ballot, vote.choice),
         )
-        for ballot, vote in entries
-    )
+        lines.append(answer)
     last_ballot, last_vote = max(entries, key=lambda entry: entry[1].at)
-    open_vote = Button(Text("record-open"), callbacks.ShowAbsenteeVote(meeting_id))
+    if len(entries) == 1:
+        button = views.card_button(last_ballot)
+    else:
+        button = Button(Text("record-open"), callbacks.ShowAbsenteeVote(meeting_id))
+    notice = screen(
+        Heading(Text.of("ballot-entered-title", title=meeting.title)),
+        views.lines(*lines),
+        Text("ballot-entered-if-wrong"),
+        buttons=[button],
+    )
     job.notify_all(
-        job.store.copies.list_addressees(Audience([organisation_id])),
-        screen(
-            Heading(Text.of("ballot-entered-title", title=meeting.title)),
-            views.lines(Text.of("ballot-vote-entered", name=name, count=len(entries)), *answers),
-            Text("ballot-entered-if-wrong"),
-            buttons=[open_vote if entries[1:] else views.card_button(last_ballot)],
-        ),
+        store.copies.list_addressees(Audience([organisation_id])),
+        notice,
         kind=VOTE_ENTERED,
         key=job.app.new_ref(),
         about=meeting,
@@ -256,8 +279,22 @@ def tell_entries(job: JobContext) -> None:
     )
 
 
+def _list_entered_votes(
+    job: JobContext, meeting_id: int, organisation_id: int
+) -> list[tuple[Ballot, Vote]]:
+    entries = []
+    for ballot in job.store.ballots.list_for_meeting(meeting_id):
+        if ballot.cancel_reason:
+            continue
+        vote = job.store.votes.load_box(ballot).votes.get(organisation_id)
+        if vote and not vote.source.is_pressed:
+            entries.append((ballot, vote))
+    return entries
+
+
 def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) -> None:
-    question, name = views.short_question(ballot), acting_for.name
+    question = views.short_question(ballot)
+    name = acting_for.name
     text = Text.of("ballot-vote-taken-back", number=str(ballot.id), question=question, name=name)
     request.notify_all(
         request.store.copies.list_addressees(Audience([acting_for.organisation_id])),
@@ -270,16 +307,24 @@ def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) ->
 
 
 def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote) -> None:
-    """Somebody whose vote was not the organisation's own does not learn the new choice."""
+    """Tell the person who pressed the previous vote that it has been replaced.
+
+    They learn the new choice only if their vote was the organisation's own.
+    """
     listings = request.store.listings.list_for(vote.organisation_id)
-    values = {"number": str(ballot.id), "question": views.short_question(ballot)}
-    text = Text.of("ballot-vote-replaced", person=request.actor.name, **values)
-    now = Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice))
+    recipients = [listing for listing in listings if listing.person_id == previous.person_id]
+    replaced = Text.of(
+        "ballot-vote-replaced",
+        person=request.actor.name,
+        number=str(ballot.id),
+        question=views.short_question(ballot),
+    )
+    lines = [replaced]
+    if previous.is_own:
+        lines.append(Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice)))
     request.notify_all(
-        (each for each in listings if each.person_id == previous.person_id),
-        screen(
-            views.lines(text, now if previous.is_own else None), buttons=[views.card_button(ballot)]
-        ),
+        recipients,
+        screen(views.lines(*lines), buttons=[views.card_button(ballot)]),
         kind=VOTE_REPLACED,
         key=request.app.new_ref(),
         about=ballot,
@@ -315,16 +360,20 @@ def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> S
 
 
 def show_absentee_vote(request: Request, absentee_vote: AbsenteeVote) -> Screen:
+    """Show the vote's card through its route, since this package may not import `absentee`."""
     callback = callbacks.ShowAbsenteeVote(absentee_vote.id)
     return request.app.routes[type(callback)].handler(request, callback)
 
 
 def _list_all_voter_ids(request: Request, absentee_vote: AbsenteeVote) -> set[int]:
     questions = request.store.ballots.list_for_meeting(absentee_vote.id)
-    open_ballots = [each for each in questions if each.is_open]
+    open_ballots = [ballot for ballot in questions if ballot.is_open]
     if not open_ballots:
         raise Refusal("ballot-is-not-open")
-    return {id_ for each in open_ballots for id_ in _list_voter_ids(request, each)}
+    voter_ids: set[int] = set()
+    for ballot in open_ballots:
+        voter_ids.update(_list_voter_ids(request, ballot))
+    return voter_ids
 
 
 @routes.button(
@@ -336,7 +385,9 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
         return choose(request, ballot, acting_for, "")
     open_ballots = _list_open_ballots(request, absentee_vote, acting_for)
     if not open_ballots:
-        raise Refusal("ballot-secret-no-entry" if acting_for.is_entered else "ballot-is-not-open")
+        if acting_for.is_entered:
+            raise Refusal("ballot-secret-no-entry")
+        raise Refusal("ballot-is-not-open")
     organisation_id = acting_for.organisation_id
     if len(open_ballots) == 1 and not open_ballots[0].is_secret:
         return choose(request, open_ballots[0], acting_for, "")

@@ -20,6 +20,7 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.parsing.text import name_parser
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.ballots import DAY_WORD_PREFIXES
 
 MAX_NAME_CHARS = 80
 MAX_NOTICE_DAYS = 90
@@ -60,25 +61,28 @@ def picked_body_id(answers: Answers, key: str) -> int:
     return int(answers.get(key) or ASSEMBLY_ID)
 
 
-def _rule(key: str, choices: tuple[str, ...], default: str) -> Question:
+def _rule_question(key: str, choices: tuple[str, ...], default: str) -> Question:
     return questions.choice_question(
         key, tuple(map(str, choices)), default=str(default), tell=Tell.ALWAYS
     )
 
 
-def _days(key: str, least: int, most: int, default: int) -> Question:
+def _days_question(key: str, least: int, most: int, default: int) -> Question:
+    """Build a question that takes a number of days, typed as "14" or "14 days"."""
+    numbers = [str(number) for number in range(least, most + 1)]
+
     def parse(text: str) -> str:
-        number, *unit = text.split() or [""]
-        if number not in map(str, range(least, most + 1)) or not _is_days(unit):
+        words = text.split()
+        if not words or words[0] not in numbers or not _is_days(words[1:]):
             raise Refusal("body-days-shape", least=least, most=most)
-        return number
+        return words[0]
 
     return replace(questions.text_question(key, parse), default=str(default), tell=Tell.ALWAYS)
 
 
 def _is_days(words: list[str]) -> bool:
     """Return whether the words after a number, if any, say "days" and not, say, "weeks"."""
-    return not words or words[-1].casefold().startswith(("дн", "день", "day"))
+    return not words or words[-1].casefold().startswith(DAY_WORD_PREFIXES)
 
 
 _DEFAULTS = Body(name=None)
@@ -92,22 +96,25 @@ BODY_FORM = Form(
             questions.pick_organisation(MEMBERS, many=True, optional=True, tell=Tell.NEVER),
             default=None,
         ),
-        _rule(QUORUM, tuple(QuorumRule), _DEFAULTS.terms.quorum),
-        _rule(
+        _rule_question(QUORUM, tuple(QuorumRule), _DEFAULTS.terms.quorum),
+        _rule_question(
             THRESHOLD,
-            tuple(each for each in Threshold if each is not Threshold.PLURALITY),
+            tuple(threshold for threshold in Threshold if threshold is not Threshold.PLURALITY),
             _DEFAULTS.terms.threshold,
         ),
-        _rule(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
-        _days(NOTICE_DAYS, 0, MAX_NOTICE_DAYS, _DEFAULTS.notice_days),
-        _days(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
-        _rule(LEGAL_FORCE, tuple(LegalForce), _DEFAULTS.terms.legal_force),
+        _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
+        _days_question(NOTICE_DAYS, 0, MAX_NOTICE_DAYS, _DEFAULTS.notice_days),
+        _days_question(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
+        _rule_question(LEGAL_FORCE, tuple(LegalForce), _DEFAULTS.terms.legal_force),
     ),
 )
 
 
 def to_answers(body: Body) -> Answers:
-    """The general assembly has only rules: its name is built in, and its list is the register."""
+    """Return the answers that can be edited.
+
+    The general assembly has only rules: its name is built in, and its list is the register.
+    """
     rules = {
         QUORUM: str(body.terms.quorum),
         THRESHOLD: str(body.terms.threshold),

@@ -6,7 +6,15 @@ from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.bodies import forms, services, views
-from bot.features.assembly.models import ASSEMBLY_ID, Body, Meeting, Member
+from bot.features.assembly.models import (
+    ASSEMBLY_ID,
+    Ballot,
+    BallotSubjectKind,
+    Body,
+    Meeting,
+    Member,
+)
+from bot.features.assembly.operations.ballots import decision_date
 from bot.features.assembly.policies import BODY_POLICY, may_see
 from bot.features.assembly.views import body_name, show_meeting
 from bot.features.home.views import menu_button
@@ -71,35 +79,39 @@ routes = Routes(Permission.READ, section=callbacks.ShowBodies)
 def show_bodies(request: Request) -> Screen:
     bodies = sorted(request.store.bodies.list_all(), key=lambda body: bool(body.cancel_reason))
     participant_count = len(request.store.bodies.list_members(ASSEMBLY_ID))
-    new = Button(Text("body-new"), callbacks.NewBody()).as_primary()
-    return screen(
+    blocks: list[Block] = [
         Heading(Text("bodies")),
         Table(bodies, lambda body: views.list_row(body, participant_count)),
-        Text("bodies-hint") if len(bodies) == 1 else None,
-        buttons=[new if request.actor.is_organiser else None, menu_button()],
-        source=callbacks.ShowBodies(),
-    )
+    ]
+    if len(bodies) == 1:
+        blocks.append(Text("bodies-hint"))
+    buttons = []
+    if request.actor.is_organiser:
+        buttons.append(Button(Text("body-new"), callbacks.NewBody()).as_primary())
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowBodies())
 
 
 @routes.page(callbacks.ShowBody, path="/bodies/{}")
 def show_body(request: Request, body: Body) -> Screen:
-    members, meetings = request.store.bodies.list_members(body.id), _list_meetings(request, body)
-    reason = body.cancel_reason
-    show_meetings = Button(Text("body-meetings"), callbacks.ShowBodyMeetings(body.id))
-    election = Button(Text("body-election"), callbacks.ShowBallot(body.election_id or 0))
-    is_managed = request.actor.is_organiser and not reason
-    return card(
-        request,
-        body,
-        Text.of("body-dissolved-because", reason=reason) if reason else None,
-        _describe_list(request, body, members),
-        views.rules_text(body, sum(member.votes for member in members)),
-        buttons=[
-            *(_staff_buttons(body, meetings, has_members=bool(members)) if is_managed else ()),
-            show_meetings.as_section() if meetings else None,
-            election if body.election_id else None,
-        ],
-    )
+    members = request.store.bodies.list_members(body.id)
+    meetings = _list_meetings(request, body)
+
+    blocks: list[Block] = []
+    if body.cancel_reason:
+        blocks.append(Text.of("body-dissolved-because", reason=body.cancel_reason))
+    blocks.append(_describe_list(request, body, members))
+    blocks.append(views.rules_text(body, sum(member.votes for member in members)))
+
+    buttons = []
+    if request.actor.is_organiser and not body.cancel_reason:
+        buttons += _staff_buttons(body, meetings, has_members=bool(members))
+    if meetings:
+        show_meetings = callbacks.ShowBodyMeetings(body.id)
+        buttons.append(Button(Text("body-meetings"), show_meetings).as_section())
+    if body.election_id is not None:
+        buttons.append(Button(Text("body-election"), callbacks.ShowBallot(body.election_id)))
+    return card(request, body, *blocks, buttons=buttons)
 
 
 def _describe_list(request: Request, body: Body, members: Sequence[Member]) -> Block:
@@ -111,52 +123,57 @@ def _describe_list(request: Request, body: Body, members: Sequence[Member]) -> B
     caption = Text("body-list-edited")
     if body.election_id:
         election = request.store.ballots.get(body.election_id)
-        meeting = request.store.meetings.get(election.meeting_id)
-        held_at = (election.closed_at if meeting.is_remote else None) or meeting.starts_at
-        caption = Text.of("body-list-elected", day=held_at.astimezone(request.app.zone).date())
+        caption = Text.of("body-list-elected", day=decision_date(request, election))
     return Table(members, lambda member: Row(member.name), caption=caption)
 
 
-def _staff_buttons(
-    body: Body, meetings: Sequence[Meeting], *, has_members: bool
-) -> list[Button | None]:
-    elect = Button(Text("body-elect"), callbacks.NewElection(body.id))
-    if not has_members:
-        return [] if body.is_assembly else [elect.as_primary()]
-    last = next((each for each in meetings if not (each.is_remote or each.cancel_reason)), None)
-    return [
-        Button(Text("body-call-meeting"), callbacks.CallMeeting(body.id)).as_primary(),
-        Button(Text("body-repeat-meeting"), callbacks.CopyMeeting(last.id)) if last else None,
-        None if body.is_assembly else elect,
-    ]
+def _staff_buttons(body: Body, meetings: Sequence[Meeting], *, has_members: bool) -> list[Button]:
+    buttons = []
+    if has_members:
+        call_meeting = Button(Text("body-call-meeting"), callbacks.CallMeeting(body.id))
+        buttons.append(call_meeting.as_primary())
+        for meeting in meetings:  # the latest first
+            if not (meeting.is_remote or meeting.cancel_reason):
+                repeat = callbacks.CopyMeeting(meeting.id)
+                buttons.append(Button(Text("body-repeat-meeting"), repeat))
+                break
+    if not body.is_assembly:
+        elect = Button(Text("body-elect"), callbacks.NewElection(body.id))
+        if not has_members:
+            elect = elect.as_primary()
+        buttons.append(elect)
+    return buttons
 
 
 def _list_meetings(request: Request, body: Body) -> list[Meeting]:
-    """Return those of both kinds that the user may see, the latest first."""
+    """Return the body's meetings and absentee votes that the user may see, the latest first."""
     repository = request.store.meetings
-    meetings = [*repository.list_all(is_remote=False), *repository.list_all(is_remote=True)]
-    own = [each for each in meetings if each.body_id == body.id and may_see(request, each)]
-    return sorted(own, key=lambda each: each.starts_at, reverse=True)
+    visible = []
+    for meeting in [*repository.list_all(is_remote=False), *repository.list_all(is_remote=True)]:
+        if meeting.body_id == body.id and may_see(request, meeting):
+            visible.append(meeting)
+    return sorted(visible, key=lambda meeting: meeting.starts_at, reverse=True)
 
 
 @routes.page(callbacks.ShowBodyMeetings, path="/bodies/{}/meetings")
 def show_body_meetings(request: Request, body: Body) -> Screen:
-    numbers = {each.meeting_id: each.number for each in request.store.minutes.list_latest()}
+    editions = request.store.minutes.list_latest()
+    minutes_numbers = {edition.meeting_id: edition.number for edition in editions}
 
     def to_row(meeting: Meeting) -> Row:
-        number = numbers.get(meeting.id)
-        details = [
-            ShortTime(meeting.ends_at if meeting.is_remote else meeting.starts_at, request.now),
-            Text("body-absentee-vote") if meeting.is_remote else None,
-            Text.of("body-meeting-minutes", number=str(number)) if number else None,
-            Status(Text("body-meeting-cancelled"), "bad") if meeting.cancel_reason else None,
-        ]
+        held_at = meeting.ends_at if meeting.is_remote else meeting.starts_at
+        number = minutes_numbers.get(meeting.id)
+        kind = Text("body-absentee-vote") if meeting.is_remote else None
+        minutes = Text.of("body-meeting-minutes", number=str(number)) if number else None
+        status = Status(Text("body-meeting-cancelled"), "bad") if meeting.cancel_reason else None
+        details = [ShortTime(held_at, request.now), kind, minutes, status]
         return Row(meeting.title, details, link=show_meeting(meeting))
 
     meetings = _list_meetings(request, body)
+    content: Block = Table(meetings, to_row) if meetings else Text("body-meetings-none")
     return screen(
         Heading(Text.of("body-meetings-title", name=body_name(body))),
-        Table(meetings, to_row) if meetings else Text("body-meetings-none"),
+        content,
         buttons=[Button(Text("form-back"), callbacks.ShowBody(body.id)).as_back()],
         source=callbacks.ShowBodyMeetings(body.id),
     )
@@ -168,10 +185,14 @@ def submit_body(request: Request, answers: Answers) -> Screen:
     return created(request, BODY, services.add(request, body))
 
 
+def _show_elected_body(request: Request, ballot: Ballot) -> Screen:
+    return show_body(request, BODY.get(request, services.elected_body_id(ballot)))
+
+
 _ELECTION = BallotSubject(
-    show=lambda request, ballot: show_body(request, BODY.get(request, ballot.subject_id or 0)),
+    show=_show_elected_body,
     on_final=services.fill_from_election,
     check_may_open=services.check_may_elect,
 )
 
-FEATURE = routes.feature(BODY, hooks=Feature(ballot_subjects={"body": _ELECTION}))
+FEATURE = routes.feature(BODY, hooks=Feature(ballot_subjects={BallotSubjectKind.BODY: _ELECTION}))

@@ -22,7 +22,9 @@ def selected_keys(ballot: Ballot, choice: str) -> tuple[str, ...]:
 
 
 def choice_from_keys(ballot: Ballot, keys: Iterable[str]) -> str:
-    """Invert `selected_keys`. Marks are sorted, so that their order reveals nothing.
+    """Return the choice that names these keys; the reverse of `selected_keys`.
+
+    Except in a ranking, the marks are sorted, so that their order reveals nothing.
 
     Raises:
         ValueError: If a key is not in `Ballot.keys`.
@@ -31,7 +33,9 @@ def choice_from_keys(ballot: Ballot, keys: Iterable[str]) -> str:
     letters = [ascii_uppercase[ballot.keys.index(key)] for key in keys]
     if len(keys) == 1 and keys[0] in BUILT_IN_CHOICES:
         return keys[0]
-    return "".join(letters if ballot.kind is BallotKind.RANKING else sorted(letters))
+    if ballot.kind is not BallotKind.RANKING:
+        letters.sort()
+    return "".join(letters)
 
 
 def check_choice(ballot: Ballot, choice: str) -> None:
@@ -40,16 +44,17 @@ def check_choice(ballot: Ballot, choice: str) -> None:
         return
     if not choice:
         raise Refusal("ballot-nothing-marked")
-    offered = set(choice) & set(ascii_uppercase[: len(ballot.options)])
+    offered_letters = set(ascii_uppercase[: len(ballot.options)])
+    has_unknown_or_repeated_letter = len(set(choice) & offered_letters) < len(choice)
     is_in_order = ballot.kind is BallotKind.RANKING or list(choice) == sorted(choice)
-    if ballot.is_for_or_against or len(offered) < len(choice) or not is_in_order:
+    if ballot.is_for_or_against or has_unknown_or_repeated_letter or not is_in_order:
         raise Refusal("ballot-no-such-choice")
     if len(choice) > ballot.max_marks:
         raise Refusal("ballot-too-many-marks", most=ballot.max_marks)
 
 
 def winning_options(ballot: Ballot, outcome: Outcome) -> tuple[Option, ...]:
-    """Return the options that won, best first; a single candidate too. None for a motion."""
+    """Return the options that won, best first, a single candidate too. A motion has none."""
     if ballot.is_for_or_against:
         return ballot.options if FOR in outcome.winners else ()
     by_key = {option.key: option for option in ballot.options}

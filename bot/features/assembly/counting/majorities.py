@@ -56,12 +56,15 @@ def apply_body_terms(ballot: Ballot, body_terms: VotingTerms) -> VotingTerms:
 
     Among several options, seats may go by most votes instead, as they always do in a ranking.
     """
-    asked = ballot.terms
-    is_by_most_votes = asked.threshold is Threshold.PLURALITY or ballot.kind is BallotKind.RANKING
+    requested = ballot.terms
+    is_by_most_votes = (
+        requested.threshold is Threshold.PLURALITY or ballot.kind is BallotKind.RANKING
+    )
     if is_by_most_votes and not ballot.is_for_or_against:
         return replace(body_terms, threshold=Threshold.PLURALITY, base=ThresholdBase.PARTICIPATING)
+    # Both enums are declared from the weakest to the strictest.
     return replace(
         body_terms,
-        threshold=max(asked.threshold, body_terms.threshold, key=list(Threshold).index),
-        base=max(asked.base, body_terms.base, key=list(ThresholdBase).index),
+        threshold=max(requested.threshold, body_terms.threshold, key=list(Threshold).index),
+        base=max(requested.base, body_terms.base, key=list(ThresholdBase).index),
     )

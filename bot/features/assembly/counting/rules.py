@@ -34,6 +34,8 @@ _RUN_OFF_OPTIONS = 2
 
 
 class _Ruling(NamedTuple):
+    """The fields of an `Outcome` that apply only if the ballot had a quorum."""
+
     verdict: Verdict
     winners: tuple[str, ...] = ()
     leaders: tuple[str, ...] = ()
@@ -43,13 +45,17 @@ class _Ruling(NamedTuple):
 def count_box(ballot: Ballot, box: BallotBox) -> Outcome:
     """Count a ballot. An organisation takes part if it voted or was in the hall."""
     eligible = len(box.voters)
-    if paper := ballot.paper_count:
+    paper = ballot.paper_count
+    if paper:
         outcome = count_choices(ballot, paper.totals, eligible=eligible, took_part=paper.issued)
         voted = min(outcome.voted, paper.issued - paper.invalid)
         return replace(outcome, voted=voted, invalid=paper.invalid)
-    open_choices = (vote.choice for vote in box.votes.values())
-    choices = Counter(box.secret_choices.values() if ballot.is_secret else open_choices)
-    took_part = sum(each.is_present or each.organisation_id in box.votes for each in box.voters)
+
+    if ballot.is_secret:
+        choices = Counter(box.secret_choices.values())
+    else:
+        choices = Counter(vote.choice for vote in box.votes.values())
+    took_part = sum(entry.is_present or entry.organisation_id in box.votes for entry in box.voters)
     return count_choices(ballot, choices, eligible=eligible, took_part=took_part)
 
 
@@ -66,47 +72,78 @@ def count_choices(
         eligible: Organisations on the roll.
         took_part: Organisations that voted, or were in the hall without voting.
     """
-    terms, voted = ballot.terms, sum(choices.values())
+    terms = ballot.terms
+    voted = sum(choices.values())
     quorum = quorum_needed(terms.quorum, eligible)
-    turnout = Outcome(Verdict.NO_QUORUM, eligible, took_part, quorum, voted)
-    if ballot.is_secret and (took_part if ballot.is_on_paper else voted) < quorum:
-        return turnout
+    outcome = Outcome(Verdict.NO_QUORUM, eligible, took_part, quorum, voted)
+    secret_turnout = took_part if ballot.is_on_paper else voted
+    if ballot.is_secret and secret_turnout < quorum:
+        return outcome
 
-    is_ranking = ballot.kind is BallotKind.RANKING
-    selections = [(selected_keys(ballot, choice), count) for choice, count in choices.items()]
-    tallies, support = dict.fromkeys(ballot.keys, 0), Counter[str]()
-    for keys, count in selections:
-        support.update(dict.fromkeys(keys, count))
-        for key in keys[:1] if is_ranking else keys:
-            tallies[key] += count
-    options = [FOR] if ballot.is_for_or_against else [option.key for option in ballot.options]
+    tallies, mentions = _add_up(ballot, choices)
+    options = _list_option_keys(ballot)
     base = took_part if terms.base is ThresholdBase.PARTICIPATING else eligible
-    outcome = replace(
-        turnout, tallies=tallies, base=base, leader_votes=max(tallies[key] for key in options)
-    )
+    leader_votes = max(tallies[key] for key in options)
+    outcome = replace(outcome, tallies=tallies, base=base, leader_votes=leader_votes)
+    against_all = mentions[AGAINST_ALL]
 
     if ballot.is_for_or_against:
         needed = votes_needed(terms.threshold, base, rival=tallies[AGAINST])
         ruling = _rule_on_motion(tallies, needed)
-    elif not ballot.has_selection:
-        ranked = sorted(((key, tallies[key]) for key in options), key=lambda pair: -pair[1])
-        needed = votes_needed(terms.threshold, base, rival=max(ranked[1][1], support[AGAINST_ALL]))
-        ruling = _choose_one(ranked, needed, terms.threshold, against_all=support[AGAINST_ALL])
-    else:
-        if is_ranking:
-            rankings: dict[Ranking, int] = {
-                tuple((key,) for key in keys): count for keys, count in selections
-            }
-            pairwise = count_preferences(options, rankings)
+    elif ballot.has_selection:
+        if ballot.kind is BallotKind.RANKING:
+            pairwise = count_preferences(options, _to_rankings(ballot, choices))
             outcome = replace(outcome, pairwise=pairwise, order=schulze_order(options, pairwise))
+            threshold = Threshold.PLURALITY
         else:
             outcome = replace(outcome, order=_order_by_marks(options, tallies))
-        threshold = Threshold.PLURALITY if is_ranking else terms.threshold
-        needed = votes_needed(threshold, base, rival=support[AGAINST_ALL])
-        qualified = {key for key in options if support[key] >= needed}
+            threshold = terms.threshold
+        needed = votes_needed(threshold, base, rival=against_all)
+        qualified = {key for key in options if mentions[key] >= needed}
         ruling = _fill_seats(ballot, outcome.order, qualified)
+    else:
+        ranked = Counter({key: tallies[key] for key in options}).most_common()
+        _runner_up, runner_up_votes = ranked[1]
+        needed = votes_needed(terms.threshold, base, rival=max(runner_up_votes, against_all))
+        ruling = _choose_one(ranked, needed, terms.threshold, against_all=against_all)
+
     outcome = replace(outcome, needed=needed)
-    return outcome if took_part < quorum else replace(outcome, **ruling._asdict())
+    if took_part < quorum:
+        return outcome
+    return replace(outcome, **ruling._asdict())
+
+
+def _add_up(ballot: Ballot, choices: Mapping[str, int]) -> tuple[dict[str, int], Counter[str]]:
+    """Return the tally of each of `Ballot.keys`, and the number of votes that mention it.
+
+    The two differ only in a ranking, whose tallies count first preferences.
+    """
+    tallies = dict.fromkeys(ballot.keys, 0)
+    mentions = Counter[str]()
+    for choice, count in choices.items():
+        keys = selected_keys(ballot, choice)
+        for key in set(keys):
+            mentions[key] += count
+        tallied_keys = keys[:1] if ballot.kind is BallotKind.RANKING else keys
+        for key in tallied_keys:
+            tallies[key] += count
+    return tallies, mentions
+
+
+def _list_option_keys(ballot: Ballot) -> list[str]:
+    """Return the keys that can win."""
+    if ballot.is_for_or_against:
+        return [FOR]
+    return [option.key for option in ballot.options]
+
+
+def _to_rankings(ballot: Ballot, choices: Mapping[str, int]) -> dict[Ranking, int]:
+    """Return how many voters cast each ranking. A voter cannot rank two options equally."""
+    rankings: dict[Ranking, int] = {}
+    for choice, count in choices.items():
+        ranking = tuple((key,) for key in selected_keys(ballot, choice))
+        rankings[ranking] = count
+    return rankings
 
 
 def _rule_on_motion(tallies: Mapping[str, int], needed: int) -> _Ruling:
@@ -138,14 +175,18 @@ def _choose_one(
 
 
 def _tie(ranked: Sequence[tuple[str, int]], votes: int) -> _Ruling:
+    """Return a tie between the options with this many `votes`. Those with more are the leaders."""
     leaders = tuple(option for option, option_votes in ranked if option_votes > votes)
     tied = tuple(option for option, option_votes in ranked if option_votes == votes)
     return _Ruling(Verdict.TIE, leaders=leaders, tied=tied)
 
 
 def _order_by_marks(options: Sequence[str], marks: Mapping[str, int]) -> Ranking:
-    levels = sorted({marks[key] for key in options}, reverse=True)
-    return tuple(tuple(key for key in options if marks[key] == level) for level in levels)
+    """Order the options by their marks. Those with equally many share a place."""
+    places = []
+    for mark_count in sorted({marks[key] for key in options}, reverse=True):
+        places.append(tuple(key for key in options if marks[key] == mark_count))
+    return tuple(places)
 
 
 def _fill_seats(ballot: Ballot, order: Ranking, qualified: Collection[str]) -> _Ruling:
@@ -170,16 +211,23 @@ def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:
 
     It keeps only the options that are still in the running, and the seats still to fill.
     """
-    running = {*outcome.leaders, *outcome.tied} or _list_runners_up(ballot, outcome)
-    options = tuple(option for option in ballot.options if option.key in running) or ballot.options
-    seats = min(ballot.seats - len(outcome.winners), len(options)) if running else ballot.seats
-    most_marks = len(options) if ballot.kind is BallotKind.RANKING or not seats else seats
+    options = ballot.options
+    seats = ballot.seats
+    max_marks = ballot.max_marks
+    remaining_keys = {*outcome.leaders, *outcome.tied} or _list_runners_up(ballot, outcome)
+    if remaining_keys:
+        options = tuple(option for option in options if option.key in remaining_keys)
+        seats = min(seats - len(outcome.winners), len(options))
+        if ballot.kind is BallotKind.RANKING or not seats:
+            max_marks = min(max_marks, len(options))
+        else:
+            max_marks = min(max_marks, seats)
     return Ballot(
         question=ballot.correction or ballot.question,
         kind=ballot.kind,
         options=options,
         seats=seats,
-        max_marks=min(ballot.max_marks, most_marks) if running else ballot.max_marks,
+        max_marks=max_marks,
         procedure=ballot.procedure,
         terms=ballot.terms,
         is_procedural=ballot.is_procedural,
@@ -219,13 +267,11 @@ def classify_press(
         return VoteSource.LISTED_LATE
     if listing.power and listing.power.is_expired(today):
         return VoteSource.EXPIRED_POWER
-    if is_organiser and any(
-        vote.is_own
-        and vote.person_id == listing.person_id
-        and vote.organisation_id != entry.organisation_id
-        for vote in votes
-    ):
-        return VoteSource.ORGANISER
+    if is_organiser:
+        for vote in votes:
+            is_for_another = vote.organisation_id != entry.organisation_id
+            if vote.is_own and vote.person_id == listing.person_id and is_for_another:
+                return VoteSource.ORGANISER
     return VoteSource.OWN
 
 
@@ -234,15 +280,20 @@ def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:
 
     Secret votes cannot be told apart, so all of them must be own.
     """
-    own = {id_: vote for id_, vote in box.votes.items() if vote.is_own}
-    if len({vote.person_id for vote in own.values()}) < MIN_DECIDING_PEOPLE:
+    own_votes = {
+        organisation_id: vote for organisation_id, vote in box.votes.items() if vote.is_own
+    }
+    if len({vote.person_id for vote in own_votes.values()}) < MIN_DECIDING_PEOPLE:
         return False
     if ballot.is_secret:
-        return len(own) == len(box.votes)
-    return _effect(count_box(ballot, box)) == _effect(count_box(ballot, replace(box, votes=own)))
+        return len(own_votes) == len(box.votes)
+    with_all_votes = count_box(ballot, box)
+    with_own_votes = count_box(ballot, replace(box, votes=own_votes))
+    return _effect(with_all_votes) == _effect(with_own_votes)
 
 
 def _effect(outcome: Outcome) -> object:
+    """Return what an outcome decides, without its numbers, so that two can be compared."""
     order = outcome.order if outcome.verdict is Verdict.ORDERED else ()
     return outcome.verdict, set(outcome.winners), set(outcome.leaders), set(outcome.tied), order
 

@@ -17,7 +17,9 @@ def count_preferences(options: Sequence[str], rankings: Mapping[Ranking, int]) -
     pairwise = dict.fromkeys(permutations(options, 2), 0)
     for ranking, voters in rankings.items():
         ranks = dict.fromkeys(options, len(ranking))
-        ranks |= {option: rank for rank, group in enumerate(ranking) for option in group}
+        for rank, group in enumerate(ranking):
+            for option in group:
+                ranks[option] = rank
         for first, second in pairwise:
             if ranks[first] < ranks[second]:
                 pairwise[first, second] += voters
@@ -29,17 +31,33 @@ def schulze_order(options: Sequence[str], pairwise: Pairwise) -> Ranking:
 
     Ties are never broken: equal options share a place, in the order of `options`.
     """
-    strength = {
-        (a, b): votes if votes > pairwise[b, a] else 0 for (a, b), votes in pairwise.items()
-    }
-    for via, a, b in permutations(options, 3):
-        strength[a, b] = max(strength[a, b], min(strength[a, via], strength[via, b]))
-    beats = {(a, b) for a, b in strength if strength[a, b] > strength[b, a]}
+    strength = _find_strongest_paths(options, pairwise)
+
+    def is_beaten(option: str, rivals: Sequence[str]) -> bool:
+        return any(
+            strength[rival, option] > strength[option, rival] for rival in rivals if rival != option
+        )
 
     places = []
     remaining = list(options)
     while remaining:
-        unbeaten = tuple(b for b in remaining if not any((a, b) in beats for a in remaining))
+        unbeaten = tuple(option for option in remaining if not is_beaten(option, remaining))
         places.append(unbeaten)
         remaining = [option for option in remaining if option not in unbeaten]
     return tuple(places)
+
+
+def _find_strongest_paths(options: Sequence[str], pairwise: Pairwise) -> Pairwise:
+    """Return the strength of the strongest path from each option to each other one.
+
+    A path is a chain of pairwise wins, and is as strong as its weakest win. This is the
+    Floyd-Warshall algorithm, so `via` must be the outermost loop.
+    """
+    strength = {}
+    for (option, rival), votes in pairwise.items():
+        is_win = votes > pairwise[rival, option]
+        strength[option, rival] = votes if is_win else 0
+    for via, start, end in permutations(options, 3):
+        indirect = min(strength[start, via], strength[via, end])
+        strength[start, end] = max(strength[start, end], indirect)
+    return strength

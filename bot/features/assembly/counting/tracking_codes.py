@@ -5,9 +5,12 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Container
 
+from bot.lib.vocabulary.ballots import CYRILLIC_CODE_LOOKALIKES
+
 _ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 """Crockford's Base32, which has no letters that look like digits."""
-_LOOKALIKES = str.maketrans("OILАВСЕНКМОРТХУ–—‑", "011ABCEHKM0PTXY---")
+_LOOKALIKES = str.maketrans("OIL–—‑", "011---") | CYRILLIC_CODE_LOOKALIKES
+"""What people type by mistake for a code's digits, letters and hyphens."""
 _CODE_CHARS = 12
 _GROUP = "([0-9A-HJKMNP-TV-Z]{4})"
 _WHOLE_CODE = re.compile(_GROUP * 3)
@@ -17,7 +20,10 @@ _CODE_IN_TEXT = re.compile(rf"\b{_GROUP}-{_GROUP}-{_GROUP}\b")
 def make_tracking_code(random_hex: str) -> str:
     """Turn 60 random bits into a code such as "7KQ2-M9XD-04TB"."""
     bits = int(random_hex, 16)
-    code = "".join(_ALPHABET[bits >> shift & 31] for shift in range(0, 60, 5))
+    code = ""
+    for _ in range(_CODE_CHARS):
+        bits, digit = divmod(bits, len(_ALPHABET))
+        code += _ALPHABET[digit]
     return f"{code[:4]}-{code[4:8]}-{code[8:]}"
 
 
@@ -27,7 +33,8 @@ def find_tracking_code(text: str) -> str:
     Case and look-alike letters are forgiven; so are dashes and spaces if the text is only a code.
     """
     text = text.upper().translate(_LOOKALIKES)
-    match = _WHOLE_CODE.fullmatch(re.sub(r"[\W_]", "", text)) or _CODE_IN_TEXT.search(text)
+    without_separators = re.sub(r"[\W_]", "", text)
+    match = _WHOLE_CODE.fullmatch(without_separators) or _CODE_IN_TEXT.search(text)
     return "-".join(match.groups()) if match else ""
 
 
@@ -46,9 +53,14 @@ def mask_tracking_codes(text: str, load_codes: Callable[[], Container[str]]) -> 
     folded = "".join(text[index].upper()[0] for index in positions).translate(_LOOKALIKES)
     if not _WHOLE_CODE.search(folded):
         return text
-    codes, chars = load_codes(), list(text)
+    codes = load_codes()
+    chars = list(text)
     for start in range(len(folded) - _CODE_CHARS + 1):
         if folded[start : start + _CODE_CHARS] in codes:
-            first, last = positions[start], positions[start + _CODE_CHARS - 1]
-            chars[first : last + 1] = ["…", *[""] * (last - first)]
+            first = positions[start]
+            last = positions[start + _CODE_CHARS - 1]
+            # Blank the characters instead of removing them, so that `positions` stay valid.
+            for index in range(first, last + 1):
+                chars[index] = ""
+            chars[first] = "…"
     return "".join(chars)

@@ -24,9 +24,8 @@ DISSENT_FORM = single_question_form("dissent", paragraph_parser(MAX_DISSENT_CHAR
 
 
 def _has_dissent(context: Context, _person_id: int, subject: Subject) -> bool:
-    return bool(
-        list_dissents(context, context.store.ballots.get(subject.id).meeting_id, subject.id)
-    )
+    ballot = context.store.ballots.get(subject.id)
+    return bool(list_dissents(context, ballot.meeting_id, ballot.id))
 
 
 DISSENT = MessageKind("dissent", before_send=_has_dissent)
@@ -43,34 +42,44 @@ _ON_ROLL = Acting(among=_list_roll_ids)
 
 @routes.page(callbacks.ChooseDissent)
 def choose_ballot(request: Request, minutes: Meeting) -> Screen:
-    ballots = [
-        each for each in request.store.ballots.list_for_meeting(minutes.id) if each.opened_at
-    ]
+    all_ballots = request.store.ballots.list_for_meeting(minutes.id)
+    ballots = [ballot for ballot in all_ballots if ballot.opened_at]
+    prompt = Text("dissent-to-which") if ballots else Text("dissent-to-nothing")
+
+    def to_row(ballot: Ballot) -> Row:
+        return Row(ballot.question, link=callbacks.AddDissent(ballot.id, 0))
+
     return screen(
         Heading(Text("dissent-button")),
-        Text("dissent-to-which" if ballots else "dissent-to-nothing"),
-        Table(ballots, lambda each: Row(each.question, link=callbacks.AddDissent(each.id, 0))),
+        prompt,
+        Table(ballots, to_row),
         buttons=[Button(Text("form-back"), show_meeting(minutes)).as_back()],
         source=callbacks.ChooseDissent(minutes.id),
     )
 
 
 def show_ballot(request: Request, ballot: Ballot) -> Screen:
+    """Show the ballot's card through its route, since this package may not import `ballots`."""
     callback = callbacks.ShowBallot(ballot.id)
     return request.app.routes[type(callback)].handler(request, callback)
 
 
 def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> Dissent | None:
-    """Return an organisation's dissent; refuse if it is its own and the user may not touch it.
+    """Return an organisation's dissent, if it has one, after checking that the user may change it.
 
-    Its author may, and whoever could cast its own vote. Staff cannot remove it by listing somebody.
+    A dissent that the organisation wrote itself can be changed by its author, and by whoever could
+    cast the organisation's own vote. So staff cannot remove it by listing somebody new.
+
+    Raises:
+        Refusal: If the user may not change it.
     """
     dissents = list_dissents(request, ballot.meeting_id, ballot.id)
-    dissent = next((each for each in dissents if each.organisation_id == organisation_id), None)
+    dissents_by_organisation = {dissent.organisation_id: dissent for dissent in dissents}
+    dissent = dissents_by_organisation.get(organisation_id)
     if dissent is None or dissent.is_entered or dissent.author_id == request.actor.id:
         return dissent
     box = request.store.votes.load_box(ballot)
-    [entry] = [each for each in box.roll if each.organisation_id == organisation_id]
+    [entry] = [entry for entry in box.roll if entry.organisation_id == organisation_id]
     if find_source(request, box, entry) is not VoteSource.OWN:
         raise Refusal("dissent-is-own", name=dissent.organisation)
     return dissent
@@ -91,8 +100,12 @@ def prefill_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> 
 def save_dissent(
     request: Request, ballot: Ballot, acting_for: ActingFor, answers: Answers
 ) -> Screen:
-    """Save it in place of the organisation's earlier one, and tell its people and the officers."""
-    store, organisation_id = request.store, acting_for.organisation_id
+    """Save a dissent, replacing the organisation's earlier one.
+
+    The organisation's people, the meeting's chair and secretary, and staff are told.
+    """
+    store = request.store
+    organisation_id = acting_for.organisation_id
     _find_changeable(request, ballot, organisation_id)
     dissent = Dissent(
         ballot_id=ballot.id,
@@ -107,7 +120,8 @@ def save_dissent(
     key = request.audit("dissent saved", ballot=ballot.id, organisation=organisation_id)
 
     meeting = store.meetings.get(ballot.meeting_id)
-    officer_ids = filter(None, [meeting.chair_id, meeting.secretary_id])
+    officers = (meeting.chair_id, meeting.secretary_id)
+    officer_ids = [person_id for person_id in officers if person_id is not None]
     audience = Audience([organisation_id], [*officer_ids, *store.organisers.list_ids()])
     notice = screen(
         Heading(Text.of("dissent-notice", question=ballot.question)),

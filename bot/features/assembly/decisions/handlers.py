@@ -7,7 +7,7 @@ from functools import partial
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions import dissents, views
 from bot.features.assembly.decisions.wording import decision_number, decision_text
-from bot.features.assembly.models import ASSEMBLY_ID, Decision
+from bot.features.assembly.models import ASSEMBLY_ID, Decision, LegalForce
 from bot.features.assembly.operations.votes import load_accessible_box
 from bot.features.assembly.views import body_name, show_meeting
 from bot.framework.feature import Feature, merge_features
@@ -17,10 +17,34 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, Row, Screen, Status, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Heading,
+    Row,
+    Screen,
+    Status,
+    Table,
+    Text,
+    screen,
+)
 from bot.lib.reports import spreadsheet_writer
 
 REPEALED_BY = "repealed_by"
+
+_LEGAL_FORCE_LABELS = {
+    LegalForce.ADVISORY: Text("decision-force-advisory"),
+    LegalForce.FOUNDING_PREPARATORY: Text("decision-force-founding_preparatory"),
+    LegalForce.STATUTORY: Text("decision-force-statutory"),
+}
+_EXPORT_COLUMNS = (
+    Text("table-decision-number"),
+    Text("table-decision-date"),
+    Text("table-decision-body"),
+    Text("table-decision-text"),
+    Text("table-decision-repealed-by"),
+)
 
 routes = Routes(Permission.SEE_MEETINGS)
 
@@ -38,9 +62,10 @@ def show_decisions(request: Request) -> Screen:
         link = callbacks.ShowDecision(decision.id)
         return Row(decision_text(decision), [source, repealed], link=link)
 
+    content: Block = Table(decisions, to_row) if decisions else Text("decisions-none")
     return screen(
         Heading(Text("decisions")),
-        Table(decisions, to_row) if decisions else Text("decisions-none"),
+        content,
         buttons=[
             Button(Text("minutes-all"), callbacks.ShowAllMinutes()),
             Button(Text("form-back"), callbacks.ShowBallots()).as_back(),
@@ -52,31 +77,35 @@ def show_decisions(request: Request) -> Screen:
 @routes.page(callbacks.ShowDecision, path="/decisions/{}")
 def show_decision(request: Request, decision: Decision) -> Screen:
     store = request.store
-    ballot, meeting = store.ballots.get(decision.ballot_id), store.meetings.get(decision.meeting_id)
-    repeal = store.decisions.get(decision.repealed_by_id) if decision.repealed_by_id else None
+    ballot = store.ballots.get(decision.ballot_id)
+    meeting = store.meetings.get(decision.meeting_id)
     facts = {
         "decision-body": body_name(store.bodies.get(decision.body_id)),
-        "decision-legal-force": Text(f"decision-force-{ballot.terms.legal_force}"),
-        "decision-repealed-by": decision_number(repeal) if repeal else None,
+        "decision-legal-force": _LEGAL_FORCE_LABELS[ballot.terms.legal_force],
     }
-    extract = Button(Text("decision-extract"), callbacks.GetExtract(ballot.agenda_item_id))
-    back = callbacks.ShowDecisions() if request.has_permission(Permission.READ) else None
+    buttons: list[Button | None] = [
+        Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id)),
+        Button(Text("decision-minutes"), callbacks.ShowMinutes(meeting.id)),
+    ]
+    if store.minutes.find_latest(meeting.id):
+        get_extract = callbacks.GetExtract(ballot.agenda_item_id)
+        buttons.append(Button(Text("decision-extract"), get_extract))
+    if decision.repealed_by_id is not None:
+        repealing = store.decisions.get(decision.repealed_by_id)
+        facts["decision-repealed-by"] = decision_number(repealing)
+        buttons.append(Button(Text("decision-repealing"), callbacks.ShowDecision(repealing.id)))
+    buttons += views.dissent_buttons(request, ballot, load_accessible_box(request, ballot))
+    if request.actor.is_organiser:
+        buttons.append(_repeal_button(request, decision))
+    may_read_register = request.has_permission(Permission.READ)
+    back = callbacks.ShowDecisions() if may_read_register else show_meeting(meeting)
+    buttons.append(Button(Text("form-back"), back).as_back())
     return screen(
         Heading(Text.of("decision-title", number=decision_number(decision))),
         decision_text(decision),
         Facts(facts),
         *views.dissent_blocks(request, ballot),
-        buttons=[
-            Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id)),
-            Button(Text("decision-minutes"), callbacks.ShowMinutes(meeting.id)),
-            extract if store.minutes.find_latest(meeting.id) else None,
-            Button(Text("decision-repealing"), callbacks.ShowDecision(repeal.id))
-            if repeal
-            else None,
-            *views.dissent_buttons(request, ballot, load_accessible_box(request, ballot)),
-            _repeal_button(request, decision) if request.actor.is_organiser else None,
-            Button(Text("form-back"), back or show_meeting(meeting)).as_back(),
-        ],
+        buttons=buttons,
         source=callbacks.ShowDecision(decision.id),
     )
 
@@ -84,22 +113,26 @@ def show_decision(request: Request, decision: Decision) -> Screen:
 def _repeal_button(request: Request, decision: Decision) -> Button | None:
     if decision.repealed_by_id:
         return Button(Text("decision-undo-repeal"), callbacks.UndoRepeal(decision.id))
-    repeal = Button(Text("decision-repeal"), callbacks.RepealDecision(decision.id))
-    return repeal if _list_later(request, decision.id) else None
+    if _list_later_decisions(request, decision.id):
+        return Button(Text("decision-repeal"), callbacks.RepealDecision(decision.id))
+    return None
 
 
-def _list_later(context: Context, decision_id: int) -> dict[int, str]:
-    """Return the later decisions of the same body or of the general assembly, the latest first."""
+def _list_later_decisions(context: Context, decision_id: int) -> dict[int, str]:
+    """Return {id: label} of the decisions that can repeal this one, the latest first.
+
+    Those are the later decisions of the same body or of the general assembly.
+    """
     decision = context.store.decisions.get(decision_id)
-    return {
-        each.id: f"{each.number}/{each.year}: {each.question}"
-        for each in context.store.decisions.list_all()
-        if (each.decided_on, each.id) > (decision.decided_on, decision.id)
-        and each.body_id in {decision.body_id, ASSEMBLY_ID}
-    }
+    labels = {}
+    for other in context.store.decisions.list_all():
+        is_later = (other.decided_on, other.id) > (decision.decided_on, decision.id)
+        if is_later and other.body_id in {decision.body_id, ASSEMBLY_ID}:
+            labels[other.id] = f"{other.number}/{other.year}: {other.question}"
+    return labels
 
 
-REPEAL_FORM = Form("repeal", (pick(REPEALED_BY, subject_options=_list_later),))
+REPEAL_FORM = Form("repeal", (pick(REPEALED_BY, subject_options=_list_later_decisions),))
 
 
 def describe_repeal(request: Request, answers: Answers) -> Text:
@@ -133,24 +166,19 @@ def _save_repeal(request: Request, decision: Decision, repealed_by_id: int | Non
 
 def export_decisions(context: Context, language: Language) -> spreadsheet_writer.Table:
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    decisions = {each.id: each for each in context.store.decisions.list_all()}
-    names = {body.id: body_name(body) for body in context.store.bodies.list_all()}
-    rows = tuple(
-        (
-            str(each.number),
-            each.decided_on,
-            translate(Text.of("as-is", text=names[each.body_id])),
-            translate(decision_text(each)),
-            translate(decision_number(decisions[each.repealed_by_id]))
-            if each.repealed_by_id
-            else "",
-        )
-        for each in decisions.values()
-    )
-    columns = ("number", "date", "body", "text", "repealed-by")
-    header = tuple(translate(Text(f"table-decision-{column}")) for column in columns)
+    decisions = {decision.id: decision for decision in context.store.decisions.list_all()}
+    body_names = {body.id: body_name(body) for body in context.store.bodies.list_all()}
+    rows = []
+    for decision in decisions.values():
+        body = translate(Text.of("as-is", text=body_names[decision.body_id]))
+        text = translate(decision_text(decision))
+        repealed_by = ""
+        if decision.repealed_by_id is not None:
+            repealed_by = translate(decision_number(decisions[decision.repealed_by_id]))
+        rows.append((str(decision.number), decision.decided_on, body, text, repealed_by))
+    header = tuple(translate(column) for column in _EXPORT_COLUMNS)
     title = translate(Text("table-decisions"))
-    return spreadsheet_writer.Table(title, header, rows, context.local_now)
+    return spreadsheet_writer.Table(title, header, tuple(rows), context.local_now)
 
 
 _HOOKS = Feature(exports={"decisions": export_decisions})

@@ -19,31 +19,35 @@ def dissent_text(dissent: Dissent) -> Text:
 
 
 def dissent_blocks(context: Context, ballot: Ballot) -> list[Text]:
-    return [dissent_text(each) for each in list_dissents(context, ballot.meeting_id, ballot.id)]
+    return [
+        dissent_text(dissent) for dissent in list_dissents(context, ballot.meeting_id, ballot.id)
+    ]
 
 
 def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Button]:
-    """Return those of staff, and of whoever acts for an organisation on the ballot's roll.
+    """Return the buttons that add and withdraw a dissent.
 
-    `box` is the user's part of it, from `load_accessible_box`.
+    They are for staff, and for whoever acts for an organisation on the ballot's roll. `box` is the
+    user's part of the ballot box, from `load_accessible_box`.
     """
     roll_ids = {entry.organisation_id for entry in box.roll}
-    own_ids, is_staff = roll_ids & {*request.list_acting_ids()}, request.actor.is_organiser
+    own_ids = roll_ids & set(request.list_acting_ids())
+    is_staff = request.actor.is_organiser
     if not (own_ids or (roll_ids and is_staff)):
         return []
-    withdrawals = [
-        Button(
-            Text.of("dissent-withdraw", name=each.organisation),
-            callbacks.WithdrawDissent(ballot.id, each.organisation_id),
-        )
-        for each in list_dissents(request, ballot.meeting_id, ballot.id)
-        if each.organisation_id in own_ids or (is_staff and each.is_entered)
-    ]
-    return [Button(Text("dissent-button"), callbacks.AddDissent(ballot.id, 0)), *withdrawals]
+    buttons = [Button(Text("dissent-button"), callbacks.AddDissent(ballot.id, 0))]
+    for dissent in list_dissents(request, ballot.meeting_id, ballot.id):
+        if dissent.organisation_id in own_ids or (is_staff and dissent.is_entered):
+            label = Text.of("dissent-withdraw", name=dissent.organisation)
+            withdraw = callbacks.WithdrawDissent(ballot.id, dissent.organisation_id)
+            buttons.append(Button(label, withdraw))
+    return buttons
 
 
 def decision_button(context: Context, ballot: Ballot) -> Button | None:
-    decision = context.store.decisions.find_for_ballot(ballot.id) if ballot.final_at else None
+    if not ballot.final_at:
+        return None
+    decision = context.store.decisions.find_for_ballot(ballot.id)
     if decision is None:
         return None
     label = Text.of("decision-button", number=str(decision.number))

@@ -1,4 +1,4 @@
-"""Words an adopted ballot as a resolution, for the register and the minutes."""
+"""Turns an adopted ballot into the text of a resolution, for the register and the minutes."""
 
 from __future__ import annotations
 
@@ -7,34 +7,24 @@ from collections.abc import Sequence
 
 from bot.features.assembly.models import Decision
 from bot.framework.screen import Text
-
-_QUESTION_START = re.compile(
-    r"(?:(?:в|на|к|о|об|с|по|для|из|за|от)\s+)?(?:кто|кого|кому|кем|что|как|как[а-я]{2,3}|чей|где|когда)\s"
-    r"|(?:do|does|did|is|are|shall|should|will|would|can|could|may|must|has|have|which|what|who|whom"
-    r"|whose|how|when|where|why)\s",
-    re.IGNORECASE,
+from bot.lib.vocabulary.ballots import (
+    LEADING_VERB_PATTERN,
+    QUESTION_START_PATTERN,
+    RESOLUTION_START_PATTERN,
 )
-"""Opening words that make a sentence a question, even without a question mark."""
 
-_RESOLUTION_START = re.compile(
-    r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]", re.IGNORECASE
-)
-"""A Russian resolution begins with an infinitive: «Утвердить», «Не переносить»."""
-
-_STARTS_WITH_VERB = re.compile(
-    r"([а-яё]+[аяеиыу]ть(ся)?|[а-яё]*(вести|нести|влечь)"
-    r"|to|elect|appoint|choose|select|approve|adopt)\s",
-    re.IGNORECASE,
-)
+_QUESTION_START = re.compile(QUESTION_START_PATTERN, re.IGNORECASE)
+_RESOLUTION_START = re.compile(RESOLUTION_START_PATTERN, re.IGNORECASE)
+_STARTS_WITH_VERB = re.compile(LEADING_VERB_PATTERN, re.IGNORECASE)
 
 
 def starts_with_verb(text: str) -> bool:
-    """Return True for «Избрать совет», and False for «Выборы совета» or «О совете»."""
+    """Return whether a text begins as "Elect the council" does, unlike "Council elections"."""
     return bool(_STARTS_WITH_VERB.match(text))
 
 
 def as_statement(question: str) -> str:
-    """Turn a ballot's question into a statement: «Утвердить план?» gives «Утвердить план.».
+    """Turn a ballot's question into a statement: "Approve the plan?" gives "Approve the plan.".
 
     Returns "" if the text can only be read as a question, such as "Who should chair?".
     """

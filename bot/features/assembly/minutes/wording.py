@@ -12,6 +12,7 @@ from bot.features.assembly.models import (
     FOR,
     Ballot,
     BallotKind,
+    BallotSubjectKind,
     Threshold,
     ThresholdBase,
     Verdict,
@@ -45,7 +46,8 @@ def choice_text(ballot: Ballot, choice: str) -> Text:
 
 def is_resolution(result: Result) -> bool:
     """Return whether the ballot decided something, if only some of its seats."""
-    ballot, outcome = result.ballot, result.outcome
+    ballot = result.ballot
+    outcome = result.outcome
     is_decided = bool(outcome.winners) or outcome.verdict is Verdict.ORDERED
     return is_decided and not (ballot.is_procedural or ballot.cancel_reason)
 
@@ -90,14 +92,16 @@ def question_text(ballot: Ballot) -> str:
 
 def resolution_text(result: Result) -> Text:
     """Return the words of a decision, with the options that won in this and earlier rounds."""
-    ballot, outcome = result.ballot, result.outcome
+    ballot = result.ballot
+    outcome = result.outcome
     question = _printed_question(ballot)
     winners = [*result.earlier_winners, *(each.title for each in winning_options(ballot, outcome))]
     if outcome.verdict is Verdict.ORDERED:
         return Text.of("minutes-resolved-order", question=question, order=_order(result))
     if not winners or starts_with_verb(question):
         return resolution(question, winners)
-    key = "minutes-resolved-elect" if ballot.subject_kind == "body" else "resolution-answer"
+    is_election = ballot.subject_kind is BallotSubjectKind.BODY
+    key = "minutes-resolved-elect" if is_election else "resolution-answer"
     return Text.of(key, question=question, winners="; ".join(winners))
 
 
@@ -114,7 +118,8 @@ def numbers_line(result: Result, results: Sequence[Result]) -> Text:
     Args:
         results: Those of the same minutes, among which it may have a next round.
     """
-    ballot, parts = result.ballot, []
+    ballot = result.ballot
+    parts = []
     if is_round(result, results):
         parts.append(Text.of("minutes-round", number=result.round_number))
     has_several_seats = ballot.seats > 1 or bool(result.earlier_winners)
@@ -129,7 +134,8 @@ def numbers_line(result: Result, results: Sequence[Result]) -> Text:
 
 
 def _numbers(result: Result) -> Text:
-    ballot, outcome = result.ballot, result.outcome
+    ballot = result.ballot
+    outcome = result.outcome
     if outcome.is_withheld:
         return Text("minutes-withheld")
     keys = list(ballot.keys)
@@ -159,7 +165,8 @@ def _numbers(result: Result) -> Text:
 
 
 def _verdict_text(result: Result) -> Text:
-    ballot, outcome = result.ballot, result.outcome
+    ballot = result.ballot
+    outcome = result.outcome
     if ballot.cancel_reason:
         return Text.of("minutes-cancelled", reason=ballot.cancel_reason)
     if outcome.verdict is Verdict.NO_QUORUM:
@@ -187,14 +194,16 @@ def _verdict_text(result: Result) -> Text:
 
 def _count_empty_seats(result: Result) -> int:
     """Return the seats for which no option qualified, in a ballot that filled the others."""
-    ballot, outcome = result.ballot, result.outcome
+    ballot = result.ballot
+    outcome = result.outcome
     is_selected = ballot.has_selection and outcome.verdict is Verdict.ADOPTED
     return ballot.seats - len(outcome.winners) if is_selected else 0
 
 
 def _is_majority_in_doubt(result: Result) -> bool:
     """Return whether a reader needs to be told how many votes it took."""
-    terms, outcome = result.ballot.terms, result.outcome
+    terms = result.ballot.terms
+    outcome = result.outcome
     if terms.threshold is Threshold.PLURALITY:
         return False
     is_ordinary = (terms.threshold, terms.base) == (Threshold.MAJORITY, ThresholdBase.PARTICIPATING)

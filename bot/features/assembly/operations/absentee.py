@@ -20,12 +20,14 @@ def shorten(question: str, limit: int = MAX_TITLE_CHARS) -> str:
     text = " ".join(question.split())
     if len(text) <= limit:
         return text
-    return f"{text[: limit - 1].rsplit(' ', 1)[0].rstrip(',.:;—')}…"
+    whole_words = text[: limit - 1].rsplit(" ", 1)[0]
+    return whole_words.rstrip(",.:;—") + "…"
 
 
 def make_title(context: Context, ballots: Sequence[Ballot]) -> str:
     """Name an absentee vote after its first question, in the cluster's language."""
-    first, *others = [ballot for ballot in ballots if not ballot.cancel_reason] or ballots
+    standing = [ballot for ballot in ballots if not ballot.cancel_reason]
+    first, *others = standing or ballots
     title = shorten(first.correction or first.question)
     if not others:
         return title
@@ -34,9 +36,13 @@ def make_title(context: Context, ballots: Sequence[Ballot]) -> str:
 
 
 def sync_with_ballots(context: Context, vote: Meeting) -> None:
-    """Call after a question was added, reworded, cancelled or deleted."""
+    """Update a vote's title, agenda and awaited answers from its ballots.
+
+    Call it after a question was added, reworded, cancelled or deleted.
+    """
     store = context.store
-    vote, ballots = store.meetings.get(vote.id), store.ballots.list_for_meeting(vote.id)
+    vote = store.meetings.get(vote.id)
+    ballots = store.ballots.list_for_meeting(vote.id)
     store.meetings.update(replace(vote, title=make_title(context, ballots)))
     for number, ballot in enumerate(ballots, 1):
         title = shorten(ballot.correction or ballot.question, MAX_ITEM_TITLE_CHARS)

@@ -11,8 +11,10 @@ from bot.framework.request import Context
 
 def find_current(items: Sequence[AgendaItem], meeting: Meeting) -> AgendaItem | None:
     """Return the current item among a meeting's items; None only if the agenda is empty."""
-    current = (item for item in items if item.id == meeting.current_item_id)
-    return next(current, items[0] if items else None)
+    for item in items:
+        if item.id == meeting.current_item_id:
+            return item
+    return items[0] if items else None
 
 
 def make_current(context: Context, meeting: Meeting, item: AgendaItem) -> None:

@@ -19,7 +19,8 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
     correction, and counts for every result that is not final.
     """
     ids = {seat.organisation_id for seat in seats}
-    in_hall_ids = {s.organisation_id for s in list_seats(context, meeting, ids) if s.is_in_hall}
+    seats_before = list_seats(context, meeting, ids)
+    in_hall_ids = {seat.organisation_id for seat in seats_before if seat.is_in_hall}
     seats = [replace(seat, is_present=True, has_left=False) for seat in seats]
     context.store.seats.save(meeting.id, seats)
     arrived_ids = ids - in_hall_ids
@@ -37,7 +38,8 @@ def check_in(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> None:
 
 def set_left(context: Context, meeting: Meeting, seat: Seat) -> None:
     """Note that an organisation has gone. It stays in the ballots that it saw counted."""
-    ids, votes = [seat.organisation_id], context.store.votes
+    ids = [seat.organisation_id]
+    votes = context.store.votes
     context.store.seats.save(meeting.id, [replace(seat, has_left=True)])
     _audit(context, "left the meeting", meeting, ids)
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
@@ -51,12 +53,13 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
     Raises:
         Refusal: If one of the organisations pressed a vote, or took part in a final result.
     """
-    store, ids = context.store, {seat.organisation_id for seat in seats}
+    store = context.store
+    ids = {seat.organisation_id for seat in seats}
     if not ids:
         return
     for ballot in store.ballots.list_for_meeting(meeting.id):
         box = store.votes.load_box(ballot)
-        present = [e for e in box.roll if e.is_present and e.organisation_id in ids]
+        present = [entry for entry in box.roll if entry.is_present and entry.organisation_id in ids]
         if ballot.cancel_reason or not present:
             continue
         for entry in present:
@@ -70,10 +73,13 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
         store.votes.set_presence(ballot.id, ids, is_present=False)
         integrity.commit_votes(context, ballot, (), ids & box.votes.keys())
         ballots.recount(context, ballot)
-    absent = (Seat(s.organisation_id, s.name, s.votes, s.rsvp, s.rsvp_by) for s in seats)
-    store.seats.save(meeting.id, absent)
+    absent_seats = (
+        Seat(seat.organisation_id, seat.name, seat.votes, seat.rsvp, seat.rsvp_by) for seat in seats
+    )
+    store.seats.save(meeting.id, absent_seats)
     _audit(context, "check-in removed", meeting, ids)
 
 
 def _audit(context: Context, action: str, meeting: Meeting, ids: Collection[int]) -> None:
-    context.audit(action, meeting=meeting.id, organisations=" ".join(map(str, sorted(ids))))
+    organisations = " ".join(map(str, sorted(ids)))
+    context.audit(action, meeting=meeting.id, organisations=organisations)

@@ -3,26 +3,35 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms
-from bot.features.assembly.models import Ballot, Meeting, Outcome
+from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
 from bot.features.assembly.operations import integrity
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
+from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
 RESULT_JOB = "send absentee result"
-"""Scheduled, with the absentee vote's id, when one of its ballots is recounted or cancelled."""
+"""The job that announces an absentee vote's result again after a recount or a cancellation."""
 
 
 def count(context: Context, ballot: Ballot) -> Outcome:
     """Count the votes as they stand. Show the outcome only once the ballot is closed."""
     return rules.count_box(ballot, context.store.votes.load_box(ballot))
+
+
+def find_subject(context: Context, ballot: Ballot) -> BallotSubject | None:
+    """Return the hooks of what the ballot decides outside the meeting, if there is such a thing."""
+    if ballot.subject_kind is None:
+        return None
+    return context.app.features.ballot_subjects.get(ballot.subject_kind)
 
 
 def check_is_unfinished(ballot: Ballot) -> None:
@@ -48,13 +57,14 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     check_is_unfinished(ballot)
     if ballot.opened_at:
         raise Refusal("ballot-is-opened")
-    store, meeting = context.store, context.store.meetings.get(ballot.meeting_id)
+    store = context.store
+    meeting = context.store.meetings.get(ballot.meeting_id)
     if meeting.cancel_reason:
         raise Refusal("record-is-cancelled")
     roll = build_roll(context, meeting, ballot)
     if all(entry.is_left_out for entry in roll):
         raise Refusal("ballot-has-no-voters")
-    subject = context.app.features.ballot_subjects.get(ballot.subject_kind or "")
+    subject = find_subject(context, ballot)
     if subject:
         subject.check_may_open(context, ballot)
 
@@ -81,7 +91,9 @@ def close_ballot(context: Context, ballot: Ballot) -> Ballot:
     if ballot.is_on_paper and not ballot.paper_count:
         raise Refusal("ballot-needs-totals")
     meeting = context.store.meetings.get(ballot.meeting_id)
-    closed_at = min(context.now, meeting.ends_at) if meeting.is_remote else context.now
+    closed_at = context.now
+    if meeting.is_remote:  # the closing job may run after the deadline
+        closed_at = min(closed_at, meeting.ends_at)
     context.store.votes.refresh_names(ballot.id)
     return _save_count(context, meeting, replace(ballot, closed_at=closed_at))
 
@@ -92,7 +104,7 @@ def recount(context: Context, ballot: Ballot) -> Ballot:
     Call `check_is_intact` before the correction: the new commitment would cover up a mismatch.
     """
     if not ballot.closed_at:
-        _refresh(context, ballot)
+        _refresh_cards(context, ballot)
         return ballot
     meeting = context.store.meetings.get(ballot.meeting_id)
     _schedule_result(context, meeting)
@@ -104,14 +116,14 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     ballot = replace(ballot, verdict=rules.count_box(ballot, box).verdict)
     context.store.ballots.update(ballot)
     integrity.commit(context, "ballot counted", ballot, "result")
-    _refresh(context, ballot)
+    _refresh_cards(context, ballot)
     is_decided = meeting.is_remote and rules.is_decided_by_own_votes(ballot, box)
     if is_decided and not integrity.find_mismatches(context.store, ballot.id):
         return finalise(context, ballot)
     return ballot
 
 
-def _refresh(context: Context, ballot: Ballot) -> None:
+def _refresh_cards(context: Context, ballot: Ballot) -> None:
     context.refresh_live_cards(callbacks.ShowBallot(ballot.id))
     copies.schedule_posts(context, context.store.meetings.get(ballot.meeting_id))
 
@@ -133,25 +145,43 @@ def finalise(context: Context, ballot: Ballot) -> Ballot:
     if not ballot.verdict:
         raise Refusal("ballot-is-not-counted")
     check_is_intact(context, ballot)
-    store, box = context.store, context.store.votes.load_box(ballot)
+    store = context.store
+    box = context.store.votes.load_box(ballot)
     sha256 = file_sha256(write_ballot_file(ballot, box))
     ballot = replace(ballot, final_at=context.now, file_sha256=sha256)
     store.ballots.update(ballot)
     integrity.commit(context, "ballot final", ballot, "final")
-    _refresh(context, ballot)
+    _refresh_cards(context, ballot)
 
-    if (winners := integrity.list_registered_titles(ballot, box)) is not None:
-        meeting = store.meetings.get(ballot.meeting_id)
-        decided_at = (ballot.closed_at if meeting.is_remote else None) or meeting.starts_at
-        decided_on = decided_at.astimezone(context.app.zone).date()
-        decision_id = store.decisions.add(ballot.id, decided_on, winners)
-        integrity.commit_decision(context, ballot)
-        if milestone := store.action_items.find(ballot.milestone_id or 0):
-            close_milestone(context, milestone, decision_id)
+    _register_decision(context, ballot, box)
     if ballot.subject_kind and not ballot.is_procedural:
         subject = context.app.features.ballot_subjects[ballot.subject_kind]
         subject.on_final(context, ballot, rules.count_box(ballot, box))
     return ballot
+
+
+def _register_decision(context: Context, ballot: Ballot, box: BallotBox) -> None:
+    """Enter a final result in the register, if it is a decision, and close its milestone."""
+    winners = integrity.list_registered_titles(ballot, box)
+    if winners is None:
+        return
+    store = context.store
+    decision_id = store.decisions.add(ballot.id, decision_date(context, ballot), winners)
+    integrity.commit_decision(context, ballot)
+    if ballot.milestone_id is not None:
+        milestone = store.action_items.find(ballot.milestone_id)
+        if milestone:
+            close_milestone(context, milestone, decision_id)
+
+
+def decision_date(context: Context, ballot: Ballot) -> date:
+    """Return the local day on which a remote ballot closed, or on which its meeting began."""
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    if meeting.is_remote and ballot.closed_at:
+        decided_at = ballot.closed_at
+    else:
+        decided_at = meeting.starts_at
+    return decided_at.astimezone(context.app.zone).date()
 
 
 def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
@@ -160,7 +190,7 @@ def cancel_ballot(context: Context, ballot: Ballot, reason: str) -> Ballot:
     ballot = replace(ballot, cancel_reason=reason)
     context.store.ballots.update(ballot)
     context.audit("voting cancelled", ballot=ballot.id)
-    _refresh(context, ballot)
+    _refresh_cards(context, ballot)
     _schedule_result(context, context.store.meetings.get(ballot.meeting_id))
     return ballot
 
@@ -174,27 +204,40 @@ def is_relied_on(context: Context, ballot: Ballot) -> bool:
 
 
 def may_reword(ballot: Ballot) -> bool:
+    """Return whether its words can still change: it is unfinished and has no pressed vote."""
     return not (ballot.is_pressed or ballot.final_at or ballot.cancel_reason)
 
 
 def may_take_wording(ballot: Ballot, edited: Ballot) -> bool:
     """Return whether its words may become those of `edited`.
 
-    Words that say what it will do outside the meeting stay, or the minutes could say one thing and
-    the signature do another: those of its subject's options and, without options, the question.
+    In a ballot with a subject, the words that say what will happen to the subject are fixed.
+    Otherwise the minutes could say one thing and the signature do another. Those words are the
+    options or, if there are none, the question.
     """
-    if ballot.subject_kind and ballot.options:
-        return may_reword(ballot) and edited.options == ballot.options
-    return may_reword(ballot) and edited.keys == ballot.keys and not ballot.subject_kind
+    if not may_reword(ballot):
+        return False
+    if ballot.subject_kind is None:
+        return edited.keys == ballot.keys
+    return bool(ballot.options) and edited.options == ballot.options
 
 
 def _extend_correction(ballot: Ballot, correction: str | None) -> str | None:
-    """People may have voted because of a correction, so from then on it is only added to."""
+    """Return the correction to store, given the one that the editor has typed.
+
+    People may have voted because of the earlier correction. So once a vote is pressed, it stays,
+    and the new one is appended: "earlier → new".
+
+    Raises:
+        Refusal: If such a correction would be removed.
+    """
     earlier = ballot.correction
-    if not (earlier and ballot.is_pressed) or earlier in (correction or ""):
+    if not (earlier and ballot.is_pressed):
         return correction
     if correction is None:
         raise Refusal("ballot-words-are-fixed")
+    if earlier in correction:
+        return correction
     return f"{earlier} → {correction}"
 
 
@@ -229,7 +272,8 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
 
 def prepare_next_round(context: Context, ballot: Ballot) -> Ballot:
     """Return the unsaved round after a counted ballot; raise Refusal if it needs or has none."""
-    outcome, following = count(context, ballot), context.store.ballots.find_next_round(ballot.id)
+    outcome = count(context, ballot)
+    following = context.store.ballots.find_next_round(ballot.id)
     if following or not rules.may_have_next_round(ballot, outcome):
         raise Refusal("ballot-has-no-next-round")
     return rules.next_round(ballot, outcome)

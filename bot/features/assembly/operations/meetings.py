@@ -11,10 +11,10 @@ from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
-M = TypeVar("M", bound=Meeting)
+MeetingT = TypeVar("MeetingT", bound=Meeting)
 
 
-def close_meeting(context: Context, meeting: M) -> M:
+def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     """Fix the roll and count the open ballots, except paper ones. It is safe to repeat."""
     if meeting.closed_at or meeting.cancel_reason:
         return meeting
@@ -31,14 +31,14 @@ def close_meeting(context: Context, meeting: M) -> M:
 
 
 def has_final_result(context: Context, meeting: Meeting) -> bool:
-    """Signed minutes count as one, even if nothing was put to the vote."""
+    """Return whether a ballot is final, or the minutes are signed, even if nothing was voted on."""
     if any(edition.is_signed for edition in context.store.minutes.list_editions(meeting.id)):
         return True
     return any(ballot.final_at for ballot in context.store.ballots.list_for_meeting(meeting.id))
 
 
-def cancel_meeting(context: Context, meeting: M, reason: str) -> M:
-    """Cancel it with all its ballots; raise Refusal if one of them is final."""
+def cancel_meeting(context: Context, meeting: MeetingT, reason: str) -> MeetingT:
+    """Cancel a meeting with all its ballots; raise Refusal if it has a final result."""
     if has_final_result(context, meeting):
         raise Refusal("ballot-is-final")
     for ballot in context.store.ballots.list_for_meeting(meeting.id):
@@ -60,7 +60,7 @@ def is_relied_on(context: Context, meeting: Meeting) -> bool:
 
 
 def delete_meeting(context: Context, meeting: Meeting) -> None:
-    """Delete one that nobody has relied on, with its ballots."""
+    """Delete a meeting that nobody has relied on, with its ballots."""
     for ballot in reversed(context.store.ballots.list_for_meeting(meeting.id)):
         context.store.ballots.delete(ballot.id)
     context.store.meetings.delete(meeting.id)

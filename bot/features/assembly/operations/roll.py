@@ -16,36 +16,44 @@ def list_seats(
 
     Until the meeting is closed they are the body's present members, and whoever has come.
     """
-    stored = context.store.seats.list_for(meeting.id, only_ids)
+    stored_seats = context.store.seats.list_for(meeting.id, only_ids)
     if meeting.closed_at:
-        return stored
-    by_id = {seat.organisation_id: seat for seat in stored}
+        return stored_seats
+    unmatched = {seat.organisation_id: seat for seat in stored_seats}
     seats = []
     for member in context.store.bodies.list_members(meeting.body_id, only_ids):
-        seat = by_id.pop(member.organisation_id, Seat(member.organisation_id, "", votes=False))
-        seats.append(replace(seat, name=member.name, votes=member.votes))
-    seats += [replace(seat, votes=False) for seat in by_id.values() if seat.is_present]
+        seat = unmatched.pop(member.organisation_id, None)
+        if seat is None:
+            seats.append(Seat(member.organisation_id, member.name, votes=member.votes))
+        else:
+            seats.append(replace(seat, name=member.name, votes=member.votes))
+    for seat in unmatched.values():  # these are no longer members
+        if seat.is_present:
+            seats.append(replace(seat, votes=False))
     return sorted(seats, key=lambda seat: seat.name)
 
 
 def build_roll(context: Context, meeting: Meeting, ballot: Ballot) -> list[RollEntry]:
     """Return the roll that a ballot would have if it opened now."""
-    left_out = context.store.organisations.get_many(ballot.left_out_ids).values()
-    # A closed meeting still has a merged organisation under its old id.
-    left_out_ids = {*ballot.left_out_ids, *(each.merged_into_id for each in left_out)}
-    listings = context.store.listings.list_by_organisation()
-    return [
-        RollEntry(
+    left_out_ids = set(ballot.left_out_ids)
+    # A closed meeting still has a merged organisation under its old id, so both ids count.
+    for organisation in context.store.organisations.get_many(ballot.left_out_ids).values():
+        if organisation.merged_into_id is not None:
+            left_out_ids.add(organisation.merged_into_id)
+
+    listings_by_organisation = context.store.listings.list_by_organisation()
+    roll = []
+    for seat in list_seats(context, meeting):
+        if not seat.votes:
+            continue
+        listings = listings_by_organisation.get(seat.organisation_id, ())
+        representative_ids = [listing.person_id for listing in listings if not listing.is_contact]
+        entry = RollEntry(
             seat.organisation_id,
             seat.name,
             is_left_out=seat.organisation_id in left_out_ids,
             is_present=seat.is_in_hall,
-            representative_ids=tuple(
-                listing.person_id
-                for listing in listings.get(seat.organisation_id, ())
-                if not listing.is_contact
-            ),
+            representative_ids=tuple(representative_ids),
         )
-        for seat in list_seats(context, meeting)
-        if seat.votes
-    ]
+        roll.append(entry)
+    return roll

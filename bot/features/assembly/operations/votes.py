@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
 from bot.features.assembly.counting import rules
@@ -27,8 +27,13 @@ from bot.lib.refusal import Refusal
 
 @dataclass(frozen=True)
 class Receipt:
+    """What `cast_vote` has saved."""
+
     vote: Vote
-    """With its choice and tracking code. Of a secret vote this is the only link: never store it."""
+    """The vote, with its choice and tracking code.
+
+    In a secret ballot nothing else links the voter to the choice, so never store it.
+    """
     previous: Vote | None
     """The organisation's vote until now; `vote` itself if the press changed nothing."""
 
@@ -39,10 +44,19 @@ def is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> bool:
     return is_running and ballot.is_open and not ballot.is_on_paper
 
 
-def load_accessible_box(request: Request, ballot: Ballot) -> BallotBox:
-    """Return as much of the box as the user can vote for, which must not be counted.
+def check_is_taking_votes(context: Context, meeting: Meeting, ballot: Ballot) -> None:
+    """Raise Refusal unless representatives can press a vote now."""
+    if ballot.is_on_paper:
+        raise Refusal("ballot-is-on-paper")
+    if not is_taking_votes(context, meeting, ballot):
+        raise Refusal("ballot-is-not-open")
 
-    For a member that is their own organisations, so a vote takes as long in a cluster of any size.
+
+def load_accessible_box(request: Request, ballot: Ballot) -> BallotBox:
+    """Return the part of the ballot box that concerns the user. Never count that part.
+
+    Staff get the whole box. A member gets only their own organisations, so that casting a vote
+    takes equally long in a cluster of any size.
     """
     if request.actor.is_organiser:
         return request.store.votes.load_box(ballot)
@@ -55,7 +69,8 @@ def find_source(request: Request, box: BallotBox, entry: RollEntry) -> VoteSourc
     for listing in request.store.listings.list_for_person(request.actor.id):
         is_theirs = listing.organisation_id == entry.organisation_id
         if is_theirs and request.may_act_for(entry.organisation_id):
-            # Or an organiser could list themselves everywhere, and step down before voting.
+            # Former organisers count too. Otherwise an organiser could list themselves for
+            # every organisation, and step down just before voting.
             is_organiser = request.store.votes.has_been_organiser(
                 listing.person_id, since=listing.listed_at
             )
@@ -79,13 +94,15 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
     meeting = request.store.meetings.get(ballot.meeting_id)
     box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
     entry = _get_voter(box, organisation_id)
-    source, previous = find_source(request, box, entry), box.votes.get(organisation_id)
+    source = find_source(request, box, entry)
+    previous = box.votes.get(organisation_id)
     if source is None:
         raise Refusal("acting-for-nobody")
-    if source.is_pressed and not is_taking_votes(request, meeting, ballot):
-        raise Refusal("ballot-is-on-paper" if ballot.is_on_paper else "ballot-is-not-open")
+    if source.is_pressed:
+        check_is_taking_votes(request, meeting, ballot)
     if ballot.is_secret and source is VoteSource.LISTED_LATE and request.actor.is_organiser:
-        raise Refusal("ballot-secret-no-entry")  # not by listing oneself either
+        # Staff cannot enter a secret vote, and listing themselves must not get around that.
+        raise Refusal("ballot-secret-no-entry")
     if previous:
         _check_is_replaceable(ballot, entry, previous, source)
     if not source.is_pressed:
@@ -93,21 +110,27 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
         return Receipt(request.store.votes.load_box(ballot).votes[organisation_id], previous)
 
     check_choice(ballot, choice)
-    if previous and (previous.choice, previous.source) == (choice, source):
+    if previous and previous.choice == choice and previous.source is source:
         return Receipt(previous, previous)
-    vote = stored = _new_vote(request, organisation_id, choice, source)
+    vote = _new_vote(request, organisation_id, choice, source)
+    _save_pressed_vote(request, meeting, ballot, vote)
+    return Receipt(vote, previous)
+
+
+def _save_pressed_vote(request: Request, meeting: Meeting, ballot: Ballot, vote: Vote) -> None:
+    """Store and journal a vote. The choice of a secret one is stored apart from the voter."""
+    stored = vote
     if ballot.is_secret:
-        request.store.votes.add_secret_choice(ballot.id, str(vote.tracking_code), choice)
+        request.store.votes.add_secret_choice(ballot.id, str(vote.tracking_code), vote.choice)
         stored = replace(vote, choice=UNDISCLOSED, tracking_code=None, salt=None)
     if not ballot.is_pressed:
         request.store.ballots.update(replace(ballot, is_pressed=True))
     request.store.votes.save(ballot.id, [stored])
     integrity.commit_votes(request, ballot, [stored])
     if meeting.is_remote:
-        absentee.update_responses(request, meeting, [organisation_id])
+        absentee.update_responses(request, meeting, [vote.organisation_id])
     else:
-        _check_in_voter(request, meeting, ballot, organisation_id)
-    return Receipt(vote, previous)
+        _check_in_voter(request, meeting, ballot, vote.organisation_id)
 
 
 def _check_is_replaceable(ballot: Ballot, entry: RollEntry, vote: Vote, source: VoteSource) -> None:
@@ -131,40 +154,48 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
     ballots.check_is_unfinished(ballot)
     if ballot.is_secret:
         raise Refusal("ballot-secret-no-entry")
-    store, box = request.store, _load_box(request, ballot)
+    store = request.store
+    box = _load_box(request, ballot)
     meeting = store.meetings.get(ballot.meeting_id)
     source = VoteSource.ENTERED if meeting.is_remote else VoteSource.HAND
-    saved, removed_ids = [], []
+    new_votes = []
+    removed_ids = []
     for organisation_id, choice in choices.items():
-        entry, previous = _get_voter(box, organisation_id), box.votes.get(organisation_id)
+        entry = _get_voter(box, organisation_id)
+        previous = box.votes.get(organisation_id)
         if previous and previous.is_own:
             raise Refusal("ballot-own-vote-stands", name=entry.name)
         if choice is None:
-            removed_ids += [organisation_id] if previous else []
+            if previous:
+                removed_ids.append(organisation_id)
         elif not previous or previous.choice != choice or previous.source.is_pressed:
             check_choice(ballot, choice)
-            saved.append(_new_vote(request, organisation_id, choice, source))
-    if not (saved or removed_ids):
+            new_votes.append(_new_vote(request, organisation_id, choice, source))
+    if not (new_votes or removed_ids):
         return ballot
     if ballot.verdict:
         ballots.check_is_intact(request, ballot)
     store.votes.delete(ballot.id, removed_ids)
-    store.votes.save(ballot.id, saved)
-    integrity.commit_votes(request, ballot, saved, removed_ids)
+    store.votes.save(ballot.id, new_votes)
+    integrity.commit_votes(request, ballot, new_votes, removed_ids)
     if meeting.is_remote:
         absentee.update_responses(request, meeting, choices.keys())
         return ballots.recount(request, ballot)
 
-    voter_ids = {vote.organisation_id for vote in saved}
+    voter_ids = {vote.organisation_id for vote in new_votes}
     store.votes.set_presence(ballot.id, voter_ids, is_present=True)
     ballot = ballots.recount(request, ballot)
-    overlooked = [
-        replace(seat, is_entered=True)
-        for seat in list_seats(request, meeting)
-        if seat.organisation_id in voter_ids and not seat.is_present
-    ]
-    attendance.check_in(request, meeting, overlooked)
+    _check_in_by_hands(request, meeting, voter_ids)
     return ballot
+
+
+def _check_in_by_hands(request: Request, meeting: Meeting, voter_ids: Collection[int]) -> None:
+    """Check in the organisations that raised a hand although nobody had checked them in."""
+    overlooked = []
+    for seat in list_seats(request, meeting):
+        if seat.organisation_id in voter_ids and not seat.is_present:
+            overlooked.append(replace(seat, is_entered=True))
+    attendance.check_in(request, meeting, overlooked)
 
 
 def mark_absent(request: Request, ballot: Ballot, organisation_id: int) -> Ballot:
@@ -175,7 +206,8 @@ def mark_absent(request: Request, ballot: Ballot, organisation_id: int) -> Ballo
     """
     ballots.check_is_unfinished(ballot)
     box = _load_box(request, ballot)
-    entry, vote = _get_voter(box, organisation_id), box.votes.get(organisation_id)
+    entry = _get_voter(box, organisation_id)
+    vote = box.votes.get(organisation_id)
     if vote and vote.source.is_pressed:
         raise Refusal("attendance-has-vote", name=entry.name)
     ballots.check_is_intact(request, ballot)
@@ -196,7 +228,9 @@ def enter_paper_count(request: Request, ballot: Ballot, paper_count: PaperCount)
         raise Refusal("ballot-is-not-open")
     ballots.check_is_intact(request, ballot)
     counted = replace(ballot, paper_count=paper_count)
-    return (ballots.recount if ballot.verdict else ballots.close_ballot)(request, counted)
+    if ballot.verdict:
+        return ballots.recount(request, counted)
+    return ballots.close_ballot(request, counted)
 
 
 def _check_was_opened(ballot: Ballot) -> None:
@@ -218,13 +252,15 @@ def _get_voter(box: BallotBox, organisation_id: int) -> RollEntry:
 
 def _new_vote(request: Request, organisation_id: int, choice: str, source: VoteSource) -> Vote:
     new_ref = request.app.new_ref
-    code, salt = make_tracking_code(new_ref()), new_ref() + new_ref()
+    code = make_tracking_code(new_ref())
+    salt = new_ref() + new_ref()
     return Vote(organisation_id, choice, source, request.actor.id, request.now, code, salt)
 
 
 def _check_in_voter(
     request: Request, meeting: Meeting, ballot: Ballot, organisation_id: int
 ) -> None:
+    """Check in an organisation that pressed a vote in a hall, with the user as its attendee."""
     request.store.votes.set_presence(ballot.id, [organisation_id], is_present=True)
     arrived = [
         replace(seat, attendee_id=request.actor.id, attendee_name=None, attendee_position=None)

@@ -23,10 +23,12 @@ from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
 from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary.ballots import NONE_SUITS_PATTERN
 
 MAX_QUESTION_CHARS = 200
 MAX_OPTION_CHARS = 60
-MIN_OPTIONS, MAX_OPTIONS = 2, 20
+MIN_OPTIONS = 2
+MAX_OPTIONS = 20
 
 QUESTION = "poll_question"
 OPTIONS = "poll_options"
@@ -37,10 +39,7 @@ USUAL = "usual"
 """The answer that stands for `rules.default_deadline`."""
 
 _parse_lines = paragraph_parser(2000)
-_NONE_SUITS = re.compile(
-    r"(мне |нам )?(ни ?(од|как|когда|чего|в од|в как)|не (подход|смо[гж]|мо[гж]))"
-    r"|(none|neither|never|no (date|day))\b"
-)
+_NONE_SUITS = re.compile(NONE_SUITS_PATTERN)
 """Matches the start of a typed option that a poll on dates has anyway."""
 
 
@@ -66,30 +65,41 @@ def _parse_options(text: str, context: ParseContext) -> str:
         raise Refusal("poll-needs-options")
     if len(titles) > MAX_OPTIONS:
         raise Refusal("poll-too-many-options", most=MAX_OPTIONS)
-    if too_long := [title for title in titles if len(title) > MAX_OPTION_CHARS]:
-        raise Refusal("poll-option-too-long", option=too_long[0], longest=MAX_OPTION_CHARS)
+    for title in titles:
+        if len(title) > MAX_OPTION_CHARS:
+            raise Refusal("poll-option-too-long", option=title, longest=MAX_OPTION_CHARS)
     if len({fold_case(title) for title in titles}) < len(titles):
         raise Refusal("poll-same-options")
     return "\n".join(titles)
 
 
 def _convert_dates(titles: list[str], current: Sequence[str], local_now: datetime) -> list[str]:
-    """Return the stored titles of dates if all are dates, and otherwise the titles as typed.
+    """Return the stored titles of dates if all options are dates, or else the titles as typed.
 
-    A date that the poll already has may have passed. A mistyped one is refused rather than turn a
-    poll on dates into another kind.
+    A date that the poll already has is accepted even if it has passed. A typed "none suits" is
+    dropped from a poll on dates, which has that answer built in.
+
+    Raises:
+        Refusal: If a date is mistyped. Accepting it would silently turn a poll on dates into an
+            ordinary one.
     """
     current_dates = current if rules.read_dates(current) else ()
-    dates = {
-        title: title if title in current_dates else read_date(title, local_now)
-        for title in titles
-        if not _NONE_SUITS.match(fold_case(title))
-    }
-    others = [title for title, day in dates.items() if day is None]
-    if dates and not others:
-        return [day for title in titles if (day := dates.get(title))]
-    if others and (rules.read_dates(titles) or (current_dates and len(others) < len(dates))):
-        raise Refusal("poll-bad-date", option=others[0])
+    dates = []
+    other_titles = []
+    for title in titles:
+        if _NONE_SUITS.match(fold_case(title)):
+            continue
+        date_title = title if title in current_dates else read_date(title, local_now)
+        if date_title is None:
+            other_titles.append(title)
+        else:
+            dates.append(date_title)
+
+    if dates and not other_titles:
+        return dates
+    is_meant_as_dates = rules.read_dates(titles) or (current_dates and dates)
+    if other_titles and is_meant_as_dates:
+        raise Refusal("poll-bad-date", option=other_titles[0])
     return titles
 
 
@@ -98,14 +108,17 @@ def _parse_question(text: str, _context: ParseContext) -> str:
 
 
 def _parse_question_with_options(text: str, context: ParseContext) -> Mapping[str, str]:
-    question, *lines = _parse_lines(text).splitlines()
+    """Take the first line as the question, and any further lines as the options."""
+    question, *option_lines = _parse_lines(text).splitlines()
     answers = {QUESTION: _parse_question(question, context)}
-    whole = replace(context, is_whole_answer=True)
-    return answers | {OPTIONS: _parse_options("\n".join(lines), whole)} if lines else answers
+    if option_lines:
+        options_context = replace(context, is_whole_answer=True)
+        answers[OPTIONS] = _parse_options("\n".join(option_lines), options_context)
+    return answers
 
 
 def _display_options(answer: str) -> object:
-    """A text stays a string, which a chat offers for copying."""
+    """Show dates with their weekdays. Other options stay a string, which a chat offers to copy."""
     titles = answer.splitlines()
     if not rules.read_dates(titles):
         return answer
@@ -113,6 +126,7 @@ def _display_options(answer: str) -> object:
 
 
 def _parse_deadline(text: str, context: ParseContext) -> str:
+    """Read a deadline. A date without a time means the end of that working day."""
     if text == USUAL:
         return text
     zone = cast("ZoneInfo", context.now.tzinfo)
@@ -120,6 +134,16 @@ def _parse_deadline(text: str, context: ParseContext) -> str:
         day = parse_future_date(text, context.now, zone)
         text = f"{day:%d.%m.%Y} {rules.END_OF_DAY:%H:%M}"
     return parse_future_datetime(text, context.now, zone).astimezone(UTC).isoformat()
+
+
+def _display_deadline(answer: str) -> Text | datetime:
+    if answer == USUAL:
+        return Text("poll-until-usual")
+    return datetime.fromisoformat(answer)
+
+
+def _is_not_on_dates(answers: Answers) -> bool:
+    return not rules.read_dates(answers.get(OPTIONS, "").splitlines())
 
 
 POLL_FORM = Form(
@@ -134,19 +158,14 @@ POLL_FORM = Form(
             tell=Tell.ALWAYS,
         ),
         pick_body(BODY, tell=Tell.NEVER),
-        replace(
-            questions.switch(SEVERAL, default=False),
-            when=lambda answers: not rules.read_dates(answers.get(OPTIONS, "").splitlines()),
-        ),
+        replace(questions.switch(SEVERAL, default=False), when=_is_not_on_dates),
         Question(
             DEADLINE,
             _parse_deadline,
             choices=(USUAL,),
             label_prefix="poll-until",
             widget=Widget.DATETIME,
-            display=lambda value: (
-                Text("poll-until-usual") if value == USUAL else datetime.fromisoformat(value)
-            ),
+            display=_display_deadline,
             default=USUAL,
             tell=Tell.ALWAYS,
         ),
@@ -166,17 +185,16 @@ def to_answers(poll: Poll) -> Answers:
 
 def from_answers(answers: Answers, local_now: datetime, old: Poll | None = None) -> Poll:
     """Return an unsaved poll or, given `old`, that poll as edited."""
-    titles, deadline = answers[OPTIONS].splitlines(), answers[DEADLINE]
-    is_usual = deadline == USUAL
+    titles = answers[OPTIONS].splitlines()
+    if answers[DEADLINE] == USUAL:
+        closes_at = rules.default_deadline(titles, local_now)
+    else:
+        closes_at = datetime.fromisoformat(answers[DEADLINE])
     poll = Poll(
         body_id=picked_body_id(answers, BODY),
         question=answers[QUESTION],
         allows_several=answers.get(SEVERAL) == YES,
-        closes_at=(
-            rules.default_deadline(titles, local_now)
-            if is_usual
-            else datetime.fromisoformat(deadline)
-        ),
+        closes_at=closes_at,
     )
     if old:
         poll = replace(poll, id=old.id, options=old.options, last_key=old.last_key)

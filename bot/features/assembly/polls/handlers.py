@@ -13,6 +13,7 @@ from bot.features.assembly.polls import forms, rules, services, views
 from bot.features.assembly.polls.models import Poll, PollAnswer
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.callbacks import Callback
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
@@ -44,6 +45,10 @@ def _read_answers(request: Request, answers: Answers, old: Poll | None = None) -
 
 def _save_edit(request: Request, poll: Poll, answers: Answers) -> None:
     services.save(request, poll, _read_answers(request, answers, poll))
+
+
+def _list_scheduled_ids(context: Context) -> list[int]:
+    return [poll.id for poll in context.store.polls.list_all() if poll.is_open(context.now)]
 
 
 POLL = RecordType[Poll](
@@ -78,13 +83,7 @@ POLL = RecordType[Poll](
             services.restore_marks,
         ),
     ),
-    rescheduling=Rescheduling(
-        list_scheduled_ids=lambda context: [
-            each.id
-            for each in context.store.polls.list_all()
-            if each.closes_at > context.now and not each.cancel_reason
-        ]
-    ),
+    rescheduling=Rescheduling(list_scheduled_ids=_list_scheduled_ids),
 )
 
 routes = Routes(Permission.READ)
@@ -93,101 +92,122 @@ routes = Routes(Permission.READ)
 @routes.page(callbacks.ShowPolls, path="/polls")
 def show_polls(request: Request) -> Screen:
     is_staff = request.actor.is_organiser
-    listed = [poll for poll in request.store.polls.list_all() if is_staff or not poll.cancel_reason]
-    new = Button(Text("poll-new"), callbacks.NewPoll()).as_primary()
-    back = Button(Text("form-back"), callbacks.ShowBallots()).as_back()
-    return screen(
+    polls = [poll for poll in request.store.polls.list_all() if is_staff or not poll.cancel_reason]
+    blocks: list[Block] = [
         Heading(Text("polls")),
-        Table(listed, lambda poll: views.list_row(poll, request.now)),
-        None if listed else Text("polls-none"),
-        buttons=[new if is_staff else None, back],
-        source=callbacks.ShowPolls(),
-    )
+        Table(polls, lambda poll: views.list_row(poll, request.now)),
+    ]
+    if not polls:
+        blocks.append(Text("polls-none"))
+    buttons = []
+    if is_staff:
+        buttons.append(Button(Text("poll-new"), callbacks.NewPoll()).as_primary())
+    buttons.append(Button(Text("form-back"), callbacks.ShowBallots()).as_back())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowPolls())
 
 
 @routes.page(callbacks.ShowPoll, path="/polls/{}", allows_email_link=True)
 def show_poll(request: Request, poll: Poll) -> Screen:
+    heading = views.heading(poll)
     if poll.cancel_reason:
         reason = Text.of("poll-cancelled-because", reason=poll.cancel_reason)
-        return card(request, poll, reason, heading=views.heading(poll))
-    answers, is_open = request.store.polls.list_answers(poll.id), poll.is_open(request.now)
-    own = _list_own(request, answers) if is_open else []
-    results, starts = _results_and_best_starts(request, poll, answers)
-    body, is_staff = request.store.bodies.get(poll.body_id), request.actor.is_organiser
-    close = Button(Text("poll-close"), callbacks.ClosePoll(poll.id))
-    show_answers = callbacks.ShowPollAnswers(poll.id)
-    return card(
-        request,
-        poll,
-        None if body.is_assembly else Facts({"label-body": body.name}),
-        views.terms_text(poll) if is_open else Text("poll-is-closed"),
-        *results,
-        None if is_staff and is_open else views.turnout_text(answers),  # else it is in the progress
-        *(Text.of("poll-own", name=each.name, count=len(each.keys)) for each in own),
-        heading=views.heading(poll),
-        has_progress=is_open,
-        buttons=[
-            *(views.option_buttons(poll, own[0]) if len(own) == 1 else _choose_own(poll, own)),
-            close if is_staff and is_open else None,
-            Button(Text("poll-enter" if is_staff and is_open else "poll-answers"), show_answers),
-            *views.meeting_buttons(poll, starts if is_staff and not body.cancel_reason else {}),
-        ],
-    )
+        return card(request, poll, reason, heading=heading)
+    is_open = poll.is_open(request.now)
+    is_staff = request.actor.is_organiser
+    answers = request.store.polls.list_answers(poll.id)
+    own_answers = _list_own_answers(request, answers) if is_open else []
+    results, best_starts = _results_and_best_starts(request, poll, answers)
+    body = request.store.bodies.get(poll.body_id)
+
+    blocks: list[Block] = []
+    if not body.is_assembly:
+        blocks.append(Facts({"label-body": body.name}))
+    blocks.append(views.state_text(poll, request.now))
+    blocks += results
+    if not (is_staff and is_open):  # otherwise the card's progress bar shows the turnout
+        blocks.append(views.turnout_text(answers))
+    for answer in own_answers:
+        blocks.append(Text.of("poll-own", name=answer.name, count=len(answer.keys)))
+
+    buttons = _answering_buttons(poll, own_answers)
+    show_all_answers = callbacks.ShowPollAnswers(poll.id)
+    if is_staff and is_open:
+        buttons.append(Button(Text("poll-close"), callbacks.ClosePoll(poll.id)))
+        buttons.append(Button(Text("poll-enter"), show_all_answers))
+    else:
+        buttons.append(Button(Text("poll-answers"), show_all_answers))
+    if is_staff and not body.cancel_reason:
+        buttons += views.meeting_buttons(poll, best_starts)
+    return card(request, poll, *blocks, heading=heading, has_progress=is_open, buttons=buttons)
 
 
-def _list_own(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
+def _list_own_answers(request: Request, answers: Sequence[PollAnswer]) -> list[PollAnswer]:
     own_ids = {organisation.id for organisation in request.list_own_organisations()}
     return [answer for answer in answers if answer.organisation_id in own_ids]
 
 
-def _choose_own(poll: Poll, own: Sequence[PollAnswer]) -> list[Button]:
-    return [
-        Button(
-            Text.of("poll-answer-for", name=each.name),
-            callbacks.ShowPollFor(poll.id, each.organisation_id),
-        ).as_option()
-        for each in own
-    ]
+def _answering_buttons(poll: Poll, own_answers: Sequence[PollAnswer]) -> list[Button]:
+    """Return the options or, if the user answers for several organisations, a button for each."""
+    if len(own_answers) == 1:
+        return views.option_buttons(poll, own_answers[0])
+    buttons = []
+    for answer in own_answers:
+        label = Text.of("poll-answer-for", name=answer.name)
+        show_options = callbacks.ShowPollFor(poll.id, answer.organisation_id)
+        buttons.append(Button(label, show_options).as_option())
+    return buttons
 
 
 def _results_and_best_starts(
     context: Context, poll: Poll, answers: Sequence[PollAnswer]
-) -> tuple[list[Block | None], dict[int, datetime]]:
+) -> tuple[list[Block], dict[int, datetime]]:
     """Return the results so far and, by key, the dates on which a meeting is worth calling."""
-    bodies, dates = context.store.bodies, rules.option_dates(poll)
+    bodies = context.store.bodies
+    dates = rules.option_dates(poll)
     members = bodies.list_members(poll.body_id) if dates else []
     voter_ids = {member.organisation_id for member in members if member.votes}
-    quorum = (
-        quorum_needed(bodies.get(poll.body_id).terms.quorum, len(voter_ids)) if voter_ids else 0
+    quorum = 0
+    if voter_ids:
+        quorum = quorum_needed(bodies.get(poll.body_id).terms.quorum, len(voter_ids))
+    voter_counts = Counter[int]()
+    for answer in answers:
+        if answer.organisation_id in voter_ids:
+            voter_counts.update(answer.keys)
+
+    quorate_keys = [key for key in dates if 0 < quorum <= voter_counts[key]]
+    results: list[Block] = [views.result_bars(poll, answers, quorate_keys)]
+    if quorum:
+        results.append(Text.of("poll-quorum", quorum=quorum))
+    starts = rules.best_meeting_starts(
+        poll, voter_counts, quorum=quorum, local_now=context.local_now
     )
-    counts = Counter(
-        key for each in answers if each.organisation_id in voter_ids for key in each.keys
-    )
-    quorate_keys = [key for key in dates if 0 < quorum <= counts[key]]
-    starts = rules.best_meeting_starts(poll, counts, quorum=quorum, local_now=context.local_now)
-    bars = views.result_bars(poll, answers, quorate_keys)
-    return [bars, Text.of("poll-quorum", quorum=quorum) if quorum else None], starts
+    return results, starts
 
 
 @routes.page(callbacks.ShowPollFor, path="/polls/{}/answers/{}", allows_email_link=True)
 def show_poll_for(request: Request, poll: Poll, organisation_id: int) -> Screen:
     """Show one organisation's options, to staff or to somebody who answers for several."""
     answers = request.store.polls.list_answers(poll.id)
-    own_ids = [each.organisation_id for each in _list_own(request, answers)]
+    own_ids = [answer.organisation_id for answer in _list_own_answers(request, answers)]
     may_answer = organisation_id in services.list_answerable(request, poll, answers)
     if not may_answer or own_ids == [organisation_id]:
         return show_poll(request, poll)
-    answer = next(each for each in answers if each.organisation_id == organisation_id)
-    is_own = organisation_id in own_ids
-    back = (callbacks.ShowPoll if is_own else callbacks.ShowPollAnswers)(poll.id)
-    return screen(
+
+    answer = next(answer for answer in answers if answer.organisation_id == organisation_id)
+    blocks: list[Block] = [
         Heading(views.heading(poll)),
         Text.of("poll-answer-of", name=answer.name, answer=views.marks_text(poll, answer.keys)),
-        *(
-            _results_and_best_starts(request, poll, answers)[0]
-            if is_own
-            else [Text("acting-entered")]
-        ),
+    ]
+    back: Callback
+    if organisation_id in own_ids:
+        results, _best_starts = _results_and_best_starts(request, poll, answers)
+        blocks += results
+        back = callbacks.ShowPoll(poll.id)
+    else:
+        blocks.append(Text("acting-entered"))
+        back = callbacks.ShowPollAnswers(poll.id)
+    return screen(
+        *blocks,
         buttons=[*views.option_buttons(poll, answer), Button(Text("form-back"), back).as_back()],
         source=callbacks.ShowPollFor(poll.id, organisation_id),
     )
@@ -198,18 +218,18 @@ def show_answers(request: Request, poll: Poll) -> Screen:
     """List every organisation that was asked. For staff, a row opens the options to enter."""
     answers = [] if poll.cancel_reason else request.store.polls.list_answers(poll.id)
     is_staff = request.actor.is_organiser
-    open_ids = services.list_answerable(request, poll, answers) if is_staff else set()
-    entered_ids = {
-        each.organisation_id for each in responses.list_for(request, poll) if each.is_entered
-    }
+    enterable_ids = services.list_answerable(request, poll, answers) if is_staff else set()
+    all_responses = responses.list_for(request, poll)
+    entered_ids = {response.organisation_id for response in all_responses if response.is_entered}
 
     def to_row(answer: PollAnswer) -> Row:
-        id_, marks = answer.organisation_id, views.marks_text(poll, answer.keys)
-        return Row(
-            answer.name,
-            [Text.of("poll-entered", answer=marks) if id_ in entered_ids else marks],
-            link=callbacks.ShowPollFor(poll.id, id_) if id_ in open_ids else None,
-        )
+        marks = views.marks_text(poll, answer.keys)
+        if answer.organisation_id in entered_ids:
+            marks = Text.of("poll-entered", answer=marks)
+        link = None
+        if answer.organisation_id in enterable_ids:
+            link = callbacks.ShowPollFor(poll.id, answer.organisation_id)
+        return Row(answer.name, [marks], link=link)
 
     return screen(
         Heading(views.heading(poll)),
@@ -220,8 +240,10 @@ def show_answers(request: Request, poll: Poll) -> Screen:
 
 
 def _list_asked_ids(request: Request, poll: Poll) -> list[int]:
+    if poll.cancel_reason:
+        raise Refusal("record-is-cancelled")
     if not poll.is_open(request.now):
-        raise Refusal("record-is-cancelled" if poll.cancel_reason else "poll-is-closed")
+        raise Refusal("poll-is-closed")
     return [answer.organisation_id for answer in request.store.polls.list_answers(poll.id)]
 
 
@@ -240,26 +262,26 @@ def answer_poll(
 
 @routes.button(callbacks.ClosePoll, permission=Permission.MANAGE, refresh=show_poll)
 def close_poll(request: Request, poll: Poll) -> Screen:
-    """A later deadline opens it again, so there is nothing to confirm."""
+    """Close the poll now. That needs no confirmation, since a later deadline opens it again."""
     if poll.is_open(request.now):
         services.close(request, poll)
     return replace(show_poll(request, POLL.get(request, poll.id)), edit_in_place=True)
 
 
 def describe_sending(request: Request, answers: Answers) -> Text:
+    """Say how many will be asked and until when, and whether the options were read as dates."""
     poll = forms.from_answers(answers, request.local_now)
-    ids = services.list_member_ids(request, poll.body_id)
-    titles = [option.title for option in poll.options]
-    others = [title for title in titles if not forms.read_date(title, request.local_now)]
-    is_mixed = 0 < len(others) < len(titles) and not rules.option_dates(poll)
-    lines = (
-        Text.of("poll-preview", count=len(ids)),
-        views.terms_text(poll),
-        *([Text("poll-on-dates")] if rules.option_dates(poll) else []),
-        *([Text.of("poll-not-a-date", option=others[0])] if is_mixed else []),
-        *unreachable_lines(request, ids),
-    )
-    return Text.of("lines", lines=lines)
+    member_ids = services.list_member_ids(request, poll.body_id)
+    lines = [Text.of("poll-preview", count=len(member_ids)), views.terms_text(poll)]
+    if rules.option_dates(poll):
+        lines.append(Text("poll-on-dates"))
+    else:
+        titles = [option.title for option in poll.options]
+        not_dates = [title for title in titles if not forms.read_date(title, request.local_now)]
+        if 0 < len(not_dates) < len(titles):
+            lines.append(Text.of("poll-not-a-date", option=not_dates[0]))
+    lines += unreachable_lines(request, member_ids)
+    return Text.of("lines", lines=tuple(lines))
 
 
 @routes.form(
@@ -280,7 +302,9 @@ def start_from_command(request: Request, payload: str) -> Screen:
         return open_form_with_defaults(request, forms.POLL_FORM)
     open_form_with_defaults(request, forms.POLL_FORM, answers={forms.DEADLINE: forms.USUAL})
     draft = find_open_draft(request)
-    return handle_answer(request, draft, payload) if draft else show_polls(request)
+    if draft is None:
+        return show_polls(request)
+    return handle_answer(request, draft, payload)
 
 
 @routes.job(services.CLOSING_JOB)

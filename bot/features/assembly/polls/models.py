@@ -12,9 +12,9 @@ NONE_SUITS = 0
 @dataclass(frozen=True)
 class PollOption:
     key: int
-    """From 1; never given to another option of the same poll."""
+    """Its number, from 1. No other option of the same poll ever gets it."""
     title: str
-    """For a date, "10.03.2026" or "10.03.2026 15:00" in the cluster's time zone."""
+    """Its text. A date is "10.03.2026" or "10.03.2026 15:00", in the cluster's time zone."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -26,7 +26,7 @@ class Poll:
     last_key: int = 0
     """The greatest key that an option has ever had."""
     allows_several: bool = False
-    """A poll on dates allows several answers in any case."""
+    """Whether several options can be marked. A poll on dates allows that in any case."""
     closes_at: datetime
     cancel_reason: str | None = None
 
@@ -54,6 +54,6 @@ class PollAnswer:
     organisation_id: int
     name: str
     keys: frozenset[int]
-    """Empty until it answers."""
+    """The keys of the marked options; empty until it answers."""
     dropped: DroppedAnswer | None = None
-    """Kept until it answers again, in case the edit is undone."""
+    """The answer before an edit took marks from it. It is kept until it answers again."""

@@ -6,7 +6,6 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta, tzinfo
-from itertools import zip_longest
 
 from bot.features.assembly.polls.models import NONE_SUITS, DroppedAnswer, Poll, PollOption
 from bot.lib.parsing.text_folding import fold_case
@@ -15,13 +14,18 @@ from bot.lib.refusal import Refusal
 DURATION = timedelta(days=7)
 DEFAULT_MEETING_TIME = time(10)
 MIN_MISTYPED_LETTERS = 5
-"""In a shorter word one letter changes the meaning, as from «июне» to «июле»."""
+"""How long a word must be for one replaced letter to count as a typo.
+
+In a shorter word it changes the meaning, as from «июне» ("June") to «июле» ("July").
+"""
 END_OF_DAY = time(18)
 
 
 def date_title(day: date) -> str:
     """Return the stored title of a date, or of a datetime in the cluster's time zone."""
-    return f"{day:%d.%m.%Y %H:%M}" if isinstance(day, datetime) else f"{day:%d.%m.%Y}"
+    if isinstance(day, datetime):
+        return f"{day:%d.%m.%Y %H:%M}"
+    return f"{day:%d.%m.%Y}"
 
 
 def read_date_title(title: str) -> date | None:
@@ -36,8 +40,13 @@ def read_date_title(title: str) -> date | None:
 
 def read_dates(titles: Sequence[str]) -> list[date]:
     """Return the date of each title; [] unless all are dates."""
-    dates = [day for title in titles if (day := read_date_title(title))]
-    return dates if len(dates) == len(titles) else []
+    dates = []
+    for title in titles:
+        day = read_date_title(title)
+        if day is None:
+            return []
+        dates.append(day)
+    return dates
 
 
 def option_dates(poll: Poll) -> dict[int, date]:
@@ -52,18 +61,25 @@ def takes_several(poll: Poll) -> bool:
 
 def list_keys(poll: Poll) -> list[int]:
     """Return the keys of everything that can be marked, in the order of the buttons."""
-    return [option.key for option in poll.options] + ([NONE_SUITS] if option_dates(poll) else [])
+    keys = [option.key for option in poll.options]
+    if option_dates(poll):
+        keys.append(NONE_SUITS)
+    return keys
 
 
 def to_instant(day: date, default: time, zone: tzinfo | None) -> datetime:
-    return datetime.combine(day, day.time() if isinstance(day, datetime) else default, zone)
+    """Return an option's date as a moment in `zone`, at the `default` time if it names none."""
+    time_of_day = day.time() if isinstance(day, datetime) else default
+    return datetime.combine(day, time_of_day, zone)
 
 
 def default_deadline(titles: Sequence[str], local_now: datetime) -> datetime:
     """Return when a poll sent now closes: in a week, or once its last date has passed."""
+    in_a_week = to_instant(local_now.date() + DURATION, END_OF_DAY, local_now.tzinfo)
     ends = [to_instant(day, END_OF_DAY, local_now.tzinfo) for day in read_dates(titles)]
-    latest = to_instant(local_now.date() + DURATION, END_OF_DAY, local_now.tzinfo)
-    return min(latest, max((end for end in ends if end > local_now), default=latest))
+    if ends and max(ends) > local_now:
+        return min(in_a_week, max(ends))
+    return in_a_week
 
 
 def updated_marks(
@@ -78,43 +94,73 @@ def updated_marks(
         raise Refusal("poll-no-such-option")
     if not is_ticked:
         return marks - {key}
-    is_exclusive = key == NONE_SUITS or not takes_several(poll)
-    return frozenset({key}) if is_exclusive else marks - {NONE_SUITS} | {key}
+    if key == NONE_SUITS or not takes_several(poll):
+        return frozenset({key})
+    return (marks - {NONE_SUITS}) | {key}
 
 
 def with_options(poll: Poll, titles: Sequence[str]) -> Poll:
     """Return the poll with these options. One that stays, or has a typo mended, keeps its key."""
-    old_keys = {fold_case(option.title): option.key for option in poll.options}
-    kept = [old_keys.pop(fold_case(title), None) for title in titles]
-    options, last_key = [], poll.last_key
-    for title, kept_key in zip(titles, kept, strict=True):
-        mistyped = [old for old in old_keys if _is_typo(old, fold_case(title))]
-        key = kept_key or (old_keys.pop(mistyped[0]) if len(mistyped) == 1 else last_key + 1)
+    unmatched_keys = {fold_case(option.title): option.key for option in poll.options}
+    # Match the unchanged titles first, so that none of them is taken for a typo of another.
+    unchanged_keys = [unmatched_keys.pop(fold_case(title), None) for title in titles]
+    options = []
+    last_key = poll.last_key
+    for title, unchanged_key in zip(titles, unchanged_keys, strict=True):
+        mistyped = [old for old in unmatched_keys if _is_typo(old, fold_case(title))]
+        if unchanged_key is not None:
+            key = unchanged_key
+        elif len(mistyped) == 1:
+            key = unmatched_keys.pop(mistyped[0])
+        else:
+            key = last_key + 1
         last_key = max(last_key, key)
         options.append(PollOption(key, title))
     return replace(poll, options=tuple(options), last_key=last_key)
 
 
 def _is_typo(old: str, new: str) -> bool:
-    """Return whether one word differs by one character or a swap of two, and no digit does."""
-    old_words, new_words = old.split(), new.split()
-    pairs = [(a, b) for a, b in zip(old_words, new_words, strict=False) if a != b]
-    if len(old_words) != len(new_words) or len(pairs) != 1:
+    """Return whether two titles differ only by a typo in one word that has no digits."""
+    old_words = old.split()
+    new_words = new.split()
+    if len(old_words) != len(new_words):
         return False
-    [(a, b)] = pairs
-    if any(map(str.isdigit, a + b)):
+    changes = []
+    for old_word, new_word in zip(old_words, new_words, strict=True):
+        if old_word != new_word:
+            changes.append((old_word, new_word))
+    if len(changes) != 1:
         return False
-    is_long = len(a) >= MIN_MISTYPED_LETTERS
-    start = next(index for index, (x, y) in enumerate(zip_longest(a, b)) if x != y)
-    a, b = a[start:], b[start:]
-    is_swap = a == b[1::-1] + b[2:]
-    return is_swap or a[1:] == b or a == b[1:] or (is_long and a[1:] == b[1:])
+    [(old_word, new_word)] = changes
+    if any(char.isdigit() for char in old_word + new_word):
+        return False
+    return _differ_by_one_slip(old_word, new_word)
+
+
+def _differ_by_one_slip(old: str, new: str) -> bool:
+    """Return whether one letter was added, removed or replaced, or two neighbours were swapped."""
+    old_rest = old
+    new_rest = new
+    while old_rest and new_rest and old_rest[0] == new_rest[0]:  # skip what they have in common
+        old_rest = old_rest[1:]
+        new_rest = new_rest[1:]
+    is_added = old_rest == new_rest[1:]
+    is_removed = old_rest[1:] == new_rest
+    is_replaced = old_rest[1:] == new_rest[1:] and len(old) >= MIN_MISTYPED_LETTERS
+    is_swapped = old_rest == new_rest[1:2] + new_rest[:1] + new_rest[2:]
+    return is_added or is_removed or is_replaced or is_swapped
 
 
 def surviving_marks(old: Poll, new: Poll, marks: frozenset[int]) -> frozenset[int]:
-    """Return what is left of an answer after an edit. "None suits" says nothing of a new date."""
-    kept = marks & set(list_keys(new))
-    return kept - {NONE_SUITS} if new.last_key > old.last_key else kept
+    """Return what is left of an answer after an edit.
+
+    "None suits" is lost if the edit adds a date, since that date may suit.
+    """
+    surviving = marks & set(list_keys(new))
+    has_new_option = new.last_key > old.last_key
+    if has_new_option:
+        return surviving - {NONE_SUITS}
+    return surviving
 
 
 def folded_titles(poll: Poll) -> dict[int, str]:
@@ -126,8 +172,10 @@ def restored_marks(poll: Poll, dropped: DroppedAnswer) -> frozenset[int]:
     titles = folded_titles(poll)
     if dropped.marked:
         return frozenset(key for key, title in titles.items() if title in dropped.marked)
-    has_no_new_date = option_dates(poll) and {*titles.values()} <= {*dropped.offered}
-    return frozenset({NONE_SUITS} if has_no_new_date else ())
+    # The answer was "None suits", which applies again if all present dates were offered then.
+    if option_dates(poll) and set(titles.values()) <= set(dropped.offered):
+        return frozenset({NONE_SUITS})
+    return frozenset()
 
 
 def best_meeting_starts(
@@ -138,14 +186,13 @@ def best_meeting_starts(
     Args:
         voter_counts: By key, how many organisations that count for the quorum have marked it.
     """
-    starts = {
-        key: to_instant(day, DEFAULT_MEETING_TIME, local_now.tzinfo)
-        for key, day in option_dates(poll).items()
-    }
-    ahead = [key for key, start in starts.items() if voter_counts.get(key) and start > local_now]
-    ahead.sort(key=lambda key: -voter_counts[key])
-    return {
-        key: starts[key]
-        for key in ahead
-        if voter_counts[key] >= min(quorum, voter_counts[ahead[0]])
-    }
+    starts = {}
+    for key, day in option_dates(poll).items():
+        start = to_instant(day, DEFAULT_MEETING_TIME, local_now.tzinfo)
+        if voter_counts.get(key) and start > local_now:
+            starts[key] = start
+    if not starts:
+        return {}
+    best_first = sorted(starts, key=lambda key: -voter_counts[key])
+    enough = min(quorum, voter_counts[best_first[0]])
+    return {key: starts[key] for key in best_first if voter_counts[key] >= enough}

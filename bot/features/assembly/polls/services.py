@@ -1,4 +1,7 @@
-"""Saving, answering and closing a poll. Its notice, reminders and call list are the platform's."""
+"""Saving, answering and closing a poll.
+
+Its notice, reminders and call list come from `bot.framework.records`.
+"""
 
 from __future__ import annotations
 
@@ -58,20 +61,26 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
     An open one asks its body's present members, and again those whose answer the edit removed.
     Such an answer returns with its option, unless the organisation has answered since.
     """
-    repository, is_open = context.store.polls, poll.is_open(context.now)
-    old_answers = {each.organisation_id: each for each in repository.list_answers(poll.id)}
-    given = {each.organisation_id: each for each in responses.list_for(context, poll)}
-    asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_answers)
-    answers = {
-        id_: _carry_over(context, old, poll, old_answers[id_], given.get(id_))
-        if id_ in old_answers
-        else PollAnswer(id_, "", frozenset())
-        for id_ in asked_ids
+    repository = context.store.polls
+    is_open = poll.is_open(context.now)
+    old_answers = {answer.organisation_id: answer for answer in repository.list_answers(poll.id)}
+    old_responses = {
+        response.organisation_id: response for response in responses.list_for(context, poll)
     }
+    asked_ids = list_member_ids(context, poll.body_id) if is_open else list(old_answers)
+    answers = []
+    for organisation_id in asked_ids:
+        old_answer = old_answers.get(organisation_id)
+        if old_answer is None:
+            answers.append(PollAnswer(organisation_id, "", frozenset()))
+        else:
+            response = old_responses.get(organisation_id)
+            answers.append(_carry_over(context, old, poll, old_answer, response))
     repository.update(poll)
-    repository.replace_answers(poll.id, answers.values())
-    answered_ids = {id_ for id_, each in answers.items() if each.keys}
-    context.store.responses.clear(Subject.of(poll), {*old_answers, *answers} - answered_ids)
+    repository.replace_answers(poll.id, answers)
+
+    answered_ids = {answer.organisation_id for answer in answers if answer.keys}
+    context.store.responses.clear(Subject.of(poll), {*old_answers, *asked_ids} - answered_ids)
     if is_open:
         responses.ask(context, poll, asked_ids, poll.closes_at)
         context.store.jobs.schedule(CLOSING_JOB, str(poll.id), poll.closes_at)
@@ -84,15 +93,23 @@ def save(context: Context, old: Poll, poll: Poll) -> None:
 def _carry_over(
     context: Context, old: Poll, poll: Poll, answer: PollAnswer, response: Response | None
 ) -> PollAnswer:
-    """Return an answer under the edited options. One that returns counts as given again."""
-    keys, dropped = rules.surviving_marks(old, poll, answer.keys), answer.dropped
+    """Return an organisation's answer under the edited options.
+
+    Marks that the edit removes are remembered in `dropped`. Marks that an earlier edit removed come
+    back with their options, and the organisation then counts as having answered again.
+    """
+    keys = rules.surviving_marks(old, poll, answer.keys)
+    dropped = answer.dropped
     if dropped:
         keys |= rules.restored_marks(poll, dropped)
         if keys and not answer.keys:
             _restore_response(context, poll, answer.organisation_id, dropped)
-        is_whole = dropped.marked and len(keys) >= len(dropped.marked)
-        return replace(answer, keys=keys, dropped=None if is_whole else dropped)
-    is_affected = keys != answer.keys or NONE_SUITS in keys  # that one is about every date
+        if dropped.marked and len(keys) >= len(dropped.marked):  # all its marks are back
+            dropped = None
+        return replace(answer, keys=keys, dropped=dropped)
+
+    # "None suits" is about every date, so any edit affects it.
+    is_affected = keys != answer.keys or NONE_SUITS in keys
     if is_affected and response and response.answered_at and response.answered_by:
         titles = rules.folded_titles(old)
         dropped = DroppedAnswer(
@@ -108,7 +125,8 @@ def _carry_over(
 def _restore_response(
     context: Context, poll: Poll, organisation_id: int, dropped: DroppedAnswer
 ) -> None:
-    repository, subject = context.store.responses, Subject.of(poll)
+    repository = context.store.responses
+    subject = Subject.of(poll)
     repository.add_all(subject, [organisation_id], poll.closes_at)  # a closed poll awaits nobody
     repository.mark_answered(
         subject,
@@ -132,11 +150,14 @@ def list_answerable(request: Request, poll: Poll, answers: Sequence[PollAnswer])
     if not poll.is_open(request.now):
         return set()
     asked_ids = {answer.organisation_id for answer in answers}
-    ids = {organisation.id for organisation in request.list_own_organisations()}
-    if request.actor.is_organiser:
-        given = (each for each in responses.list_for(request, poll) if each.answered_at)
-        ids |= asked_ids - {each.organisation_id for each in given if not each.is_entered}
-    return ids & asked_ids
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    if not request.actor.is_organiser:
+        return own_ids & asked_ids
+    self_answered_ids = set()
+    for response in responses.list_for(request, poll):
+        if response.answered_at and not response.is_entered:
+            self_answered_ids.add(response.organisation_id)
+    return (own_ids & asked_ids) | (asked_ids - self_answered_ids)
 
 
 def answer(
@@ -150,22 +171,25 @@ def answer(
 ) -> None:
     """Mark or unmark an option. An organisation with no mark left is awaited again.
 
-    It is told what staff entered, except for several options that they tick one by one.
+    The organisation is told what staff entered for it, unless the poll takes several options and
+    staff tick them one by one. An answer that `is_filed` from the inbox is always told.
 
     Raises:
         Refusal: If the option is gone, or staff would replace the organisation's own answer.
     """
-    answers, organisation_id = request.store.polls.list_answers(poll.id), acting_for.organisation_id
+    answers = request.store.polls.list_answers(poll.id)
+    organisation_id = acting_for.organisation_id
     if organisation_id not in list_answerable(request, poll, answers):
         raise Refusal("poll-own-answer-stands", name=acting_for.name)
-    old = next(each.keys for each in answers if each.organisation_id == organisation_id)
-    marks = rules.updated_marks(poll, old, key, is_ticked=is_ticked)
+    marks_by_organisation = {answer.organisation_id: answer.keys for answer in answers}
+    old_marks = marks_by_organisation[organisation_id]
+    marks = rules.updated_marks(poll, old_marks, key, is_ticked=is_ticked)
     request.store.polls.save_marks(poll.id, organisation_id, marks)
     if marks:
-        is_whole = is_filed or not rules.takes_several(poll)
-        if is_whole and marks != old:
+        is_complete = is_filed or not rules.takes_several(poll)
+        if is_complete and marks != old_marks:
             request.store.responses.clear_entered(Subject.of(poll), organisation_id)
-        text = views.marks_text(poll, marks) if is_whole else None
+        text = views.marks_text(poll, marks) if is_complete else None
         responses.mark_answered(request, poll, acting_for, text)
     elif acting_for.is_entered:
         responses.undo_entry(request, poll, organisation_id)
@@ -181,14 +205,19 @@ def list_filing_options(context: Context, poll: Poll) -> Mapping[int, Text]:
 def file_answer(
     request: Request, poll: Poll, acting_for: ActingFor, reply: Reply, key: int
 ) -> None:
-    """Where several options can be marked, the earlier marks stay."""
+    """Enter a reply from the inbox as the organisation's answer.
+
+    Where several options can be marked, the earlier marks stay.
+    """
     responses.make_way_for_reply(request, poll, acting_for, reply.sent_at)
     answer(request, poll, acting_for, key, is_ticked=True, is_filed=True)
 
 
 def list_marks(context: Context, poll: Poll, organisation_id: int) -> list[int]:
-    answers = context.store.polls.list_answers(poll.id)
-    return [key for each in answers if each.organisation_id == organisation_id for key in each.keys]
+    for answer in context.store.polls.list_answers(poll.id):
+        if answer.organisation_id == organisation_id:
+            return list(answer.keys)
+    return []
 
 
 def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collection[int]) -> None:
@@ -200,14 +229,18 @@ def restore_marks(request: Request, poll: Poll, earlier: Response, keys: Collect
 def _schedule_refresh(context: Context, poll: Poll, asked_count: int) -> None:
     """Update all notices soon, at intervals that average one edit a second at any size."""
     copies.schedule_posts(context, poll)
-    interval = max(asked_count, MIN_REFRESH_SECONDS)
-    due = (context.now.timestamp() // interval + 1) * interval
-    context.store.jobs.schedule(REFRESH_JOB, str(poll.id), datetime.fromtimestamp(due, UTC))
+    interval_seconds = max(asked_count, MIN_REFRESH_SECONDS)
+    # The next multiple of the interval, so that all answers within it share one refresh.
+    due_timestamp = (context.now.timestamp() // interval_seconds + 1) * interval_seconds
+    context.store.jobs.schedule(
+        REFRESH_JOB, str(poll.id), datetime.fromtimestamp(due_timestamp, UTC)
+    )
 
 
 def close(context: Context, poll: Poll) -> None:
     """Stop taking answers, and tell those who were asked and the staff. There is no verdict."""
-    store, poll = context.store, replace(poll, closes_at=min(poll.closes_at, context.now))
+    store = context.store
+    poll = replace(poll, closes_at=min(poll.closes_at, context.now))
     context.store.polls.update(poll)
     responses.stop_asking(context, poll)
     store.jobs.cancel(CLOSING_JOB, str(poll.id), context.now)

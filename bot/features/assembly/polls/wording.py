@@ -10,9 +10,11 @@ from bot.framework.screen import ShortDate, Text
 
 
 def option_labels(titles: Sequence[str]) -> list[Text]:
-    """Dates get their weekday, as in «вт, 10 марта, 15:00»."""
+    """Return the label of each title. Dates get their weekday, as in "Tue, 10 March, 15:00"."""
     dates = read_dates(titles)
-    return [*map(_date_label, dates)] or [Text.of("as-is", text=title) for title in titles]
+    if dates:
+        return [_date_label(day) for day in dates]
+    return [Text.of("as-is", text=title) for title in titles]
 
 
 def _date_label(day: date) -> Text:

@@ -5,7 +5,14 @@ from __future__ import annotations
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AGAINST, FOR, BallotKind, Option, Procedure
+from bot.features.assembly.models import (
+    AGAINST,
+    FOR,
+    BallotKind,
+    BallotSubjectKind,
+    Option,
+    Procedure,
+)
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.records.callbacks import EditRecord
@@ -65,7 +72,7 @@ async def test_mending_a_typo_does_not_rename_the_organisation_that_was_elected(
         "Избрать совет",
         kind=BallotKind.CHOICE,
         options=(Option("1", "Альфа"), Option("2", "Бета")),
-        subject_kind="body",
+        subject_kind=BallotSubjectKind.BODY,
         subject_id=council_id,
     )
     await assembly.enter_hands(cluster, ballot, dict.fromkeys(range(1, 6), "A"))
@@ -83,7 +90,8 @@ async def test_mending_a_typo_does_not_rename_the_organisation_that_was_elected(
 
 async def test_staff_cannot_cast_a_secret_vote_by_listing_themselves(cluster):
     ballot = await open_remote_ballot(cluster, procedure=Procedure.SECRET)
-    role, details = ListingRole.REPRESENTATIVE, ListingDetails()
+    role = ListingRole.REPRESENTATIVE
+    details = ListingDetails()
     await as_organiser(cluster, lambda r: add_listing(r, 2, r.actor.id, role, details))
 
     await press(cluster, ORGANISER, callbacks.CastVote(ballot.id, 2, 0, FOR))

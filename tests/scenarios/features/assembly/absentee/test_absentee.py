@@ -12,6 +12,7 @@ from bot.features.assembly.models import (
     AbsenteeVote,
     Ballot,
     BallotKind,
+    BallotSubjectKind,
     PaperCount,
     Procedure,
     Threshold,
@@ -98,7 +99,8 @@ async def change_role(world: World, role: ListingRole) -> None:
 
 async def test_remote_ballot_takes_three_actions_and_a_vote_takes_one(cluster: World):
     await cluster.says(ORGANISER, "/ballots")
-    staff, member = CountedChat(cluster, ORGANISER), CountedChat(cluster, ANNA)
+    staff = CountedChat(cluster, ORGANISER)
+    member = CountedChat(cluster, ANNA)
 
     await staff.presses(ru("absentee-new"))
     review = await staff.says(QUESTION)
@@ -648,7 +650,7 @@ async def test_ballot_on_a_subject_keeps_its_words_and_can_go_to_a_meeting(clust
         question="Избрать совет",
         kind=BallotKind.CHOICE,
         options=assembly.options(*NAMES[:2]),
-        subject_kind="body",
+        subject_kind=BallotSubjectKind.BODY,
         subject_id=body_id,
     )
     await assembly.as_person(cluster, ORGANISER, lambda request: propose(request, ballot))

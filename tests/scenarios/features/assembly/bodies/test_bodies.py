@@ -11,6 +11,7 @@ from bot.features.assembly.models import (
     ASSEMBLY_ID,
     Ballot,
     BallotKind,
+    BallotSubjectKind,
     Option,
     Threshold,
     Verdict,
@@ -197,7 +198,7 @@ async def hold_election(
         seats=seats,
         max_marks=seats,
         terms=VotingTerms(threshold=Threshold.PLURALITY),
-        subject_kind="body",
+        subject_kind=BallotSubjectKind.BODY,
         subject_id=COUNCIL_ID,
     )
     return await count_hands(world, ballot, choices)

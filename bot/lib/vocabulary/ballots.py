@@ -1,0 +1,86 @@
+"""The words that are recognised in ballots, typed votes, resolutions and polls.
+
+A name that ends in `_PATTERN` is the source of a regular expression.
+"""
+
+# The options of a ballot
+
+BUILT_IN_CHOICE_PATTERN = (
+    # An optional "I" and "vote", and then one of:
+    r"(?:я )?(?:голосую )?(?:"
+    # "against", "against all", "against both", "against all candidates/options/proposals/listed"
+    r"против(?: вс[ея]\w*| обо[ие]х)?(?: (?:кандидат|вариант|предлож|перечисл)\w*)*"
+    # the forms of "abstain" and "abstention", perhaps with "from voting"
+    r"|воздерж(?:ал\w*|ать?ся|усь|иваюсь|иваемся|имся|ание)(?: от голосования)?"
+    # "for nobody", "not one of", perhaps with "them", "those listed", "candidates" or "options"
+    r"|ни (?:за )?(?:кого|один|одного|одна|одно)(?: из)?"
+    r"(?: (?:них|\w+нных|кандидат\w*|вариант\w*))*"
+    # "nobody", "nothing"
+    r"|никто|никого|ничего"
+    r")|(?:i )?(?:abstain(?:ed)?|abstention|against(?: all| both| everyone| everybody)?(?: \w+s)?"
+    r"|(?:none|neither)(?: of (?:the above|these|them))?|nobody|no one|nota)"
+)
+"""An option that means "against all" or "abstain", as lower-case words with single spaces."""
+
+# A typed list of questions
+
+QUESTION_LABEL_PATTERN = r"(?:вопрос|question|item) (?:№ ?)?"
+"""What may stand before the number of a question. «Вопрос» is "question"."""
+QUESTIONS_HEADING_PATTERN = r"(?:вопросы|повестка|на голосование|questions|agenda|motions)"
+"""The first words of a heading above the list: "questions", "agenda", "to be voted on"."""
+
+# Typed votes, in lower case
+
+VOTE_OPENING_PATTERN = r"(?:я|мы|голосу\w+|наш голос|i|we|vote)"
+"""A word that may precede the choice: "I", "we", the forms of "vote", "our vote"."""
+VOTE_CHOICE_PATTERN = r"(?:за|против(?: всех)?|воздерж\w+|for|against(?: all)?|abstain)"
+"""A whole choice: "for", "against", "against all", the forms of "abstain"."""
+FOR_OR_AGAINST_PATTERN = r"(?:за|против|for|against)"
+"""The word before the name of a candidate: "for" or "against"."""
+
+# Tracking codes
+
+CYRILLIC_CODE_LOOKALIKES = str.maketrans("АВСЕНКМОРТХУ", "ABCEHKM0PTXY")
+"""For `str.translate`: Cyrillic capitals to the Latin letter or the digit that they look like."""
+
+# Resolutions
+
+QUESTION_START_PATTERN = (
+    # An optional preposition: "in", "on", "to", "about", "with", "by", "for", "from"
+    r"(?:(?:в|на|к|о|об|с|по|для|из|за|от)\s+)?"
+    # The forms of "who", then "what", "how", the forms of "which", "whose", "where", "when"
+    r"(?:кто|кого|кому|кем|что|как|как[а-я]{2,3}|чей|где|когда)\s"
+    r"|(?:do|does|did|is|are|shall|should|will|would|can|could|may|must|has|have|which|what|who|whom"
+    r"|whose|how|when|where|why)\s"
+)
+"""Opening words that make a sentence a question, even without a question mark."""
+
+RESOLUTION_START_PATTERN = r"(?:не\s+)?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b(?!\s+ли\b)|[a-z]"
+"""The start of a sentence that can be read as a resolution. Any Latin letter will do.
+
+A Russian resolution begins with an infinitive, perhaps after «не» ("not"): «Утвердить» ("approve"),
+«Не переносить» ("do not postpone"). The particle «ли» ("whether") after it makes it a question.
+"""
+
+LEADING_VERB_PATTERN = (
+    r"([а-яё]+[аяеиыу]ть(ся)?|[а-яё]*(вести|нести|влечь)"
+    r"|to|elect|appoint|choose|select|approve|adopt)\s"
+)
+"""A verb as the first word.
+
+The Russian part matches the regular endings of an infinitive, and the irregular verbs that are
+built on «вести» ("lead"), «нести» ("carry") and «влечь» ("draw").
+"""
+
+# Polls and bodies
+
+NONE_SUITS_PATTERN = (
+    # An optional "me" or "us". Then "not one", "no way", "never", "nothing", "on none", or else
+    # "does not suit", "will not be able", "cannot".
+    r"(мне |нам )?(ни ?(од|как|когда|чего|в од|в как)|не (подход|смо[гж]|мо[гж]))"
+    r"|(none|neither|never|no (date|day))\b"
+)
+"""The start of a lower-case option which says that none of the dates suits."""
+
+DAY_WORD_PREFIXES = ("дн", "день", "day")
+"""How the forms of "day" begin: «день», «дня», «дней»."""
