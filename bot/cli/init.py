@@ -26,10 +26,12 @@ from bot.runtime.clock import make_clock
 def _parse_assignments(
     _context: click.Context, _option: click.Parameter, assignments: tuple[str, ...]
 ) -> dict[str, str]:
+    """Turn the NAME=VALUE arguments of --set into a dictionary."""
     values = {}
     for assignment in assignments:
         name, separator, value = assignment.partition("=")
-        if not separator or name not in allowed_env_names():  # not quoted: it may be a secret
+        if not separator or name not in allowed_env_names():
+            # The message does not quote the argument, which may be a secret.
             raise click.BadParameter("allowed: NAME=VALUE, with the name of a setting")
         values[name] = value
     return values
@@ -85,13 +87,18 @@ def init(
             bot_link = asyncio.run(setup.find_bot_link(settings))
     link = setup.invite_first_organiser(settings, bot_link)
     path = draft.path.absolute()
-    start = os.environ.get("VECHE_START_COMMAND") or f"{context.find_root().info_name} run"
+    start_command = os.environ.get("VECHE_START_COMMAND") or f"{context.find_root().info_name} run"
     if as_json:
-        row = {"settings": str(path), "created": is_new, "organiser_link": link, "next": start}
+        row = {
+            "settings": str(path),
+            "created": is_new,
+            "organiser_link": link,
+            "next": start_command,
+        }
         click.echo(json.dumps([row], ensure_ascii=False, indent=2))
         return 0
     click.echo(f"\nThe settings are in {path}. Keep a copy: backups do not include them.")
-    click.echo(f'Start the bot with "{start}", or restart it if it is running.')
+    click.echo(f'Start the bot with "{start_command}", or restart it if it is running.')
     if link:
         click.echo(f"Then, to become the first organiser, {link['instructions']}")
     return 0
@@ -116,7 +123,12 @@ def _complete_and_save(draft: SettingsDraft, *, can_ask: bool, check: bool) -> N
 
 
 def _ensure_database(settings: Settings, *, can_ask: bool, start_anew: bool) -> bool:
-    """Return whether the database had to be created; raise FatalError if it must be restored."""
+    """Create the database if it is missing, and return whether it was.
+
+    Raises:
+        FatalError: If the cluster had a database before, and the operator has not chosen to start
+            anew.
+    """
     engine = select_unchecked_engine(settings)
     if engine.exists():
         return False

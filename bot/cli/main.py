@@ -8,7 +8,6 @@ import os
 import signal
 import sys
 from collections.abc import Mapping, Sequence
-from contextlib import nullcontext
 from dataclasses import asdict
 from pathlib import Path
 from typing import NoReturn
@@ -90,7 +89,9 @@ def veche(context: click.Context) -> int:
     """
     if context.invoked_subcommand not in {None, "run"}:
         _end_with_the_terminal()
-    return 0 if context.invoked_subcommand else int(context.invoke(run))
+    if context.invoked_subcommand:
+        return 0
+    return int(context.invoke(run))
 
 
 veche.add_command(init)
@@ -106,7 +107,9 @@ def run() -> int:
         return _start_sandbox(settings, empty=False, fresh=False)
     settings.check_secret_key()
     clusters = read_clusters(settings, _cluster_name())
-    with nullcontext() if settings.uses_postgres else exclusive_lock(settings.data_dir):
+    if settings.uses_postgres:  # its workers take a lock in the database instead
+        return serve.run(settings, clusters, _cluster_name())
+    with exclusive_lock(settings.data_dir):
         return serve.run(settings, clusters, _cluster_name())
 
 
@@ -120,7 +123,9 @@ def sandbox(*, port: int | None, empty: bool, language: str | None, fresh: bool,
     """Try the bot in a browser with a fake Telegram; real data is never used."""
     if fresh and keep:
         raise click.UsageError("--fresh and --keep contradict each other")
-    settings = read_settings().model_copy(update={"default_language": language} if language else {})
+    settings = read_settings()
+    if language:
+        settings = settings.model_copy(update={"default_language": language})
     return _start_sandbox(settings, port=port, empty=empty, fresh=fresh)
 
 
@@ -139,10 +144,10 @@ def check(*, fail_points: bool, as_json: bool) -> int:
     rows = []
     for cluster in read_clusters(settings):
         if cluster.settings:
-            found = _check_cluster(cluster.settings)
+            cluster_rows = _check_cluster(cluster.settings)
         else:
-            found = _problem_rows([checks.settings_problem(cluster.problem)], settings)
-        rows += [{"cluster": cluster.name, **row} for row in found]
+            cluster_rows = _problem_rows([checks.settings_problem(cluster.problem)], settings)
+        rows += [{"cluster": cluster.name, **row} for row in cluster_rows]
     return _print_problems(rows, as_json=as_json)
 
 
@@ -212,8 +217,9 @@ def restore(*, file: Path, dry_run: bool, force: bool, as_json: bool) -> int:
             click.echo(f"The archive is damaged: {problem.describe()}", err=True)
         return 1 if damage else 0
     result = restore_backup(settings, file, force=force)
-    previous = "\nThe previous data are saved as {kept}" if result.kept else ""
-    template = RESTORE_TEMPLATE + RESTORED_ADVICE + previous
+    template = RESTORE_TEMPLATE + RESTORED_ADVICE
+    if result.kept:
+        template += "\nThe previous data are saved as {kept}"
     _print_rows([asdict(result)], as_json=as_json, template=template)
     _warn_of_missing_files(result.missing_files)
     if not result.has_erasure_log:
@@ -314,8 +320,9 @@ def _add_cluster_option(command: click.Command) -> None:
             expose_value=False,
             callback=remember,
         )(command)
-    for subcommand in command.commands.values() if isinstance(command, click.Group) else ():
-        _add_cluster_option(subcommand)
+    if isinstance(command, click.Group):
+        for subcommand in command.commands.values():
+            _add_cluster_option(subcommand)
 
 
 _add_cluster_option(veche)
@@ -343,14 +350,17 @@ def _effective_settings() -> Settings:
     """Read the settings; use the sandbox if there is no configured channel and no real database."""
     settings = _cluster_settings()
     has_database = settings.uses_postgres or settings.database_path.exists()
-    is_real = settings.has_bot_token or settings.has_email or has_database
-    return settings if is_real else demo_settings(sandbox_settings(settings))
+    if settings.has_bot_token or settings.has_email or has_database:
+        return settings
+    return demo_settings(sandbox_settings(settings))
 
 
 def _print_findings(findings: Sequence[Finding], *, as_json: bool) -> int:
-    rows = [
-        asdict(finding) | {"mark": "ok" if finding.is_well else "WRONG"} for finding in findings
-    ]
+    """Print the findings of the smoke test, and return the exit code."""
+    rows = []
+    for finding in findings:
+        mark = "ok" if finding.is_well else "WRONG"
+        rows.append(asdict(finding) | {"mark": mark})
     _print_rows(rows, as_json=as_json, template="{mark:6} {name}: {words}")
     return 0 if all(finding.is_well for finding in findings) else 1
 
@@ -361,6 +371,7 @@ def _problem_rows(problems: Sequence[Problem], settings: Settings) -> list[dict[
 
 
 def _print_problems(rows: Sequence[Mapping[str, str | None]], *, as_json: bool) -> int:
+    """Print the problems, and return the exit code: 1 if there are any."""
     if as_json:
         _print_rows(rows, as_json=True, template="")
     elif not rows:
@@ -374,6 +385,7 @@ def _print_problems(rows: Sequence[Mapping[str, str | None]], *, as_json: bool) 
 
 
 def _print_rows(rows: Sequence[Mapping[str, object]], *, as_json: bool, template: str) -> None:
+    """Print the rows as a JSON list, or else fill in the template with each of them."""
     if as_json:
         click.echo(json.dumps(rows, ensure_ascii=False, indent=2, default=str))
         return
@@ -387,7 +399,10 @@ def _warn_of_missing_files(count: int) -> None:
 
 
 def _end_with_the_terminal() -> None:
-    """Let SIGHUP through, which the entry point has blocked for the bot's sake."""
+    """Unblock SIGHUP, so that the command ends when its terminal is closed.
+
+    The entry point blocks that signal, because it must not end the running bot.
+    """
     signal.pthread_sigmask(signal.SIG_UNBLOCK, {signal.SIGHUP})
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Sequence
 from dataclasses import dataclass
 from email.utils import parseaddr
 from urllib.parse import quote, unquote
@@ -15,7 +15,7 @@ from bot.config.draft import SettingsDraft
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings, secret_field_names
 
-NONE = "-"
+REMOVE_ANSWER = "-"
 """The answer that removes a value, since an empty one keeps it."""
 TLS_PORTS = {"smtp": 465, "imap": 993}
 MAIL_SETTINGS = ("mail_url", "mail_from", "mailbox_url")
@@ -26,15 +26,18 @@ NO_CHANNEL_MESSAGE = (
 
 @dataclass(frozen=True)
 class Step:
+    """A group of questions whose answers are checked together."""
+
     names: tuple[str, ...]
     """The settings that it asks for. If the first is empty, there is nothing to check."""
     ask: Callable[[SettingsDraft], None]
     check: Callable[[Settings], Coroutine[None, None, str]]
+    """Tries the answers, and returns a line for the operator or raises CheckFailedError."""
 
 
 def ask_all(draft: SettingsDraft, *, check: bool) -> None:
     """Ask on the terminal until the settings are valid, saving them after each step."""
-    click.echo(f'Enter keeps the value in brackets, and "{NONE}" removes it.')
+    click.echo(f'Enter keeps the value in brackets, and "{REMOVE_ANSWER}" removes it.')
     _repair_other_settings(draft)
     while True:
         for step in STEPS:
@@ -72,20 +75,30 @@ def _ask_until_accepted(draft: SettingsDraft, step: Step, *, check: bool) -> Non
 
 
 def _validate_up_to(draft: SettingsDraft, step: Step) -> Settings:
+    """Return the settings without those of the later steps, which have not been asked yet."""
     later_steps = STEPS[STEPS.index(step) + 1 :]
-    return draft.validate(without=[name for each in later_steps for name in each.names])
+    return draft.validate(without=_list_setting_names(later_steps))
+
+
+def _list_setting_names(steps: Sequence[Step]) -> list[str]:
+    names: list[str] = []
+    for step in steps:
+        names += step.names
+    return names
 
 
 def _check(draft: SettingsDraft, step: Step) -> None:
     if draft[step.names[0]]:
-        click.echo(asyncio.run(step.check(_validate_up_to(draft, step))), err=True)
+        settings = _validate_up_to(draft, step)
+        report = asyncio.run(step.check(settings))
+        click.echo(report, err=True)
 
 
 def _repair_other_settings(draft: SettingsDraft) -> None:
     """Ask for each wrong setting that no step asks for."""
     while True:
         try:
-            draft.validate(without=[name for step in STEPS for name in step.names])
+            draft.validate(without=_list_setting_names(STEPS))
         except SettingsError as error:
             problem = str(error).splitlines()[0]
             name = problem.partition(":")[0].lower()
@@ -101,7 +114,7 @@ def _ask_for_token(draft: SettingsDraft) -> None:
 
 
 def _ask_for_proxy(draft: SettingsDraft) -> bool:
-    """Return whether the proxy was changed."""
+    """Ask for a proxy until its address is valid, and return whether it was changed."""
     before = draft["proxy_url"]
     while True:
         label = "Proxy, as socks5://user:password@host:port or http://host:port"
@@ -116,7 +129,10 @@ def _ask_for_proxy(draft: SettingsDraft) -> bool:
 
 def _ask_for_public_url(draft: SettingsDraft) -> None:
     click.echo("\nThe website. Leave the address empty for no website and no email.")
-    while not (address := _prompt("Address, such as cluster.example.org", draft["public_url"])):
+    while True:
+        address = _prompt("Address, such as cluster.example.org", draft["public_url"])
+        if address:
+            break
         if not draft["mail_url"] or click.confirm("Email needs the website. Remove email too?"):
             for name in ("public_url", *MAIL_SETTINGS):
                 draft[name] = ""
@@ -129,10 +145,13 @@ def _ask_for_smtp(draft: SettingsDraft) -> None:
         return
     click.echo("\nEmail. The bot needs a mailbox of its own, and often an app password for it.")
     draft["mail_from"] = _prompt("Sender's address; empty for no email", draft["mail_from"])
-    user = parseaddr(draft["mail_from"])[1]
-    suggestion = f"smtps://{quote(user, safe='')}@smtp.{user.rpartition('@')[2]}"
-    url = draft["mail_url"] or suggestion
-    draft["mail_url"] = draft["mail_from"] and _ask_for_login("smtp", url, login_url=url)
+    if draft["mail_from"]:
+        _name, address = parseaddr(draft["mail_from"])
+        domain = address.rpartition("@")[2]
+        url = draft["mail_url"] or f"smtps://{quote(address, safe='')}@smtp.{domain}"
+        draft["mail_url"] = _ask_for_login("smtp", url, login_url=url)
+    else:
+        draft["mail_url"] = ""
     if not draft["mail_url"]:
         for name in MAIL_SETTINGS:
             draft[name] = ""
@@ -163,8 +182,10 @@ def _ask_for_login(protocol: str, url: str, *, login_url: str) -> str:
     elif server != known_server or scheme not in {protocol, f"{protocol}s"}:
         is_tls = ":" not in server or server.endswith(f":{TLS_PORTS[protocol]}")
         scheme = f"{protocol}s" if is_tls else protocol
-    user, _, password = login_url.partition("://")[2].rpartition("@")[0].partition(":")
-    if not (user := _prompt("User", unquote(user))):
+    credentials = login_url.partition("://")[2].rpartition("@")[0]
+    user, _, password = credentials.partition(":")
+    user = _prompt("User", unquote(user))
+    if not user:
         return f"{scheme}://{server}"
     password = _prompt("Password", unquote(password), is_secret=True)
     return f"{scheme}://{quote(user, safe='')}:{quote(password, safe='')}@{server}"
@@ -197,11 +218,14 @@ def _show_telegram_ids(settings: Settings) -> None:
 
 def _prompt(label: str, default: str, *, is_secret: bool = False) -> str:
     if is_secret:
-        label += " (not shown) [as before]" if default else " (not shown)"
+        label += " (not shown)"
+        if default:
+            label += " [as before]"
     answer: str = click.prompt(
         label, default, hide_input=is_secret, show_default=bool(default) and not is_secret
     )
-    return "" if answer.strip() == NONE else answer.strip()
+    answer = answer.strip()
+    return "" if answer == REMOVE_ANSWER else answer
 
 
 def _show_problem(text: str) -> None:

@@ -13,7 +13,7 @@ from urllib.parse import unquote, urlsplit
 
 from dotenv import dotenv_values
 
-from bot.config.env_file import check_env_file, resolve_secret_files
+from bot.config.env_file import check_env_file, resolve_secret_files, select_values
 from bot.config.errors import SettingsError
 from bot.config.settings import Settings, allowed_env_names, secret_field_names
 
@@ -30,7 +30,7 @@ PROCESS_SETTINGS = (
     "test_clock_file",
     "fail_point",
 )
-"""A cluster's file cannot set these."""
+"""The settings of the whole process, which a cluster's file cannot set."""
 INHERITED_SETTINGS = (
     "database_url",
     "telegram_api_url",
@@ -43,7 +43,7 @@ INHERITED_SETTINGS = (
     "operator_address",
     "messages_per_second",
 )
-"""These come from the process unless the cluster's file sets them. No other setting does."""
+"""The settings that come from the process unless the cluster's file sets them."""
 
 _ALERT_SETTINGS = (
     "bot_token",
@@ -55,10 +55,15 @@ _ALERT_SETTINGS = (
     "operator_contact",
     "cluster_name",
 )
+"""The settings that are needed to tell the operator of a cluster's invalid file."""
 
 CLUSTERS_FOLDER = "clusters"
 _NAME = re.compile(r"[a-z0-9][a-z0-9_-]{0,39}")
-"""Safe as a folder's name, and in a schema's name, which PostgreSQL cuts off at 63 bytes."""
+"""Matches the name of a cluster.
+
+It must be safe as a folder's name, and fit into a schema's name, which PostgreSQL cuts off at 63
+bytes.
+"""
 
 
 @dataclass(frozen=True)
@@ -67,11 +72,12 @@ class ClusterConfig:
 
     name: str
     settings: Settings | None
-    """None if there is a `problem`."""
+    """Its settings; None if there is a `problem`."""
     problem: str = ""
     public_url: str = ""
-    """Known even if other settings are invalid, as is `webhook_url`; "" if there is none."""
+    """Its PUBLIC_URL, which is known even if other settings are invalid; "" if there is none."""
     webhook_url: str = ""
+    """Its WEBHOOK_URL, on the same terms."""
     alert_settings: Settings | None = None
     """If there is a `problem`, enough settings to tell the operator, unless those are wrong."""
 
@@ -85,14 +91,20 @@ def read_clusters(process: Settings, name: str | None = None) -> list[ClusterCon
         SettingsError: If the process's own settings are wrong, or there is no such cluster.
     """
     if process.clusters_dir is None:
-        urls = (process.public_url, process.webhook_url)
-        clusters = [ClusterConfig(process.cluster_id, process, "", *urls)]
+        only_cluster = ClusterConfig(
+            process.cluster_id,
+            process,
+            public_url=process.public_url,
+            webhook_url=process.webhook_url,
+        )
+        clusters = [only_cluster]
     else:
         clusters = _reject_conflicts(_read_folder(process.clusters_dir, process))
-    if selected := [cluster for cluster in clusters if name in {None, cluster.name}]:
-        return selected
-    names = ", ".join(cluster.name for cluster in clusters)
-    raise SettingsError(f"--cluster: CLUSTERS_DIR has no such cluster; allowed: {names}")
+    selected = _select_by_name(clusters, name)
+    if not selected:
+        names = ", ".join(cluster.name for cluster in clusters)
+        raise SettingsError(f"--cluster: CLUSTERS_DIR has no such cluster; allowed: {names}")
+    return selected
 
 
 def reread_clusters(
@@ -108,18 +120,31 @@ def reread_clusters(
     """
     if process.clusters_dir is None:
         raise SettingsError("there is no CLUSTERS_DIR; restart the bot to apply new settings")
-    running = {each.name: each for each in present if each.settings}
-    wanted = {each.name: each for each in _read_folder(process.clusters_dir, process)}
+    running = {cluster.name: cluster for cluster in present if cluster.settings}
+    wanted = {cluster.name: cluster for cluster in _read_folder(process.clusters_dir, process)}
     problems: dict[str, str] = {}
-    while True:  # a cluster that keeps its old settings may conflict with another new file
+    # A cluster that falls back to its old settings may conflict with another new file, so the
+    # check is repeated until no more clusters fall back.
+    while True:
         checked = _reject_conflicts(list(wanted.values()))
-        refused = {each.name: each.problem for each in checked if each.problem}
-        problems = refused | problems
-        kept = {each: running[each] for each in refused if each in running}
-        if all(wanted[each] == kept[each] for each in kept):
-            clusters = [kept.get(each.name, each) for each in checked]
-            return [each for each in clusters if name in {None, each.name}], problems
-        wanted |= kept
+        refused = {cluster.name: cluster.problem for cluster in checked if cluster.problem}
+        problems = refused | problems  # the first problem of each cluster stays
+        fallbacks = {
+            refused_name: running[refused_name]
+            for refused_name in refused
+            if refused_name in running
+        }
+        if all(wanted[cluster.name] == cluster for cluster in fallbacks.values()):
+            break
+        wanted |= fallbacks
+    clusters = [fallbacks.get(cluster.name, cluster) for cluster in checked]
+    return _select_by_name(clusters, name), problems
+
+
+def _select_by_name(clusters: list[ClusterConfig], name: str | None) -> list[ClusterConfig]:
+    if name is None:
+        return clusters
+    return [cluster for cluster in clusters if cluster.name == name]
 
 
 def find_cluster(process: Settings, name: str | None) -> Settings:
@@ -154,7 +179,9 @@ def host_name(url: str) -> str:
 def webhook_address(url: str) -> tuple[str, str]:
     """Return the (host, path) by which a request to this webhook is recognised."""
     host = host_name(url)
-    return (host, unquote(urlsplit(url).path) or "/") if host else ("", "")
+    if not host:
+        return "", ""
+    return host, unquote(urlsplit(url).path) or "/"
 
 
 def _read_folder(folder: Path, process: Settings) -> list[ClusterConfig]:
@@ -172,32 +199,35 @@ def _read_folder(folder: Path, process: Settings) -> list[ClusterConfig]:
 
 
 def _read_cluster(path: Path, process: Settings) -> ClusterConfig:
+    """Read one cluster's file. Whatever is wrong with it becomes the cluster's `problem`."""
     values: dict[str, str] = {}
     with suppress(OSError, UnicodeDecodeError):  # `check_env_file` reports these
         variables = dotenv_values(path, interpolate=False, encoding="utf-8-sig")
         values = {name.lower(): value.strip() for name, value in variables.items() if value}
-    urls = (values.get("public_url", ""), values.get("webhook_url", ""))
-    cluster_name = os.fsencode(path.stem).decode(errors="backslashreplace")
+    cluster = ClusterConfig(
+        name=os.fsencode(path.stem).decode(errors="backslashreplace"),
+        settings=None,
+        public_url=values.get("public_url", ""),
+        webhook_url=values.get("webhook_url", ""),
+    )
     try:
-        return ClusterConfig(cluster_name, _build_settings(path, values, process), "", *urls)
+        return replace(cluster, settings=_build_settings(path, values, process))
     except SettingsError as error:
         problem = str(error).replace("\n", ". ")
     except Exception as error:  # noqa: BLE001 - no file may stop the other clusters
         problem = f"{path.name}: a value cannot be used ({type(error).__name__}); check its paths"
-    for_alerts = {k: v for k, v in values.items() if k.removesuffix("_file") in _ALERT_SETTINGS}
     alert_settings = None
     with suppress(SettingsError):
-        alert_settings = _combine(path, for_alerts, process)
-    return ClusterConfig(cluster_name, None, problem, *urls, alert_settings)
+        alert_settings = _combine(path, select_values(values, _ALERT_SETTINGS), process)
+    return replace(cluster, problem=problem, alert_settings=alert_settings)
 
 
 def _combine(path: Path, values: dict[str, str], process: Settings) -> Settings:
-    return Settings.for_cluster(
-        path.stem,
-        {name: getattr(process, name) for name in (*PROCESS_SETTINGS, *INHERITED_SETTINGS)}
-        | resolve_secret_files(values, secrets=secret_field_names())
-        | {"data_dir": process.data_dir / CLUSTERS_FOLDER / path.stem},
-    )
+    """Return the settings of the process that apply to a cluster, overridden by its own values."""
+    combined = {name: getattr(process, name) for name in (*PROCESS_SETTINGS, *INHERITED_SETTINGS)}
+    combined |= resolve_secret_files(values, secrets=secret_field_names())
+    combined["data_dir"] = process.data_dir / CLUSTERS_FOLDER / path.stem
+    return Settings.for_cluster(path.stem, combined)
 
 
 def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Settings:
@@ -220,31 +250,54 @@ def _build_settings(path: Path, values: dict[str, str], process: Settings) -> Se
 
 
 def _reject_conflicts(clusters: list[ClusterConfig]) -> list[ClusterConfig]:
-    """Reject both sides: the wrong one would receive the messages of the other's members."""
+    """Return the clusters, with a `problem` instead of settings in those that conflict."""
+    problems = _find_shared_claims(clusters)
+    for name, problem in _find_misplaced_webhooks(clusters).items():
+        problems.setdefault(name, problem)
+    checked = []
+    for cluster in clusters:
+        problem = problems.get(cluster.name, "")
+        if problem:
+            checked.append(
+                replace(cluster, settings=None, problem=problem, alert_settings=cluster.settings)
+            )
+        else:
+            checked.append(cluster)
+    return checked
+
+
+def _find_shared_claims(clusters: list[ClusterConfig]) -> dict[str, str]:
+    """Return, by name, a problem for each cluster that shares a token or an address with another.
+
+    Both are rejected, because the wrong one would receive the messages of the other's members.
+    """
     names_by_claim = defaultdict(list)
     for cluster in clusters:
-        for claim in _list_claims(cluster.settings) if cluster.settings else ():
-            names_by_claim[claim].append(cluster.name)
-    problems = {
-        name: f"{setting}: it is the same in {' and '.join(names)}; allowed: one for each cluster"
-        for (setting, _), names in names_by_claim.items()
-        if len(names) > 1
-        for name in names
+        if cluster.settings:
+            for claim in _list_claims(cluster.settings):
+                names_by_claim[claim].append(cluster.name)
+    problems = {}
+    for (setting, _value), names in names_by_claim.items():
+        if len(names) > 1:
+            sharers = " and ".join(names)
+            problem = f"{setting}: it is the same in {sharers}; allowed: one for each cluster"
+            for name in names:
+                problems[name] = problem
+    return problems
+
+
+def _find_misplaced_webhooks(clusters: list[ClusterConfig]) -> dict[str, str]:
+    """Return, by name, a problem for each cluster whose webhook is on another's website."""
+    names_by_host = {
+        host_name(cluster.public_url): cluster.name for cluster in clusters if cluster.public_url
     }
-    names_by_host = {host_name(each.public_url): each.name for each in clusters if each.public_url}
+    problems = {}
     for cluster in clusters:
-        other = names_by_host.get(host_name(cluster.webhook_url), cluster.name)
-        if cluster.settings and cluster.webhook_url and other != cluster.name:
-            problem = f"WEBHOOK_URL: its host serves the pages of {other}; allowed: another host"
-            problems.setdefault(cluster.name, problem)
-    return [
-        replace(
-            cluster, settings=None, problem=problems[cluster.name], alert_settings=cluster.settings
-        )
-        if cluster.name in problems
-        else cluster
-        for cluster in clusters
-    ]
+        owner = names_by_host.get(host_name(cluster.webhook_url), cluster.name)
+        if cluster.settings and cluster.webhook_url and owner != cluster.name:
+            problem = f"WEBHOOK_URL: its host serves the pages of {owner}; allowed: another host"
+            problems[cluster.name] = problem
+    return problems
 
 
 def _list_claims(settings: Settings) -> Iterator[tuple[str, object]]:

@@ -20,7 +20,7 @@ LOCK_NAME = "lock"
 MOUNTS = Path("/proc/mounts")
 
 WEB_SECRET_FILE = "page_secret"  # noqa: S105 - a file name
-"""Holds the key that signs cookies and sign-in links; a new one is generated if it is missing."""
+"""The file with the key that signs cookies and sign-in links. It is generated if missing."""
 
 
 class DataDirLockedError(FatalError):
@@ -70,9 +70,14 @@ def filesystem_type(folder: Path, *, mounts: Path = MOUNTS) -> str:
     except OSError:
         return ""
     path = folder.resolve()
-    type_by_mount = {line.split()[1].replace("\\040", " "): line.split()[2] for line in lines}
+    type_by_mount = {}
+    for line in lines:
+        _device, mount_point, type_name, *_options = line.split()
+        type_by_mount[mount_point.replace("\\040", " ")] = type_name  # an escaped space
     parent_mounts = [mount for mount in type_by_mount if path.is_relative_to(mount)]
-    return type_by_mount[max(parent_mounts, key=len)] if parent_mounts else ""
+    if not parent_mounts:
+        return ""
+    return type_by_mount[max(parent_mounts, key=len)]
 
 
 def has_free_space(folder: Path) -> bool:

@@ -10,7 +10,7 @@ from pathlib import Path
 from dotenv import dotenv_values, set_key
 
 from bot.config.clusters import INHERITED_SETTINGS, PROCESS_SETTINGS, cluster_file
-from bot.config.env_file import check_env_file, resolve_secret_files
+from bot.config.env_file import check_env_file, resolve_secret_files, select_values
 from bot.config.errors import FatalError, SettingsError
 from bot.config.settings import (
     DEFAULT_CLUSTER_ID,
@@ -21,7 +21,10 @@ from bot.config.settings import (
 
 ENV_FILE = Path(".env")
 UNSAVED_VARIABLES = frozenset({"HTTP_HOST", "WORKER_URL"})
-"""A container sets these for itself. In a copy of `.env` they would open the port elsewhere."""
+"""The environment variables that are not saved to `.env`.
+
+A container sets them for itself. In a copy of `.env` they would open the port on another computer.
+"""
 
 
 class SettingsDraft:
@@ -38,10 +41,11 @@ class SettingsDraft:
         self._changed: set[str] = set()
         names = [name for name in allowed_env_names() if name not in UNSAVED_VARIABLES]
         environment = {name.lower(): os.environ[name] for name in names if os.environ.get(name)}
-        given = {name.lower(): value for name, value in overrides.items()}
+        from_arguments = {name.lower(): value for name, value in overrides.items()}
         self.path = ENV_FILE
         """The cluster's own file."""
-        if folder := (self._values | environment | given).get("clusters_dir"):
+        folder = (self._values | environment | from_arguments).get("clusters_dir")
+        if folder:
             self.path = cluster_file(Path(folder).expanduser(), cluster)
             if "cluster_created" in self._values and "clusters_dir" not in self._values:
                 raise SettingsError(
@@ -49,13 +53,14 @@ class SettingsDraft:
                     "its settings are moved to a file in that folder, and its data to "
                     "DATA_DIR/clusters/NAME"
                 )
-            inherited = _select(environment, ["database_url"])  # the process's, so not saved
-            self._values = _select(self._values, (*PROCESS_SETTINGS, *INHERITED_SETTINGS))
+            # A DATABASE_URL in the environment belongs to the process: it is used, but not saved.
+            inherited = select_values(environment, ["database_url"])
+            self._values = select_values(self._values, (*PROCESS_SETTINGS, *INHERITED_SETTINGS))
             self._values |= inherited | _read(self.path)
             environment = {name: environment[name] for name in environment.keys() - inherited}
         elif cluster:
             raise SettingsError('--cluster needs CLUSTERS_DIR: add "--set CLUSTERS_DIR=clusters"')
-        for name, value in (environment | given).items():
+        for name, value in (environment | from_arguments).items():
             self._replace(name, value)
 
     def __getitem__(self, name: str) -> str:
@@ -85,7 +90,10 @@ class SettingsDraft:
         self._changed.clear()
 
     def _replace(self, name: str, value: str) -> None:
-        """Also clear the other form of a secret, since NAME and NAME_FILE exclude each other."""
+        """Set a value and note that it must be saved.
+
+        The other form of a secret is cleared, since NAME and NAME_FILE exclude each other.
+        """
         other = name.removesuffix("_file") if name.endswith("_file") else f"{name}_file"
         for key, text in ((other, ""), (name, value)):
             if self._values.get(key, "") != text:
@@ -94,10 +102,6 @@ class SettingsDraft:
 
     def _resolve(self) -> dict[str, str | None]:
         return resolve_secret_files(self._values, secrets=secret_field_names())
-
-
-def _select(values: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
-    return {name: value for name, value in values.items() if name.removesuffix("_file") in names}
 
 
 def _read(path: Path) -> dict[str, str]:

@@ -14,7 +14,10 @@ from bot.config.errors import SettingsError
 
 GROUP_AND_WORLD_BITS = 0o077
 WORLD_BITS = 0o007
-"""A secret file may be group-readable: systemd and others grant access that way."""
+"""The permission bits that a secret's own file must not have.
+
+It may be readable by its group: systemd and others grant access that way.
+"""
 
 FREE_TEXT_SETTINGS = frozenset({"CLUSTER_NAME", "OPERATOR_NAME", "OPERATOR_ADDRESS"})
 """Settings in which a # may be part of the value."""
@@ -54,7 +57,10 @@ def _parse(path: Path) -> list[Binding]:
 
 
 def _check_name(binding: Binding, *, path: Path, allowed_names: Collection[str]) -> None:
-    """Quote the name only if it resembles a setting: the line might be a bare token."""
+    """Raise SettingsError unless a line sets one of the allowed names.
+
+    The message quotes the name only if it resembles a setting, since the line may be a bare token.
+    """
     name = binding.key or ""
     location = f"{path.name}, line {_line_number(binding)}"
     if binding.error or binding.value is None or not re.fullmatch(r"[A-Za-z_][A-Za-z0-9_]*", name):
@@ -85,6 +91,11 @@ def _line_number(binding: Binding) -> int:
     text = binding.original.string
     leading_space = text[: len(text) - len(text.lstrip())]
     return binding.original.line + leading_space.count("\n")
+
+
+def select_values(values: Mapping[str, str], names: Collection[str]) -> dict[str, str]:
+    """Return the values of these settings, whether they are given as `name` or as `name_file`."""
+    return {name: value for name, value in values.items() if name.removesuffix("_file") in names}
 
 
 def resolve_secret_files(

@@ -22,20 +22,20 @@ SIGNATURE_SECONDS = 60
 
 def web_signing_key(settings: Settings, last_restore: str) -> str:
     """Return the key of cookies and links. `last_restore` is a value that each restore changes."""
-    return _key(settings, WEB_SECRET_FILE, last_restore)
+    return _load_key(settings, WEB_SECRET_FILE, last_restore)
 
 
 def with_webhook_secret(settings: Settings) -> Settings:
     """Return the settings with a webhook secret, if they need one and have none."""
     if not settings.webhook_url or settings.webhook_secret.get_secret_value():
         return settings
-    secret = SecretStr(_key(settings, "webhook_secret"))
+    secret = SecretStr(_load_key(settings, "webhook_secret"))
     return settings.model_copy(update={"webhook_secret": secret})
 
 
 def sign_request(settings: Settings, purpose: str, values: list[str]) -> str:
     """Return a header's value that carries `values` to another worker of this cluster."""
-    return URLSafeSerializer(_derive(settings, purpose)).dumps([time.time(), *values])
+    return URLSafeSerializer(_derive_key(settings, purpose)).dumps([time.time(), *values])
 
 
 def verify_request(settings: Settings, purpose: str, header: str) -> list[str] | None:
@@ -43,19 +43,21 @@ def verify_request(settings: Settings, purpose: str, header: str) -> list[str] |
     if not settings.secret_key.get_secret_value():
         return None
     try:
-        signed_at, *values = URLSafeSerializer(_derive(settings, purpose)).loads(header)
+        signed_at, *values = URLSafeSerializer(_derive_key(settings, purpose)).loads(header)
     except BadData:
         return None
-    return values if abs(time.time() - signed_at) <= SIGNATURE_SECONDS else None
+    age_seconds = abs(time.time() - signed_at)
+    return values if age_seconds <= SIGNATURE_SECONDS else None
 
 
-def _key(settings: Settings, name: str, version: str = "") -> str:
+def _load_key(settings: Settings, name: str, version: str = "") -> str:
+    """Derive a key from SECRET_KEY or, without one, read or create it in the data folder."""
     if settings.secret_key.get_secret_value():
-        return _derive(settings, f"{name}/{version}")
+        return _derive_key(settings, f"{name}/{version}")
     path = settings.data_dir / name
     return read_or_create_secret(path, generate=lambda: secrets.token_urlsafe(32))
 
 
-def _derive(settings: Settings, purpose: str) -> str:
+def _derive_key(settings: Settings, purpose: str) -> str:
     key = settings.secret_key.get_secret_value().encode()
     return hmac.new(key, f"{settings.cluster_id}/{purpose}".encode(), "sha256").hexdigest()

@@ -24,7 +24,7 @@ NOISY_LOGGERS = frozenset(
     {"aiosqlite", "asyncio", "httpcore", "httpx", "python_multipart", "telegram", "uvicorn"}
 )
 MUTED_LOGGER = "telegram.request"
-"""It logs the body of every unexpected response; the bot logs a summary instead."""
+"""A logger that would print the body of every unexpected response. The bot logs a summary."""
 
 
 class Redactor:
@@ -38,7 +38,10 @@ class Redactor:
     def add_secret(self, secret: str) -> None:
         """Redact this secret and its URL-encoded form from now on, unless it is very short."""
         if len(secret) >= MIN_SECRET_CHARS and secret not in self._secrets:
-            self._secrets += dict.fromkeys([secret, quote(secret, safe="")])
+            self._secrets.append(secret)
+            encoded = quote(secret, safe="")
+            if encoded != secret:
+                self._secrets.append(encoded)
 
     def __call__(self, text: str) -> str:
         for secret in self._secrets:
@@ -97,13 +100,14 @@ def configure_logging(settings: Settings, *, stream: TextIO = sys.stderr) -> Red
 
 def list_secret_values(settings: Settings) -> list[str]:
     """Return the token, keys and URL passwords (raw and decoded); "" where unset."""
-    urls = (settings.proxy_url, settings.mail_url, settings.mailbox_url, settings.database_url)
-    passwords = [match[1] for url in urls if (match := _PASSWORD.match(url.get_secret_value()))]
-    token = settings.bot_token.get_secret_value()
-    secret = settings.webhook_secret.get_secret_value()
+    passwords = []
+    for url in (settings.proxy_url, settings.mail_url, settings.mailbox_url, settings.database_url):
+        match = _PASSWORD.match(url.get_secret_value())
+        if match:
+            passwords.append(match[1])
     return [
-        token,
-        secret,
+        settings.bot_token.get_secret_value(),
+        settings.webhook_secret.get_secret_value(),
         settings.secret_key.get_secret_value(),
         *passwords,
         *map(unquote, passwords),
@@ -138,7 +142,10 @@ def _shared_processors() -> list[Processor]:
 
 
 def _output_processors(settings: Settings, *, colours: bool) -> list[Processor]:
-    """Use plain tracebacks: rich ones print locals and may wrap a secret across lines."""
+    """Return the processors that format a line as JSON or for the console.
+
+    Tracebacks are plain, because rich ones print locals and may wrap a secret across lines.
+    """
     remove_meta = structlog.stdlib.ProcessorFormatter.remove_processors_meta
     if settings.log_format == "json":
         renderer = structlog.processors.JSONRenderer(ensure_ascii=False, default=str)

@@ -42,6 +42,18 @@ MESSAGE_BY_ERROR_TYPE = {
 DEFAULT_CLUSTER_ID = "default"
 DEMO_LANGUAGE_FILE = "language"
 EMAIL_SETTINGS_HINT = "allowed: MAIL_URL, MAIL_FROM and PUBLIC_URL together, or none of them"
+_RESET_IN_SANDBOX = (
+    "bot_token",
+    "database_url",
+    "webhook_url",
+    "webhook_secret",
+    "proxy_url",
+    "mail_url",
+    "mail_from",
+    "mailbox_url",
+    "cluster_created",
+)
+"""The settings that would connect the sandbox to a real cluster."""
 
 
 class Settings(BaseSettings):
@@ -214,7 +226,7 @@ class Settings(BaseSettings):
 
     @model_validator(mode="after")
     def _check_email_settings(self) -> Self:
-        """Email needs a server, a sender address and the web pages that its links lead to."""
+        """Require a server, a sender and a website together, since emails link to its pages."""
         is_set_by_name = {
             "MAIL_URL": bool(self.mail_url.get_secret_value()),
             "MAIL_FROM": bool(self.mail_from),
@@ -265,8 +277,12 @@ class Settings(BaseSettings):
     @property
     def own_url(self) -> str:
         """Where other workers reach this one: WORKER_URL, or the address that it listens on."""
+        if self.worker_url:
+            return self.worker_url
         host = self.http_host.strip("[]")
-        return self.worker_url or f"http://{f'[{host}]' if ':' in host else host}:{self.http_port}"
+        if ":" in host:  # an IPv6 address
+            host = f"[{host}]"
+        return f"http://{host}:{self.http_port}"
 
     @property
     def cluster_id(self) -> str:
@@ -284,13 +300,17 @@ class Settings(BaseSettings):
     @property
     def database_path(self) -> Path:
         """The SQLite file named by DATABASE_URL, or `veche.db` in the data folder."""
-        url = "" if self.uses_postgres else self.database_url.get_secret_value()
-        path = url.removeprefix("sqlite:///")
-        return Path(path) if path else self.data_dir / "veche.db"
+        path = self.database_url.get_secret_value().removeprefix("sqlite:///")
+        if path and not self.uses_postgres:
+            return Path(path)
+        return self.data_dir / "veche.db"
 
     @property
     def backups_dir(self) -> Path:
-        """The archives and the erasure log: with the settings, a complete copy of the cluster."""
+        """The folder of the archives and the erasure log.
+
+        Together with the settings, it is a complete copy of the cluster.
+        """
         return self.data_dir / "backups"
 
     @property
@@ -314,8 +334,11 @@ class Settings(BaseSettings):
     @property
     def channels(self) -> tuple[str, ...]:
         """The enabled channels. Telegram is left out only if there is email and no bot token."""
-        email = (EMAIL,) if self.has_email else ()
-        return email if email and not self.has_bot_token else (TELEGRAM, *email)
+        if not self.has_email:
+            return (TELEGRAM,)
+        if not self.has_bot_token:
+            return (EMAIL,)
+        return (TELEGRAM, EMAIL)
 
 
 def read_settings(env_file: Path = Path(".env")) -> Settings:
@@ -362,16 +385,15 @@ def sandbox_settings(settings: Settings, *, port: int | None = None) -> Settings
         "http_port": http_port,
         "public_url": f"http://localhost:{http_port}",
     }
-    connection_names = ("bot_token", "database_url", "webhook_url", "webhook_secret", "proxy_url")
-    names = (*connection_names, "mail_url", "mail_from", "mailbox_url", "cluster_created")
-    defaults = {name: Settings.model_fields[name].default for name in names}
+    defaults = {name: Settings.model_fields[name].default for name in _RESET_IN_SANDBOX}
     return settings.model_copy(update=defaults | overrides)
 
 
 def demo_settings(sandbox: Settings, language: str | None = None) -> Settings:
     """Narrow `sandbox_settings` to the demo in one language, by default the one opened last."""
     last_opened = sandbox.data_dir / DEMO_LANGUAGE_FILE
-    language = language or (last_opened.read_text("utf-8") if last_opened.exists() else None)
+    if not language and last_opened.exists():
+        language = last_opened.read_text("utf-8")
     folder = sandbox.data_dir / "en" if language == "en" else sandbox.data_dir
     language = language or sandbox.default_language
     return sandbox.model_copy(update={"data_dir": folder, "default_language": language})
@@ -393,7 +415,7 @@ def _settings_error(error: ValidationError) -> SettingsError:
 
 
 def _format_validation_error(error: ErrorDetails) -> str:
-    if not error["loc"]:
+    if not error["loc"]:  # a check of several settings, whose message is already complete
         return str(error["ctx"]["error"])
     name = str(error["loc"][0])
     validator_message = error.get("ctx", {}).get("error")

@@ -73,7 +73,7 @@ def _validate_country(value: str) -> str:
 
 
 def _validate_api_url(value: str) -> str:
-    """Also strip the trailing slash, because `/bot<token>/…` is appended."""
+    """Accept an HTTP or HTTPS address. Strip its last slash, as `/bot<token>/…` is appended."""
     parts = _split_url(value)
     if parts.scheme not in {"http", "https"} or not parts.hostname or parts.query:
         raise ValueError("this is not the address of a Bot API server")
@@ -92,7 +92,8 @@ def _validate_database_url(value: SecretStr) -> SecretStr:
     url = value.get_secret_value()
     if url.startswith(POSTGRES_SCHEMES):
         # The driver would take a part of such a password for the host, and quote it in errors.
-        if re.search(r"[#/?@\s]", url.partition("://")[2].rpartition("@")[0]):
+        credentials = url.partition("://")[2].rpartition("@")[0]
+        if re.search(r"[#/?@\s]", credentials):
             raise ValueError("in a password @ is written as %40, / as %2F, ? as %3F, # as %23")
     elif url and not re.fullmatch(r"sqlite:///[^:?#\0]*[^:?#/\0]", url):
         raise ValueError("this is not the address of a database")
@@ -127,7 +128,10 @@ def _validate_public_url(value: str) -> str:
 
 
 def _validate_worker_url(value: str) -> str:
-    """The URL is published as PostgreSQL's `application_name`, which holds 63 ASCII characters."""
+    """Accept an address of up to 63 ASCII characters.
+
+    It is published as PostgreSQL's `application_name`, which holds no more.
+    """
     value = value.rstrip("/")
     if value and not (re.fullmatch(r"(?a)(?=.{,63}$)https?://[\w.:\[\]-]+", value)):
         raise ValueError("this is not the address of a worker")
@@ -155,10 +159,12 @@ def _validate_mail_url(value: SecretStr, scheme: str, *, requires_user: bool = F
 
 
 def _validate_from_address(value: str) -> str:
+    if not value:
+        return value
     name, address = parseaddr(value)
-    if value and not re.fullmatch(r"[^@\s<>]+@[^@\s<>]+", address):
+    if not re.fullmatch(r"[^@\s<>]+@[^@\s<>]+", address):
         raise ValueError("this is not an email address")
-    return formataddr((name, address)) if value else value
+    return formataddr((name, address))
 
 
 def is_loopback(host: str) -> bool:
