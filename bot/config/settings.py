@@ -30,6 +30,7 @@ from bot.config import validators
 from bot.config.env_file import check_env_file, resolve_secret_files
 from bot.config.errors import SettingsError
 from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.vocabulary.organisations import DEFAULT_CLUSTER_NAME
 
 MESSAGE_BY_ERROR_TYPE = {
     "int_parsing": "this is not a whole number",
@@ -123,7 +124,9 @@ class Settings(BaseSettings):
     )
     """Who is told of problems: emails and Telegram ids, separated by commas. Press Start first.
     Кому сообщать о неполадках: почта и номера в Telegram через запятую. Сначала нажмите «Старт»."""
-    cluster_name: str = Field("Кластер", max_length=100, description="up to 100 characters")
+    cluster_name: str = Field(
+        DEFAULT_CLUSTER_NAME, max_length=100, description="up to 100 characters"
+    )
     """The cluster's initial name. Once an organiser has signed in, it is changed in /settings.
     Начальное название кластера. После первого входа организатора его меняют в /settings."""
     time_zone: validators.TimeZone = Field(

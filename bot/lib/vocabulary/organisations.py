@@ -301,3 +301,6 @@ GENERIC_OFFER_WORDS = (
     " поставщик производитель подрядчик партнер"
 )
 """Space-separated words that are on too many cards to tell one partner from another."""
+
+DEFAULT_CLUSTER_NAME = "Кластер"
+"""The name of a cluster until the operator or an organiser gives it one. It means "Cluster"."""
