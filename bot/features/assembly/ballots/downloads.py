@@ -9,6 +9,7 @@ from bot.framework.screen import TextFile
 from bot.lib.refusal import Refusal
 
 FILE = "file"
+_FILE_NAME = "ballot-{number}.json"
 
 
 def ballot_file(context: Context, ballot: Ballot) -> TextFile:
@@ -21,7 +22,8 @@ def ballot_file(context: Context, ballot: Ballot) -> TextFile:
         raise Refusal("ballot-file-not-yet")
     if integrity.find_mismatches(context.store, ballot.id):
         raise Refusal("ballot-altered")
-    return TextFile(f"ballot-{ballot.id}.json", integrity.ballot_file(context.store, ballot))
+    name = _FILE_NAME.format(number=ballot.id)
+    return TextFile(name, integrity.ballot_file(context.store, ballot))
 
 
 DOWNLOADS = {FILE: ballot_file}
