@@ -14,11 +14,12 @@ LINES = "action_lines"
 
 def _normalise_lines(text: str, context: ParseContext) -> str:
     """Return dash-separated lines with ISO dates, to be parsed again on submission."""
-    numbered_lines = enumerate(parse_action_item_lines(paragraph_parser(MAX_INPUT_CHARS)(text)), 1)
-    return "\n".join(
-        f"{line.assignee} — {line.text} — {_parse_due_date(number, line, context)}"
-        for number, line in numbered_lines
-    )
+    text = paragraph_parser(MAX_INPUT_CHARS)(text)
+    normalised = []
+    for number, line in enumerate(parse_action_item_lines(text), 1):
+        due = _parse_due_date(number, line, context)
+        normalised.append(f"{line.assignee} — {line.text} — {due}")
+    return "\n".join(normalised)
 
 
 def _parse_due_date(number: int, line: ActionItemLine, context: ParseContext) -> str:

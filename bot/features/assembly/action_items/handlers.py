@@ -21,7 +21,7 @@ from bot.framework.forms.engine import Answers, Draft
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.RUN_MEETING)
@@ -33,17 +33,23 @@ routes = Routes(Permission.RUN_MEETING)
 def show_action_items(request: Request, agenda_item: AgendaItem) -> Screen:
     meeting = request.store.meetings.get(agenda_item.meeting_id)
     items = services.list_visible(request, meeting, agenda_item.id)
-    adding = [
-        Button(Text("action-give"), callbacks.NewActionItems(agenda_item.id)).as_primary(),
-        Button(Text("action-give-stepwise"), callbacks.NewActionItem(agenda_item.id)),
-    ]
-    may_add = runs_meeting(request, meeting) and not meeting.cancel_reason
+    listing: Block = Text("action-none")
+    if items:
+        listing = replace(item_table(items, request.today), main_columns=4)
+
+    buttons = []
+    if runs_meeting(request, meeting) and not meeting.cancel_reason:
+        paste = Button(Text("action-give"), callbacks.NewActionItems(agenda_item.id))
+        stepwise = Button(Text("action-give-stepwise"), callbacks.NewActionItem(agenda_item.id))
+        buttons += [paste.as_primary(), stepwise]
+    # The items of an absentee vote have no screen of their own.
     back = show_meeting(meeting) if meeting.is_remote else callbacks.ShowAgendaItem(agenda_item.id)
-    table = replace(item_table(items, request.today), main_columns=4)
+    buttons.append(Button(Text("form-back"), back).as_back())
+
     return screen(
         Heading(Text.of("action-of-item", title=agenda_item.title)),
-        table if items else Text("action-none"),
-        buttons=[*(adding if may_add else ()), Button(Text("form-back"), back).as_back()],
+        listing,
+        buttons=buttons,
         source=ShowActionItems(agenda_item.id),
     )
 
@@ -55,13 +61,14 @@ def _check_may_add(request: Request, agenda_item: AgendaItem) -> Answers:
 
 
 def _add(request: Request, agenda_item: AgendaItem, item: ActionItem) -> Screen:
-    """An item that is added after the minutes were issued is told at once."""
+    """Save an item and return its card. It is published at once if the minutes are issued."""
     _check_may_add(request, agenda_item)
     is_published = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
     return create(request, replace(item, agenda_item_id=agenda_item.id), is_published=is_published)
 
 
 def _check_assignees(request: Request, _draft: Draft, answer: str) -> None:
+    """Raise Refusal if a pasted line names an unknown or ambiguous assignee."""
     services.from_lines(request, answer)
 
 
@@ -76,8 +83,8 @@ def submit_action_items(request: Request, agenda_item: AgendaItem, answers: Answ
     items = services.from_lines(request, answers[forms.LINES])
     for item in items:
         _add(request, agenda_item, item)
-    is_told = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
-    key = "action-given-notice" if is_told else "action-given"
+    is_published = request.store.minutes.find_latest(agenda_item.meeting_id) is not None
+    key = "action-given-notice" if is_published else "action-given"
     return show_action_items(request, agenda_item).prepend(Text.of(key, count=len(items)))
 
 

@@ -10,33 +10,41 @@ from bot.features.people.models import OrganisationDetails
 from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.dates import DAY_OFFSETS, MONTHS, WEEKDAYS
+from bot.lib.vocabulary import meetings as vocabulary
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER
 
-ALL_PARTICIPANTS_ALIASES = frozenset(
-    {
-        *("все", "все участники", "участники", "всем", "всем участникам", "участникам"),
-        *("all", "everybody", "all participants"),
-    }
-)
 MAX_INPUT_LINES = 20
-_SEPARATOR = re.compile(r"(?<!\s)\s+[—–-]+\s+|;\s*")
 _PART_COUNT = 3
+"""The parts of a line: the assignee, the task and the due date."""
+
+_SEPARATOR = re.compile(r"(?<!\s)\s+[—–-]+\s+|;\s*")
+"""A dash between spaces, or a semicolon."""
+
+_MONTH = "|".join(MONTHS)
+_DAY_WORD = "|".join((*WEEKDAYS, *DAY_OFFSETS))
 _DATE = (
-    r"\d{4}-\d\d-\d\d|\d{1,2}[./]\d{1,2}(?:[./]\d{2,4})?"
-    rf"|\d{{1,2}}\s+(?:{'|'.join(MONTHS)})\b\.?(?:\s+\d{{4}}(?:\s*г(?:ода|\.)?)?)?"
-    rf"|{'|'.join((*WEEKDAYS, *DAY_OFFSETS))}"
+    r"\d{4}-\d\d-\d\d"  # 2016-07-11
+    r"|\d{1,2}[./]\d{1,2}(?:[./]\d{2,4})?"  # 11.07 or 11.07.2016
+    rf"|\d{{1,2}}\s+(?:{_MONTH})\b\.?(?:\s+\d{{4}}(?:\s*{vocabulary.YEAR})?)?"  # 11 July 2016
+    rf"|{_DAY_WORD}"  # Friday or tomorrow
 )
 _DEADLINE = re.compile(
-    r"(?<![\s,(])[\s,(]*\b(?:в срок )?"
-    rf"(?:до|к|не позднее|срок|by|until)\s+({_DATE})(?!\w)[.,;)]*",
+    rf"(?<![\s,(])[\s,(]*\b(?:{vocabulary.WITHIN_THE_TERM} )?"
+    rf"(?:{vocabulary.BY_DATE})\s+({_DATE})(?!\w)[.,;)]*",
     re.IGNORECASE,
 )
-_TASK_START = re.compile(r"(?<!\s)\s+(?=[а-яё]+(?:ть|ти|чь)(?:ся|сь)?(?!\w))|(?<!\s)\s+to\s+")
+"""A phrase such as "by 11 July", with the punctuation around it. Group 1 is the date."""
+
+_TASK_START = re.compile(
+    rf"(?<!\s)\s+(?=[{CYRILLIC_LOWER}]+{vocabulary.INFINITIVE_ENDING}(?!\w))"
+    r"|(?<!\s)\s+to\s+"
+)
 """The space before a Russian infinitive, or an English "to"."""
 
 
 @dataclass(frozen=True)
 class ActionItemLine:
-    """The parts of a line such as «ЦКР НСО — подготовить справку — 11.07.2016»."""
+    """The parts of a line such as "Ivanov — draft the charter — 11.07.2016"."""
 
     assignee: str
     text: str
@@ -57,28 +65,42 @@ def parse_action_item_lines(text: str) -> list[ActionItemLine]:
 
 
 def _parse_line(number: int, line: str) -> ActionItemLine:
-    """Parse «ЦКР — справка — 11 июля» or «Иванову до 15 января подготовить устав»."""
+    """Parse "Ivanov — the charter — 11 July" or "Ivanov to draft the charter by 11 July"."""
     parts = [part.strip() for part in _SEPARATOR.split(line)]
-    if len(parts) < _PART_COUNT and (deadline := _DEADLINE.search(line)):
-        rest = f"{line[: deadline.start()]} {line[deadline.end() :]}".strip()
-        separator = _SEPARATOR if len(parts) == _PART_COUNT - 1 else _TASK_START
-        parts = [part.strip(" ,.") for part in (*separator.split(rest, maxsplit=1), deadline[1])]
+    if len(parts) < _PART_COUNT:
+        parts = _split_sentence(line, has_separator=len(parts) > 1)
     if len(parts) < _PART_COUNT or not all(parts):
         raise Refusal("action-line-shape", number=number, line=line)
     assignee, *task_parts, due = parts
     return ActionItemLine(assignee, " — ".join(task_parts), due)
 
 
+def _split_sentence(line: str, *, has_separator: bool) -> list[str]:
+    """Return the parts of a line whose date follows a word such as "by"; [] if it has none."""
+    deadline = _DEADLINE.search(line)
+    if deadline is None:
+        return []
+    rest = f"{line[: deadline.start()]} {line[deadline.end() :]}".strip()
+    separator = _SEPARATOR if has_separator else _TASK_START
+    parts = [*separator.split(rest, maxsplit=1), deadline[1]]
+    return [part.strip(" ,.") for part in parts]
+
+
 def means_all_participants(assignee: str) -> bool:
     """Return whether a typed assignee is a phrase such as «все» or "everybody"."""
-    return assignee.casefold().strip(" .") in ALL_PARTICIPANTS_ALIASES
+    return assignee.casefold().strip(" .") in vocabulary.ALL_PARTICIPANTS
 
 
 def names_organisation(assignee: str, details: OrganisationDetails) -> bool:
     """Return whether each word of `assignee` starts a word of the organisation's names or INN."""
-    known = fold_words(f"{details.short_name} {details.full_name} {details.inn or ''}")
-    words = fold_words(assignee)
-    return bool(words) and all(any(each.startswith(word) for each in known) for word in words)
+    known_words = fold_words(f"{details.short_name} {details.full_name} {details.inn or ''}")
+    typed_words = fold_words(assignee)
+    if not typed_words:
+        return False
+    for typed_word in typed_words:
+        if not any(known_word.startswith(typed_word) for known_word in known_words):
+            return False
+    return True
 
 
 def find_name_index(assignee: str, names: Sequence[str]) -> int | None:
@@ -89,7 +111,9 @@ def find_name_index(assignee: str, names: Sequence[str]) -> int | None:
     for index, name in enumerate(names):
         if _normalise_name(name) == _normalise_name(assignee):
             return index
-    return 0 if len(names) == 1 else None
+    if len(names) == 1:
+        return 0
+    return None
 
 
 def _normalise_name(name: str) -> str:

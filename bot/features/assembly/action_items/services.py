@@ -17,35 +17,54 @@ from bot.lib.parsing.person_names import matches_name
 from bot.lib.refusal import Refusal
 
 _MAX_NAMED = 5
+"""How many candidates the refusal of an ambiguous assignee names."""
 
 
 def list_visible(request: Request, meeting: Meeting, agenda_item_id: int) -> list[ActionItem]:
-    """Until the minutes are issued, only those who run the meeting see its action items."""
-    is_runner = runs_meeting(request, meeting)
-    return [
-        item
-        for item in request.store.action_items.list_for_meeting(meeting.id)
-        if item.agenda_item_id == agenda_item_id and (item.published_on or is_runner)
-    ]
+    """Return the action items of an agenda item that the user may see.
+
+    Until the minutes are issued, only those who run the meeting see them.
+    """
+    all_items = request.store.action_items.list_for_meeting(meeting.id)
+    items = [item for item in all_items if item.agenda_item_id == agenda_item_id]
+    if runs_meeting(request, meeting):
+        return items
+    return [item for item in items if item.published_on]
 
 
 def from_lines(context: Context, text: str) -> list[ActionItem]:
-    """Return unsaved items for the form's answer; refuse an unknown or ambiguous assignee."""
-    participants = {o.id: o for o in context.store.organisations.list_all() if o.is_participant}
-    listings, items = context.store.listings.list_of_participants(), []
+    """Return unsaved items for the form's answer.
+
+    An assignee is read as the first of these that fits: all participants, a person who is listed
+    for a participant, an organiser, an organisation.
+
+    Raises:
+        Refusal: If an assignee is unknown or ambiguous.
+    """
+    participants = {
+        organisation.id: organisation
+        for organisation in context.store.organisations.list_all()
+        if organisation.is_participant
+    }
+    listings = context.store.listings.list_of_participants()
     organisers = context.store.organisers.list_all()
+
+    items = []
     for number, line in enumerate(parser.parse_action_item_lines(text), 1):
-        item, name = ActionItem(text=line.text, due=date.fromisoformat(line.due)), line.assignee
-        staff = [each for each in organisers if each.name and matches_name(name, each.name)]
+        item = ActionItem(text=line.text, due=date.fromisoformat(line.due))
+        name = line.assignee
+        staff = [person for person in organisers if person.name and matches_name(name, person.name)]
         if parser.means_all_participants(name):
             item = replace(item, is_for_everybody=True)
         elif listing := _find_listing(number, name, listings, participants):
             organisation = participants[listing.organisation_id]
-            is_same = listing.is_main and organisation.details.legal_form == ENTREPRENEUR
-            person_id = None if is_same else listing.person_id
-            item = replace(item, organisation_id=organisation.id, person_id=person_id)
+            item = replace(item, organisation_id=organisation.id)
+            # A sole trader is the organisation, and is not named a second time as its person.
+            is_sole_trader = listing.is_main and organisation.details.legal_form == ENTREPRENEUR
+            if not is_sole_trader:
+                item = replace(item, person_id=listing.person_id)
         elif len(staff) > 1:
-            names = ", ".join(str(each.name) for each in staff[:_MAX_NAMED])
+            names = ", ".join(str(person.name) for person in staff[:_MAX_NAMED])
             raise Refusal("action-person-unclear", number=number, who=name, names=names)
         elif staff:
             item = replace(item, person_id=staff[0].person_id)
@@ -58,15 +77,24 @@ def from_lines(context: Context, text: str) -> list[ActionItem]:
 def _find_listing(
     number: int, name: str, listings: Sequence[Listing], participants: dict[int, Organisation]
 ) -> Listing | None:
-    matches = [each for each in listings if each.name and matches_name(name, each.name)]
-    if len({each.person_id for each in matches}) > 1:
-        names = (f"{m.name} ({participants[m.organisation_id].name})" for m in matches[:_MAX_NAMED])
+    matches = [listing for listing in listings if listing.name and matches_name(name, listing.name)]
+    if not matches:
+        return None
+    if len({listing.person_id for listing in matches}) > 1:
+        names = [
+            f"{listing.name} ({participants[listing.organisation_id].name})"
+            for listing in matches[:_MAX_NAMED]
+        ]
         raise Refusal("action-person-unclear", number=number, who=name, names=", ".join(names))
-    return matches[0] if matches else None
+    return matches[0]
 
 
 def _get_organisation_id(number: int, name: str, participants: dict[int, Organisation]) -> int:
-    matches = [o for o in participants.values() if parser.names_organisation(name, o.details)]
+    matches = [
+        organisation
+        for organisation in participants.values()
+        if parser.names_organisation(name, organisation.details)
+    ]
     names = [organisation.name for organisation in matches]
     index = parser.find_name_index(name, names)
     if index is None:

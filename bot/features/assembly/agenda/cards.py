@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.action_items.services import list_visible
@@ -15,15 +15,34 @@ from bot.features.assembly.operations.agenda import find_current
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.roadmap.callbacks import ShowActionItems
+from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.views import item_line
 from bot.framework.chat_layout import shorten_label
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.framework.records.cards import card
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, Button, Facts, Row, Screen, Table, Text, TextInput, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Row,
+    Screen,
+    Table,
+    Text,
+    TextInput,
+    Value,
+    screen,
+)
 
 MAX_CHAT_NOTES_CHARS = 700
-"""A chat shows only the end of a longer section."""
+"""How much of each section of the notes a chat shows. Of a longer one it shows the end."""
+
+
+_SECTION_LABELS = {
+    rules.NoteSection.HEARD: Text("label-item_heard"),
+    rules.NoteSection.SPOKE: Text("label-item_spoke"),
+    rules.NoteSection.DECIDED: Text("label-item_decided"),
+}
 
 
 def is_on_web(request: Request) -> bool:
@@ -46,20 +65,27 @@ def agenda_table(context: Context, meeting: Meeting) -> Table[AgendaItem]:
 def current_item_part(request: Request, meeting: Meeting) -> Screen:
     """Return the blocks and buttons about the current item; none unless it is being minuted."""
     items = request.store.agenda.list_for(meeting.id)
-    item, is_runner = find_current(items, meeting), runs_meeting(request, meeting)
+    item = find_current(items, meeting)
+    is_runner = runs_meeting(request, meeting)
     is_running = meeting.stage(request.now) is Stage.RUNNING
-    if not (item and services.is_being_minuted(request, meeting) and (is_running or is_runner)):
+    if item is None or not services.is_being_minuted(request, meeting):
         return screen()
-    show = Button(Text("item-run" if is_runner else "item-current"), _show(item))
+    if not is_running and not is_runner:
+        return screen()
+
     open_ballots = [ballot for ballot in services.list_ballots(request, item) if ballot.is_open]
-    vote = None
-    if open_ballots and not is_runner:
-        vote = Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id))
-    return screen(
-        Text.of("item-now", item=_heading(item, items)) if is_running else None,
-        _ballot_lines(open_ballots),
-        buttons=[vote, show],
-    )
+    buttons = []
+    if is_runner:
+        buttons.append(Button(Text("item-run"), _show(item)))
+    else:
+        if open_ballots:
+            buttons.append(Button(Text("item-to-vote"), callbacks.ShowBallot(open_ballots[-1].id)))
+        buttons.append(Button(Text("item-current"), _show(item)))
+
+    part = screen(_ballot_lines(open_ballots), buttons=buttons)
+    if is_running:
+        return part.prepend(Text.of("item-now", item=_heading(item, items)))
+    return part
 
 
 def finish_button(meeting: Meeting) -> Button:
@@ -69,116 +95,167 @@ def finish_button(meeting: Meeting) -> Button:
 # The item's screen
 
 
+@dataclass(frozen=True, kw_only=True)
+class _ItemState:
+    """What the screen of an agenda item depends on, for one user."""
+
+    meeting: Meeting
+    agenda: Sequence[AgendaItem]
+    item: AgendaItem
+    current: AgendaItem
+    """The item under discussion, which may be another one."""
+    ballots: Sequence[Ballot]
+    ballots_left_open: Sequence[Ballot]
+    """The open ballots of other items, of which only those who run the meeting are reminded."""
+    action_items: Sequence[ActionItem]
+    is_running: bool
+    is_runner: bool
+    """Whether the user runs the meeting, and it can still be changed."""
+    is_minuting: bool
+    """Whether the user runs the meeting, and it has begun and has no minutes yet."""
+
+    @property
+    def is_current(self) -> bool:
+        return self.item.id == self.current.id
+
+    @property
+    def previous(self) -> AgendaItem | None:
+        if self.item.number <= 1:
+            return None
+        return self.agenda[self.item.number - 2]  # the numbers begin with 1
+
+    @property
+    def following(self) -> AgendaItem | None:
+        if self.item.number >= len(self.agenda):
+            return None
+        return self.agenda[self.item.number]
+
+
+def _load_item_state(request: Request, item: AgendaItem) -> _ItemState:
+    meeting = request.store.meetings.get(item.meeting_id)
+    agenda = request.store.agenda.list_for(meeting.id)
+    is_runner = runs_meeting(request, meeting) and services.is_changeable(meeting)
+    ballots = []
+    ballots_left_open = []
+    for ballot in request.store.ballots.list_for_meeting(meeting.id):
+        if ballot.agenda_item_id == item.id:
+            ballots.append(ballot)
+        elif ballot.is_open and is_runner:
+            ballots_left_open.append(ballot)
+    return _ItemState(
+        meeting=meeting,
+        agenda=agenda,
+        item=item,
+        current=find_current(agenda, meeting) or item,
+        ballots=ballots,
+        ballots_left_open=ballots_left_open,
+        action_items=list_visible(request, meeting, item.id),
+        is_running=meeting.stage(request.now) is Stage.RUNNING,
+        is_runner=is_runner,
+        is_minuting=is_runner and services.is_being_minuted(request, meeting),
+    )
+
+
 def item_screen(request: Request, item: AgendaItem) -> Screen:
     """Return the one screen of an item, for any reader at any stage of its meeting."""
-    store, meeting = request.store, request.store.meetings.get(item.meeting_id)
-    items, all_ballots = (
-        store.agenda.list_for(meeting.id),
-        store.ballots.list_for_meeting(meeting.id),
+    state = _load_item_state(request, item)
+    item_card = card(
+        request,
+        item,
+        *_item_blocks(request, state),
+        heading=_heading(item, state.agenda),
+        buttons=_other_buttons(request, state),
     )
-    ballots = [ballot for ballot in all_ballots if ballot.agenda_item_id == item.id]
-    is_runner = runs_meeting(request, meeting) and services.is_changeable(meeting)
-    is_minuting = is_runner and services.is_being_minuted(request, meeting)
-    is_running = meeting.stage(request.now) is Stage.RUNNING
-    current = find_current(items, meeting) or item
-    left_open = [b for b in all_ballots if b.is_open and b.agenda_item_id != item.id and is_runner]
-    action_items = list_visible(request, meeting, item.id)
-    action_lines = tuple(map(item_line, action_items))
-    duration = Text.of("item-minutes", count=item.duration_minutes or 0)
-    blocks: list[Block | None] = [
-        _item_status(request, meeting, item),
-        Text.of("item-now", item=_heading(current, items))
-        if is_running and current.id != item.id
-        else None,
-        Facts(
-            {
-                "label-item_speaker": item.speaker,
-                "item-duration": duration if item.duration_minutes else None,
-            }
-        ),
-        attendance_cards.quorum_line(request, meeting) if is_minuting else None,
-        *(_notes(request, item, is_minuting=is_minuting) if is_runner else ()),
-        _ballot_lines(ballots),
-        Text.of("item-left-open", lines=_ballot_lines(left_open)) if left_open else None,
-        Text.of("item-action-items", lines=action_lines) if action_lines else None,
-    ]
+    if state.is_minuting:
+        leading_buttons = _minuting_buttons(request, state)
+        note_input = TextInput(callbacks.AddNote(item.id), Text("item-note-field"))
+    else:
+        leading_buttons = _reading_buttons(request, state)
+        note_input = None
+    buttons = _merge_buttons(leading_buttons, item_card.buttons, is_runner=state.is_runner)
+    live = item_card.source if state.is_running else None
+    return replace(item_card, buttons=buttons, live=live, text_input=note_input)
 
-    leading = (
-        _running_buttons(request, meeting, items, item, ballots)
-        if is_minuting
-        else _reading_buttons(request, meeting, items, item, is_runner=is_runner)
-    )
-    actions = (ShowActionItems if action_items else callbacks.NewActionItems)(item.id)
-    previous = items[item.number - 2] if item.number > 1 else None
-    others = [
-        *map(_ballot_button, [*left_open, *reversed(ballots)]),
-        attendance_cards.who_came_button(meeting) if is_minuting else None,
-        Button(Text("item-actions"), actions) if is_runner or action_items else None,
-        Button(Text("item-other-ballot"), callbacks.NewBallot(item.id)) if is_runner else None,
-        Button(Text("item-previous"), _show(previous)) if previous else None,
-        attendance_cards.projector_button(request, meeting) if is_minuting else None,
-        finish_button(meeting) if is_runner and is_running else None,
-    ]
-    result = card(request, item, *blocks, heading=_heading(item, items), buttons=others)
-    note_input = TextInput(callbacks.AddNote(item.id), Text("item-note-field"))
-    return replace(
-        result,
-        buttons=_merge_buttons(leading, result.buttons, is_runner=is_runner),
-        live=result.source if is_running else None,
-        text_input=note_input if is_minuting else None,
-    )
+
+def _item_blocks(request: Request, state: _ItemState) -> list[Block | None]:
+    item = state.item
+    blocks: list[Block | None] = [_item_status(request, state.meeting, item)]
+    if state.is_running and not state.is_current:
+        blocks.append(Text.of("item-now", item=_heading(state.current, state.agenda)))
+
+    facts: dict[str, Value] = {"label-item_speaker": item.speaker}
+    if item.duration_minutes:
+        facts["item-duration"] = Text.of("item-minutes", count=item.duration_minutes)
+    blocks.append(Facts(facts))
+
+    if state.is_minuting:
+        blocks.append(attendance_cards.quorum_line(request, state.meeting))
+    if state.is_runner:
+        blocks += _notes(request, item, is_minuting=state.is_minuting)
+    blocks.append(_ballot_lines(state.ballots))
+    if state.ballots_left_open:
+        blocks.append(Text.of("item-left-open", lines=_ballot_lines(state.ballots_left_open)))
+    if state.action_items:
+        lines = tuple(item_line(action_item) for action_item in state.action_items)
+        blocks.append(Text.of("item-action-items", lines=lines))
+    return blocks
 
 
 def _merge_buttons(
-    leading: Sequence[Button | None], rest: Sequence[Button], *, is_runner: bool
+    leading: Sequence[Button], rest: Sequence[Button], *, is_runner: bool
 ) -> tuple[Button, ...]:
     """Put the leading buttons ahead of the card's own, and show no action twice."""
     by_callback: dict[object, Button] = {}
-    for button in filter(None, [*leading, *rest]):
+    for button in [*leading, *rest]:
         if is_runner or not isinstance(button.callback, EditRecord | RemoveRecord):
             by_callback.setdefault(button.callback or button.url, button)
     return tuple(by_callback.values())
 
 
-def _running_buttons(
-    request: Request,
-    meeting: Meeting,
-    items: Sequence[AgendaItem],
-    item: AgendaItem,
-    ballots: Sequence[Ballot],
-) -> list[Button | None]:
-    """The primary button is what must be done before the meeting can move on."""
-    current = find_current(items, meeting) or item
-    if current.id != item.id:
-        onwards = Button(Text("item-go-here"), callbacks.GoToItem(item.id, current.number))
-    elif item.number < len(items):
-        onwards = Button(Text("item-next"), callbacks.GoToItem(items[item.number].id, item.number))
+def _minuting_buttons(request: Request, state: _ItemState) -> list[Button]:
+    """Return the leading buttons for the user who is taking the minutes.
+
+    The primary one is what must be done before the meeting can move on: entering who came, or
+    holding a ballot. If there is nothing of the kind, it is moving on.
+    """
+    item = state.item
+    if not state.is_current:
+        onwards = Button(Text("item-go-here"), callbacks.GoToItem(item.id, state.current.number))
+    elif state.following:
+        onwards = Button(Text("item-next"), callbacks.GoToItem(state.following.id, item.number))
     else:
-        onwards = Button(Text("item-issue"), callbacks.IssueMinutes(meeting.id))
-    is_hall_empty = not any(seat.is_present for seat in list_seats(request, meeting))
-    first = (
-        attendance_cards.who_came_button(meeting)
-        if is_hall_empty
-        else _pending_ballot_button(ballots)
-    )
-    save_note = Button(Text("item-note-save"), callbacks.AddNote(item.id))
-    return [
-        (first or onwards).as_primary(),
-        onwards,
-        Button(Text("item-current"), _show(current)) if current.id != item.id else None,
-        Button(Text("item-motion"), callbacks.NewMotion(item.id)),
-        save_note if is_on_web(request) else None,
-    ]
+        onwards = Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
+
+    if any(seat.is_present for seat in list_seats(request, state.meeting)):
+        primary = _pending_ballot_button(state.ballots) or onwards
+    else:
+        primary = attendance_cards.who_came_button(state.meeting)
+
+    buttons = [primary.as_primary(), onwards]  # `_merge_buttons` drops a repeat
+    if not state.is_current:
+        buttons.append(Button(Text("item-current"), _show(state.current)))
+    buttons.append(Button(Text("item-motion"), callbacks.NewMotion(item.id)))
+    if is_on_web(request):
+        buttons.append(Button(Text("item-note-save"), callbacks.AddNote(item.id)))
+    return buttons
 
 
 def _pending_ballot_button(ballots: Sequence[Ballot]) -> Button | None:
-    """Return the way to an open ballot, or to the latest amendment, or to the first draft."""
-    if open_ids := [ballot.id for ballot in ballots if ballot.is_open]:
-        return Button(Text("item-to-vote"), callbacks.ShowHands(open_ids[-1]))
-    if prepared := [each for each in ballots if not (each.opened_at or each.cancel_reason)]:
-        amendments = [each for each in prepared if each.is_procedural or each.previous_id]
-        ballot = amendments[-1] if amendments else prepared[0]
-        return Button(Text("item-put"), callbacks.ShowHands(ballot.id))
+    """Return the way to the ballot that the item is waiting for; None if there is none.
+
+    That is an open ballot, else the latest prepared amendment or next round, else the first
+    prepared motion, else the next round of a ballot that ended undecided.
+    """
+    open_ballots = [ballot for ballot in ballots if ballot.is_open]
+    if open_ballots:
+        return Button(Text("item-to-vote"), callbacks.ShowHands(open_ballots[-1].id))
+
+    prepared = [ballot for ballot in ballots if not ballot.opened_at and not ballot.cancel_reason]
+    if prepared:
+        urgent = [ballot for ballot in prepared if ballot.is_procedural or ballot.previous_id]
+        next_ballot = urgent[-1] if urgent else prepared[0]
+        return Button(Text("item-put"), callbacks.ShowHands(next_ballot.id))
+
     repeated_ids = {ballot.previous_id for ballot in ballots}
     for ballot in ballots:
         is_undecided = ballot.verdict in {Verdict.RUN_OFF, Verdict.TIE}
@@ -187,27 +264,45 @@ def _pending_ballot_button(ballots: Sequence[Ballot]) -> Button | None:
     return None
 
 
-def _reading_buttons(
-    request: Request,
-    meeting: Meeting,
-    items: Sequence[AgendaItem],
-    item: AgendaItem,
-    *,
-    is_runner: bool,
-) -> list[Button | None]:
-    has_minutes = request.store.minutes.find_latest(meeting.id) is not None
-    following = items[item.number] if item.number < len(items) else None
-    motion = Button(
-        Text("item-motion" if has_minutes else "item-draft"), callbacks.NewMotion(item.id)
-    )
-    minutes = Button(Text("item-show-minutes"), callbacks.ShowMinutes(meeting.id))
-    extract = Button(Text("item-extract"), callbacks.GetExtract(item.id))
-    return [
-        minutes.as_primary() if has_minutes else None,
-        Button(Text("item-next"), _show(following)) if following else None,
-        extract if has_minutes and item.is_reached else None,
-        motion if is_runner else None,
-    ]
+def _reading_buttons(request: Request, state: _ItemState) -> list[Button]:
+    """Return the leading buttons for a user who is not taking the minutes."""
+    item = state.item
+    has_minutes = request.store.minutes.find_latest(state.meeting.id) is not None
+    buttons = []
+    if has_minutes:
+        show_minutes = Button(Text("item-show-minutes"), callbacks.ShowMinutes(state.meeting.id))
+        buttons.append(show_minutes.as_primary())
+    if state.following:
+        buttons.append(Button(Text("item-next"), _show(state.following)))
+    if has_minutes and item.is_reached:
+        buttons.append(Button(Text("item-extract"), callbacks.GetExtract(item.id)))
+    if state.is_runner:
+        label = Text("item-motion") if has_minutes else Text("item-draft")
+        buttons.append(Button(label, callbacks.NewMotion(item.id)))
+    return buttons
+
+
+def _other_buttons(request: Request, state: _ItemState) -> list[Button | None]:
+    """Return the buttons that follow the leading ones."""
+    item = state.item
+    buttons: list[Button | None] = []
+    for ballot in [*state.ballots_left_open, *reversed(state.ballots)]:
+        buttons.append(_ballot_button(ballot))
+    if state.is_minuting:
+        buttons.append(attendance_cards.who_came_button(state.meeting))
+    if state.action_items:
+        buttons.append(Button(Text("item-actions"), ShowActionItems(item.id)))
+    elif state.is_runner:
+        buttons.append(Button(Text("item-actions"), callbacks.NewActionItems(item.id)))
+    if state.is_runner:
+        buttons.append(Button(Text("item-other-ballot"), callbacks.NewBallot(item.id)))
+    if state.previous:
+        buttons.append(Button(Text("item-previous"), _show(state.previous)))
+    if state.is_minuting:
+        buttons.append(attendance_cards.projector_button(request, state.meeting))
+    if state.is_runner and state.is_running:
+        buttons.append(finish_button(state.meeting))
+    return buttons
 
 
 def next_round_button(ballot: Ballot) -> Button:
@@ -227,32 +322,37 @@ def _item_status(context: Context, meeting: Meeting, item: AgendaItem) -> Text |
         return Text("item-cancelled")
     if meeting.stage(context.now) is Stage.AFTER and not item.is_reached:
         return Text("item-not-considered")
-    return Text("item-late") if item.is_late else None
+    if item.is_late:
+        return Text("item-late")
+    return None
 
 
 def _notes(request: Request, item: AgendaItem, *, is_minuting: bool) -> list[Text]:
+    """Return a paragraph for each section that has notes, or else a hint on how to take them."""
     paragraphs = []
     for section, text in rules.get_notes(item).items():
-        is_cut = len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request)
-        shown = f"…{text[-MAX_CHAT_NOTES_CHARS:]}" if is_cut else text
-        if text:
-            paragraphs.append(
-                Text.of("item-notes", label=Text(f"label-item_{section}"), text=shown)
-            )
-    return paragraphs or ([Text("item-notes-hint")] if is_minuting else [])
+        if not text:
+            continue
+        excerpt = text
+        if len(text) > MAX_CHAT_NOTES_CHARS and not is_on_web(request):
+            excerpt = f"…{text[-MAX_CHAT_NOTES_CHARS:]}"
+        paragraphs.append(Text.of("item-notes", label=_SECTION_LABELS[section], text=excerpt))
+    if is_minuting and not paragraphs:
+        return [Text("item-notes-hint")]
+    return paragraphs
 
 
 def _ballot_lines(ballots: Sequence[Ballot]) -> Text | None:
-    lines = tuple(
-        Text.of(
-            "item-ballot",
-            number=str(ballot.id),
-            question=ballot_views.mark_if_procedural(ballot, ballot.correction or ballot.question),
-            status=ballot_views.status(ballot),
+    if not ballots:
+        return None
+    lines = []
+    for ballot in ballots:
+        question = ballot_views.mark_if_procedural(ballot, ballot.correction or ballot.question)
+        status = ballot_views.status(ballot)
+        lines.append(
+            Text.of("item-ballot", number=str(ballot.id), question=question, status=status)
         )
-        for ballot in ballots
-    )
-    return Text.of("lines", lines=lines) if lines else None
+    return Text.of("lines", lines=tuple(lines))
 
 
 def _ballot_button(ballot: Ballot) -> Button:

@@ -13,11 +13,19 @@ from bot.framework.forms.questions import NO, YES, text_question
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
-TITLE, SPEAKER, MINUTES, FILES = "item_title", "item_speaker", "item_minutes", "item_files"
-HEARD, SPOKE, DECIDED, REACHED = "item_heard", "item_spoke", "item_decided", "item_reached"
+TITLE = "item_title"
+SPEAKER = "item_speaker"
+MINUTES = "item_minutes"
+"""The question about the item's duration, in minutes."""
+FILES = "item_files"
+HEARD = "item_heard"
+SPOKE = "item_spoke"
+DECIDED = "item_decided"
+REACHED = "item_reached"
 
 
 def _parse_minutes(text: str) -> str:
+    """Accept a duration such as "15" or "15 minutes", and return the number."""
     number = text.strip().partition(" ")[0]
     if number not in map(str, range(1, parser.MAX_ITEM_MINUTES + 1)):
         raise Refusal("item-bad-minutes", limit=parser.MAX_ITEM_MINUTES)
@@ -35,7 +43,9 @@ ITEM_FORM = Form(
         text_question(TITLE, name_parser(parser.MAX_ITEM_TITLE_CHARS)),
         questions.optional_text(SPEAKER, line_parser(parser.MAX_SPEAKER_CHARS)),
         questions.files(FILES),
-        *map(_notes_question, (HEARD, SPOKE, DECIDED)),
+        _notes_question(HEARD),
+        _notes_question(SPOKE),
+        _notes_question(DECIDED),
         questions.switch(REACHED, default=False, tell=Tell.NEVER),
         questions.optional_text(MINUTES, _parse_minutes),
     ),
@@ -43,6 +53,7 @@ ITEM_FORM = Form(
 
 
 def to_answers(item: AgendaItem) -> Answers:
+    reached = YES if item.is_reached else NO
     return {
         TITLE: item.title,
         SPEAKER: item.speaker or "",
@@ -50,12 +61,13 @@ def to_answers(item: AgendaItem) -> Answers:
         HEARD: item.heard,
         SPOKE: item.spoke,
         DECIDED: item.decided,
-        REACHED: YES if item.is_reached else NO,
+        REACHED: reached,
         MINUTES: str(item.duration_minutes or ""),
     }
 
 
 def apply_answers(item: AgendaItem, answers: Answers) -> AgendaItem:
+    duration_minutes = int(answers[MINUTES]) if answers[MINUTES] else None
     return replace(
         item,
         title=answers[TITLE],
@@ -65,5 +77,5 @@ def apply_answers(item: AgendaItem, answers: Answers) -> AgendaItem:
         spoke=answers[SPOKE],
         decided=answers[DECIDED],
         is_reached=answers[REACHED] == YES,
-        duration_minutes=int(answers[MINUTES]) if answers[MINUTES] else None,
+        duration_minutes=duration_minutes,
     )

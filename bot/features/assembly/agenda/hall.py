@@ -19,7 +19,7 @@ from bot.features.assembly.ballots.record import BALLOT
 from bot.features.assembly.ballots.views import result_blocks
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.decisions.wording import starts_with_verb
-from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Procedure, Stage
+from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage
 from bot.features.assembly.operations import ballots, votes
 from bot.features.assembly.operations.agenda import make_current
 from bot.framework.confirmation import Confirmation
@@ -37,21 +37,22 @@ from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 MAX_NAME_WORDS = 2
-"""A longer text that names no organisation is a note."""
+"""The longest typed text that counts as a failed search for a name. A longer one is a note."""
 
 
 def _suggest_title(answers: Answers) -> Suggestions:
     """Offer the item's subject only if it can stand after "Resolved:"."""
     title = answers.get("title", "")
-    offered = ((Text("hall-use-title"), title),) if starts_with_verb(title) else ()
-    return Suggestions(offered, Text.of("hall-title", title=title))
+    hint = Text.of("hall-title", title=title)
+    if not starts_with_verb(title):
+        return Suggestions(hint=hint)
+    use_title = (Text("hall-use-title"), title)
+    return Suggestions((use_title,), hint)
 
 
-MOTION_FORM = Form(
-    "motion",
-    (replace(text_question("text", parse_question, Widget.TEXTAREA), suggest=_suggest_title),),
-)
-AMENDMENT_FORM = Form("amendment", (text_question("text", parse_question, Widget.TEXTAREA),))
+_WORDING_QUESTION = text_question("text", parse_question, Widget.TEXTAREA)
+MOTION_FORM = Form("motion", (replace(_WORDING_QUESTION, suggest=_suggest_title),))
+AMENDMENT_FORM = Form("amendment", (_WORDING_QUESTION,))
 
 routes = Routes(Permission.RUN_MEETING)
 
@@ -63,28 +64,35 @@ def show_hands(request: Request, ballot: Ballot) -> Screen:
 
 @routes.page(callbacks.AskForHands)
 def ask_for_hands(request: Request, ballot: Ballot, mark: HandMark) -> Screen:
-    """A ballot in which nothing can be entered has only its card."""
+    """Show the hall's screen with buttons for this mark, or the card if nothing can be entered."""
     meeting = request.store.meetings.get(ballot.meeting_id)
-    if ballot.final_at or ballot.cancel_reason or not services.is_changeable(meeting):
+    if not _takes_entries(meeting, ballot):
         return access.show_card(request, ballot)
     return hall_screen(request, load_hall(request, meeting, ballot), mark)
+
+
+def _takes_entries(meeting: Meeting, ballot: Ballot) -> bool:
+    return services.is_changeable(meeting) and not ballot.final_at and not ballot.cancel_reason
 
 
 def find_voter(
     request: Request, callback: callbacks.AskForHands, message: FreeMessage
 ) -> Screen | None:
-    """List the organisations that a typed text names. It never enters a vote."""
+    """List the organisations that a typed text names, or else take the text as a note.
+
+    It never enters a vote. It returns None for a text that other handlers should have.
+    """
     ballot = request.store.ballots.get(callback.ballot_id)
     meeting = request.store.meetings.get(ballot.meeting_id)
     text = html_to_text_with_urls(message.content.html)
-    is_finished = ballot.final_at or ballot.cancel_reason or not services.is_changeable(meeting)
-    if is_finished or request.app.find_menu_entry(text, request.language):
+    if not _takes_entries(meeting, ballot) or request.app.find_menu_entry(text, request.language):
         return None
     hall = load_hall(request, meeting, ballot)
     if hall.has_table:
-        found = [e.organisation_id for e in hall.box.voters if contains_words(e.name, text)]
-        if found:
-            return hall_screen(request, hall, callback.mark, found)
+        matches = [entry for entry in hall.box.voters if contains_words(entry.name, text)]
+        if matches:
+            found_ids = [entry.organisation_id for entry in matches]
+            return hall_screen(request, hall, callback.mark, found_ids)
         if len(text.split()) <= MAX_NAME_WORDS:
             return hall_screen(request, hall, callback.mark).prepend(Text("hall-nobody-found"))
     return take_note(request, callbacks.AddNote(ballot.agenda_item_id), message)
@@ -94,7 +102,7 @@ def find_voter(
 
 
 def offer_title(request: Request, agenda_item: AgendaItem) -> Answers:
-    services.get_meeting(request, agenda_item)
+    services.check_is_changeable(request, agenda_item)
     return {"title": agenda_item.title}
 
 
@@ -106,7 +114,7 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
 
 
 def hide_unused_fields(request: Request, agenda_item: AgendaItem) -> Answers:
-    services.get_meeting(request, agenda_item)
+    services.check_is_changeable(request, agenda_item)
     return initial_answers(request)
 
 
@@ -119,11 +127,12 @@ def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -
 
 @routes.button(callbacks.NextRoundInHall, refresh=show_hands)
 def prepare_next_round(request: Request, ballot: Ballot) -> Screen:
-    services.get_meeting(request, ballot)
+    services.check_is_changeable(request, ballot)
     return _show_new(request, ballots.add_next_round(request, ballot))
 
 
 def _show_new(request: Request, ballot: Ballot) -> Screen:
+    """Record the creation of a ballot, and show the hall's screen instead of its card."""
     created(request, BALLOT, ballot.id)
     return show_hands(request, ballot)
 
@@ -136,8 +145,11 @@ def check_may_amend(request: Request, ballot: Ballot) -> Answers:
 
 @routes.form(callbacks.NewAmendment, AMENDMENT_FORM, refresh=show_hands, initial=check_may_amend)
 def submit_amendment(request: Request, ballot: Ballot, answers: Answers) -> Screen:
-    """Prepare a ballot of its own. The motion stays as it is, and is offered after the count."""
-    services.get_meeting(request, ballot)
+    """Prepare an amendment as a ballot of its own.
+
+    The motion stays as it is, and is offered again after the amendment is counted.
+    """
+    services.check_is_changeable(request, ballot)
     amendment = Ballot(
         meeting_id=ballot.meeting_id,
         agenda_item_id=ballot.agenda_item_id,
@@ -176,21 +188,24 @@ def _open(request: Request, hall: Hall) -> Hall:
 def enter_hand(
     request: Request, ballot: Ballot, voter: int, is_ticked: int, mark: HandMark
 ) -> Screen:
+    """Tick or untick one mark for the organisation whose id is `voter`."""
     hall = _load(request, ballot)
     _check_mark(ballot, mark)
-    hall = hall if ballot.opened_at else _open(request, hall)
+    if not ballot.opened_at:
+        hall = _open(request, hall)
     if mark == rules.ABSENT:
         ballot = votes.mark_absent(request, hall.ballot, voter)
-    else:
-        vote = hall.box.votes.get(voter)
-        if vote and vote.source.is_pressed:
-            raise Refusal("hall-has-pressed")
-        choice = rules.apply_mark(
-            ballot, vote.choice if vote else None, mark, is_ticked=bool(is_ticked)
-        )
-        if vote and choice is None and mark != FOR and hall.is_counted_with_others_for:
-            choice = FOR
-        ballot = votes.enter_hands(request, hall.ballot, {voter: choice})
+        return ask_for_hands(request, ballot, mark)
+
+    vote = hall.box.votes.get(voter)
+    if vote and vote.source.is_pressed:
+        raise Refusal("hall-has-pressed")
+    old_choice = vote.choice if vote else None
+    choice = rules.apply_mark(ballot, old_choice, mark, is_ticked=bool(is_ticked))
+    if vote and choice is None and mark != FOR and hall.is_counted_with_others_for:
+        # Without the mistaken tick, this organisation would have been entered as "for" too.
+        choice = FOR
+    ballot = votes.enter_hands(request, hall.ballot, {voter: choice})
     return ask_for_hands(request, ballot, mark)
 
 
@@ -198,6 +213,11 @@ def enter_hand(
 def enter_other_hands(
     request: Request, ballot: Ballot, attendance_checksum: int, mark: HandMark
 ) -> Screen:
+    """Give a mark to all who are present and have room for it, and count the ballot.
+
+    Raises:
+        Refusal: If somebody has come or gone since the button was shown, or the mark is impossible.
+    """
     hall = _load(request, ballot)
     _check_mark(ballot, mark)
     if attendance_checksum != rules.attendance_checksum(hall.box.voters):
@@ -208,16 +228,17 @@ def enter_other_hands(
         if not (hall.may_be_unanimous and mark == FOR):
             raise Refusal("button-expired")
         hall = _open(request, hall)
-    choices = {
-        entry.organisation_id: rules.apply_mark(
-            ballot, hall.get_choice(entry), mark, is_ticked=True
-        )
-        for entry in hall.list_others(mark)
-    }
+
+    choices = {}
+    for entry in hall.list_others(mark):
+        old_choice = hall.get_choice(entry)
+        choices[entry.organisation_id] = rules.apply_mark(ballot, old_choice, mark, is_ticked=True)
     ballot = votes.enter_hands(request, hall.ballot, choices)
     if rules.adds_up(ballot, mark):  # the other options are still to be asked
         return ask_for_hands(request, ballot, mark)
-    return show_result(request, ballot if ballot.verdict else ballots.close_ballot(request, ballot))
+    if not ballot.verdict:
+        ballot = ballots.close_ballot(request, ballot)
+    return show_result(request, ballot)
 
 
 def _check_mark(ballot: Ballot, mark: str) -> None:
@@ -228,7 +249,10 @@ def _check_mark(ballot: Ballot, mark: str) -> None:
 
 
 def warn_of_closing(request: Request, ballot: Ballot) -> Confirmation | None:
-    """A hand can be entered after the count, but a secret vote cannot."""
+    """Ask before closing a secret ballot in which somebody who is present has not voted.
+
+    A hand can be entered after the count, but a secret vote cannot.
+    """
     waiting = _load(request, ballot).list_others(ABSTAIN)
     if not (ballot.is_open and ballot.procedure is Procedure.SECRET and waiting):
         return None
@@ -242,9 +266,10 @@ def close_in_hall(request: Request, ballot: Ballot) -> Screen:
 
 def show_result(request: Request, ballot: Ballot) -> Screen:
     """Show a count above its item. The meeting stays there: an amendment may precede a motion."""
-    shown = cards.item_screen(request, request.store.agenda.get(ballot.agenda_item_id))
+    item = request.store.agenda.get(ballot.agenda_item_id)
+    item_screen = cards.item_screen(request, item)
     result = result_blocks(ballot, ballots.count(request, ballot))
-    return replace(shown.prepend(*result), live=None)
+    return replace(item_screen.prepend(*result), live=None)
 
 
 FEATURE = routes.feature(hooks=Feature(text_handlers={callbacks.AskForHands: find_voter}))

@@ -41,7 +41,7 @@ from bot.framework.screen import (
 )
 
 ORGANISATIONS_PER_CHAT_PAGE = 3
-"""With one row of actions, the row that turns pages and the last one, that makes six."""
+"""The rows that a chat's six leave beside the actions, the page buttons and the way back."""
 
 
 @dataclass(frozen=True)
@@ -52,8 +52,9 @@ class Hall:
     stage: Stage
     ballot: Ballot
     box: BallotBox
-    """For a prepared ballot, what it would be at the opening."""
+    """The roll and the votes; for a prepared ballot, the roll that it would open with."""
     quorum: int
+    """How many organisations must take part."""
 
     @property
     def present(self) -> list[RollEntry]:
@@ -65,6 +66,7 @@ class Hall:
 
     @property
     def may_be_unanimous(self) -> bool:
+        """Whether one press can enter everybody who is present as for the motion."""
         is_plain_motion = self.ballot.is_for_or_against and not self.ballot.is_secret
         return is_plain_motion and self.has_quorum and self.stage is not Stage.BEFORE
 
@@ -79,22 +81,24 @@ class Hall:
     @property
     def has_table(self) -> bool:
         """Whether hands can be entered. A plain motion takes them before it is opened."""
-        return not self.ballot.is_secret if self.ballot.opened_at else self.may_be_unanimous
+        if self.ballot.opened_at:
+            return not self.ballot.is_secret
+        return self.may_be_unanimous
 
     @property
     def is_counted_with_others_for(self) -> bool:
         """Whether whoever was not ticked at the count was entered as for the motion."""
-        hands = (vote.choice for vote in self.box.votes.values() if not vote.source.is_pressed)
-        return bool(self.ballot.verdict) and FOR in hands
+        hands = [vote for vote in self.box.votes.values() if not vote.source.is_pressed]
+        return bool(self.ballot.verdict) and any(hand.choice == FOR for hand in hands)
 
     def list_others(self, mark: str) -> list[RollEntry]:
         """Return those present who have no vote yet, or whose raised hands leave room for it."""
-        return [
-            entry
-            for entry in self.present
-            if not self.has_pressed(entry)
-            and rules.has_room(self.ballot, self.get_choice(entry), mark)
-        ]
+        others = []
+        for entry in self.present:
+            has_room = rules.has_room(self.ballot, self.get_choice(entry), mark)
+            if has_room and not self.has_pressed(entry):
+                others.append(entry)
+        return others
 
     def get_choice(self, entry: RollEntry) -> str | None:
         vote = self.box.votes.get(entry.organisation_id)
@@ -107,7 +111,8 @@ class Hall:
 
 def load_hall(context: Context, meeting: Meeting, ballot: Ballot) -> Hall:
     if ballot.opened_at:
-        box, terms = context.store.votes.load_box(ballot), ballot.terms
+        box = context.store.votes.load_box(ballot)
+        terms = ballot.terms
     else:
         box = BallotBox(tuple(build_roll(context, meeting, ballot)), {})
         terms = context.store.bodies.get(meeting.body_id).terms
@@ -122,168 +127,212 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         mark: What the buttons of a chat's rows enter; by default the first of `list_marks`.
         found: The ids of the only organisations to list, after a search.
     """
-    ballot, marks = hall.ballot, rules.list_marks(hall.ballot)
-    mark = mark if mark in marks else marks[0]
+    ballot = hall.ballot
+    marks = rules.list_marks(ballot)
+    if mark not in marks:
+        mark = marks[0]
     entries = _list_entries(hall, found) if hall.has_table else []
-    actions, last_row = _list_actions(request, hall, mark)
-    has_second_row = sum(action is not None for action in actions) > 1
-    page_rows = ORGANISATIONS_PER_CHAT_PAGE - int(has_second_row)
+    row_marks = _list_row_marks(request, ballot, mark, is_single_match=len(found) == 1)
+    actions = _opened_actions(request, hall, mark) if ballot.opened_at else _prepared_actions(hall)
+
+    page_rows = ORGANISATIONS_PER_CHAT_PAGE
+    if len(actions) > 1:  # they take a second row
+        page_rows -= 1
     is_paged = len(entries) > page_rows and not is_on_web(request)
-    row_marks = () if is_on_web(request) else marks if len(found) == 1 else (mark,)
-    table = Table(
-        entries,
-        lambda entry: _row(hall, entry, row_marks),
-        ("hall-column-name", "hall-column-vote"),
-        min_chat_rows=page_rows,
+
+    blocks: list[Block | None] = [Heading(ballot_views.number(ballot))]
+    blocks += ballot_views.question_blocks(ballot)
+    blocks += _describe_state(hall)
+    if entries:
+        hint = Text("hall-hint") if ballot.opened_at else Text("hall-hint-prepared")
+        blocks.append(hint)
+    if is_paged:
+        blocks.append(Text("hall-hint-search"))
+    columns = ("hall-column-name", "hall-column-vote")
+    blocks.append(
+        Table(entries, lambda entry: _row(hall, entry, row_marks), columns, min_chat_rows=page_rows)
     )
-    asks_for_mark = hall.has_table and ballot.opened_at and len(row_marks) == 1
-    mark_buttons = [
-        Button(_mark_text(ballot, each), callbacks.AskForHands(ballot.id, each)).as_ballot_option(
-            is_chosen=each == mark
-        )
-        for each in (marks if asks_for_mark else ())
-    ]
-    is_default = mark == marks[0]
-    source = (
-        callbacks.ShowHands(ballot.id) if is_default else callbacks.AskForHands(ballot.id, mark)
-    )
+
+    buttons = [action.as_option() for action in actions]
+    if hall.has_table and ballot.opened_at and len(row_marks) == 1:
+        buttons += _mark_buttons(ballot, chosen_mark=mark)
+    buttons.append(_last_row_button(ballot))
+    buttons.append(Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id)))
+
+    ask_for_mark = callbacks.AskForHands(ballot.id, mark)
+    source = callbacks.ShowHands(ballot.id) if mark == marks[0] else ask_for_mark
+    # A refresh would return to the first page of the whole list.
+    live = source if ballot.is_open and not is_paged and not found else None
     return screen(
-        Heading(ballot_views.number(ballot)),
-        *ballot_views.question_blocks(ballot),
-        *_describe_state(hall),
-        Text("hall-hint-prepared" if not ballot.opened_at else "hall-hint") if entries else None,
-        Text("hall-hint-search") if is_paged else None,
-        table,
-        buttons=[
-            *(action.as_option(is_chosen=action.is_chosen) for action in actions if action),
-            *mark_buttons,
-            *last_row,
-            Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id)),
-        ],
-        source=source,
-        live=source if ballot.is_open and not (is_paged or found) else None,
-        text_input=TextInput(callbacks.AskForHands(ballot.id, mark)),
+        *blocks, buttons=buttons, source=source, live=live, text_input=TextInput(ask_for_mark)
     )
+
+
+def _list_row_marks(
+    request: Request, ballot: Ballot, mark: str, *, is_single_match: bool
+) -> tuple[str, ...]:
+    """Return the marks for which each row has a button. A page has a menu in the cell instead."""
+    if is_on_web(request):
+        return ()
+    if is_single_match:
+        return rules.list_marks(ballot)
+    return (mark,)
+
+
+def _mark_buttons(ballot: Ballot, *, chosen_mark: str) -> list[Button]:
+    """Return the buttons that choose which mark the rows enter."""
+    buttons = []
+    for mark in rules.list_marks(ballot):
+        button = Button(_mark_text(ballot, mark), callbacks.AskForHands(ballot.id, mark))
+        buttons.append(button.as_ballot_option(is_chosen=mark == chosen_mark))
+    return buttons
 
 
 def _describe_state(hall: Hall) -> list[Block | None]:
+    """Return the result or, until the count, the quorum and the turnout."""
     ballot = hall.ballot
     if ballot.verdict:
         return [*ballot_views.result_blocks(ballot, count_box(ballot, hall.box))]
     if hall.stage is Stage.BEFORE:
         return [Text("hall-prepared")]
-    presence = Text.of(
-        "hall-quorum" if hall.has_quorum else "hall-no-quorum",
-        present=len(hall.present),
-        eligible=len(hall.box.voters),
-        needed=max(hall.quorum, 1),
-    )
-    turnout = Text.of("hall-turnout", voted=len(hall.box.votes), present=len(hall.present))
-    is_too_late = ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER
-    return [
-        presence,
-        turnout if ballot.is_open and not ballot.is_on_paper else None,
-        Text("hall-on-paper") if ballot.is_open and ballot.is_on_paper else None,
-        Text("hall-secret-too-late") if is_too_late else None,
+
+    quorum_key = "hall-quorum" if hall.has_quorum else "hall-no-quorum"
+    present = len(hall.present)
+    eligible = len(hall.box.voters)
+    blocks: list[Block | None] = [
+        Text.of(quorum_key, present=present, eligible=eligible, needed=max(hall.quorum, 1))
     ]
+    if ballot.is_open and ballot.is_on_paper:
+        blocks.append(Text("hall-on-paper"))
+    elif ballot.is_open:
+        blocks.append(Text.of("hall-turnout", voted=len(hall.box.votes), present=present))
+    if ballot.procedure is Procedure.SECRET and hall.stage is Stage.AFTER:
+        blocks.append(Text("hall-secret-too-late"))
+    return blocks
 
 
-def _list_actions(
-    request: Request, hall: Hall, mark: str
-) -> tuple[list[Button | None], list[Button | None]]:
-    """Return the ways to go on, and what shares the last row with the way back."""
-    ballot = hall.ballot
+def _last_row_button(ballot: Ballot) -> Button:
+    """Return the button that shares the last row with the way back."""
     if not ballot.opened_at:
-        edit = Button(Text("record-edit"), EditRecord.of(ballot))
-        return _prepared_actions(hall), [edit]
-    paper_label = Text("paper-correct" if ballot.verdict else "paper-enter")
-    paper = Button(paper_label, callbacks.EnterPaperCount(ballot.id))
-    is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
-    has_next_round = is_undecided and not request.store.ballots.find_next_round(ballot.id)
-    actions = [
-        *(() if ballot.is_secret else _other_hands_buttons(request, hall, mark)),
-        paper if ballot.is_on_paper else None,
-        next_round_button(ballot) if has_next_round else None,
-    ]
+        return Button(Text("record-edit"), EditRecord.of(ballot))
     if ballot.is_open and not ballot.is_on_paper:
-        return actions, [Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))]
-    return actions, [Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))]
+        return Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
+    return Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))
 
 
-def _prepared_actions(hall: Hall) -> list[Button | None]:
-    ballot, checksum = hall.ballot, rules.attendance_checksum(hall.box.voters)
-    unanimously = Button(
-        Text("hall-unanimously"), callbacks.EnterOtherHands(ballot.id, checksum, FOR)
-    )
-    may_open = hall.stage is Stage.RUNNING or (
-        hall.stage is Stage.AFTER and ballot.procedure is not Procedure.SECRET
-    )
-    amend = Button(Text("hall-amend"), callbacks.NewAmendment(ballot.id))
-    needs_people = hall.stage is not Stage.BEFORE and not hall.has_quorum
-    return [
-        unanimously if hall.may_be_unanimous else None,
-        who_came_button(hall.meeting) if needs_people else None,
-        Button(Text("hall-vote"), callbacks.PutToVote(ballot.id)) if may_open else None,
-        amend if hall.may_be_amended else None,
-    ]
+def _opened_actions(request: Request, hall: Hall, mark: str) -> list[Button]:
+    """Return the ways to go on with a ballot that is open or counted."""
+    ballot = hall.ballot
+    actions = []
+    if not ballot.is_secret:
+        actions += _other_hands_buttons(request, hall, mark)
+    if ballot.is_on_paper:
+        label = Text("paper-correct") if ballot.verdict else Text("paper-enter")
+        actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
+    is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
+    if is_undecided and not request.store.ballots.find_next_round(ballot.id):
+        actions.append(next_round_button(ballot))
+    return actions
 
 
-def _other_hands_buttons(request: Request, hall: Hall, mark: str) -> list[Button]:
-    """The others are for a motion. Among options, they get the mark that is being asked for."""
-    ballot, checksum = hall.ballot, rules.attendance_checksum(hall.box.voters)
-    offered = rules.list_marks(ballot) if is_on_web(request) else [mark]
-    return [
-        Button(
-            Text.of(
-                "hall-others", count=len(hall.list_others(each)), choice=_mark_text(ballot, each)
-            ),
-            callbacks.EnterOtherHands(ballot.id, checksum, each),
-        )
-        for each in ([FOR] if ballot.is_for_or_against else offered)
-        if each != ABSENT and hall.list_others(each)
-    ]
+def _prepared_actions(hall: Hall) -> list[Button]:
+    """Return the ways to go on with a ballot that has not been opened."""
+    if hall.stage is Stage.BEFORE:
+        return []
+    ballot = hall.ballot
+    actions = []
+    if hall.may_be_unanimous:
+        checksum = rules.attendance_checksum(hall.box.voters)
+        all_for = callbacks.EnterOtherHands(ballot.id, checksum, FOR)
+        actions.append(Button(Text("hall-unanimously"), all_for))
+    if not hall.has_quorum:
+        actions.append(who_came_button(hall.meeting))
+    if hall.stage is Stage.RUNNING or ballot.procedure is not Procedure.SECRET:
+        actions.append(Button(Text("hall-vote"), callbacks.PutToVote(ballot.id)))
+    if hall.may_be_amended:
+        actions.append(Button(Text("hall-amend"), callbacks.NewAmendment(ballot.id)))
+    return actions
+
+
+def _other_hands_buttons(request: Request, hall: Hall, asked_mark: str) -> list[Button]:
+    """Return the buttons that give one mark to all who are present and have room for it.
+
+    For a motion that mark is "for". Among options, a page offers each of them, and a chat only the
+    one that is being asked for.
+    """
+    ballot = hall.ballot
+    marks: Sequence[str]
+    if ballot.is_for_or_against:
+        marks = [FOR]
+    elif is_on_web(request):
+        marks = rules.list_marks(ballot)
+    else:
+        marks = [asked_mark]
+
+    checksum = rules.attendance_checksum(hall.box.voters)
+    buttons = []
+    for mark in marks:
+        others = hall.list_others(mark)
+        if mark != ABSENT and others:
+            label = Text.of("hall-others", count=len(others), choice=_mark_text(ballot, mark))
+            buttons.append(Button(label, callbacks.EnterOtherHands(ballot.id, checksum, mark)))
+    return buttons
 
 
 def _list_entries(hall: Hall, found: Sequence[int]) -> list[RollEntry]:
-    """Those who can be ticked come first; after the count, those who were not for a motion."""
+    """Return the organisations that the table lists, or only those that a search found.
+
+    Those that can be ticked come first. After the count, those that were not for a motion lead.
+    """
     if found:
         return [entry for entry in hall.box.voters if entry.organisation_id in found]
     if not hall.ballot.opened_at:
         return hall.present
 
-    def position(entry: RollEntry) -> tuple[bool, bool, bool]:
-        is_ordinary = bool(hall.ballot.verdict) and hall.get_choice(entry) == FOR
-        return hall.has_pressed(entry), not entry.is_present, is_ordinary
+    def sort_key(entry: RollEntry) -> tuple[bool, bool, bool]:
+        was_for = bool(hall.ballot.verdict) and hall.get_choice(entry) == FOR
+        return hall.has_pressed(entry), not entry.is_present, was_for
 
-    return sorted(hall.box.voters, key=position)
+    return sorted(hall.box.voters, key=sort_key)
 
 
 def _row(hall: Hall, entry: RollEntry, offered_marks: Sequence[str]) -> Row:
-    ballot, choice = hall.ballot, hall.get_choice(entry)
+    """Return an organisation's row. A pressed vote has no buttons, and shows only once counted."""
+    ballot = hall.ballot
+    choice = hall.get_choice(entry)
     if hall.has_pressed(entry):
-        shown = ballot_views.choice_text(ballot, choice) if choice and ballot.verdict else None
-        own = Text.of("hall-pressed-choice", choice=shown) if shown else Text("hall-pressed")
-        return Row(entry.name, [own])
+        if choice and ballot.verdict:
+            choice_text = ballot_views.choice_text(ballot, choice)
+            return Row(entry.name, [Text.of("hall-pressed-choice", choice=choice_text)])
+        return Row(entry.name, [Text("hall-pressed")])
 
-    def is_ticked(mark: str) -> bool:
-        return not entry.is_present if mark == ABSENT else rules.has_mark(choice, mark)
-
-    def button(mark: str) -> Button:
-        enter = callbacks.EnterHand(
-            ballot.id, entry.organisation_id, int(not is_ticked(mark)), mark
-        )
-        label = _mark_text(ballot, mark)
-        return Button(Text.of("hall-untick", mark=label) if is_ticked(mark) else label, enter)
-
-    def is_useful(mark: str) -> bool:
-        return mark != ABSENT or entry.is_present
-
-    state: Value = Text("hall-no-vote" if entry.is_present else "hall-absent")
+    state: Value
     if choice:
         state = ballot_views.choice_text(ballot, choice)
-    options = [button(mark) for mark in filter(is_useful, rules.list_marks(ballot))]
-    buttons = [button(mark) for mark in filter(is_useful, offered_marks)]
-    return Row(entry.name, [Choice(state, options)], buttons=buttons)
+    elif entry.is_present:
+        state = Text("hall-no-vote")
+    else:
+        state = Text("hall-absent")
+    page_options = _hand_buttons(hall, entry, rules.list_marks(ballot))
+    chat_buttons = _hand_buttons(hall, entry, offered_marks)
+    return Row(entry.name, [Choice(state, page_options)], buttons=chat_buttons)
+
+
+def _hand_buttons(hall: Hall, entry: RollEntry, marks: Sequence[str]) -> list[Button]:
+    """Return a button for each mark: it ticks the mark, or unticks one that is ticked."""
+    buttons = []
+    for mark in marks:
+        if mark == ABSENT and not entry.is_present:
+            continue
+        is_ticked = rules.has_mark(hall.get_choice(entry), mark)
+        label = _mark_text(hall.ballot, mark)
+        if is_ticked:
+            label = Text.of("hall-untick", mark=label)
+        toggle = callbacks.EnterHand(
+            hall.ballot.id, entry.organisation_id, int(not is_ticked), mark
+        )
+        buttons.append(Button(label, toggle))
+    return buttons
 
 
 def _mark_text(ballot: Ballot, mark: str) -> Text:

@@ -57,6 +57,7 @@ routes = Routes(Permission.RUN_MEETING)
 
 @routes.page(callbacks.ShowAgendaItem, permission=Permission.SEE_MEETINGS, path="/agenda/{}")
 def show_item(request: Request, agenda_item: AgendaItem) -> Screen:
+    """Show an item. Those of an absentee vote have no screen, so the vote's card is shown."""
     meeting = request.store.meetings.get(agenda_item.meeting_id)
     if meeting.is_remote:
         return access.show_card(request, meeting)
@@ -92,12 +93,18 @@ def show_current_item(request: Request, agenda_item: AgendaItem) -> Screen:
 
 @routes.button(callbacks.GoToItem, refresh=show_current_item)
 def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen:
-    """The first item is current from the start, so it counts as considered when it is left."""
+    """Make an item the current one.
+
+    Args:
+        number: The item that was current when the button was shown. If somebody else has moved the
+            meeting on since then, the press is refused.
+    """
     meeting = _get_minuted_meeting(request, agenda_item)
     current = find_current(request.store.agenda.list_for(meeting.id), meeting) or agenda_item
     if current.number != number:
         raise Refusal("item-moved-on")
     if agenda_item.number == number + 1 and current.id != meeting.current_item_id:
+        # The first item is current from the start, so nothing has marked it as considered yet.
         request.store.agenda.update(replace(current, is_reached=True))
     make_current(request, meeting, agenda_item)
     request.store.drafts.close_open(request.actor.id)  # the next text is a note, not an answer
@@ -105,27 +112,30 @@ def go_to_item(request: Request, agenda_item: AgendaItem, number: int) -> Screen
 
 
 def _get_minuted_meeting(request: Request, item: AgendaItem) -> Meeting:
+    """Return an item's meeting; raise Refusal unless it has begun and has no minutes yet."""
     meeting = services.get_meeting(request, item)
-    if not services.is_being_minuted(request, meeting):
-        is_early = meeting.stage(request.now) is Stage.BEFORE
-        raise Refusal("item-not-begun" if is_early else "item-minutes-issued")
-    return meeting
+    if services.is_being_minuted(request, meeting):
+        return meeting
+    if meeting.stage(request.now) is Stage.BEFORE:
+        raise Refusal("item-not-begun")
+    raise Refusal("item-minutes-issued")
 
 
 def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
+    """Ask before finishing, and point out open ballots and the items that were not considered."""
     if meeting.stage(request.now) is not Stage.RUNNING:
         raise Refusal("item-not-running")
-    items, ballots = request.store.agenda, request.store.ballots.list_for_meeting(meeting.id)
-    skipped = [str(item.number) for item in items.list_for(meeting.id) if not item.is_reached]
-    has_open = any(ballot.is_open and not ballot.is_on_paper for ballot in ballots)
-    blocks: list[Block | None] = [
-        Heading(Text("item-finish-sure")),
-        Text("item-finish-effect"),
-        Text("item-finish-open") if has_open else None,
-        Text.of("item-finish-skipped", numbers=", ".join(skipped), count=len(skipped))
-        if skipped
-        else None,
-    ]
+    ballots = request.store.ballots.list_for_meeting(meeting.id)
+    items = request.store.agenda.list_for(meeting.id)
+    skipped = [str(item.number) for item in items if not item.is_reached]
+
+    blocks: list[Block] = [Heading(Text("item-finish-sure")), Text("item-finish-effect")]
+    if any(ballot.is_open and not ballot.is_on_paper for ballot in ballots):
+        blocks.append(Text("item-finish-open"))
+    if skipped:
+        blocks.append(
+            Text.of("item-finish-skipped", numbers=", ".join(skipped), count=len(skipped))
+        )
     return Confirmation(blocks, Text("item-finish-yes"))
 
 
@@ -139,28 +149,33 @@ def finish_meeting(request: Request, meeting: Meeting) -> Screen:
 
 @routes.button(callbacks.AddNote, refresh=show_item)
 def save_empty_note(request: Request, agenda_item: AgendaItem) -> Screen:
-    """A page passes the text of its field to `take_note`, so here the field was empty."""
+    """Answer a press of "Save" on a page whose field is empty; a text goes to `take_note`."""
     return show_item(request, agenda_item).prepend(Text("item-note-empty"))
 
 
 def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessage) -> Screen | None:
-    """Add a text to the notes of the item on whose screen it was typed."""
+    """Add a text to the notes of the item on whose screen it was typed.
+
+    Returns None for a chat message that is no note, so that other handlers get it.
+    """
     item = request.store.agenda.get(callback.agenda_item_id)
     text = html_to_text_with_urls(message.content.html)
     if message.is_from_field:
         _get_minuted_meeting(request, item)
-    elif request.app.find_menu_entry(text, request.language) or not services.takes_chat_notes(
-        request, request.store.meetings.get(item.meeting_id)
-    ):
+    elif request.app.find_menu_entry(text, request.language):
         return None
+    else:
+        meeting = request.store.meetings.get(item.meeting_id)
+        if not services.takes_chat_notes(request, meeting):
+            return None
     if message.forwarded_from:
         text = f"{message.forwarded_from}: {text}"
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
     undo = callbacks.UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
-    shown = replace(cards.item_screen(request, noted), live=None)  # a refresh would drop "Undo"
-    shown = shown.prepend_buttons(Button(Text("item-note-undo"), undo).as_option())
-    return shown.prepend(Text.of("item-noted", number=item.number))
+    reply = replace(cards.item_screen(request, noted), live=None)  # a refresh would drop "Undo"
+    reply = reply.prepend_buttons(Button(Text("item-note-undo"), undo).as_option())
+    return reply.prepend(Text.of("item-noted", number=item.number))
 
 
 @routes.button(callbacks.UndoNote, refresh=show_item)

@@ -25,32 +25,44 @@ from bot.framework.screen import Screen, Text
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, paragraph_parser
 from bot.lib.refusal import Refusal
 
-ISSUED, INVALID, TOTALS = "paper_issued", "paper_invalid", "paper_totals"
-LEGEND, PROMPT = "legend", "prompt"
-"""Initial answers that describe the ballot's choices, and are not asked."""
+ISSUED = "paper_issued"
+INVALID = "paper_invalid"
+TOTALS = "paper_totals"
+
+LEGEND = "legend"
+"""An initial answer that is not asked: the ballot's choices with their numbers, as plain text."""
+PROMPT = "prompt"
+"""An initial answer that is not asked: the key of the wording in which TOTALS is asked."""
 
 _parse_lines = paragraph_parser(MAX_MESSAGE_UTF16_UNITS // 2)
 
 
+def _parse_issued(text: str) -> str:
+    return str(rules.parse_number(text))
+
+
 def _parse_invalid(text: str, context: ParseContext) -> str:
     invalid = rules.parse_number(text)
-    if invalid > (issued := int(context.answers.get(ISSUED, invalid))):
+    issued = int(context.answers.get(ISSUED, invalid))
+    if invalid > issued:
         raise Refusal("paper-too-many-invalid", issued=issued)
     return str(invalid)
+
+
+def _show_legend(answers: Answers) -> Suggestions:
+    return Suggestions(hint=Text.of("as-is", text=answers.get(LEGEND, "")))
 
 
 PAPER_COUNT_FORM = Form(
     "paper_count",
     (
-        text_question(ISSUED, lambda text: str(rules.parse_number(text))),
+        text_question(ISSUED, _parse_issued),
         Question(INVALID, _parse_invalid),
         Question(
             TOTALS,
             lambda text, _context: _parse_lines(text),
             widget=Widget.TEXTAREA,
-            suggest=lambda answers: Suggestions(
-                hint=Text.of("as-is", text=answers.get(LEGEND, ""))
-            ),
+            suggest=_show_legend,
             prompt_key=lambda answers: answers.get(PROMPT, TOTALS),
         ),
     ),
@@ -61,19 +73,18 @@ routes = Routes(Permission.RUN_MEETING)
 
 def start_count(request: Request, ballot: Ballot) -> Answers:
     """Return the legend and, for a correction, the numbers that were entered."""
-    services.get_meeting(request, ballot)
+    services.check_is_changeable(request, ballot)
     ballots.check_is_unfinished(ballot)
     if not (ballot.is_on_paper and ballot.opened_at):
         raise Refusal("ballot-is-not-open")
     lines = tuple(
-        Text.of("paper-legend", number=n, choice=key_text(ballot, key))
-        for n, key in rules.number_keys(ballot).items()
+        Text.of("paper-legend", number=choice_number, choice=key_text(ballot, key))
+        for choice_number, key in rules.number_keys(ballot).items()
     )
     translator = request.app.renderer.translator
-    answers = {
-        LEGEND: translator.to_plain_text(Text.of("lines", lines=lines), request.language),
-        PROMPT: "paper_rankings" if rules.is_ranked(ballot) else TOTALS,
-    }
+    legend = translator.to_plain_text(Text.of("lines", lines=lines), request.language)
+    prompt = "paper_rankings" if rules.is_ranked(ballot) else TOTALS
+    answers = {LEGEND: legend, PROMPT: prompt}
     if count := ballot.paper_count:
         totals = rules.format_totals(ballot, count)
         answers |= {ISSUED: str(count.issued), INVALID: str(count.invalid), TOTALS: totals}
@@ -81,15 +92,20 @@ def start_count(request: Request, ballot: Ballot) -> Answers:
 
 
 def check_issued(request: Request, draft: Draft, answer: str) -> None:
-    box = request.store.votes.load_box(request.store.ballots.get(draft.subject))
-    if int(answer) > (present := sum(entry.is_present for entry in box.voters)):
+    """Raise Refusal if more papers were handed out than there were voters in the hall."""
+    ballot = request.store.ballots.get(draft.subject)
+    box = request.store.votes.load_box(ballot)
+    present = sum(entry.is_present for entry in box.voters)
+    if int(answer) > present:
         raise Refusal("paper-too-many-issued", present=present)
 
 
 def check_totals(request: Request, draft: Draft, answer: str) -> None:
-    ballot, answers = request.store.ballots.get(draft.subject), {**draft.answers, TOTALS: answer}
+    """Raise Refusal if the totals cannot be read, or the valid papers cannot give them."""
+    ballot = request.store.ballots.get(draft.subject)
     rules.parse_totals(ballot, answer)
-    if answers.keys() >= {ISSUED, INVALID}:
+    answers = {**draft.answers, TOTALS: answer}
+    if ISSUED in answers and INVALID in answers:
         rules.check_totals(ballot, _read_count(ballot, answers))
 
 
@@ -102,10 +118,8 @@ def describe_count(_request: Request, ballot: Ballot, answers: Answers) -> Text:
     """Show the totals as they were understood, and how many papers they leave unaccounted for."""
     count = _read_count(ballot, answers)
     lines = [Text.of("paper-review", question=ballot.question)]
-    lines += [
-        Text.of("paper-tally", choice=choice_text(ballot, choice), papers=papers)
-        for choice, papers in count.totals.items()
-    ]
+    for choice, papers in count.totals.items():
+        lines.append(Text.of("paper-tally", choice=choice_text(ballot, choice), papers=papers))
     missing = count.issued - count.invalid - sum(count.totals.values())
     if missing > 0:
         lines.append(Text.of("paper-missing", count=missing))

@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
+from enum import StrEnum
 from zlib import crc32
 
 from bot.features.assembly.counting.choices import choice_from_keys
@@ -21,56 +22,87 @@ from bot.features.assembly.models import (
     RollEntry,
 )
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import meetings as vocabulary
 
 MAX_NOTES_CHARS = 20_000
-"""For each section of an item."""
+"""The longest text of each section of an item's notes."""
 ABSENT = "absent"
 """The mark of an organisation that was out of the hall during a ballot."""
 
 _SECTION_HEADING = re.compile(
-    r"(?:(?P<heard>слушали|report|heard)|(?P<spoke>выступили|discussion|spoke)"
-    r"|(?P<decided>решили|постановили|decided|resolved)) ?: ?",
+    rf"(?:(?P<heard>{vocabulary.HEARD})|(?P<spoke>{vocabulary.SPOKE})"
+    rf"|(?P<decided>{vocabulary.DECIDED})) ?: ?",
     re.IGNORECASE,
 )
+"""A heading such as "Decided:". The name of the group that matched is a `NoteSection`."""
 _NUMBER = re.compile("[0-9]{1,6}")
 _RANKING_LINE = re.compile("([0-9 ,]+)[=:] *([0-9]{1,6})")
+"""An order of options and the number of papers that have it, such as "3 1 = 5"."""
 _MAX_QUOTED_CHARS = 40
 
 
 # Notes
 
 
-def get_notes(item: AgendaItem) -> dict[str, str]:
-    """Return the three sections by field name, in the order of the minutes."""
-    return {"heard": item.heard, "spoke": item.spoke, "decided": item.decided}
+class NoteSection(StrEnum):
+    """The parts in which minutes record an item. Each value is a field of `AgendaItem`."""
+
+    HEARD = "heard"
+    SPOKE = "spoke"
+    DECIDED = "decided"
+
+
+def get_notes(item: AgendaItem) -> dict[NoteSection, str]:
+    """Return the text of each section, in the order of the minutes."""
+    return {
+        NoteSection.HEARD: item.heard,
+        NoteSection.SPOKE: item.spoke,
+        NoteSection.DECIDED: item.decided,
+    }
+
+
+def has_notes(item: AgendaItem) -> bool:
+    return any(get_notes(item).values())
 
 
 def add_note(item: AgendaItem, text: str) -> AgendaItem:
-    """Append the lines to "spoke" or, after a heading such as «Решили:», to that section.
+    """Append the lines to the discussion or, after a heading such as "Decided:", to that section.
 
     Raises:
         Refusal: If there is nothing but headings, or a section would become too long.
     """
-    notes, section = get_notes(item), "spoke"
+    notes = get_notes(item)
+    section = NoteSection.SPOKE
     for line in text.splitlines():
+        words = line
         heading = _SECTION_HEADING.match(line)
-        section = heading.lastgroup if heading and heading.lastgroup else section
-        words = line[heading.end() :] if heading else line
-        notes[section] = "\n".join(filter(None, [notes[section], words]))
+        if heading and heading.lastgroup:
+            section = NoteSection(heading.lastgroup)
+            words = line[heading.end() :]
+        if words and notes[section]:
+            notes[section] += "\n"
+        notes[section] += words
+
     if notes == get_notes(item):
         raise Refusal("item-note-empty")
-    if any(len(each) > MAX_NOTES_CHARS for each in notes.values()):
+    if any(len(section_text) > MAX_NOTES_CHARS for section_text in notes.values()):
         raise Refusal("item-notes-full", limit=MAX_NOTES_CHARS)
-    return replace(item, heard=notes["heard"], spoke=notes["spoke"], decided=notes["decided"])
+    return replace(
+        item,
+        heard=notes[NoteSection.HEARD],
+        spoke=notes[NoteSection.SPOKE],
+        decided=notes[NoteSection.DECIDED],
+    )
 
 
 def notes_digest(item: AgendaItem) -> int:
+    """Return a number that changes with the notes, so that Undo can notice a later note."""
     return crc32("\0".join(get_notes(item).values()).encode())
 
 
 def notes_lengths(item: AgendaItem) -> str:
     """Return what `undo_note` needs to bring the notes back to this state."""
-    return " ".join(str(len(each)) for each in get_notes(item).values())
+    return " ".join(str(len(text)) for text in get_notes(item).values())
 
 
 def undo_note(item: AgendaItem, digest: int, lengths: str) -> AgendaItem:
@@ -87,10 +119,11 @@ def undo_note(item: AgendaItem, digest: int, lengths: str) -> AgendaItem:
 
 
 def list_marks(ballot: Ballot) -> tuple[str, ...]:
-    """Return what can be entered for an organisation, first what a chair asks for first."""
+    """Return what can be entered for an organisation, in the order in which a chair asks."""
     if ballot.is_for_or_against:
         return (AGAINST, ABSTAIN, FOR, ABSENT)
-    return (*(choice_from_keys(ballot, [key]) for key in ballot.keys), ABSENT)
+    choices = [choice_from_keys(ballot, [key]) for key in ballot.keys]
+    return (*choices, ABSENT)
 
 
 def has_mark(choice: str | None, mark: str) -> bool:
@@ -122,14 +155,22 @@ def apply_mark(ballot: Ballot, choice: str | None, mark: str, *, is_ticked: bool
         return choice
     if not adds_up(ballot, mark):
         return mark if is_ticked else None
-    letters = "" if choice is None or choice in BUILT_IN_CHOICES else choice
-    letters = letters + mark if is_ticked else letters.replace(mark, "")
-    return (letters if ballot.kind is BallotKind.RANKING else "".join(sorted(letters))) or None
+
+    letters = ""
+    if choice is not None and choice not in BUILT_IN_CHOICES:
+        letters = choice
+    if is_ticked:
+        letters += mark
+    else:
+        letters = letters.replace(mark, "")
+    if ballot.kind is not BallotKind.RANKING:
+        letters = "".join(sorted(letters))
+    return letters or None
 
 
 def attendance_checksum(voters: Iterable[RollEntry]) -> int:
     """Return a number that changes when somebody comes or goes."""
-    present_ids = sorted(each.organisation_id for each in voters if each.is_present)
+    present_ids = sorted(voter.organisation_id for voter in voters if voter.is_present)
     return crc32(str(present_ids).encode())
 
 
@@ -148,10 +189,13 @@ def is_ranked(ballot: Ballot) -> bool:
 
 def number_keys(ballot: Ballot) -> dict[str, str]:
     """Return `Ballot.keys` by the numbers that a count uses. In a ranking, 0 is an abstention."""
-    return {
-        "0" if key == ABSTAIN and is_ranked(ballot) else str(number): key
-        for number, key in enumerate(ballot.keys, 1)
-    }
+    keys_by_number = {}
+    for number, key in enumerate(ballot.keys, 1):
+        if key == ABSTAIN and is_ranked(ballot):
+            keys_by_number["0"] = key
+        else:
+            keys_by_number[str(number)] = key
+    return keys_by_number
 
 
 def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
@@ -162,9 +206,10 @@ def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
     """
     if is_ranked(ballot):
         rankings = Counter[str]()
-        for line in filter(str.strip, text.splitlines()):
-            choice, papers = _parse_ranking(ballot, line.strip())
-            rankings[choice] += papers
+        for line in text.splitlines():
+            if line.strip():
+                choice, papers = _parse_ranking(ballot, line.strip())
+                rankings[choice] += papers
         return dict(rankings)
     numbers = [parse_number(number) for number in re.findall(r"[^\s,;]+", text)]
     if len(numbers) != len(ballot.keys):
@@ -176,26 +221,33 @@ def parse_totals(ballot: Ballot, text: str) -> dict[str, int]:
 
 
 def _parse_ranking(ballot: Ballot, line: str) -> tuple[str, int]:
-    match, keys_by_number = _RANKING_LINE.fullmatch(line), number_keys(ballot)
-    numbers = match[1].replace(",", " ").split() if match else []
-    keys = [keys_by_number.get(number, "") for number in numbers]
-    options = {option.key for option in ballot.options}
-    is_built_in = len(keys) == 1 and keys[0] in ballot.built_in_choices
-    is_order = 0 < len(keys) == len(options.intersection(keys)) <= ballot.max_marks
-    if not (match and (is_built_in or is_order)):
-        raise Refusal("paper-bad-ranking", line=line[:_MAX_QUOTED_CHARS], options=len(options))
-    return choice_from_keys(ballot, keys), int(match[2])
+    """Return the choice and the number of papers in a line such as "3 1 = 5"."""
+    option_keys = {option.key for option in ballot.options}
+    match = _RANKING_LINE.fullmatch(line)
+    if match:
+        keys_by_number = number_keys(ballot)
+        numbers = match[1].replace(",", " ").split()
+        keys = [keys_by_number.get(number, "") for number in numbers]
+        is_built_in = len(keys) == 1 and keys[0] in ballot.built_in_choices
+        are_distinct_options = len(option_keys.intersection(keys)) == len(keys)
+        is_order = are_distinct_options and 0 < len(keys) <= ballot.max_marks
+        if is_built_in or is_order:
+            return choice_from_keys(ballot, keys), int(match[2])
+    raise Refusal("paper-bad-ranking", line=line[:_MAX_QUOTED_CHARS], options=len(option_keys))
 
 
 def format_totals(ballot: Ballot, count: PaperCount) -> str:
-    """Invert `parse_totals`."""
-    numbers = {choice_from_keys(ballot, [key]): n for n, key in number_keys(ballot).items()}
+    """Return the text from which `parse_totals` reads these totals."""
+    numbers = {
+        choice_from_keys(ballot, [key]): number for number, key in number_keys(ballot).items()
+    }
     if not is_ranked(ballot):
         return " ".join(str(count.totals.get(choice, 0)) for choice in numbers)
     lines = []
     for choice, papers in count.totals.items():
         marks = [choice] if choice in BUILT_IN_CHOICES else list(choice)
-        lines.append(f"{' '.join(numbers[mark] for mark in marks)} = {papers}")
+        order = " ".join(numbers[mark] for mark in marks)
+        lines.append(f"{order} = {papers}")
     return "\n".join(lines)
 
 
@@ -206,14 +258,26 @@ def has_several_marks(ballot: Ballot) -> bool:
 
 def check_totals(ballot: Ballot, count: PaperCount) -> None:
     """Raise Refusal if the valid papers cannot give these totals. Some may not have been cast."""
-    valid, total = count.issued - count.invalid, sum(count.totals.values())
+    valid = count.issued - count.invalid
+    total = sum(count.totals.values())
     if not has_several_marks(ballot):
         if total > valid:
             raise Refusal("paper-too-many-votes", total=total, valid=valid)
         return
-    marks = dict(count.totals)
-    unmarked = sum(marks.pop(choice, 0) for choice in ballot.built_in_choices)
-    if (needed := max(marks.values()) + unmarked) > valid:
-        raise Refusal("paper-too-many-for-option", needed=needed, valid=valid)
-    if (marked := total - unmarked) > (most := (valid - unmarked) * ballot.max_marks):
-        raise Refusal("paper-too-many-marks", marks=marked, each=ballot.max_marks, most=most)
+
+    # A paper either marks options, each at most once, or has a choice such as "abstain".
+    marks_by_option = dict(count.totals)
+    unmarked_papers = 0
+    for choice in ballot.built_in_choices:
+        unmarked_papers += marks_by_option.pop(choice, 0)
+
+    papers_needed = max(marks_by_option.values()) + unmarked_papers
+    if papers_needed > valid:
+        raise Refusal("paper-too-many-for-option", needed=papers_needed, valid=valid)
+
+    marks = total - unmarked_papers
+    possible_marks = (valid - unmarked_papers) * ballot.max_marks
+    if marks > possible_marks:
+        raise Refusal(
+            "paper-too-many-marks", marks=marks, each=ballot.max_marks, most=possible_marks
+        )

@@ -17,20 +17,30 @@ from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
 
 NOTE_TAKING_PAUSE = timedelta(hours=1)
-"""After the meeting, a chat text is a note only this soon after the last press."""
+"""For how long after the user's last action a chat text is a note, once the meeting is over."""
 
 
 def is_changeable(meeting: Meeting) -> bool:
-    """An absentee vote's items follow its questions, and have no screen of their own."""
+    """Return whether the items and ballots of a meeting can be changed from their own screens.
+
+    They cannot if it is cancelled, or is an absentee vote, whose items only follow its questions.
+    """
     return not (meeting.is_remote or meeting.cancel_reason)
 
 
 def get_meeting(context: Context, part: AgendaItem | Ballot) -> Meeting:
     """Return the meeting of an item or a ballot; raise Refusal unless it `is_changeable`."""
     meeting = context.store.meetings.get(part.meeting_id)
+    if meeting.cancel_reason:
+        raise Refusal("record-is-cancelled")
     if not is_changeable(meeting):
-        raise Refusal("record-is-cancelled" if meeting.cancel_reason else "button-expired")
+        raise Refusal("button-expired")
     return meeting
+
+
+def check_is_changeable(context: Context, part: AgendaItem | Ballot) -> None:
+    """Raise Refusal unless the meeting of an item or a ballot `is_changeable`."""
+    get_meeting(context, part)
 
 
 def is_being_minuted(context: Context, meeting: Meeting) -> bool:
@@ -40,7 +50,10 @@ def is_being_minuted(context: Context, meeting: Meeting) -> bool:
 
 
 def takes_chat_notes(request: Request, meeting: Meeting) -> bool:
-    """Return False for an item's screen that has been lying in the chat since the meeting."""
+    """Return whether a text that is typed under an item's screen in the chat is a note.
+
+    It is not if the screen has merely been lying in the chat since the meeting.
+    """
     is_recent = request.last_action_at and request.now < request.last_action_at + NOTE_TAKING_PAUSE
     is_at_work = is_recent or meeting.stage(request.now) is Stage.RUNNING
     return bool(is_at_work) and is_being_minuted(request, meeting)
@@ -52,6 +65,7 @@ def list_ballots(context: Context, item: AgendaItem) -> list[Ballot]:
 
 
 def add_item(request: Request, meeting: Meeting, answers: Answers) -> AgendaItem:
+    """Add an item at the end of the agenda, and correct the notices that were sent."""
     number = len(request.store.agenda.list_for(meeting.id)) + 1
     empty = AgendaItem(meeting_id=meeting.id, number=number, title="")
     is_late = any(copy.may_have_arrived for copy in copies.list_notices(request, meeting))
@@ -62,16 +76,26 @@ def add_item(request: Request, meeting: Meeting, answers: Answers) -> AgendaItem
 
 def list_editable(request: Request, item: AgendaItem) -> Collection[str]:
     meeting = request.store.meetings.get(item.meeting_id)
-    return forms.to_answers(item).keys() if is_changeable(meeting) else ()
+    if not is_changeable(meeting):
+        return ()
+    return forms.to_answers(item).keys()
 
 
 def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
-    """The first notes show that an item was considered, unless they are written in advance."""
-    meeting, edited = get_meeting(request, item), forms.apply_answers(item, answers)
-    is_first_note = any(rules.get_notes(edited).values()) > any(rules.get_notes(item).values())
+    """Save an edited item, and correct the meeting's notices.
+
+    Its first notes mark it as considered, unless they are written before the meeting.
+
+    Raises:
+        Refusal: If an item on which there was a vote would count as not considered.
+    """
+    meeting = get_meeting(request, item)
+    edited = forms.apply_answers(item, answers)
+    is_first_note = rules.has_notes(edited) and not rules.has_notes(item)
     if is_first_note and meeting.stage(request.now) is not Stage.BEFORE and not item.is_reached:
         edited = replace(edited, is_reached=True)
-    was_voted_on = any(b.opened_at and not b.cancel_reason for b in list_ballots(request, item))
+    ballots = list_ballots(request, item)
+    was_voted_on = any(ballot.opened_at and not ballot.cancel_reason for ballot in ballots)
     if was_voted_on and not edited.is_reached:
         raise Refusal("item-was-voted-on")
     request.store.agenda.update(edited)
@@ -79,7 +103,7 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
 
 
 def audience(context: Context, item: AgendaItem) -> Audience:
-    """Until the meeting begins, its invitees can be told of a change."""
+    """Return who can be told of a change: the meeting's invitees, until it begins."""
     meeting = context.store.meetings.get(item.meeting_id)
     if not is_changeable(meeting) or meeting.stage(context.now) is not Stage.BEFORE:
         return Audience()
@@ -87,19 +111,20 @@ def audience(context: Context, item: AgendaItem) -> Audience:
 
 
 def is_relied_on(context: Context, item: AgendaItem) -> bool:
-    """An item with opened ballots or action items stays, as does one in issued minutes."""
-    store, meeting = context.store, context.store.meetings.get(item.meeting_id)
+    """Return whether an item must stay: it has opened ballots or action items, or is minuted."""
+    store = context.store
+    meeting = store.meetings.get(item.meeting_id)
     action_items = store.action_items.list_for_meeting(meeting.id)
     return (
         not is_changeable(meeting)
         or store.minutes.find_latest(meeting.id) is not None
-        or any(each.agenda_item_id == item.id for each in action_items)
+        or any(action_item.agenda_item_id == item.id for action_item in action_items)
         or any(ballot.opened_at for ballot in list_ballots(context, item))
     )
 
 
 def delete_item(request: Request, item: AgendaItem) -> None:
-    """Delete it with its prepared ballots, and close the gap in the numbers."""
+    """Delete an item with its prepared ballots, and close the gap in the numbers."""
     store = request.store
     for ballot in list_ballots(request, item):
         delete_record(request, ballot)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.rules import presence_of
 from bot.features.assembly.models import Seat
 from bot.features.assembly.operations.roll import list_seats
@@ -12,7 +13,7 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.reports.spreadsheet_writer import Table
 
-_COLUMNS = (
+_COLUMN_TEXT_KEYS = (
     "attendance-meeting",
     "label-meeting_start",
     "attendance-organisation",
@@ -26,18 +27,18 @@ def export_rsvps(context: Context, language: Language) -> Table:
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
 
     def describe(seat: Seat) -> tuple[str, str, str]:
-        observer = Text.of("attendance-observer", name=seat.name)
-        return (
-            seat.name if seat.votes else translate(observer),
-            translate(Text(f"rsvp-is-{seat.rsvp or 'missing'}")),
-            translate(Text(f"attendance-is-{presence_of(seat)}")) if seat.is_present else "",
-        )
+        name = seat.name
+        if not seat.votes:
+            name = translate(Text.of("attendance-observer", name=seat.name))
+        presence = translate(PRESENCE_LABELS[presence_of(seat)]) if seat.is_present else ""
+        return name, translate(RSVP_STATUS_LABELS[seat.rsvp]), presence
 
-    rows = tuple(
-        (meeting.title, meeting.starts_at.astimezone(context.app.zone).date(), *describe(seat))
-        for meeting in context.store.meetings.list_all(is_remote=False)
-        if not meeting.cancel_reason
-        for seat in list_seats(context, meeting)
-    )
-    header = tuple(translate(Text(key)) for key in _COLUMNS)
-    return Table(translate(Text("table-replies")), header, rows, context.local_now)
+    rows = []
+    for meeting in context.store.meetings.list_all(is_remote=False):
+        if meeting.cancel_reason:
+            continue
+        day = meeting.starts_at.astimezone(context.app.zone).date()
+        for seat in list_seats(context, meeting):
+            rows.append((meeting.title, day, *describe(seat)))
+    header = tuple(translate(Text(key)) for key in _COLUMN_TEXT_KEYS)
+    return Table(translate(Text("table-replies")), header, tuple(rows), context.local_now)

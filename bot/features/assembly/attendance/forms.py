@@ -16,19 +16,26 @@ from bot.lib.parsing.text import name_parser
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 
-TICKS, ATTENDEE = "attendance_ticks", "attendance_person"
+TICKS = "attendance_ticks"
+ATTENDEE = "attendance_person"
 WERE_PRESENT = "were_present"
-"""Not a question: the ticks that were saved already when the form was opened."""
+"""An initial answer that is not asked: the ticks that were saved when the form was opened."""
 LISTED = "listed"
-"""Not a question: the organisation's people, one on each line."""
+"""An initial answer that is not asked: the organisation's people, one on each line."""
 
 MAX_ATTENDEE_CHARS = 200
 MAX_SUGGESTED_PEOPLE = 4
 
 
 def option_id(row: Seat | Guest) -> int:
-    """Organisations and guests share one picker, as its even and its odd options."""
-    return 2 * row.organisation_id if isinstance(row, Seat) else 2 * row.person_id + 1
+    """Return the id under which an organisation or a guest appears in the picker.
+
+    They share one picker although their own ids may be equal, so organisations get the even numbers
+    and guests the odd ones.
+    """
+    if isinstance(row, Seat):
+        return 2 * row.organisation_id
+    return 2 * row.person_id + 1
 
 
 def to_ticks(rows: Iterable[Seat | Guest]) -> str:
@@ -50,12 +57,16 @@ TICKS_FORM = Form(
 
 
 def describe_person(name: str | None, position: str | None) -> str:
-    return ", ".join(filter(None, (name, position)))
+    return ", ".join(part for part in (name, position) if part)
 
 
 def list_named(listings: Sequence[Listing]) -> dict[str, Listing]:
     """Return the people who have a name, by "name, position"."""
-    return {describe_person(each.name, each.position): each for each in listings if each.name}
+    return {
+        describe_person(listing.name, listing.position): listing
+        for listing in listings
+        if listing.name
+    }
 
 
 def to_attendee(answer: str, listings: Sequence[Listing]) -> Listing | tuple[str, str]:

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import forms, projector, rules, services, views
 from bot.features.assembly.attendance.export import export_rsvps
+from bot.features.assembly.attendance.labels import PRESENCE_LABELS, RSVP_STATUS_LABELS
 from bot.features.assembly.attendance.seats import get_seat, list_invited_ids
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
@@ -32,7 +33,9 @@ from bot.lib.parsing.text_folding import contains_words
 from bot.lib.refusal import Refusal
 
 MAX_MATCHES = 5
+"""How many organisations are offered for a typed name."""
 MAX_UNNAMED_LISTED = 3
+"""How many of the organisations whose attendee is unknown a receipt names."""
 
 routes = Routes(Permission.RUN_MEETING)
 
@@ -69,7 +72,7 @@ def record_rsvp(
 ) -> Screen:
     services.save_rsvp(request, meeting, acting_for, answer, version)
     if acting_for.is_entered:
-        entered = Text.of("rsvp-entered", name=acting_for.name, answer=Text(f"rsvp-is-{answer}"))
+        entered = Text.of("rsvp-entered", name=acting_for.name, answer=RSVP_STATUS_LABELS[answer])
         return responses.call_list_screen(request, meeting).prepend(entered)
     receipt = views.rsvp_receipt(meeting, acting_for.name, answer)
     if answer is not Rsvp.COLLEAGUE:
@@ -119,20 +122,23 @@ def check_in_by_link(request: Request, payload: str) -> Screen | None:
         services.check_in_self(request, meeting, seat, rules.expected_mode(meeting, seat))
     if seats:
         return _show_after_check_in(request, meeting, seats)
-    if all(g.person_id != request.actor.id for g in request.store.meetings.list_guests(meeting.id)):
+
+    guest_ids = [guest.person_id for guest in request.store.meetings.list_guests(meeting.id)]
+    if request.actor.id not in guest_ids:
         raise Refusal("attendance-not-representative")
     services.set_guests_present(request, meeting, [request.actor.id], is_present=True)
     return show_card(request, meeting).prepend(Text("attendance-guest-checked-in"))
 
 
 def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> Screen:
-    """A latecomer goes straight to a ballot that awaits their vote."""
-    ids = {seat.organisation_id for seat in seats}
+    """Show the meeting's card or, to a latecomer, the open ballot that awaits their vote."""
+    own_ids = {seat.organisation_id for seat in seats}
     receipt = Text.of("attendance-checked-in", names=", ".join(seat.name for seat in seats))
     for ballot in request.store.ballots.list_for_meeting(meeting.id):
         if ballot.is_open and not ballot.is_on_paper:
-            box = request.store.votes.load_part(ballot.id, ids, request.actor.id)
-            if ids & {entry.organisation_id for entry in box.voters} - box.votes.keys():
+            box = request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
+            waiting_ids = {entry.organisation_id for entry in box.voters} - box.votes.keys()
+            if own_ids & waiting_ids:
                 return _show_page(request, callbacks.ShowBallot(ballot.id)).prepend(receipt)
     return show_card(request, meeting).prepend(receipt)
 
@@ -144,7 +150,7 @@ def _show_after_check_in(request: Request, meeting: Meeting, seats: Sequence[Sea
 def check_in_all(request: Request, meeting: Meeting, who: Arrivals) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
     seats = list_seats(request, meeting)
-    arrived = [seat for seat in seats if who is Arrivals.EVERYBODY or seat.rsvp in rules.PROMISES]
+    arrived = seats if who is Arrivals.EVERYBODY else rules.filter_promised(seats)
     services.enter_arrivals(request, meeting, arrived)
     return _show_after_entry(request, meeting, seats)
 
@@ -155,8 +161,7 @@ def default_ticks(request: Request, meeting: Meeting) -> Answers:
     seats = list_seats(request, meeting)
     rows: list[Seat | Guest] = [*seats, *request.store.meetings.list_guests(meeting.id)]
     present = [row for row in rows if row.is_present]
-    is_first_entry = rules.awaits_entry(meeting, seats)
-    promised = [seat for seat in seats if is_first_entry and seat.rsvp in rules.PROMISES]
+    promised = rules.filter_promised(seats) if rules.awaits_entry(meeting, seats) else []
     return {
         forms.TICKS: forms.to_ticks([*present, *promised]),
         forms.WERE_PRESENT: forms.to_ticks(present),
@@ -170,22 +175,29 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     """Save only what the user changed: people go on checking in while the form is open."""
     rules.check_takes_attendance(meeting, request.now)
     draft = request.store.drafts.find(request.actor.id, forms.TICKS_FORM.name, meeting.id)
-    were_present = set(picked_ids(draft.initial_answers[forms.WERE_PRESENT] if draft else ""))
+    initial_ticks = draft.initial_answers[forms.WERE_PRESENT] if draft else ""
+    were_present = set(picked_ids(initial_ticks))
     ticked = set(picked_ids(answers[forms.TICKS]))
-    added, removed = ticked - were_present, were_present - ticked
-    seats, guests = list_seats(request, meeting), request.store.meetings.list_guests(meeting.id)
+    added = ticked - were_present
+    removed = were_present - ticked
+
+    seats = list_seats(request, meeting)
+    guests = request.store.meetings.list_guests(meeting.id)
     absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
+    arrived = [seat for seat in seats if forms.option_id(seat) in added]
     attendance.remove_attendance(request, meeting, absent)
-    services.enter_arrivals(request, meeting, [s for s in seats if forms.option_id(s) in added])
-    for options, is_present in ((added, True), (removed, False)):
-        person_ids = [guest.person_id for guest in guests if forms.option_id(guest) in options]
-        services.set_guests_present(request, meeting, person_ids, is_present=is_present)
+    services.enter_arrivals(request, meeting, arrived)
+
+    arrived_guest_ids = [guest.person_id for guest in guests if forms.option_id(guest) in added]
+    absent_guest_ids = [guest.person_id for guest in guests if forms.option_id(guest) in removed]
+    services.set_guests_present(request, meeting, arrived_guest_ids, is_present=True)
+    services.set_guests_present(request, meeting, absent_guest_ids, is_present=False)
     return _show_after_entry(request, meeting, seats)
 
 
-def _show_after_entry(request: Request, meeting: Meeting, before: Sequence[Seat]) -> Screen:
+def _show_after_entry(request: Request, meeting: Meeting, seats_before: Sequence[Seat]) -> Screen:
     """Go on to the agenda, and say for whom no attendee could be assumed."""
-    if rules.is_correction(meeting, before):
+    if rules.is_correction(meeting, seats_before):
         return show_attendance(request, meeting).prepend(Text("attendance-saved"))
     present = [seat for seat in list_seats(request, meeting) if seat.is_present]
     unnamed = [seat.name for seat in present if not (seat.attendee_id or seat.attendee_name)]
@@ -194,8 +206,8 @@ def _show_after_entry(request: Request, meeting: Meeting, before: Sequence[Seat]
         names = ", ".join(unnamed[:MAX_UNNAMED_LISTED])
         others = max(len(unnamed) - MAX_UNNAMED_LISTED, 0)
         lines.append(Text.of("attendance-unnamed", names=names, others=others))
-    following = _show_page(request, views.show_current_item(request, meeting))
-    return following.prepend(Text.of("lines", lines=tuple(lines)))
+    next_screen = _show_page(request, views.show_current_item(request, meeting))
+    return next_screen.prepend(Text.of("lines", lines=tuple(lines)))
 
 
 # One row of the list
@@ -203,6 +215,7 @@ def _show_after_entry(request: Request, meeting: Meeting, before: Sequence[Seat]
 
 @routes.page(callbacks.ShowSeat, path="/meetings/{}/attendance/{}")
 def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
+    """Show one organisation's row or, if `invitee` is 0, ask which organisation is meant."""
     if not views.may_edit_rows(request, meeting):
         return show_attendance(request, meeting)
     if invitee:
@@ -212,7 +225,8 @@ def show_seat(request: Request, meeting: Meeting, invitee: int) -> Screen:
 
 def find_seat(request: Request, target: callbacks.ShowSeat, message: FreeMessage) -> Screen | None:
     """Find the organisations that a typed text names; None if there are none."""
-    meeting, words = request.store.meetings.get(target.meeting_id), strip_html(message.content.html)
+    meeting = request.store.meetings.get(target.meeting_id)
+    words = strip_html(message.content.html)
     matches = [seat for seat in list_seats(request, meeting) if contains_words(seat.name, words)]
     if not (words.strip() and matches):
         return None
@@ -226,11 +240,12 @@ def set_presence(request: Request, meeting: Meeting, invitee: int, presence: Pre
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
     services.enter_presence(request, meeting, seat, presence)
-    receipt = Text.of("attendance-row", name=seat.name, status=Text(f"attendance-is-{presence}"))
+    receipt = Text.of("attendance-row", name=seat.name, status=PRESENCE_LABELS[presence])
     return show_attendance(request, meeting).prepend(receipt)
 
 
 def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
+    """Return the initial answers of the attendee's form: the people whom it suggests."""
     rules.check_takes_attendance(meeting, request.now)
     seat = get_seat(request, meeting, invitee)
     named = forms.list_named(request.store.listings.list_for(seat.organisation_id))
@@ -240,7 +255,8 @@ def list_people(request: Request, meeting: Meeting, invitee: int) -> Answers:
 @routes.form(callbacks.NameAttendee, forms.ATTENDEE_FORM, refresh=show_seat, initial=list_people)
 def submit_attendee(request: Request, meeting: Meeting, invitee: int, answers: Answers) -> Screen:
     rules.check_takes_attendance(meeting, request.now)
-    seat, answer = get_seat(request, meeting, invitee), answers[forms.ATTENDEE]
+    seat = get_seat(request, meeting, invitee)
+    answer = answers[forms.ATTENDEE]
     attendee = forms.to_attendee(answer, request.store.listings.list_for(invitee))
     services.enter_attendee(request, meeting, seat, attendee)
     receipt = Text.of("attendance-row", name=seat.name, status=answer or Text("attendance-no-name"))

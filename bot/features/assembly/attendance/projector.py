@@ -14,13 +14,15 @@ from bot.framework.screen import Block, Heading, Progress, Screen, Text, screen
 
 PATH = "/projector/"
 CHECK_IN_PREFIX = "checkin-"
-"""With the meeting's id, the payload of the link in the QR code."""
+"""The start of the payload of the link in the QR code. The meeting's id follows it."""
 
 _SIGNATURE_CHARS = 20
-"""80 bits, and still short enough to be typed on the hall's laptop."""
+"""The length of a link's signature: 80 bits, short enough to be typed on the hall's laptop."""
+_MAX_ID_DIGITS = 15
 
 
 def make_token(context: Context, meeting: Meeting) -> str:
+    """Return the end of the projector's address: the meeting's id and a signature."""
     key = context.app.signing_key("").encode()
     signature = hmac.new(key, f"projector {meeting.id} {meeting.ref}".encode(), "sha256")
     return f"{meeting.id}-{signature.hexdigest()[:_SIGNATURE_CHARS]}"
@@ -28,18 +30,22 @@ def make_token(context: Context, meeting: Meeting) -> str:
 
 def find_meeting(context: Context, token: str) -> Meeting | None:
     """Return the meeting of a link; None if the link is forged or the meeting is over."""
-    number = token.partition("-")[0][:15]
-    is_number = token.isascii() and number.isdigit()
-    meeting = context.store.meetings.find(int(number)) if is_number else None
+    meeting_id = token.partition("-")[0][:_MAX_ID_DIGITS]
+    if not token.isascii() or not meeting_id.isdigit():
+        return None
+    meeting = context.store.meetings.find(int(meeting_id))
     if meeting is None or not hmac.compare_digest(token, make_token(context, meeting)):
         return None
-    return None if meeting.stage(context.now) is Stage.AFTER else meeting
+    if meeting.stage(context.now) is Stage.AFTER:
+        return None
+    return meeting
 
 
 def check_in_link(context: Context, meeting: Meeting) -> str | None:
-    """Return what the QR code holds; None until check-in opens."""
-    is_open = meeting.stage(context.now) is Stage.RUNNING
-    return context.app.start_link(f"{CHECK_IN_PREFIX}{meeting.id}") if is_open else None
+    """Return the link that the QR code holds; None unless check-in is open."""
+    if meeting.stage(context.now) is not Stage.RUNNING:
+        return None
+    return context.app.start_link(f"{CHECK_IN_PREFIX}{meeting.id}")
 
 
 def projector_screen(context: Context, meeting: Meeting) -> Screen:
@@ -55,24 +61,26 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
     blocks: list[Block | None] = [cards.quorum_line(context, meeting)]
     item = find_current(list(items.values()), meeting)
     if item:
-        speaker = Text.of("projector-speaker", name=item.speaker) if item.speaker else None
-        blocks += [
-            Text.of("projector-item", number=item.number, total=len(items), title=item.title),
-            speaker,
-        ]
+        blocks.append(
+            Text.of("projector-item", number=item.number, total=len(items), title=item.title)
+        )
+        if item.speaker:
+            blocks.append(Text.of("projector-speaker", name=item.speaker))
+
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
     open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
     for ballot in open_ballots:
-        blocks += [*ballot_views.question_blocks(ballot), _turnout(context, ballot)]
-    counted = [(b.closed_at, b.id, b) for b in all_ballots if b.closed_at and not b.cancel_reason]
+        blocks += ballot_views.question_blocks(ballot)
+        blocks.append(_turnout(context, ballot))
+
+    counted = [ballot for ballot in all_ballots if ballot.closed_at and not ballot.cancel_reason]
     if counted and not open_ballots:
-        _, _, last = max(counted)
-        earlier = items[last.agenda_item_id]
-        blocks += [
-            None if earlier == item else Text.of("projector-result", number=earlier.number),
-            *ballot_views.question_blocks(last),
-            *ballot_views.result_blocks(last, ballots.count(context, last)),
-        ]
+        last = max(counted, key=lambda ballot: (ballot.closed_at, ballot.id))
+        last_voted_item = items[last.agenda_item_id]
+        if last_voted_item != item:
+            blocks.append(Text.of("projector-result", number=last_voted_item.number))
+        blocks += ballot_views.question_blocks(last)
+        blocks += ballot_views.result_blocks(last, ballots.count(context, last))
     return screen(title, *blocks)
 
 
@@ -80,5 +88,6 @@ def _turnout(context: Context, ballot: Ballot) -> Text | Progress:
     if ballot.is_on_paper:
         return Text("projector-on-paper")
     box = context.store.votes.load_box(ballot)
-    voted, present = len(box.votes), sum(entry.is_present for entry in box.voters)
+    voted = len(box.votes)
+    present = sum(entry.is_present for entry in box.voters)
     return Progress(Text.of("projector-turnout", voted=voted, present=present), voted, present)

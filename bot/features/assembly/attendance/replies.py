@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.attendance import rules, services
+from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.seats import filter_own, get_seat, rsvp_version
 from bot.features.assembly.models import Meeting, Rsvp
 from bot.features.assembly.operations.roll import list_seats
@@ -17,17 +18,24 @@ from bot.framework.records.models import Response, Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 
+_FILING_OPTIONS = list(Rsvp)
+"""The inbox knows an answer only by a number, which is its index here."""
+
 
 def find_calendar_meeting(context: Context, uid: str) -> Meeting | None:
     """Return the meeting whose calendar file has this UID."""
-    meetings = context.store.meetings.list_all(is_remote=False)
-    return next((meeting for meeting in meetings if meeting.ref == uid.partition("@")[0]), None)
+    ref, _, _domain = uid.partition("@")
+    for meeting in context.store.meetings.list_all(is_remote=False):
+        if meeting.ref == ref:
+            return meeting
+    return None
 
 
 def has_moved_since(context: Context, meeting: Meeting, version: int) -> bool:
     """Return whether the start has changed since this version of the calendar file."""
     oldest_first = context.store.changes.list_for(Subject.of(meeting))[::-1]
-    return any(change.field == "meeting_start" for change in oldest_first[version + 1 :])
+    later_changes = oldest_first[version + 1 :]  # version 0 is the creation
+    return any(change.field == "meeting_start" for change in later_changes)
 
 
 def list_calendar_rsvps(
@@ -39,41 +47,46 @@ def list_calendar_rsvps(
     """
     if status not in {"accepted", "declined"}:
         return []
-    return [
-        callbacks.RecordRsvp(
-            meeting.id,
-            rules.answer_from_calendar(meeting, seat, is_accepted=status == "accepted"),
-            seat.organisation_id,
-        )
-        for seat in filter_own(context, person_id, list_seats(context, meeting))
-    ]
+    presses = []
+    for seat in filter_own(context, person_id, list_seats(context, meeting)):
+        answer = rules.answer_from_calendar(meeting, seat, is_accepted=status == "accepted")
+        presses.append(callbacks.RecordRsvp(meeting.id, answer, seat.organisation_id))
+    return presses
 
 
 def _list_options(context: Context, meeting: Meeting) -> dict[int, Text]:
-    answers = rules.list_answers(meeting) if rules.takes_rsvps(meeting, context.now) else ()
-    return {list(Rsvp).index(answer): Text(f"rsvp-{answer}") for answer in answers}
+    if not rules.takes_rsvps(meeting, context.now):
+        return {}
+    answers = rules.list_answers(meeting)
+    return {_FILING_OPTIONS.index(answer): RSVP_LABELS[answer] for answer in answers}
 
 
 def _file_rsvp(
     request: Request, meeting: Meeting, acting_for: ActingFor, reply: Reply, option: int
 ) -> None:
-    seat, answer = get_seat(request, meeting, acting_for.organisation_id), list(Rsvp)[option]
+    seat = get_seat(request, meeting, acting_for.organisation_id)
+    answer = _FILING_OPTIONS[option]
     if seat.rsvp is not answer:
         responses.make_way_for_reply(request, meeting, acting_for, reply.sent_at)
         services.save_rsvp(request, meeting, acting_for, answer, rsvp_version(seat))
 
 
 def _list_chosen(context: Context, meeting: Meeting, organisation_id: int) -> list[int]:
-    seats = (s for s in list_seats(context, meeting) if s.organisation_id == organisation_id)
-    return [list(Rsvp).index(seat.rsvp) for seat in seats if seat.rsvp]
+    for seat in list_seats(context, meeting):
+        if seat.organisation_id == organisation_id and seat.rsvp:
+            return [_FILING_OPTIONS.index(seat.rsvp)]
+    return []
 
 
 def _restore(
     request: Request, meeting: Meeting, earlier: Response, options: Collection[int]
 ) -> None:
+    """Bring back the RSVP that a filing replaced. `options` is what `_list_chosen` returned."""
     seat = get_seat(request, meeting, earlier.organisation_id)
-    answer = next((list(Rsvp)[option] for option in options), None)
+    answers = [_FILING_OPTIONS[option] for option in options]
+    answer = answers[0] if answers else None
     request.store.seats.save(meeting.id, [replace(seat, rsvp=answer, rsvp_by=earlier.answered_by)])
 
 
 FILING = Filing(_list_options, _file_rsvp, _list_chosen, _restore)
+"""How staff file a message from the inbox as an RSVP, and undo that."""

@@ -11,18 +11,26 @@ from bot.features.people.models import Listing
 from bot.lib.refusal import Refusal
 
 PROMISES = frozenset({Rsvp.COMING, Rsvp.ONLINE, Rsvp.COLLEAGUE})
+"""The answers with which an organisation says that somebody will attend for it."""
+
+
+def filter_promised(seats: Sequence[Seat]) -> list[Seat]:
+    return [seat for seat in seats if seat.rsvp in PROMISES]
 
 
 def list_modes(meeting: Meeting) -> tuple[Presence, ...]:
     """Return the ways to attend, the usual one first."""
     if not meeting.link:
         return (Presence.IN_PERSON,)
-    return (Presence.IN_PERSON, Presence.ONLINE) if meeting.place else (Presence.ONLINE,)
+    if not meeting.place:
+        return (Presence.ONLINE,)
+    return (Presence.IN_PERSON, Presence.ONLINE)
 
 
 def list_answers(meeting: Meeting) -> tuple[Rsvp, ...]:
     """Return the RSVPs on offer, the usual way of saying yes first."""
-    coming = (Rsvp.ONLINE if m is Presence.ONLINE else Rsvp.COMING for m in list_modes(meeting))
+    answer_by_mode = {Presence.IN_PERSON: Rsvp.COMING, Presence.ONLINE: Rsvp.ONLINE}
+    coming = [answer_by_mode[mode] for mode in list_modes(meeting)]
     return (*coming, Rsvp.COLLEAGUE, Rsvp.NOT_COMING)
 
 
@@ -31,6 +39,7 @@ def takes_rsvps(meeting: Meeting, now: datetime) -> bool:
 
 
 def check_rsvp(meeting: Meeting, answer: Rsvp, now: datetime) -> None:
+    """Raise Refusal unless the meeting takes this answer now."""
     if meeting.cancel_reason:
         raise Refusal("record-is-cancelled")
     if not takes_rsvps(meeting, now):
@@ -62,22 +71,36 @@ def awaits_entry(meeting: Meeting, seats: Sequence[Seat]) -> bool:
 
 
 def answer_from_calendar(meeting: Meeting, seat: Seat, *, is_accepted: bool) -> Rsvp:
-    """A calendar knows only yes and no, so an answer that says the same in more detail stays."""
+    """Return the RSVP for a calendar's yes or no.
+
+    An earlier answer that says the same in more detail stays: "online" after a yes, and "a
+    colleague will come" after a no.
+    """
     if is_accepted:
-        stays_online = seat.rsvp is Rsvp.ONLINE and meeting.link
-        return Rsvp.ONLINE if stays_online else list_answers(meeting)[0]
-    return Rsvp.COLLEAGUE if seat.rsvp is Rsvp.COLLEAGUE else Rsvp.NOT_COMING
+        if seat.rsvp is Rsvp.ONLINE and meeting.link:
+            return Rsvp.ONLINE
+        return list_answers(meeting)[0]
+    if seat.rsvp is Rsvp.COLLEAGUE:
+        return Rsvp.COLLEAGUE
+    return Rsvp.NOT_COMING
 
 
 def presence_of(seat: Seat) -> Presence:
-    if not seat.is_in_hall:
-        return Presence.LEFT if seat.is_present else Presence.ABSENT
-    return Presence.ONLINE if seat.is_online else Presence.IN_PERSON
+    if not seat.is_present:
+        return Presence.ABSENT
+    if seat.has_left:
+        return Presence.LEFT
+    if seat.is_online:
+        return Presence.ONLINE
+    return Presence.IN_PERSON
 
 
 def expected_mode(meeting: Meeting, seat: Seat) -> Presence:
+    """Return how an organisation is assumed to attend: online if it said so, else as usual."""
     modes = list_modes(meeting)
-    return modes[-1] if seat.rsvp is Rsvp.ONLINE else modes[0]
+    if seat.rsvp is Rsvp.ONLINE and Presence.ONLINE in modes:
+        return Presence.ONLINE
+    return modes[0]
 
 
 def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None:
@@ -89,11 +112,13 @@ def expected_attendee(seat: Seat, listings: Sequence[Listing]) -> Listing | None
     if seat.rsvp in {Rsvp.COLLEAGUE, Rsvp.NOT_COMING}:
         return None
     representatives = [listing for listing in listings if not listing.is_contact]
-    candidates = [
-        *(listing for listing in representatives if listing.person_id == seat.rsvp_by),
-        *(listing for listing in representatives if listing.is_main or len(representatives) == 1),
-    ]
-    return candidates[0] if candidates else None
+    for listing in representatives:
+        if listing.person_id == seat.rsvp_by:
+            return listing
+    for listing in representatives:
+        if listing.is_main or len(representatives) == 1:
+            return listing
+    return None
 
 
 def as_entered(meeting: Meeting, seat: Seat, listings: Sequence[Listing]) -> Seat:
@@ -101,9 +126,10 @@ def as_entered(meeting: Meeting, seat: Seat, listings: Sequence[Listing]) -> Sea
     if seat.is_present:
         return seat
     attendee = expected_attendee(seat, listings)
+    attendee_id = attendee.person_id if attendee else None
     return replace(
         seat,
         is_entered=True,
         is_online=expected_mode(meeting, seat) is Presence.ONLINE,
-        attendee_id=attendee.person_id if attendee else None,
+        attendee_id=attendee_id,
     )

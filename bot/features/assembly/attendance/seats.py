@@ -19,7 +19,7 @@ class Quorum:
     """Counts of the organisations that vote."""
 
     count: int
-    """Before the meeting, those that promised; during it, those in the hall; then, who came."""
+    """How many promised (before the meeting), are in the hall (during it) or came (after it)."""
     eligible: int
     needed: int
     stage: Stage
@@ -33,11 +33,13 @@ def count_quorum(context: Context, meeting: Meeting) -> Quorum:
         Stage.AFTER: voters.present,
     }
     rule = meeting.quorum or context.store.bodies.get(meeting.body_id).terms.quorum
-    needed, stage = max(quorum_needed(rule, voters.eligible), 1), meeting.stage(context.now)
+    needed = max(quorum_needed(rule, voters.eligible), 1)
+    stage = meeting.stage(context.now)
     return Quorum(counts[stage], voters.eligible, needed, stage)
 
 
 def get_seat(context: Context, meeting: Meeting, organisation_id: int) -> Seat:
+    """Return an organisation's seat; raise Refusal if it is not invited."""
     seats = list_seats(context, meeting, [organisation_id])
     if not seats:
         raise Refusal("attendance-not-invited")
@@ -57,16 +59,23 @@ def filter_own(context: Context, person_id: int, seats: Sequence[Seat]) -> list[
 
 def name_attendees(context: Context, meeting: Meeting, seats: Sequence[Seat]) -> Mapping[int, str]:
     """Return the names of those who came, where they are known, by organisation id."""
-    known = context.store.attendance.list_attendee_names(meeting.id)
-    names = {s.organisation_id: s.attendee_name or known.get(s.organisation_id) for s in seats}
-    return {organisation_id: name for organisation_id, name in names.items() if name}
+    known_names = context.store.attendance.list_attendee_names(meeting.id)
+    names = {}
+    for seat in seats:
+        name = seat.attendee_name or known_names.get(seat.organisation_id)
+        if name:
+            names[seat.organisation_id] = name
+    return names
 
 
 def list_entered_rsvp_ids(context: Context, meeting: Meeting) -> set[int]:
     """Return the organisations whose RSVP staff entered."""
-    return {r.organisation_id for r in responses.list_for(context, meeting) if r.is_entered}
+    asked = responses.list_for(context, meeting)
+    return {response.organisation_id for response in asked if response.is_entered}
 
 
 def rsvp_version(seat: Seat) -> int:
     """Return a number that changes with the answer; 0 if there is none."""
-    return list(Rsvp).index(seat.rsvp) + 1 if seat.rsvp else 0
+    if seat.rsvp is None:
+        return 0
+    return list(Rsvp).index(seat.rsvp) + 1

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly.attendance import rules
+from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.attendance.seats import get_seat, list_entered_rsvp_ids, rsvp_version
 from bot.features.assembly.ballots.hall import send_to_latecomers
 from bot.features.assembly.models import Meeting, Presence, Rsvp, Seat, Stage
@@ -15,7 +16,6 @@ from bot.framework.acting import ActingFor
 from bot.framework.records import responses
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 
@@ -24,9 +24,8 @@ def set_guests_present(
 ) -> None:
     repository = context.store.attendance
     if repository.set_guests_present(meeting.id, person_ids, is_present=is_present):
-        context.audit(
-            "guests checked in" if is_present else "guest check-in removed", meeting=meeting.id
-        )
+        action = "guests checked in" if is_present else "guest check-in removed"
+        context.audit(action, meeting=meeting.id)
 
 
 def save_rsvp(
@@ -53,7 +52,7 @@ def save_rsvp(
         request.audit(
             "rsvp saved", meeting=meeting.id, organisation=seat.organisation_id, answer=answer
         )
-    responses.mark_answered(request, meeting, acting_for, Text(f"rsvp-{answer}"))
+    responses.mark_answered(request, meeting, acting_for, RSVP_LABELS[answer])
 
 
 def check_is_open(context: Context, meeting: Meeting) -> None:
@@ -90,7 +89,10 @@ def enter_arrivals(request: Request, meeting: Meeting, seats: Sequence[Seat]) ->
 
 
 def _enter(request: Request, meeting: Meeting, seats: Sequence[Seat]) -> None:
-    """Whoever checks in by themselves is shown an open ballot; these must be sent it."""
+    """Check in these seats, and send them any ballot that is open.
+
+    Those who check themselves in need no such message: the reply shows them the ballot.
+    """
     attendance.check_in(request, meeting, seats)
     send_to_latecomers(request, meeting, {seat.organisation_id for seat in seats})
 
@@ -116,14 +118,19 @@ def enter_attendee(
     request: Request, meeting: Meeting, seat: Seat, attendee: Listing | tuple[str, str]
 ) -> None:
     """Record who came: a listed person, or a name and a position, either of which may be ""."""
-    name, position = ("", "") if isinstance(attendee, Listing) else attendee
-    corrected = replace(
-        rules.as_entered(meeting, seat, ()),
-        is_entered=True,
-        attendee_id=attendee.person_id if isinstance(attendee, Listing) else None,
-        attendee_name=name or None,
-        attendee_position=position or None,
-    )
+    entered = replace(rules.as_entered(meeting, seat, ()), is_entered=True)
+    if isinstance(attendee, Listing):
+        corrected = replace(
+            entered, attendee_id=attendee.person_id, attendee_name=None, attendee_position=None
+        )
+    else:
+        name, position = attendee
+        corrected = replace(
+            entered,
+            attendee_id=None,
+            attendee_name=name or None,
+            attendee_position=position or None,
+        )
     _save_row(request, meeting, corrected, is_arrival=not seat.is_present)
 
 

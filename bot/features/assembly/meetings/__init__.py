@@ -1,0 +1,15 @@
+"""Calling, editing and cancelling a meeting, and its list, card and notice.
+
+* `rules`: a meeting's times, and which items an edit of its agenda keeps.
+* `forms`, `agenda_question`: the one form that calls, edits and copies a meeting.
+* `views`: the messages and the calendar file.
+* `card`: the card, which is put together from parts of `attendance`, `agenda` and `minutes`.
+* `services`: saving, and the jobs that invite newcomers, remind and close.
+* `handlers`: the routes and the record type.
+
+Saving a meeting calls it: there is no draft. If it is already over, it is only put on record, so it
+is closed at once and nobody gets a notice.
+
+An absentee vote is stored as a meeting too, but is a record type of its own, in `absentee`.
+`services.find` therefore never returns one.
+"""

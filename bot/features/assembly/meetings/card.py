@@ -22,77 +22,93 @@ from bot.framework.screen import Button, ButtonKind, Facts, Heading, Screen, Tex
 
 
 def meeting_card(request: Request, meeting: Meeting) -> Screen:
-    stage, is_staff = meeting.stage(request.now), request.actor.is_organiser
+    is_ahead = meeting.stage(request.now) is Stage.BEFORE
     lead = _leading_part(request, meeting)
     facts = views.plan_facts(request, meeting, is_short=True) | views.people_facts(request, meeting)
-    may_ask = not is_staff
-    has_event = stage is Stage.BEFORE or (meeting.cancel_reason and meeting.called_at)
-    shown = card(
+
+    buttons: list[Button | None] = []
+    if is_ahead or (meeting.cancel_reason and meeting.called_at):
+        buttons.append(views.calendar_button(meeting))
+    if is_ahead:
+        buttons.append(_copy_button(request, meeting))
+    if not request.actor.is_organiser:
+        buttons.append(write_button(Topic.MEETING, meeting.id))
+    record_card = card(
         request,
         meeting,
         *lead.blocks,
         Facts(facts),
-        buttons=[
-            views.calendar_button(meeting) if has_event else None,
-            _copy_button(request, meeting) if stage is Stage.BEFORE else None,
-            write_button(Topic.MEETING, meeting.id) if may_ask else None,
-        ],
+        buttons=buttons,
         has_file_table=False,
-        has_progress=stage is Stage.BEFORE,
+        has_progress=is_ahead,
     )
-    label = Text("meeting-agenda-and-files" if meeting.files else "label-meeting_agenda")
+
+    label = Text("meeting-agenda-and-files") if meeting.files else Text("label-meeting_agenda")
     agenda = Button(label, callbacks.ShowAgenda(meeting.id)).as_section()
     sections = [button for button in lead.buttons if button.kind is ButtonKind.SECTION]
-    actions = [button for button in lead.buttons if button not in sections]
-    return shown.prepend_buttons(*actions, agenda, *sections)
+    actions = [button for button in lead.buttons if button.kind is not ButtonKind.SECTION]
+    return record_card.prepend_buttons(*actions, agenda, *sections)
 
 
 def _leading_part(request: Request, meeting: Meeting) -> Screen:
     """Return the replies before the meeting, the current item during it, the minutes after it."""
-    stage, copy = meeting.stage(request.now), _copy_button(request, meeting)
+    copy_button = _copy_button(request, meeting)
     if meeting.cancel_reason:
         reason = Text.of("meeting-cancelled-because", reason=meeting.cancel_reason)
-        return screen(reason, buttons=[copy])
-    present = attendance.card_part(request, meeting)
+        return screen(reason, buttons=[copy_button])
+
+    stage = meeting.stage(request.now)
+    attendance_part = attendance.card_part(request, meeting)
     if stage is Stage.BEFORE:
-        return present
-    item = current_item_part(request, meeting)
+        return attendance_part
+
+    item_part = current_item_part(request, meeting)
     if stage is Stage.RUNNING:
-        first = screen(*item.blocks, buttons=[button.as_primary() for button in item.buttons])
-        finish = finish_button(meeting) if runs_meeting(request, meeting) else None
-        buttons = [*first.buttons, *present.buttons, finish]
+        item_buttons = [button.as_primary() for button in item_part.buttons]
+        first_part = screen(*item_part.blocks, buttons=item_buttons)
+        buttons = [*item_buttons, *attendance_part.buttons]
+        if runs_meeting(request, meeting):
+            buttons.append(finish_button(meeting))
     else:
-        first = minutes.card_part(request, meeting)
-        buttons = [*first.buttons, copy, *present.buttons, *item.buttons]
-    primary = present.primary_button or first.primary_button
+        first_part = minutes.card_part(request, meeting)
+        buttons = list(first_part.buttons)
+        if copy_button:
+            buttons.append(copy_button)
+        buttons += [*attendance_part.buttons, *item_part.buttons]
+
+    primary = attendance_part.primary_button or first_part.primary_button
     return screen(
-        *first.blocks, *present.blocks, buttons=_with_one_primary(filter(None, buttons), primary)
+        *first_part.blocks, *attendance_part.blocks, buttons=_with_one_primary(buttons, primary)
     )
 
 
 def _copy_button(request: Request, meeting: Meeting) -> Button | None:
-    button = Button(Text("meeting-copy"), callbacks.CopyMeeting(meeting.id))
-    return button if request.has_permission(Permission.MANAGE) else None
+    if not request.has_permission(Permission.MANAGE):
+        return None
+    return Button(Text("meeting-copy"), callbacks.CopyMeeting(meeting.id))
 
 
 def _with_one_primary(buttons: Iterable[Button], primary: Button | None) -> list[Button]:
-    return [
-        replace(button, kind=ButtonKind.SECONDARY)
-        if button.kind is ButtonKind.PRIMARY and button != primary
-        else button
-        for button in buttons
-    ]
+    """Return the buttons with every primary one but `primary` made secondary."""
+    result = []
+    for button in buttons:
+        if button.kind is ButtonKind.PRIMARY and button != primary:
+            result.append(replace(button, kind=ButtonKind.SECONDARY))
+        else:
+            result.append(button)
+    return result
 
 
 def next_meeting_screen(request: Request, meeting: Meeting) -> Screen:
     """Summarise a meeting, with the buttons to RSVP or check in until one of them is chosen."""
-    present = attendance.card_part(request, meeting)
-    options = [button for button in present.buttons if button.kind is ButtonKind.OPTION]
-    is_answered = any(button.is_chosen for button in options)
+    attendance_part = attendance.card_part(request, meeting)
+    options = [button for button in attendance_part.buttons if button.kind is ButtonKind.OPTION]
+    if any(button.is_chosen for button in options):
+        options = []
     return screen(
         Heading(meeting.title),
         Facts(views.plan_facts(request, meeting, is_short=True)),
-        *present.blocks,
-        buttons=[*([] if is_answered else options), views.open_button(meeting), menu_button()],
+        *attendance_part.blocks,
+        buttons=[*options, views.open_button(meeting), menu_button()],
         source=callbacks.ShowNextMeeting(),
     )

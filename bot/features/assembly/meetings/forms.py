@@ -72,21 +72,36 @@ def _read_stored(text: str, context: ParseContext) -> datetime | None:
 
 
 def _read_period(text: str, context: ParseContext) -> tuple[datetime, datetime | None]:
+    """Return the start and, if the text has one, the end, from a stored or a typed time."""
     if stored := _read_stored(text, context):
         return stored, None
     return parse_period(text, context.now, cast("ZoneInfo", context.now.tzinfo))
 
 
+def _parse_start(text: str, context: ParseContext) -> str:
+    start, _end = _read_period(text, context)
+    return _to_stored(start)
+
+
 def apply_start(text: str, context: ParseContext) -> dict[str, str]:
+    """Return the answers that a typed start changes.
+
+    A period such as "5 July, 11:00–13:00" also sets the end. Otherwise an end that was given before
+    moves with the start.
+    """
     start, end = _read_period(text, context)
-    old_start, old_end = (_read_stored(context.answers.get(k, ""), context) for k in (START, END))
+    old_start = _read_stored(context.answers.get(START, ""), context)
+    old_end = _read_stored(context.answers.get(END, ""), context)
     if end is None and old_start and old_end:
         end = rules.move_end(old_start, old_end, start)
-    return {START: _to_stored(start)} | ({END: _to_stored(end)} if end else {})
+    answers = {START: _to_stored(start)}
+    if end:
+        answers[END] = _to_stored(end)
+    return answers
 
 
 def _parse_end(text: str, context: ParseContext) -> str:
-    """A time without a date is on the day of the start."""
+    """Read the end of the meeting. A time without a date is on the day of the start."""
     start = _read_stored(context.answers.get(START, ""), context)
     first, second = _read_period(text, replace(context, now=start or context.now))
     end = second or first
@@ -98,7 +113,8 @@ def _parse_end(text: str, context: ParseContext) -> str:
 def _parse_link(text: str) -> str:
     """Validate an HTTP(S) URL, adding "https://" if the scheme is missing."""
     url = line_parser(MAX_PLACE_CHARS)(text)
-    url = f"https://{url}" if _URL_WITHOUT_SCHEME.match(url) else url
+    if _URL_WITHOUT_SCHEME.match(url):
+        url = f"https://{url}"
     with suppress(ValueError):
         parts = urlsplit(url)
         if parts.scheme.lower() in {"http", "https"} and parts.netloc and " " not in url:
@@ -107,16 +123,21 @@ def _parse_link(text: str) -> str:
 
 
 def _apply_place(text: str, context: ParseContext) -> dict[str, str]:
-    """A chat asks for the place and the link in one message; a page has a field for each."""
+    """Return the answers for a typed place, moving a link in it to the question LINK.
+
+    A chat asks for both in one message. A page has a field for each, so its place stays whole.
+    """
     url = None if context.is_whole_answer else _URL_IN_TEXT.search(text)
     if url is None:
         return {PLACE: line_parser(MAX_PLACE_CHARS)(text)}
     place = text.replace(url[0], "").replace("()", "").strip(" \n,;:—–-")
-    return {PLACE: place and line_parser(MAX_PLACE_CHARS)(place), LINK: _parse_link(url[0])}
+    if place:
+        place = line_parser(MAX_PLACE_CHARS)(place)
+    return {PLACE: place, LINK: _parse_link(url[0])}
 
 
 def read_guests(text: str) -> list[GuestLine]:
-    """Read lines such as «Анна Орлова <a@example.org>»; raise Refusal if one is unclear."""
+    """Read lines such as "Anna Orlova <a@example.org>"; raise Refusal if one is unclear."""
     guests: dict[str, GuestLine] = {}
     for line in strip_list_markers(text.splitlines()):
         addresses = _ADDRESS.findall(line)
@@ -131,15 +152,23 @@ def read_guests(text: str) -> list[GuestLine]:
 
 
 def _parse_guests(text: str) -> str:
-    return "\n".join(map(str, read_guests(paragraph_parser(MAX_GUEST_LIST_CHARS)(text))))
+    guests = read_guests(paragraph_parser(MAX_GUEST_LIST_CHARS)(text))
+    return "\n".join(str(guest) for guest in guests)
 
 
 def _list_people(context: Context, *, with_former: bool = False) -> dict[int, str]:
-    return {
-        person.id: ", ".join(filter(None, (person.name, person.organisation)))
-        for person in context.store.meetings.list_possible_officers()
-        if person.is_insider or person.is_guest or with_former
-    }
+    """Return the labels of those who can chair or minute a meeting, by person id.
+
+    Args:
+        with_former: Include those who no longer can, whom an old answer may still name.
+    """
+    labels = {}
+    for person in context.store.meetings.list_possible_officers():
+        if person.is_insider or person.is_guest or with_former:
+            labels[person.id] = ", ".join(
+                part for part in (person.name, person.organisation) if part
+            )
+    return labels
 
 
 def _pick_officer(key: str) -> Question:
@@ -158,7 +187,7 @@ MEETING_FORM = Form(
         pick_body(BODY),
         Question(
             START,
-            lambda text, context: _to_stored(_read_period(text, context)[0]),
+            _parse_start,
             widget=Widget.DATETIME,
             display=datetime.fromisoformat,
             parse_many=apply_start,
@@ -199,7 +228,10 @@ MEETING_FORM = Form(
 
 
 def default_secretary(request: Request) -> Answers:
-    return {SECRETARY: str(request.actor.id)} if request.actor.name else {}
+    """Propose the user as the secretary, if they have a name that the minutes can print."""
+    if not request.actor.name:
+        return {}
+    return {SECRETARY: str(request.actor.id)}
 
 
 def to_answers(meeting: Meeting) -> Answers:
@@ -216,12 +248,16 @@ def to_answers(meeting: Meeting) -> Answers:
 
 
 def related_answers(context: Context, meeting: Meeting) -> Answers:
-    """An end that follows from the agenda is no answer, so that it goes on following it."""
+    """Return the answers that depend on the meeting's agenda and guests.
+
+    An end that was worked out from the agenda is left empty, so that it goes on following it.
+    """
     lines = rules.to_lines(context.store.agenda.list_for(meeting.id))
     is_default = meeting.ends_at == rules.default_end(meeting.starts_at, lines)
+    end = "" if is_default else _to_stored(meeting.ends_at)
     guests = context.store.meetings.list_guests(meeting.id)
     return {
-        END: "" if is_default else _to_stored(meeting.ends_at),
+        END: end,
         AGENDA: format_agenda(lines),
         GUESTS: "\n".join(str(GuestLine(guest.name, guest.email)) for guest in guests),
     }
@@ -230,24 +266,38 @@ def related_answers(context: Context, meeting: Meeting) -> Answers:
 def copy_answers(context: Context, meeting: Meeting) -> Mapping[str, str]:
     """Return what the next such meeting shares with this one: all but its times and files."""
     answers = {**to_answers(meeting), **related_answers(context, meeting)}
-    people = set(map(str, _list_people(context)))
-    absent_officers = [key for key in (CHAIR, SECRETARY) if answers[key] not in people]
-    return {k: v for k, v in answers.items() if k not in {START, END, FILES, *absent_officers}}
+    for key in (START, END, FILES):
+        del answers[key]
+    possible_officers = {str(person_id) for person_id in _list_people(context)}
+    for key in (CHAIR, SECRETARY):
+        if answers[key] not in possible_officers:
+            del answers[key]
+    return answers
 
 
 def from_answers(answers: Answers, base: Meeting | None = None) -> Meeting:
     """Return `base` with these answers, or else a meeting that has neither an id nor a `ref`."""
-    starts_at, end = datetime.fromisoformat(answers[START]), answers[END]
-    default_end = rules.default_end(starts_at, decode_agenda(answers[AGENDA]))
+    starts_at = datetime.fromisoformat(answers[START])
+    if answers[END]:
+        ends_at = datetime.fromisoformat(answers[END])
+    else:
+        ends_at = rules.default_end(starts_at, decode_agenda(answers[AGENDA]))
     return replace(
-        base or Meeting(ref="", title="", starts_at=starts_at, ends_at=default_end),
+        base or Meeting(ref="", title="", starts_at=starts_at, ends_at=ends_at),
         title=answers[TITLE],
         body_id=picked_body_id(answers, BODY),
         starts_at=starts_at,
-        ends_at=datetime.fromisoformat(end) if end else default_end,
+        ends_at=ends_at,
         place=answers[PLACE] or None,
         link=answers[LINK] or None,
         files=answers[FILES],
-        chair_id=int(answers.get(CHAIR) or 0) or None,
-        secretary_id=int(answers.get(SECRETARY) or 0) or None,
+        chair_id=_picked_person_id(answers, CHAIR),
+        secretary_id=_picked_person_id(answers, SECRETARY),
     )
+
+
+def _picked_person_id(answers: Answers, key: str) -> int | None:
+    answer = answers.get(key)
+    if not answer:
+        return None
+    return int(answer)

@@ -30,13 +30,10 @@ from bot.framework.records.editing import created
 from bot.framework.records.files import file_table
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Heading, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD
 from bot.lib.work_calendar import MIN_LEAD_TIME
-
-_SEE, _MANAGE = Permission.SEE_MEETINGS, Permission.MANAGE
-
 
 MEETING = RecordType[Meeting](
     model=Meeting,
@@ -46,7 +43,7 @@ MEETING = RecordType[Meeting](
     show=callbacks.ShowMeeting,
     show_list=callbacks.ShowMeetings(),
     editing=Editing(
-        permission=_MANAGE,
+        permission=Permission.MANAGE,
         form=forms.MEETING_FORM,
         to_answers=forms.to_answers,
         related_answers=forms.related_answers,
@@ -69,26 +66,21 @@ MEETING = RecordType[Meeting](
         recall_notice=views.recall_notice,
     ),
     responding=Responding(entry_button=attendance.entry_button, filing=replies.FILING),
-    rescheduling=Rescheduling(
-        list_scheduled_ids=lambda context: [
-            each.id
-            for each in context.store.meetings.list_unclosed()
-            if each.starts_at > context.now
-        ]
-    ),
+    rescheduling=Rescheduling(list_scheduled_ids=services.list_future_ids),
     files=lambda meeting: meeting.files.split(),
     downloads={CALENDAR_DOWNLOAD: views.calendar_file, **attendance.DOWNLOADS},
 )
 
-routes = Routes(_SEE, section=callbacks.ShowMeetings)
+routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings)
 routes.job(services.INVITE_JOB)(services.invite_newcomers)
 routes.job(services.REMIND_JOB)(services.remind_those_coming)
 routes.job(services.CLOSE_JOB)(services.close_overrun)
 
 
 def _new_button(request: Request) -> Button | None:
-    button = Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary()
-    return button if request.has_permission(_MANAGE) else None
+    if not request.has_permission(Permission.MANAGE):
+        return None
+    return Button(Text("meeting-new"), callbacks.NewMeeting()).as_primary()
 
 
 @routes.page(
@@ -96,29 +88,32 @@ def _new_button(request: Request) -> Button | None:
 )
 def show_meetings(request: Request) -> Screen:
     """List the coming meetings, nearest first, and then the past ones. A guest sees their own."""
-    store, is_insider = request.store, request.has_permission(Permission.READ)
-    meetings = store.meetings.list_all(is_remote=False)
+    store = request.store
+    is_insider = request.has_permission(Permission.READ)
+    meetings = store.meetings.list_all(is_remote=False)  # the latest first
     if not is_insider:
         own_ids = store.meetings.list_ids_of_guest(request.actor.id)
         meetings = [meeting for meeting in meetings if meeting.id in own_ids]
-    coming = [each for each in reversed(meetings) if each.stage(request.now) is not Stage.AFTER]
-    past = [each for each in meetings if each.stage(request.now) is Stage.AFTER]
+    coming = [meeting for meeting in meetings if meeting.stage(request.now) is not Stage.AFTER]
+    past = [meeting for meeting in meetings if meeting.stage(request.now) is Stage.AFTER]
     bodies = {body.id: body for body in store.bodies.list_all()}
-    return screen(
+
+    blocks: list[Block] = [
         Heading(Text("menu-meetings")),
         Table(
-            coming + past,
-            lambda m: views.list_row(m, bodies, request.now),
+            [*reversed(coming), *past],
+            lambda meeting: views.list_row(meeting, bodies, request.now),
             views.LIST_COLUMNS,
         ),
-        None if meetings else Text("meetings-none"),
-        buttons=[
-            _new_button(request),
-            Button(Text("bodies"), callbacks.ShowBodies()) if is_insider else None,
-            menu_button(),
-        ],
-        source=callbacks.ShowMeetings(),
-    )
+    ]
+    if not meetings:
+        blocks.append(Text("meetings-none"))
+
+    buttons = [_new_button(request)]
+    if is_insider:
+        buttons.append(Button(Text("bodies"), callbacks.ShowBodies()))
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowMeetings())
 
 
 @routes.page(callbacks.ShowMeeting, path="/meetings/{}", allows_email_link=True)
@@ -128,15 +123,15 @@ def show_meeting(request: Request, meeting: Meeting) -> Screen:
 
 @routes.page(callbacks.ShowAgenda, path="/meetings/{}/agenda", allows_email_link=True)
 def show_agenda(request: Request, meeting: Meeting) -> Screen:
-    may_add = runs_meeting(request, meeting) and not meeting.cancel_reason
+    buttons = []
+    if runs_meeting(request, meeting) and not meeting.cancel_reason:
+        buttons.append(Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id)))
+    buttons.append(views.open_button(meeting).as_back())
     return screen(
         Heading(Text("label-meeting_agenda")),
         agenda_table(request, meeting),
         file_table(request, meeting),
-        buttons=[
-            Button(Text("item-new"), callbacks.NewAgendaItem(meeting.id)) if may_add else None,
-            views.open_button(meeting).as_back(),
-        ],
+        buttons=buttons,
         source=callbacks.ShowAgenda(meeting.id),
     )
 
@@ -162,7 +157,7 @@ def describe_calling(request: Request, answers: Answers) -> Text:
     if meeting.ends_at <= request.now:
         return Text("meeting-preview-past")
     body = request.store.bodies.get(meeting.body_id)
-    member_ids = [each.organisation_id for each in request.store.bodies.list_members(body.id)]
+    member_ids = [member.organisation_id for member in request.store.bodies.list_members(body.id)]
     days = (meeting.starts_at.astimezone(request.app.zone).date() - request.today).days
     when = views.period(request, meeting, is_short=True)
     lines = [Text.of("meeting-preview", when=when, count=len(member_ids))]
@@ -172,14 +167,15 @@ def describe_calling(request: Request, answers: Answers) -> Text:
 
 
 def _submit_label(request: Request, answers: Answers) -> Text:
-    is_past = forms.from_answers(answers).ends_at <= request.now
-    return Text("meeting-record-past" if is_past else "form-send-meeting")
+    if forms.from_answers(answers).ends_at <= request.now:
+        return Text("meeting-record-past")
+    return Text("form-send-meeting")
 
 
 @routes.form(
     callbacks.NewMeeting,
     forms.MEETING_FORM,
-    permission=_MANAGE,
+    permission=Permission.MANAGE,
     refresh=show_meetings,
     initial=forms.default_secretary,
     preview=describe_calling,
@@ -189,14 +185,15 @@ def submit_meeting(request: Request, answers: Answers) -> Screen:
     return created(request, MEETING, services.add(request, answers))
 
 
-@routes.button(callbacks.CopyMeeting, permission=_MANAGE, refresh=show_meeting)
+@routes.button(callbacks.CopyMeeting, permission=Permission.MANAGE, refresh=show_meeting)
 def start_copy(request: Request, meeting: Meeting) -> Screen:
     answers = forms.copy_answers(request, meeting)
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
-@routes.button(callbacks.CallMeeting, permission=_MANAGE, refresh=show_meetings)
+@routes.button(callbacks.CallMeeting, permission=Permission.MANAGE, refresh=show_meetings)
 def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> Screen:
+    """Open the form for a meeting of this body, with its start filled in unless `start` is ""."""
     if body.cancel_reason:
         raise Refusal("body-is-dissolved", name=body.name)
     answers = {forms.BODY: str(body.id)}

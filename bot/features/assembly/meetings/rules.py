@@ -13,10 +13,12 @@ from bot.lib.parsing.text_folding import fold_case
 
 DEFAULT_DURATION = timedelta(hours=2)
 _MIN_SIMILARITY = 0.75
-"""Titles at least this alike, by `SequenceMatcher.ratio`, are wordings of one item."""
+"""How alike two titles must be, by `SequenceMatcher.ratio`, to be wordings of one item."""
 
 
 class GuestLine(NamedTuple):
+    """A guest as the form has them. As a string it is their line in the answer."""
+
     name: str
     email: str | None
 
@@ -26,9 +28,11 @@ class GuestLine(NamedTuple):
 
 def default_end(starts_at: datetime, agenda: Sequence[AgendaLine]) -> datetime:
     """Add up the items' durations; unless every item has one, allow at least two hours."""
-    total = timedelta(minutes=sum(line.duration_minutes or 0 for line in agenda))
-    is_timed = bool(agenda) and all(line.duration_minutes for line in agenda)
-    return starts_at + (total if is_timed else max(total, DEFAULT_DURATION))
+    durations = [line.duration_minutes for line in agenda if line.duration_minutes]
+    total = timedelta(minutes=sum(durations))
+    if not agenda or len(durations) < len(agenda):
+        total = max(total, DEFAULT_DURATION)
+    return starts_at + total
 
 
 def move_end(old_start: datetime, old_end: datetime, new_start: datetime) -> datetime:
@@ -37,9 +41,12 @@ def move_end(old_start: datetime, old_end: datetime, new_start: datetime) -> dat
     A meeting of one day keeps the hour of its end, and a longer one the end itself. If that is no
     longer after the start, it keeps its length.
     """
-    is_one_day = old_start.date() == old_end.date()
-    end = datetime.combine(new_start.date(), old_end.timetz()) if is_one_day else old_end
-    return end if end > new_start else new_start + (old_end - old_start)
+    end = old_end
+    if old_start.date() == old_end.date():
+        end = datetime.combine(new_start.date(), old_end.timetz())
+    if end <= new_start:
+        return new_start + (old_end - old_start)
+    return end
 
 
 def to_lines(items: Iterable[AgendaItem]) -> list[AgendaLine]:
@@ -54,32 +61,45 @@ def merge_agenda(
     A line continues the item with the most similar title or else the one in its place, with that
     item's id, notes and files. If `is_late`, new items and new subjects are marked so.
     """
-    similarities = {
-        (index, item): _similarity(item.title, line.title)
-        for index, line in enumerate(lines)
-        for item in items
-    }
-    continued: dict[int, AgendaItem] = {}
-    taken_ids: set[int] = set()
-    for index, item in sorted(similarities, key=lambda pair: -similarities[pair]):
-        is_alike = similarities[index, item] >= _MIN_SIMILARITY
-        is_free = index not in continued and item.id not in taken_ids
-        if is_free and (is_alike or item.number == index + 1):
-            continued[index] = replace(item, is_late=item.is_late or (is_late and not is_alike))
-            taken_ids.add(item.id)
-
+    continued = _find_continued_items(items, lines, is_late=is_late)
     merged = []
     for index, line in enumerate(lines):
         item = continued.get(index) or AgendaItem(number=0, title=line.title, is_late=is_late)
         if _without_em_dashes(item) != _without_em_dashes(line):
-            item = replace(item, **vars(line))
+            item = replace(
+                item, title=line.title, speaker=line.speaker, duration_minutes=line.duration_minutes
+            )
         merged.append(replace(item, number=index + 1))
     return merged
 
 
+def _find_continued_items(
+    items: Sequence[AgendaItem], lines: Sequence[AgendaLine], *, is_late: bool
+) -> dict[int, AgendaItem]:
+    """Return the item that each line continues, by the line's index. The best pairs go first."""
+    similarities = {}
+    for index, line in enumerate(lines):
+        for item in items:
+            similarities[index, item] = _similarity(item.title, line.title)
+
+    continued: dict[int, AgendaItem] = {}
+    taken_ids: set[int] = set()
+    for index, item in sorted(similarities, key=lambda pair: similarities[pair], reverse=True):
+        if index in continued or item.id in taken_ids:
+            continue
+        if similarities[index, item] >= _MIN_SIMILARITY:
+            continued[index] = item
+            taken_ids.add(item.id)
+        elif item.number == index + 1:  # a new subject in the place of an old one
+            continued[index] = replace(item, is_late=item.is_late or is_late)
+            taken_ids.add(item.id)
+    return continued
+
+
 def _without_em_dashes(line: AgendaItem | AgendaLine) -> tuple[str, str, int | None]:
-    """A form may have replaced them, because they separate the fields of its lines."""
-    title, speaker = (text.replace("—", "–") for text in (line.title, line.speaker or ""))
+    """Return the fields for comparing. The form may have turned their em dashes into en dashes."""
+    title = line.title.replace("—", "–")
+    speaker = (line.speaker or "").replace("—", "–")
     return title, speaker, line.duration_minutes
 
 

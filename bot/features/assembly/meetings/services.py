@@ -1,4 +1,7 @@
-"""Calling, editing and removing a meeting, and its jobs. Copies and recall are the platform's."""
+"""Calling, editing and removing a meeting, and its jobs.
+
+Delivering the notice, and correcting and recalling its copies, are done by `bot.framework.records`.
+"""
 
 from __future__ import annotations
 
@@ -9,10 +12,11 @@ from datetime import date, datetime, time, timedelta
 from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
 from bot.features.assembly.agenda.parser import decode_agenda
+from bot.features.assembly.attendance.rules import filter_promised
 from bot.features.assembly.meetings import forms, rules, views
 from bot.features.assembly.meetings.agenda_question import AGENDA
 from bot.features.assembly.meetings.rules import GuestLine
-from bot.features.assembly.models import OVERRUN, Guest, Meeting, Rsvp, Stage
+from bot.features.assembly.models import OVERRUN, Guest, Meeting, Stage
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
@@ -30,19 +34,23 @@ CLOSE_JOB = "close meeting"
 INVITE_INTERVAL = timedelta(hours=1)
 """How often those who have joined since the notice are looked for."""
 RSVP_DEADLINE_TIME = time(12)
+"""When RSVPs are due on the last working day before, which leaves time to telephone."""
 REMINDER_TIME = time(15)
-"""Both are on the last working day before the meeting, whose afternoon is left for telephoning."""
+"""When those who are coming are reminded, on the same day."""
 
 REMINDER = MessageKind("meeting reminder", is_bulk=True)
 
 
 def find(context: Context, meeting_id: int) -> Meeting | None:
+    """Return the meeting with this id; None if there is none, or it is an absentee vote."""
     meeting = context.store.meetings.find(meeting_id)
-    return None if meeting is None or meeting.is_remote else meeting
+    if meeting is None or meeting.is_remote:
+        return None
+    return meeting
 
 
 def audience(context: Context, meeting: Meeting) -> Audience:
-    """The body's members, the guests and the officers; nobody if it was recorded afterwards."""
+    """Return the body's members, the guests and the officers; nobody if it was never called."""
     if meeting.called_at is None:
         return Audience()
     organisation_ids = [seat.organisation_id for seat in list_seats(context, meeting)]
@@ -50,14 +58,23 @@ def audience(context: Context, meeting: Meeting) -> Audience:
 
 
 def list_upcoming(request: Request) -> list[Meeting]:
-    """Return those to which the user is invited, for staff all, and the nearest first."""
+    """Return the user's meetings that are not over, the nearest first. Staff get all of them."""
     repository = request.store.meetings
-    upcoming = [m for m in repository.list_unclosed() if m.stage(request.now) is not Stage.AFTER]
+    unclosed = repository.list_unclosed()
+    upcoming = [meeting for meeting in unclosed if meeting.stage(request.now) is not Stage.AFTER]
     if request.actor.is_organiser or not upcoming:
         return upcoming
     body_ids = repository.list_body_ids_of(request.actor.id)
     guest_of_ids = repository.list_ids_of_guest(request.actor.id)
-    return [each for each in upcoming if each.body_id in body_ids or each.id in guest_of_ids]
+    return [
+        meeting for meeting in upcoming if meeting.body_id in body_ids or meeting.id in guest_of_ids
+    ]
+
+
+def list_future_ids(context: Context) -> list[int]:
+    """Return the ids of the meetings that are not closed and have yet to start."""
+    unclosed = context.store.meetings.list_unclosed()
+    return [meeting.id for meeting in unclosed if meeting.starts_at > context.now]
 
 
 # Calling and editing
@@ -71,9 +88,12 @@ def add(request: Request, answers: Answers) -> int:
 
 
 def list_editable_keys(request: Request, meeting: Meeting) -> Collection[str]:
+    """Return the keys of the questions. The body is fixed once the meeting has begun."""
     keys = {question.key for question in forms.MEETING_FORM.questions}
     has_choice = len(request.store.bodies.list_all()) > 1
-    return keys if has_choice and not _has_begun(request, meeting) else keys - {forms.BODY}
+    if not has_choice or _has_begun(request, meeting):
+        keys.remove(forms.BODY)
+    return keys
 
 
 def _has_begun(context: Context, meeting: Meeting) -> bool:
@@ -87,11 +107,18 @@ def _has_begun(context: Context, meeting: Meeting) -> bool:
 
 
 def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
-    """A meeting that was closed without having begun opens again for a new date or body."""
+    """Save an edited meeting.
+
+    One that was closed without having begun opens again if it gets a new date or body.
+
+    Raises:
+        Refusal: If it would end before it starts, or has begun and would move to a future day.
+    """
     meeting = forms.from_answers(answers, old)
     if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
         raise Refusal("date-end-early")
-    has_begun, day = _has_begun(request, old), _local_day(request, meeting)
+    has_begun = _has_begun(request, old)
+    day = _local_day(request, meeting)
     is_new_day = day != _local_day(request, old)
     if has_begun and is_new_day and day > request.today:
         raise Refusal("meeting-has-begun")
@@ -118,18 +145,22 @@ def amend_correction(
     moves = [change for change in changes if change.field == forms.START]
     is_new_day = bool(moves) and is_from_another_day(moves[0])
     if is_new_day:
-        moved_at = max(move.at for move in filter(is_from_another_day, moves))
+        moved_at = max(move.at for move in moves if is_from_another_day(move))
         _drop_rsvps(context, meeting, given_until=moved_at)
     return views.amend_correction(meeting, message, asks_again=is_new_day)
 
 
 def _drop_rsvps(context: Context, meeting: Meeting, *, given_until: datetime) -> None:
-    given = responses.list_for(context, meeting)
-    fresh_ids = {r.organisation_id for r in given if r.answered_at and r.answered_at > given_until}
+    """Forget the RSVPs that were given up to this moment, and ask for them again."""
+    fresh_ids = set()
+    for response in responses.list_for(context, meeting):
+        if response.answered_at and response.answered_at > given_until:
+            fresh_ids.add(response.organisation_id)
     seats = context.store.seats.list_for(meeting.id)
     outdated = [seat for seat in seats if seat.organisation_id not in fresh_ids]
-    context.store.seats.save(meeting.id, [replace(s, rsvp=None, rsvp_by=None) for s in outdated])
-    context.store.responses.clear(Subject.of(meeting), [s.organisation_id for s in outdated])
+    cleared = [replace(seat, rsvp=None, rsvp_by=None) for seat in outdated]
+    context.store.seats.save(meeting.id, cleared)
+    context.store.responses.clear(Subject.of(meeting), [seat.organisation_id for seat in cleared])
     _ask_for_rsvps(context, meeting)
     copies.schedule_posts(context, meeting)
 
@@ -151,24 +182,32 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     if meeting.called_at is None:
         meetings.close_meeting(request, meeting)
         return
-    jobs, key = request.store.jobs, str(meeting.id)
+
+    jobs = request.store.jobs
+    key = str(meeting.id)
     _ask_for_rsvps(request, meeting)
     jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN)
-    if (remind_at := _on_day_before(request, meeting, REMINDER_TIME)) > request.now:
+    remind_at = _on_day_before(request, meeting, REMINDER_TIME)
+    if remind_at > request.now:
         jobs.schedule(REMIND_JOB, key, remind_at)
     elif old and old.starts_at != meeting.starts_at:
         jobs.cancel(REMIND_JOB, key, request.now)
 
 
 def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
-    """Raise Refusal if an item with notes, ballots or action items would go."""
+    """Make the meeting's items match the agenda that the form has stored as text.
+
+    Raises:
+        Refusal: If an item with notes, ballots or action items would be deleted.
+    """
     repository = request.store.agenda
     old_items = repository.list_for(meeting.id)
     is_late = any(copy.may_have_arrived for copy in copies.list_notices(request, meeting))
     items = rules.merge_agenda(old_items, decode_agenda(stored), is_late=is_late)
     kept_ids = {item.id for item in items}
-    for item in (item for item in old_items if item.id not in kept_ids):
-        has_notes = any(item_rules.get_notes(item).values())
+    removed_items = [item for item in old_items if item.id not in kept_ids]
+    for item in removed_items:
+        has_notes = item_rules.has_notes(item)
         has_ballots = bool(item_services.list_ballots(request, item))
         if has_notes or has_ballots or item_services.is_relied_on(request, item):
             raise Refusal("meeting-agenda-item-in-use", title=item.title)
@@ -183,17 +222,19 @@ def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
 def _save_guests(
     request: Request, meeting: Meeting, lines: Sequence[GuestLine], *, old: Meeting | None
 ) -> None:
-    """A guest of another meeting who is to chair or minute this one becomes its guest too."""
+    """Replace the meeting's guests with those of these lines.
+
+    A guest of another meeting who is to chair or minute this one becomes its guest too.
+    """
     repository = request.store.meetings
     guests = repository.list_guests(meeting.id)
     person_ids = [_find_or_add_guest(request, line, guests) for line in lines]
     new_officer_ids = {meeting.chair_id, meeting.secretary_id}
-    new_officer_ids -= {old.chair_id, old.secretary_id} if old else set()
-    person_ids += [
-        person.id
-        for person in repository.list_possible_officers()
-        if person.id in new_officer_ids and not person.is_insider
-    ]
+    if old:
+        new_officer_ids -= {old.chair_id, old.secretary_id}
+    for person in repository.list_possible_officers():
+        if person.id in new_officer_ids and not person.is_insider:
+            person_ids.append(person.id)
     repository.replace_guests(meeting.id, person_ids, request.now)
 
 
@@ -204,8 +245,9 @@ def _find_or_add_guest(request: Request, line: GuestLine, guests: Sequence[Guest
         Refusal: If the address is known under another name, or as a shared mailbox.
     """
     store = request.store
-    if unchanged := next((g for g in guests if (g.name, g.email) == line), None):
-        return unchanged.person_id
+    for guest in guests:
+        if guest.name == line.name and guest.email == line.email:
+            return guest.person_id
     if line.email is None:
         namesake_id = store.meetings.find_guest_without_address(line.name)
         return namesake_id or find_or_add_person(request, line.name, None).id
@@ -229,6 +271,7 @@ def is_relied_on(context: Context, meeting: Meeting) -> bool:
 
 
 def delete(request: Request, meeting: Meeting) -> None:
+    """Delete a meeting with its items and ballots, and erase the old values in their history."""
     items = request.store.agenda.list_for(meeting.id)
     ballots = request.store.ballots.list_for_meeting(meeting.id)
     meetings.delete_meeting(request, meeting)
@@ -236,11 +279,17 @@ def delete(request: Request, meeting: Meeting) -> None:
         request.store.changes.erase_values(part)
         request.store.changes.add(part, Action.DELETED, request.actor.id, request.now)
         copies.update_copies(request, part)
-    request.store.files.delete_unused([file for item in items for file in item.files.split()])
+    references = []
+    for item in items:
+        references += item.files.split()
+    request.store.files.delete_unused(references)
 
 
 def cancel(request: Request, meeting: Meeting, reason: str) -> None:
-    """The files go: nobody could delete them later."""
+    """Cancel a meeting and its ballots, and remove its files and those of its items.
+
+    A cancelled meeting cannot be edited, so nobody could delete the files later.
+    """
     for ballot in reversed(request.store.ballots.list_for_meeting(meeting.id)):
         if not ballot.cancel_reason:
             editing.cancel_record(request, ballot, reason)
@@ -256,6 +305,7 @@ def cancel(request: Request, meeting: Meeting, reason: str) -> None:
 
 
 def _on_day_before(context: Context, meeting: Meeting, at: time) -> datetime:
+    """Return this time on the last working day before the meeting."""
     day = context.app.calendar.add_working_days(_local_day(context, meeting), -1)
     return datetime.combine(day, at, context.app.zone)
 
@@ -270,12 +320,13 @@ def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
         responses.stop_asking(context, meeting)
         return
     due_at = _on_day_before(context, meeting, RSVP_DEADLINE_TIME)
-    asked = {each.organisation_id: each.due_at for each in responses.list_for(context, meeting)}
-    if due_at.date() <= context.today and due_at not in asked.values():  # at short notice
+    asked = responses.list_for(context, meeting)
+    old_deadlines = {response.organisation_id: response.due_at for response in asked}
+    if due_at.date() <= context.today and due_at not in old_deadlines.values():  # at short notice
         due_at = meeting.starts_at
-    wanted = {seat.organisation_id: due_at for seat in list_seats(context, meeting)}
-    if wanted != asked:  # asking anew would skip a reminder that is due today
-        responses.ask(context, meeting, wanted, due_at)
+    deadlines = {seat.organisation_id: due_at for seat in list_seats(context, meeting)}
+    if deadlines != old_deadlines:  # asking anew would skip a reminder that is due today
+        responses.ask(context, meeting, deadlines, due_at)
     look_at = context.app.calendar.next_sending_time(context.now + INVITE_INTERVAL)
     context.store.jobs.schedule(INVITE_JOB, str(meeting.id), min(look_at, meeting.starts_at))
 
@@ -291,12 +342,12 @@ def invite_newcomers(job: JobContext) -> None:
 
 
 def remind_those_coming(job: JobContext) -> None:
-    """Guests are not asked for an RSVP, so they count as coming."""
+    """Remind the organisations that promised to come, and all guests, who give no RSVP."""
     meeting = find(job, int(job.key))
     if meeting is None or not _is_ahead(job, meeting):
         return
     seats = list_seats(job, meeting)
-    coming_ids = [s.organisation_id for s in seats if s.rsvp not in {None, Rsvp.NOT_COMING}]
+    coming_ids = [seat.organisation_id for seat in filter_promised(seats)]
     guest_ids = [guest.person_id for guest in job.store.meetings.list_guests(meeting.id)]
     job.notify_all(
         job.store.copies.list_addressees(Audience(coming_ids, guest_ids)),
@@ -310,6 +361,7 @@ def remind_those_coming(job: JobContext) -> None:
 
 
 def close_overrun(job: JobContext) -> None:
+    """Close a meeting that nobody has finished within OVERRUN of its announced end."""
     meeting = find(job, int(job.key))
     if meeting and job.now >= meeting.ends_at + OVERRUN:
         meetings.close_meeting(job, meeting)

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from itertools import accumulate
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.parser import format_agenda
@@ -35,32 +34,45 @@ from bot.lib.address import EMAIL
 from bot.lib.reports.ical import CALENDAR_DOWNLOAD, CALENDAR_FILE_NAME, CalendarEvent, render_ical
 
 MAX_NOTICE_AGENDA_CHARS = 1500
+"""How much of the titles and speakers a notice has. It only counts the items after that."""
 
 
 def period(context: Context, meeting: Meeting, *, is_short: bool = False) -> Text:
     """Return the start and the end. A short one depends on today, so it is not for notices."""
-    start, end = (at.astimezone(context.app.zone) for at in (meeting.starts_at, meeting.ends_at))
-    first, last = (ShortTime(at, context.now) if is_short else at for at in (start, end))
-    is_one_day = start.date() == end.date()
-    return Text.of("meeting-period", start=first, end=f"{end:%H:%M}" if is_one_day else last)
+    start = meeting.starts_at.astimezone(context.app.zone)
+    end = meeting.ends_at.astimezone(context.app.zone)
+    start_value = ShortTime(start, context.now) if is_short else start
+    end_value: Value
+    if start.date() == end.date():
+        end_value = f"{end:%H:%M}"
+    elif is_short:
+        end_value = ShortTime(end, context.now)
+    else:
+        end_value = end
+    return Text.of("meeting-period", start=start_value, end=end_value)
 
 
 def plan_facts(context: Context, meeting: Meeting, *, is_short: bool = False) -> dict[str, Value]:
-    """The body is named unless it is the general assembly."""
+    """Return when and where the meeting is, and its body unless that is the general assembly."""
     body = context.store.bodies.get(meeting.body_id)
-    return {
-        "label-body": None if body.is_assembly else body_name(body),
-        "meeting-when": period(context, meeting, is_short=is_short),
-        "label-meeting_place": Linkified(meeting.place) if meeting.place else None,
-        "label-meeting_link": Linkified(meeting.link) if meeting.link else None,
-    }
+    facts: dict[str, Value] = {}
+    if not body.is_assembly:
+        facts["label-body"] = body_name(body)
+    facts["meeting-when"] = period(context, meeting, is_short=is_short)
+    if meeting.place:
+        facts["label-meeting_place"] = Linkified(meeting.place)
+    if meeting.link:
+        facts["label-meeting_link"] = Linkified(meeting.link)
+    return facts
 
 
 def people_facts(context: Context, meeting: Meeting) -> dict[str, Value]:
-    """Guests are shown without their addresses, which only the form has."""
+    """Return the names of the chair, the secretary and the guests. Only the form has addresses."""
 
     def name(person_id: int | None) -> str | None:
-        return context.store.people.get(person_id).name if person_id else None
+        if person_id is None:
+            return None
+        return context.store.people.get(person_id).name
 
     guests = context.store.meetings.list_guests(meeting.id)
     return {
@@ -75,8 +87,8 @@ def open_button(meeting: Meeting) -> Button:
 
 
 def calendar_button(meeting: Meeting) -> Button:
-    """An email with this button gets the calendar file as an attachment."""
-    label = Text("meeting-calendar-remove" if meeting.cancel_reason else "meeting-calendar")
+    """Return the button of the calendar file. An email that has it gets the file attached."""
+    label = Text("meeting-calendar-remove") if meeting.cancel_reason else Text("meeting-calendar")
     return Button(label, GetGeneratedFile.of(meeting, CALENDAR_DOWNLOAD))
 
 
@@ -91,14 +103,16 @@ def notice(context: Context, meeting: Meeting) -> Screen:
 
 
 def _agenda_text(items: Sequence[AgendaItem]) -> Text:
-    lengths = accumulate(len(item.title) + len(item.speaker or "") for item in items)
-    shown = items[: sum(length <= MAX_NOTICE_AGENDA_CHARS for length in lengths)]
-    lines = [
-        describe_line(item.number, line, is_late=item.is_late)
-        for item, line in zip(shown, rules.to_lines(shown), strict=True)
-    ]
-    if omitted := len(items) - len(shown):
-        lines.append(Text.of("meeting-agenda-more", count=omitted))
+    lines = []
+    length = 0
+    for item, line in zip(items, rules.to_lines(items), strict=True):
+        length += len(item.title) + len(item.speaker or "")
+        if length > MAX_NOTICE_AGENDA_CHARS:
+            break
+        lines.append(describe_line(item.number, line, is_late=item.is_late))
+    omitted_count = len(items) - len(lines)
+    if omitted_count:
+        lines.append(Text.of("meeting-agenda-more", count=omitted_count))
     return Text.of("meeting-notice-agenda", lines=tuple(lines))
 
 
@@ -106,7 +120,9 @@ def amend_correction(meeting: Meeting, message: Screen, *, asks_again: bool) -> 
     """Add the ways to answer anew and to correct one's calendar."""
     buttons = (*rsvp_buttons(meeting), calendar_button(meeting), open_button(meeting))
     message = replace(message, buttons=buttons)
-    return message.append(Text("meeting-asked-again")) if asks_again else message
+    if asks_again:
+        return message.append(Text("meeting-asked-again"))
+    return message
 
 
 def reminder(context: Context, meeting: Meeting) -> Screen:
@@ -127,7 +143,10 @@ def cancellation_notice(meeting: Meeting) -> Screen:
 
 
 def recall_notice(context: Context, meeting: Meeting) -> Screen:
-    """Name only the time: any of the words may have been the mistake."""
+    """Return the message that withdraws the notice of a deleted meeting.
+
+    It names only the time, since any of the meeting's words may have been the mistake.
+    """
     day = meeting.starts_at.astimezone(context.app.zone).date()
     title = context.app.in_default_language(Text("record-name-meeting"))
     event = replace(_calendar_event(context, meeting), title=title, is_cancelled=True)
@@ -156,15 +175,22 @@ def _calendar_event(context: Context, meeting: Meeting) -> CalendarEvent:
     )
 
 
+def _find_own_email(request: Request) -> str | None:
+    for identity in request.store.people.list_identities(request.actor.id):
+        if identity.channel == EMAIL:
+            return identity.address
+    return None
+
+
 def calendar_file(request: Request, meeting: Meeting) -> TextFile:
-    identities = request.store.people.list_identities(request.actor.id)
+
     event = replace(
         _calendar_event(request, meeting),
         title=meeting.title,
         place=meeting.place,
         link=meeting.link,
         description=format_agenda(rules.to_lines(request.store.agenda.list_for(meeting.id))),
-        attendee_email=next((each.address for each in identities if each.channel == EMAIL), None),
+        attendee_email=_find_own_email(request),
         is_cancelled=bool(meeting.cancel_reason),
     )
     return TextFile(CALENDAR_FILE_NAME, render_ical(event))
@@ -173,10 +199,12 @@ def calendar_file(request: Request, meeting: Meeting) -> TextFile:
 def _status(meeting: Meeting, now: datetime) -> Status | None:
     if meeting.cancel_reason:
         return Status(Text("meeting-status-cancelled"), "bad")
-    return {
-        Stage.RUNNING: Status(Text("meeting-status-running"), "active"),
-        Stage.AFTER: Status(Text("meeting-status-over")),
-    }.get(meeting.stage(now))
+    stage = meeting.stage(now)
+    if stage is Stage.RUNNING:
+        return Status(Text("meeting-status-running"), "active")
+    if stage is Stage.AFTER:
+        return Status(Text("meeting-status-over"))
+    return None
 
 
 LIST_COLUMNS = ("label-meeting_title", "meeting-when", "meeting-status", "label-body")

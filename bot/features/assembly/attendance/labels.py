@@ -1,0 +1,31 @@
+"""The texts for RSVPs and for the ways of being present."""
+
+from __future__ import annotations
+
+from bot.features.assembly.models import Presence, Rsvp
+from bot.framework.screen import Text
+
+RSVP_LABELS = {
+    Rsvp.COMING: Text("rsvp-coming"),
+    Rsvp.ONLINE: Text("rsvp-online"),
+    Rsvp.COLLEAGUE: Text("rsvp-colleague"),
+    Rsvp.NOT_COMING: Text("rsvp-not_coming"),
+}
+"""An answer as the organisation gives it, such as "Cannot attend"."""
+
+RSVP_STATUS_LABELS = {
+    Rsvp.COMING: Text("rsvp-is-coming"),
+    Rsvp.ONLINE: Text("rsvp-is-online"),
+    Rsvp.COLLEAGUE: Text("rsvp-is-colleague"),
+    Rsvp.NOT_COMING: Text("rsvp-is-not_coming"),
+    None: Text("rsvp-is-missing"),
+}
+"""An answer as others read it in a list, such as "Not coming"."""
+
+PRESENCE_LABELS = {
+    Presence.IN_PERSON: Text("attendance-is-in_person"),
+    Presence.ONLINE: Text("attendance-is-online"),
+    Presence.LEFT: Text("attendance-is-left"),
+    Presence.ABSENT: Text("attendance-is-absent"),
+}
+"""An organisation's attendance in a list, such as "left early"."""
