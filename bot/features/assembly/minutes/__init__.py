@@ -1,0 +1,19 @@
+"""The minutes of meetings and absentee votes: issuing, signing and reissuing them.
+
+Issuing the minutes gives them a number and freezes their `Content`, as JSON, in an `Edition`. The
+Word files are built from that content whenever somebody asks for one, so a later change to the
+meeting does not alter them. A correction is a new edition with the same number.
+
+Signing an edition, by a press or by a scan of the paper, makes its results final. Whoever issued an
+edition cannot sign it, since a decision needs two people. An absentee vote whose results were all
+final at once gets its minutes automatically, and they need no signature.
+
+* `models`: an edition and its content.
+* `content`: collects the content from the records as they stand.
+* `state`: compares the latest edition with the records, and finds what prevents an issue.
+* `signers`: who may issue, who may sign, and whom to propose as the signer.
+* `wording`: the sentences that state a decision and its numbers, for screens and files alike.
+* `document`, `files`: the layout of the Word files, and their names.
+* `typos`: finds a typo in the records that the minutes print, and mends it there.
+* `forms`, `views`, `services`, `handlers`: questions, screens, operations and routes.
+"""

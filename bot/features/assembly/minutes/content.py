@@ -24,6 +24,7 @@ from bot.features.assembly.minutes.models import (
 from bot.features.assembly.models import Ballot, BallotBox, Dissent, Meeting, Seat
 from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.roadmap.models import ActionItem
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import surname_with_initials
 
@@ -35,28 +36,28 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         previous: The last edition. It supplies who counted and who signs, a secretary whom the
             meeting does not name, the people who have been erased since, and the time zone.
     """
-    store, body = context.store, context.store.bodies.get(meeting.body_id)
-    boxes = _load_counted(context, meeting)
-    results = [_to_result(context, ballot, box) for ballot, box in boxes]
+    body = context.store.bodies.get(meeting.body_id)
+    counted = _load_counted(context, meeting)
+    results = [_to_result(context, ballot, box) for ballot, box in counted]
     seats = list_seats(context, meeting)
     if meeting.is_remote:
-        seats = _mark_voters(seats, [box for ballot, box in boxes if not ballot.cancel_reason])
-    guest_ids = [g.person_id for g in store.meetings.list_guests(meeting.id) if g.is_present]
+        seats = _mark_voters(seats, [box for ballot, box in counted if not ballot.cancel_reason])
+    guests = context.store.meetings.list_guests(meeting.id)
+    guest_ids = [guest.person_id for guest in guests if guest.is_present]
     people = _People(context, meeting, seats, guest_ids, previous)
 
-    assignments = _list_assignments(context, meeting)
-    sections = [
-        Section(
-            replace(item, files="", duration_minutes=None),
-            tuple(result for result in results if result.ballot.agenda_item_id == item.id),
-            tuple(assignments.get(item.id, ())),
-        )
-        for item in store.agenda.list_for(meeting.id)
-    ]
     secretary = people.find_officer(meeting.secretary_id)
+    signer_name = None
+    counters = None
+    if previous:
+        secretary = secretary or previous.secretary
+        signer_name = previous.signer_name
+        counters = previous.counters
     zone = context.app.zone
     if previous and previous.starts_at == meeting.starts_at:
         zone = ZoneInfo(previous.time_zone)
+    voter_count = sum(seat.votes for seat in seats)
+
     return Content(
         cluster=context.app.cluster_name,
         time_zone=zone.key,
@@ -68,26 +69,47 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         day=minutes_date(meeting, zone),
         place=meeting.place,
         chair=people.find_officer(meeting.chair_id),
-        secretary=secretary or (previous.secretary if previous else None),
-        signer_name=previous.signer_name if previous else None,
-        counters=previous.counters if previous else None,
-        quorum=quorum_needed(meeting.quorum or body.terms.quorum, sum(s.votes for s in seats)),
+        secretary=secretary,
+        signer_name=signer_name,
+        counters=counters,
+        quorum=quorum_needed(meeting.quorum or body.terms.quorum, voter_count),
         attendance=tuple(_to_attendance(seat, people) for seat in seats),
-        guests=tuple(filter(None, map(people.find_officer, guest_ids))),
-        sections=tuple(section for section in sections if section.results or not meeting.is_remote),
+        guests=people.list_guests(guest_ids),
+        sections=_list_sections(context, meeting, results),
         dissents=tuple(list_dissents(context, meeting.id, results)),
     )
 
 
+def _list_sections(
+    context: Context, meeting: Meeting, results: Sequence[Result]
+) -> tuple[Section, ...]:
+    """Return a section for each agenda item; in an absentee vote, only for those with a result."""
+    assignments = _list_assignments(context, meeting)
+    sections = []
+    for item in context.store.agenda.list_for(meeting.id):
+        item_results = [result for result in results if result.ballot.agenda_item_id == item.id]
+        if meeting.is_remote and not item_results:
+            continue
+        printed_item = replace(item, files="", duration_minutes=None)
+        item_assignments = assignments.get(item.id, [])
+        sections.append(Section(printed_item, tuple(item_results), tuple(item_assignments)))
+    return tuple(sections)
+
+
 def _end_time(meeting: Meeting) -> datetime:
-    """Return when it was closed, if that was early. Closing it late says nothing of its end."""
-    closed_at = meeting.closed_at or meeting.ends_at
-    return closed_at if meeting.starts_at < closed_at < meeting.ends_at else meeting.ends_at
+    """Return when the meeting was closed if that was early, and otherwise its announced end.
+
+    A late closing says nothing about when the meeting ended.
+    """
+    if meeting.closed_at and meeting.starts_at < meeting.closed_at < meeting.ends_at:
+        return meeting.closed_at
+    return meeting.ends_at
 
 
 def minutes_date(meeting: Meeting, zone: ZoneInfo) -> date:
     """Return the day of a meeting, or the last day of an absentee vote."""
-    return (_end_time(meeting) if meeting.is_remote else meeting.starts_at).astimezone(zone).date()
+    moment = _end_time(meeting) if meeting.is_remote else meeting.starts_at
+    return moment.astimezone(zone).date()
 
 
 def list_results(context: Context, meeting: Meeting) -> list[Result]:
@@ -97,13 +119,15 @@ def list_results(context: Context, meeting: Meeting) -> list[Result]:
 
 def list_dissents(context: Context, meeting_id: int, results: Sequence[Result]) -> list[Dissent]:
     """Return the dissents to these results as they stand, oldest first."""
-    ids = {result.ballot.id for result in results}
-    return [d for d in context.store.dissents.list_for_meeting(meeting_id) if d.ballot_id in ids]
+    ballot_ids = {result.ballot.id for result in results}
+    dissents = context.store.dissents.list_for_meeting(meeting_id)
+    return [dissent for dissent in dissents if dissent.ballot_id in ballot_ids]
 
 
 def fingerprint(dissents: Sequence[Dissent]) -> int:
     """Return a number that changes when a dissent is added, reworded or withdrawn."""
-    return crc32(repr([(d.ballot_id, d.organisation_id, d.text) for d in dissents]).encode())
+    fields = [(dissent.ballot_id, dissent.organisation_id, dissent.text) for dissent in dissents]
+    return crc32(repr(fields).encode())
 
 
 def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, BallotBox]]:
@@ -112,33 +136,47 @@ def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, Ball
 
 
 def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
-    votes = []
-    for entry in () if ballot.is_secret else box.voters:
-        if vote := box.votes.get(entry.organisation_id):
-            votes.append(NamedVote(entry.organisation_id, entry.name, vote.choice, vote.source))
-        elif entry.is_present:
-            votes.append(NamedVote(entry.organisation_id, entry.name, None, None))
-    outcome, sha256 = count_box(ballot, box), file_sha256(write_ballot_file(ballot, box))
-    earlier = _list_earlier_rounds(context, ballot)
+    outcome = count_box(ballot, box)
+    sha256 = file_sha256(write_ballot_file(ballot, box))
+    own_count = 0
+    if not outcome.is_withheld:
+        own_count = sum(vote.is_own for vote in box.votes.values())
+
+    earlier_rounds = _list_earlier_rounds(context, ballot)
+    earlier_winners = []
+    for earlier in earlier_rounds:
+        if not earlier.cancel_reason:
+            winners = winning_options(earlier, count(context, earlier))
+            earlier_winners += [option.title for option in winners]
+
     return Result(
         replace(ballot, final_at=None, file_sha256=sha256),
         replace(outcome, pairwise={}),
-        tuple(votes),
+        _list_named_votes(ballot, box),
         left_out=tuple(entry.name for entry in box.roll if entry.is_left_out),
-        own_count=0 if outcome.is_withheld else sum(vote.is_own for vote in box.votes.values()),
+        own_count=own_count,
         present_ids=tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present)),
-        round_number=len(earlier) + 1,
-        earlier_winners=tuple(
-            option.title
-            for each in earlier
-            if not each.cancel_reason
-            for option in winning_options(each, count(context, each))
-        ),
+        round_number=len(earlier_rounds) + 1,
+        earlier_winners=tuple(earlier_winners),
     )
 
 
+def _list_named_votes(ballot: Ballot, box: BallotBox) -> tuple[NamedVote, ...]:
+    """Return what each voter that voted or was in the hall did; nothing for a secret ballot."""
+    if ballot.is_secret:
+        return ()
+    votes = []
+    for entry in box.voters:
+        vote = box.votes.get(entry.organisation_id)
+        if vote:
+            votes.append(NamedVote(entry.organisation_id, entry.name, vote.choice, vote.source))
+        elif entry.is_present:
+            votes.append(NamedVote(entry.organisation_id, entry.name, choice=None, source=None))
+    return tuple(votes)
+
+
 def _list_earlier_rounds(context: Context, ballot: Ballot) -> list[Ballot]:
-    """Return them from the first. Those of an absentee vote are in other minutes."""
+    """Return a ballot's earlier rounds, from the first. They may be in other minutes."""
     if ballot.previous_id is None:
         return []
     previous = context.store.ballots.get(ballot.previous_id)
@@ -149,15 +187,16 @@ def _mark_voters(seats: Sequence[Seat], boxes: Sequence[BallotBox]) -> list[Seat
     """Return the seats of an absentee vote: its rolls, with those who voted as present."""
     if not boxes:
         return [seat for seat in seats if seat.votes]
-    voters = {
-        entry.organisation_id: Seat(entry.organisation_id, entry.name, votes=True)
-        for box in boxes
-        for entry in box.roll
-    }
-    for vote in (vote for box in boxes for vote in box.votes.values()):
-        seat = voters[vote.organisation_id]
-        person_id = vote.person_id if vote.source.is_pressed else seat.attendee_id
-        voters[vote.organisation_id] = replace(seat, is_present=True, attendee_id=person_id)
+    voters = {}
+    for box in boxes:
+        for entry in box.roll:
+            voters[entry.organisation_id] = Seat(entry.organisation_id, entry.name, votes=True)
+    for box in boxes:
+        for vote in box.votes.values():
+            seat = replace(voters[vote.organisation_id], is_present=True)
+            if vote.source.is_pressed:
+                seat = replace(seat, attendee_id=vote.person_id)
+            voters[vote.organisation_id] = seat
     return list(voters.values())
 
 
@@ -182,14 +221,19 @@ def _to_attendance(seat: Seat, people: _People) -> Attendance:
 def _list_assignments(context: Context, meeting: Meeting) -> dict[int, list[Assignment]]:
     """Return the action items by agenda item id."""
     by_item: dict[int, list[Assignment]] = {}
-    for each in context.store.action_items.list_for_meeting(meeting.id):
-        person = surname_with_initials(each.person) if each.person else None
-        assignee = ", ".join(filter(None, (person, each.organisation)))
-        assignment = Assignment(
-            each.text, None if each.is_for_everybody else assignee or "—", each.due
-        )
-        by_item.setdefault(each.agenda_item_id or 0, []).append(assignment)
+    for action_item in context.store.action_items.list_for_meeting(meeting.id):
+        if action_item.agenda_item_id is not None:
+            assignment = Assignment(action_item.text, _name_assignee(action_item), action_item.due)
+            by_item.setdefault(action_item.agenda_item_id, []).append(assignment)
     return by_item
+
+
+def _name_assignee(action_item: ActionItem) -> str | None:
+    """Return "person, organisation", or a dash if it has neither; None if it is for everybody."""
+    if action_item.is_for_everybody:
+        return None
+    person = surname_with_initials(action_item.person) if action_item.person else None
+    return ", ".join(name for name in (person, action_item.organisation) if name) or "—"
 
 
 class _People:
@@ -203,23 +247,35 @@ class _People:
         guest_ids: Sequence[int],
         previous: Content | None,
     ) -> None:
-        ids = [meeting.chair_id, meeting.secretary_id, *guest_ids, *(s.attendee_id for s in seats)]
-        self._roles = context.store.minutes.list_participants({id_ for id_ in ids if id_})
+        attendee_ids = [seat.attendee_id for seat in seats]
+        ids = [meeting.chair_id, meeting.secretary_id, *guest_ids, *attendee_ids]
+        person_ids = {person_id for person_id in ids if person_id}
+        # {person id: {id of one of their organisations, or None: how they are named for it}}
+        self._roles = context.store.minutes.list_participants(person_ids)
         self._attended_for = {seat.attendee_id: seat.organisation_id for seat in seats}
+
         printed: list[Participant | None] = []
         if previous:
-            printed += [each.attendee for each in previous.attendance]
+            printed += [attendance.attendee for attendance in previous.attendance]
             printed += [previous.chair, previous.secretary, *previous.guests]
         self._printed = {person.person_id: person for person in printed if person}
 
     def find_attendee(self, person_id: int, organisation_id: int | None) -> Participant | None:
         roles = self._roles[person_id]
         person = roles.get(organisation_id, roles[None])
-        return person if person.name else self._printed.get(person_id)
+        if person.name:
+            return person
+        return self._printed.get(person_id)
 
     def find_officer(self, person_id: int | None) -> Participant | None:
-        """Name them with the organisation for which they came, or else with their first."""
+        """Name a person with the organisation for which they came, or else with their first one."""
         if person_id is None:
             return None
-        organisation_id = self._attended_for.get(person_id, next(iter(self._roles[person_id])))
+        first_organisation_id = next(iter(self._roles[person_id]))
+        organisation_id = self._attended_for.get(person_id, first_organisation_id)
         return self.find_attendee(person_id, organisation_id)
+
+    def list_guests(self, person_ids: Sequence[int]) -> tuple[Participant, ...]:
+        """Name the guests in the same way as officers, leaving out any whose name is unknown."""
+        guests = [self.find_officer(person_id) for person_id in person_ids]
+        return tuple(guest for guest in guests if guest)

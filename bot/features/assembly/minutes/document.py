@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import cached_property
@@ -22,15 +22,34 @@ from bot.features.assembly.minutes.models import (
     Result,
     Section,
 )
-from bot.features.assembly.models import BUILT_IN_CHOICES, BallotKind, Dissent, Verdict, VoteSource
+from bot.features.assembly.models import (
+    BUILT_IN_CHOICES,
+    Ballot,
+    BallotKind,
+    Dissent,
+    LegalForce,
+    Verdict,
+    VoteSource,
+)
+from bot.features.people.models import PowerOfAttorney
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import surname_with_initials
 from bot.lib.reports import layout
 from bot.lib.reports.docx_model import Block, Paragraph, Strong, Style, fact, heading, paragraph
+from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 
-_CAPITALISED_RUSSIAN = re.compile("[А-ЯЁ][а-яё]")
+_CAPITALISED_RUSSIAN = re.compile(f"[{CYRILLIC_UPPER}][{CYRILLIC_LOWER}]")
+"""The start of a Russian word with a capital letter, as opposed to an abbreviation."""
+
 _UNMARKED_SOURCES = {None, VoteSource.OWN, VoteSource.HAND}
+"""The votes that the record of names prints without an asterisk."""
+
+_LEGAL_FORCE_TEXT_KEYS = {
+    LegalForce.ADVISORY: "minutes-doc-force-advisory",
+    LegalForce.FOUNDING_PREPARATORY: "minutes-doc-force-founding_preparatory",
+    LegalForce.STATUTORY: "minutes-doc-force-statutory",
+}
 
 
 @dataclass(frozen=True)
@@ -39,9 +58,9 @@ class MinutesDocument:
 
     content: Content
     edition: Edition | None
-    """None for a draft."""
+    """The edition that it prints; None for a draft."""
     late_dissents: Sequence[Dissent]
-    """Those that were added or reworded after the issue."""
+    """The dissents that were added or reworded after the issue."""
     language: Language
 
     @property
@@ -54,36 +73,41 @@ class MinutesDocument:
 
     def render_minutes(self) -> bytes:
         """Return the DOCX file; raise RenderError if it cannot be written."""
-        content, appendices = self.content, self._list_appendices()
+        content = self.content
         blocks = [*self._details(), *self._turnout(has_list=True), *self._agenda()]
-        items = []
+
+        item_paragraphs = []
         for section in content.sections:
-            items += [self._item_heading(section), *self._section(section, content.dissents)]
-        closing = [*items[-1:], paragraph(style=Style.GAP), *self._legal_force(content.results)]
+            item_paragraphs.append(self._item_heading(section))
+            item_paragraphs += self._section(section, content.dissents)
+        blocks += item_paragraphs[:-1]
+
+        # The signatures must not stand on a page of their own, so everything from the last
+        # paragraph of the last item on is kept together with them.
+        appendices = self._list_appendices()
+        closing = item_paragraphs[-1:]
+        closing.append(paragraph(style=Style.GAP))
+        closing += self._legal_force(content.results)
         if appendices:
-            names = [f"{title[0].lower()}{title[1:]}" for title in appendices]
-            if len(names) > 1:
-                names = [f"{number}) {name}" for number, name in enumerate(names, 1)]
-            text = self._t("appendices", names="; ".join(names), count=len(names))
-            closing.append(paragraph(text))
-        # The signatures must not stand on a page of their own.
-        blocks += [*items[:-1], *(replace(each, keep_with_next=True) for each in closing)]
+            closing.append(self._appendix_names(appendices))
+        blocks += [replace(block, keep_with_next=True) for block in closing]
         blocks += self._signatures()
-        if self.late_dissents:
-            appendices[self._t("late-dissents")] = [*map(self._late_dissent, self.late_dissents)]
+
+        if self.late_dissents:  # the text above does not name this appendix, which came after it
+            title = self._translate("minutes-doc-late-dissents")
+            appendices[title] = [self._late_dissent(dissent) for dissent in self.late_dissents]
         for number, (title, appendix) in enumerate(appendices.items(), 1):
-            reference = self._t("appendix", index=number, **self._reference())
+            reference = self._translate("minutes-doc-appendix", index=number, **self._reference())
             blocks += [paragraph(reference, style=Style.ANNEX), paragraph(title, style=Style.TITLE)]
             blocks += appendix
-        return self._render(self._t("title", **self._reference()), blocks)
+        return self._render(self._translate("minutes-doc-title", **self._reference()), blocks)
 
     def render_extract(self, section: Section) -> bytes:
         """Return the DOCX file of one item, for the secretary to certify."""
         content = self.content
-        dissents = {
-            (each.ballot_id, each.organisation_id): each
-            for each in (*content.dissents, *self.late_dissents)
-        }
+        dissents = {}
+        for dissent in (*content.dissents, *self.late_dissents):  # the later wording wins
+            dissents[dissent.ballot_id, dissent.organisation_id] = dissent
         blocks = [
             *self._details(),
             *self._turnout(has_list=False),
@@ -91,43 +115,61 @@ class MinutesDocument:
             *self._section(section, [*dissents.values()]),
             paragraph(style=Style.GAP),
             *self._legal_force(section.results),
-            paragraph(self._signature_status() or self._t("unsigned")),
-            paragraph(self._t("extract-true")),
-            self._signature_line("secretary", content.secretary),
+            paragraph(self._signature_status() or self._translate("minutes-doc-unsigned")),
+            paragraph(self._translate("minutes-doc-extract-true")),
+            self._signature_line("minutes-doc-secretary", content.secretary),
         ]
-        return self._render(self._t("extract", **self._reference()), blocks)
+        return self._render(self._translate("minutes-doc-extract", **self._reference()), blocks)
 
-    def _t(self, name: str, /, **values: object) -> str:
-        return self.translator.for_language(self.language)(f"minutes-doc-{name}", **values)
+    def _translate(self, key: str, /, **values: object) -> str:
+        return self._plain_text(Text.of(key, **values))
+
+    def _plain_text(self, text: Text) -> str:
+        return self.translator.to_plain_text(text, self.language)
 
     def _day(self, instant: datetime) -> date:
         return instant.astimezone(self.zone).date()
 
     def _describe(self, person: Participant | None) -> str:
-        """Return «Иванов Иван Иванович, директор ООО «Лад»», or as much of it as is known."""
+        """Return a person's name, position and organisation, or as much of that as is known.
+
+        In Russian a position begins with a small letter, and an organisation follows it directly:
+        «Иванов Иван, директор ООО «Лад»» ("Ivan Ivanov, director of Lad Ltd"). A name that begins
+        with an ordinary word would have to be declined for that, so it is set off by a comma.
+        """
         if person is None:
             return ""
-        position, organisation = person.position, person.organisation
+        position = person.position
+        organisation = person.organisation
         if position and _CAPITALISED_RUSSIAN.match(position):
-            position = position[0].lower() + position[1:]
+            position = _lower_first(position)
         if position and organisation and not _CAPITALISED_RUSSIAN.match(organisation):
-            position, organisation = self._t("post", position=position, name=organisation), None
-        return ", ".join(filter(None, (person.name, position, organisation)))
+            post = self._translate("minutes-doc-post", position=position, name=organisation)
+            parts = [person.name, post]
+        else:
+            parts = [person.name, position, organisation]
+        return ", ".join(part for part in parts if part)
 
     def _reference(self) -> dict[str, object]:
+        """Return the variables with which a message names these minutes."""
         number = str(self.edition.number) if self.edition else "draft"
         return {"number": number, "day": self.content.day}
 
     def _render(self, title: str, blocks: Sequence[Block]) -> bytes:
-        content, edition = self.content, self.edition
+        content = self.content
+        edition = self.edition
+        body = content.body or self._translate("minutes-doc-assembly")
+        subtitles = []
         # An absentee vote's title is only the beginning of its first question.
-        body = content.body or self._t("assembly")
-        subtitles = [] if content.is_remote or content.title == body else [content.title]
+        if not content.is_remote and content.title != body:
+            subtitles.append(content.title)
         if edition is None:
-            subtitles.append(self._t("draft"))
+            subtitles.append(self._translate("minutes-doc-draft"))
         elif edition.edition > 1:
             day = self._day(edition.issued_at)
-            subtitles.append(self._t("edition", edition=edition.edition, day=day))
+            subtitles.append(
+                self._translate("minutes-doc-edition", edition=edition.edition, day=day)
+            )
         head = [paragraph(text, style=Style.SUBTITLE) for text in subtitles]
         return layout.render_document(
             title,
@@ -141,67 +183,89 @@ class MinutesDocument:
     # The opening part
 
     def _details(self) -> list[Block]:
-        content, secretary = self.content, self.content.secretary
+        """Return the facts under the title: when, where, who presided and who counted."""
+        content = self.content
+        facts = {}
         if content.is_remote:
-            period = self._t(
-                "period-value",
+            facts["minutes-doc-form"] = self._translate("minutes-doc-form-absentee")
+            facts["minutes-doc-period"] = self._translate(
+                "minutes-doc-period-value",
                 first_day=self._day(content.starts_at),
                 first_time=f"{content.starts_at.astimezone(self.zone):%H:%M}",
                 last_day=content.day,
                 last_time=self.translator.format_time_range(content.ends_at, None, self.language),
             )
-            facts = {"form": self._t("form-absentee"), "period": period}
         else:
             hours = self.translator.format_time_range(
                 content.starts_at, content.ends_at, self.language
             )
-            facts = {"when": self._t("when-value", day=content.day, hours=hours)}
-            facts["where"] = content.place or self._t("online")
-        facts |= {"chair": self._describe(content.chair), "secretary": self._describe(secretary)}
+            when = self._translate("minutes-doc-when-value", day=content.day, hours=hours)
+            facts["minutes-doc-when"] = when
+            facts["minutes-doc-where"] = content.place or self._translate("minutes-doc-online")
+        facts["minutes-doc-chair"] = self._describe(content.chair)
+        facts["minutes-doc-secretary"] = self._describe(content.secretary)
         if content.results:
-            counter = None if content.is_remote else secretary
-            by_default = counter.name if counter else self._t("counted-by-bot")
-            facts["counters"] = content.counters or by_default or ""
-        return [fact(self._t(key), text) for key, text in facts.items() if text]
+            facts["minutes-doc-counters"] = self._counters()
+        return [fact(self._translate(key), text) for key, text in facts.items() if text]
+
+    def _counters(self) -> str:
+        """Return who counted the votes: as typed, else the secretary in a hall, else the bot."""
+        content = self.content
+        if content.counters:
+            return content.counters
+        if content.secretary and not content.is_remote:
+            return content.secretary.name or ""
+        return self._translate("minutes-doc-counted-by-bot")
 
     def _turnout(self, *, has_list: bool) -> Iterator[Block]:
+        """Yield who took part. With `has_list`, refer to the attendance list in the appendix."""
         content = self.content
         yield paragraph(style=Style.GAP)
         if content.is_turnout_withheld:
-            yield paragraph(self._t("turnout-withheld"))
+            yield paragraph(self._translate("minutes-doc-turnout-withheld"))
             return
-        came = [each for each in content.attendance if each.took_part]
-        yield paragraph(
-            self._t(
-                "turnout-remote" if content.is_remote else "turnout",
-                count=content.voter_count,
-                eligible=len(content.voters),
-                online=sum(each.is_online for each in came if each.votes),
-                list=int(has_list and bool(came)),
-            ),
-            " ",
-            self._quorum(),
+
+        came = [attendance for attendance in content.attendance if attendance.took_part]
+        key = "minutes-doc-turnout-remote" if content.is_remote else "minutes-doc-turnout"
+        turnout = self._translate(
+            key,
+            count=content.voter_count,
+            eligible=len(content.voters),
+            online=sum(attendance.is_online for attendance in came if attendance.votes),
+            list=int(has_list and bool(came)),
         )
-        others = [each.name for each in came if not each.votes]
-        if others := others + [self._describe(guest) for guest in content.guests]:
-            yield paragraph(self._t("without-vote", names="; ".join(others)))
+        yield paragraph(turnout, " ", self._quorum())
+
+        without_vote = [attendance.name for attendance in came if not attendance.votes]
+        without_vote += [self._describe(guest) for guest in content.guests]
+        if without_vote:
+            yield paragraph(
+                self._translate("minutes-doc-without-vote", names="; ".join(without_vote))
+            )
 
     def _quorum(self) -> str:
-        """Each question of an absentee vote has a turnout of its own."""
+        """Say whether there was a quorum.
+
+        Each question of an absentee vote has a turnout of its own, so those without one are named.
+        """
         content = self.content
-        numbers = [
-            str(section.item.number)
-            for section in content.sections
-            if content.is_remote and section.results[-1].outcome.verdict is Verdict.NO_QUORUM
-        ]
-        if content.voter_count < content.quorum or 0 < len(numbers) == len(content.sections):
-            return self._t("no-quorum")
-        return self._t("quorum", count=len(numbers), numbers=", ".join(numbers))
+        inquorate = []
+        if content.is_remote:
+            for section in content.sections:
+                if section.results[-1].outcome.verdict is Verdict.NO_QUORUM:
+                    inquorate.append(str(section.item.number))
+        are_all_inquorate = bool(inquorate) and len(inquorate) == len(content.sections)
+        if content.voter_count < content.quorum or are_all_inquorate:
+            return self._translate("minutes-doc-no-quorum")
+        return self._translate(
+            "minutes-doc-quorum", count=len(inquorate), numbers=", ".join(inquorate)
+        )
 
     def _agenda(self) -> Iterator[Block]:
         content = self.content
         if content.sections:
-            yield heading(self._t("agenda-remote" if content.is_remote else "agenda"))
+            key = "minutes-doc-agenda-remote" if content.is_remote else "minutes-doc-agenda"
+            yield heading(self._translate(key))
         for section in content.sections:
             if content.is_remote:  # one that was never counted leaves a gap in the numbers
                 yield paragraph(wording.with_full_stop(self._numbered_title(section)))
@@ -212,7 +276,9 @@ class MinutesDocument:
         item = section.item
         if self.content.is_remote:
             return " ".join(wording.question_text(section.results[-1].ballot).split())
-        return self._t("late", title=item.title.rstrip(".")) if item.is_late else item.title
+        if item.is_late:
+            return self._translate("minutes-doc-late", title=item.title.rstrip("."))
+        return item.title
 
     def _numbered_title(self, section: Section) -> str:
         return f"{section.item.number}. {self._title(section)}"
@@ -221,247 +287,364 @@ class MinutesDocument:
 
     def _item_heading(self, section: Section) -> Paragraph:
         if self.content.is_remote:
-            title = self._t("question", number=section.item.number)
+            title = self._translate("minutes-doc-question", number=section.item.number)
             return paragraph(title, style=Style.ITEM, is_numbered=False)
         return paragraph(section.item.title, style=Style.ITEM)
 
     def _section(self, section: Section, dissents: Sequence[Dissent]) -> Iterator[Paragraph]:
+        """Yield what was reported, said, voted on, agreed and assigned under one item."""
         item = section.item
         if not section.was_considered:
-            yield paragraph(self._t("not-considered"))
+            yield paragraph(self._translate("minutes-doc-not-considered"))
             return
-        heard = wording.with_full_stop(item.heard) if item.heard else ""
-        if item.speaker:
-            heard += " " + self._t("speaker" if heard else "speaker-alone", name=item.speaker)
-        yield from self._labelled("heard", heard)
-        yield from self._labelled("spoke", item.spoke)
+        yield from self._labelled("minutes-doc-heard", self._heard(section))
+        yield from self._labelled("minutes-doc-spoke", item.spoke)
         for result in section.results:
             yield from self._result(result, section.results)
-            yield from (self._dissent(d) for d in dissents if d.ballot_id == result.ballot.id)
-        yield from self._labelled("agreed" if section.results else "decided", item.decided)
-        yield from self._labelled("assigned", "\n".join(map(self._assignment, section.assignments)))
+            for dissent in dissents:
+                if dissent.ballot_id == result.ballot.id:
+                    yield self._dissent(dissent)
+        decided_key = "minutes-doc-agreed" if section.results else "minutes-doc-decided"
+        yield from self._labelled(decided_key, item.decided)
+        assignments = [self._assignment(assignment) for assignment in section.assignments]
+        yield from self._labelled("minutes-doc-assigned", "\n".join(assignments))
         if not (section.results or item.decided or section.assignments):
-            yield paragraph(self._t("no-decision"))
+            yield paragraph(self._translate("minutes-doc-no-decision"))
 
-    def _labelled(self, label: str, text: str, *, keep_with_next: bool = False) -> list[Paragraph]:
-        """Give each line its own paragraph: justified text would stretch a line before a break."""
+    def _heard(self, section: Section) -> str:
+        """Return the notes of the report, followed by who presented it."""
+        item = section.item
+        sentences = []
+        if item.heard:
+            sentences.append(wording.with_full_stop(item.heard))
+        if item.speaker:
+            key = "minutes-doc-speaker" if item.heard else "minutes-doc-speaker-alone"
+            sentences.append(self._translate(key, name=item.speaker))
+        return " ".join(sentences)
+
+    def _labelled(
+        self, label_key: str, text: str, *, keep_with_next: bool = False
+    ) -> list[Paragraph]:
+        """Return a text under a bold label; nothing if the text is empty.
+
+        Each line gets its own paragraph, because justified text would stretch a line before a
+        break.
+        """
         lines = [line.strip() for line in text.splitlines() if line.strip()]
         if not lines:
             return []
-        bold = Strong(self._t(label))
+        bold = Strong(self._translate(label_key))
         if len(lines) == 1:
             line = wording.with_full_stop(lines[0])
             return [paragraph(bold, f" {line}", keep_with_next=keep_with_next)]
-        return [
-            paragraph(bold, keep_with_next=True),
-            *(paragraph(wording.with_full_stop(line)) for line in lines),
-        ]
+        paragraphs = [paragraph(wording.with_full_stop(line)) for line in lines]
+        return [paragraph(bold, keep_with_next=True), *paragraphs]
 
     def _result(self, result: Result, results: Sequence[Result]) -> Iterator[Paragraph]:
-        """Several rounds have one proposal before them, and one resolution after the last."""
-        ballot, is_round = result.ballot, wording.is_round(result, results)
-        continues = is_round and any(each.ballot.id == ballot.previous_id for each in results)
+        """Yield the paragraphs of one ballot. `results` are all those of its agenda item.
+
+        A single ballot begins with its resolution or, if it decided nothing, with what was
+        proposed. Several rounds have one proposal before the first, and one resolution after the
+        last.
+        """
+        ballot = result.ballot
+        is_round = wording.is_round(result, results)
+        is_later_round = is_round and any(
+            other.ballot.id == ballot.previous_id for other in results
+        )
         if wording.is_resolution(result) and not is_round:
             yield from self._resolution(result, keep_with_next=True)
-        elif not continues:
-            yield from self._labelled("moved", wording.question_text(ballot), keep_with_next=True)
-        yield self._paragraph(wording.numbers_line(result, results))
+        elif not is_later_round:
+            question = wording.question_text(ballot)
+            yield from self._labelled("minutes-doc-moved", question, keep_with_next=True)
+
+        yield paragraph(self._plain_text(wording.numbers_line(result, results)))
         if note := wording.correction_note(ballot):
-            yield self._paragraph(note)
+            yield paragraph(self._plain_text(note))
         if result.left_out:
             names = "; ".join(result.left_out)
-            yield paragraph(self._t("left-out", names=names, reason=ballot.left_out_reason))
+            yield paragraph(
+                self._translate("minutes-doc-left-out", names=names, reason=ballot.left_out_reason)
+            )
         if away := self._list_away(result):
-            yield paragraph(self._t("away", names="; ".join(away)))
+            yield paragraph(self._translate("minutes-doc-away", names="; ".join(away)))
+
         if is_round and not wording.has_next_round(result, results):
-            stands = not (ballot.cancel_reason or ballot.is_procedural)
-            if wording.is_resolution(result) or (continues and stands and result.earlier_winners):
+            # Those who won earlier rounds are elected even if the last round elected nobody.
+            is_valid = not ballot.cancel_reason and not ballot.is_procedural
+            has_earlier_winners = is_later_round and is_valid and bool(result.earlier_winners)
+            if wording.is_resolution(result) or has_earlier_winners:
                 yield from self._resolution(result)
 
-    def _paragraph(self, text: Text) -> Paragraph:
-        return paragraph(self.translator.to_plain_text(text, self.language))
-
     def _resolution(self, result: Result, *, keep_with_next: bool = False) -> list[Paragraph]:
-        text = self.translator.to_plain_text(wording.resolution_text(result), self.language)
-        return self._labelled("decided", text, keep_with_next=keep_with_next)
+        text = self._plain_text(wording.resolution_text(result))
+        return self._labelled("minutes-doc-decided", text, keep_with_next=keep_with_next)
 
     def _list_away(self, result: Result) -> list[str]:
         """Return the names of the voters that came to the meeting and missed this vote."""
-        came = [] if self.content.is_remote else [a for a in self.content.voters if a.took_part]
-        return [
-            each.name
-            for each in came
-            if each.organisation_id not in result.present_ids and each.name not in result.left_out
-        ]
+        if self.content.is_remote:
+            return []
+        names = []
+        for voter in self.content.voters:
+            was_away = voter.took_part and voter.organisation_id not in result.present_ids
+            if was_away and voter.name not in result.left_out:
+                names.append(voter.name)
+        return names
 
     def _dissent(self, dissent: Dissent) -> Paragraph:
-        text = wording.with_full_stop(" ".join(dissent.text.split()))
-        return paragraph(Strong(self._t("dissent", name=dissent.organisation)), f" {text}")
+        label = self._translate("minutes-doc-dissent", name=dissent.organisation)
+        return _dissent_paragraph(label, dissent)
 
     def _assignment(self, assignment: Assignment) -> str:
-        return self._t(
-            "assignment",
+        return self._translate(
+            "minutes-doc-assignment",
             text=assignment.text[0].upper() + assignment.text[1:],
-            assignee=assignment.assignee or self._t("everybody"),
+            assignee=assignment.assignee or self._translate("minutes-doc-everybody"),
             due=assignment.due,
         )
 
     # The closing part
 
     def _legal_force(self, results: Sequence[Result]) -> list[Paragraph]:
-        forces = {r.ballot.terms.legal_force for r in results if wording.is_resolution(r)}
-        return [paragraph(self._t(f"force-{force}")) for force in sorted(forces)]
+        resolutions = [result for result in results if wording.is_resolution(result)]
+        forces = {result.ballot.terms.legal_force for result in resolutions}
+        return [
+            paragraph(self._translate(_LEGAL_FORCE_TEXT_KEYS[force])) for force in sorted(forces)
+        ]
+
+    def _appendix_names(self, titles: Iterable[str]) -> Paragraph:
+        """Return the sentence that lists the appendices, with numbers if there are several."""
+        names = [_lower_first(title) for title in titles]
+        if len(names) > 1:
+            names = [f"{number}) {name}" for number, name in enumerate(names, 1)]
+        text = self._translate("minutes-doc-appendices", names="; ".join(names), count=len(names))
+        return paragraph(text)
 
     def _signatures(self) -> Iterator[Block]:
-        """Minutes that await a signature say nothing of it, since they may be signed on paper."""
-        edition, content, status = self.edition, self.content, self._signature_status()
-        if edition is None or edition.needs_signature:
-            for role, person in (("chair", content.chair), ("secretary", content.secretary)):
-                if person or not content.signer_name:
-                    yield self._signature_line(role, person)
+        """Yield the lines to sign on, and then how the minutes were signed.
+
+        Minutes that await a signature say nothing of it, since this very file may be signed on
+        paper.
+        """
+        content = self.content
+        status = self._signature_status()
+        if self.edition is None or self.edition.needs_signature:
+            # An officer who is not named gets an empty line, unless somebody else is to sign.
+            if content.chair or not content.signer_name:
+                yield self._signature_line("minutes-doc-chair", content.chair)
+            if content.secretary or not content.signer_name:
+                yield self._signature_line("minutes-doc-secretary", content.secretary)
             if content.signer_name:
-                yield self._signature_line("signer", Participant(None, content.signer_name))
+                signer = Participant(None, content.signer_name)
+                yield self._signature_line("minutes-doc-signer", signer)
             yield paragraph(style=Style.GAP, keep_with_next=bool(status))
         if status:
             yield paragraph(status)
 
-    def _signature_line(self, role: str, person: Participant | None) -> Paragraph:
+    def _signature_line(self, role_key: str, person: Participant | None) -> Paragraph:
         name = surname_with_initials(person.name or "") if person else ""
-        return layout.signature_line(self._t(role), name)
+        return layout.signature_line(self._translate(role_key), name)
 
     def _signature_status(self) -> str:
         edition = self.edition
         if edition is None or edition.awaits_signature:
             return ""
         if edition.signed_at is None:
-            return self._t("automatic")
-        key = "signed" if edition.signed_by else "signed-on-paper"
-        return self._t(key, name=edition.signer_name, day=self._day(edition.signed_at))
+            return self._translate("minutes-doc-automatic")
+        key = "minutes-doc-signed" if edition.signed_by else "minutes-doc-signed-on-paper"
+        return self._translate(key, name=edition.signer_name, day=self._day(edition.signed_at))
 
     # Appendices
 
     def _list_appendices(self) -> dict[str, list[Block]]:
-        """Return the blocks of those that are not empty, by title."""
+        """Return the blocks of each appendix that is not empty, by its title."""
         content = self.content
-        appendices = {
-            self._t("list-remote" if content.is_remote else "list"): [*self._attendance_list()],
-            self._t("named-votes"): [*self._named_votes()],
-        }
-        appendices = {title: blocks for title, blocks in appendices.items() if blocks}
-        if appendices and content.results:
-            [*appendices.values()][-1] += [paragraph(style=Style.GAP), self._provenance()]
+        appendices = {}
+        attendance_list = list(self._attendance_list())
+        if attendance_list:
+            key = "minutes-doc-list-remote" if content.is_remote else "minutes-doc-list"
+            appendices[self._translate(key)] = attendance_list
+        named_votes = list(self._named_votes())
+        if named_votes:
+            appendices[self._translate("minutes-doc-named-votes")] = named_votes
+
+        last_appendix = named_votes or attendance_list
+        if last_appendix and content.results:
+            last_appendix.append(paragraph(style=Style.GAP))
+            last_appendix.append(self._provenance())
         return appendices
 
     def _attendance_list(self) -> Iterator[Block]:
         content = self.content
-        came = sorted((a for a in content.attendance if a.took_part), key=lambda a: not a.votes)
+        came = [attendance for attendance in content.attendance if attendance.took_part]
         if not came or content.is_turnout_withheld:
             return
+        came.sort(key=lambda attendance: not attendance.votes)  # observers last
         widths = {
             "doc-column-number": 8,
             "doc-column-organisation": 38,
             "doc-column-person": 42,
             "doc-column-authority": 34,
         }
-        rows = [(str(number), *self._attendance_row(each)) for number, each in enumerate(came, 1)]
+        rows = []
+        for number, attendance in enumerate(came, 1):
+            rows.append((str(number), *self._attendance_row(attendance)))
         yield layout.translated_table(widths, rows, self.translator.for_language(self.language))
-        if absent := [each.name for each in content.voters if not each.took_part]:
-            key = "absent-remote" if content.is_remote else "absent"
-            yield paragraph(self._t(key, names="; ".join(absent)))
+
+        absent = [voter.name for voter in content.voters if not voter.took_part]
+        if absent:
+            key = "minutes-doc-absent-remote" if content.is_remote else "minutes-doc-absent"
+            yield paragraph(self._translate(key, names="; ".join(absent)))
 
     def _attendance_row(self, attendance: Attendance) -> tuple[str, str, str]:
-        person, authority = attendance.attendee, []
-        if person and (power := person.power):
-            authority = [
-                self._t("power"),
-                self._t("power-number", number=power.number) if power.number else "",
-                self._t("power-date", day=power.issued) if power.issued else "",
-                self._t("power-expired") if power.is_expired(self.content.day) else "",
-            ]
-        notes = {
-            "note-observer": not attendance.votes,
-            "note-online": attendance.is_online,
-            "note-left": attendance.has_left,
-        }
-        name = self._describe(replace(person, organisation=None) if person else None)
-        note = ", ".join(self._t(key) for key, applies in notes.items() if applies)
-        described = f"{name} ({note})" if name and note else name or note
-        return attendance.name, described, " ".join(filter(None, authority))
+        """Return the organisation, its attendee with any notes, and the attendee's authority."""
+        name = ""
+        authority = ""
+        if attendance.attendee:
+            name = self._describe(replace(attendance.attendee, organisation=None))
+            if attendance.attendee.power:
+                authority = self._describe_power(attendance.attendee.power)
+
+        notes = []
+        if not attendance.votes:
+            notes.append(self._translate("minutes-doc-note-observer"))
+        if attendance.is_online:
+            notes.append(self._translate("minutes-doc-note-online"))
+        if attendance.has_left:
+            notes.append(self._translate("minutes-doc-note-left"))
+        note = ", ".join(notes)
+
+        if name and note:
+            return attendance.name, f"{name} ({note})", authority
+        return attendance.name, name or note, authority
+
+    def _describe_power(self, power: PowerOfAttorney) -> str:
+        words = [self._translate("minutes-doc-power")]
+        if power.number:
+            words.append(self._translate("minutes-doc-power-number", number=power.number))
+        if power.issued:
+            words.append(self._translate("minutes-doc-power-date", day=power.issued))
+        if power.is_expired(self.content.day):
+            words.append(self._translate("minutes-doc-power-expired"))
+        return " ".join(words)
 
     def _named_votes(self) -> Iterator[Block]:
-        translate = self.translator.for_language(self.language)
+        """Yield a table for each open ballot, and a footnote if any name has an asterisk."""
+        has_marked_vote = False
         for section in self.content.sections:
-            for result in (each for each in section.results if each.votes):
-                choice_width = 46 if result.ballot.kind is BallotKind.RANKING else 26
-                widths = {
-                    "minutes-doc-column-choice": choice_width,
-                    "minutes-doc-column-count": 10,
-                    "minutes-doc-column-organisations": 90 - choice_width,
-                }
-                key = "vote-cancelled" if result.ballot.cancel_reason else "vote"
-                subject = self._name_item(section.item.number)
-                if wording.is_round(result, section.results):
-                    subject = self._t("round", subject=subject, number=result.round_number)
-                label = Strong(self._t(key, subject=subject))
-                question = " ".join(wording.question_text(result.ballot).split())
-                yield paragraph(label, f" {wording.with_full_stop(question)}", keep_with_next=True)
-                yield layout.translated_table(widths, self._vote_rows(result), translate)
-        votes = (vote for result in self.content.results for vote in result.votes)
-        if any(vote.source not in _UNMARKED_SOURCES for vote in votes):
-            yield paragraph(self._t("entered-mark"), style=Style.CELL)
+            for result in section.results:
+                if result.votes:
+                    yield self._vote_caption(section, result)
+                    yield self._vote_table(result)
+                if any(vote.source not in _UNMARKED_SOURCES for vote in result.votes):
+                    has_marked_vote = True
+        if has_marked_vote:
+            yield paragraph(self._translate("minutes-doc-entered-mark"), style=Style.CELL)
 
-    def _name_item(self, number: int) -> str:
-        return self._t("question" if self.content.is_remote else "item", number=number)
+    def _vote_caption(self, section: Section, result: Result) -> Paragraph:
+        """Return a line such as "Item 2, round 1:", followed by the question."""
+        subject_key = "minutes-doc-question" if self.content.is_remote else "minutes-doc-item"
+        subject = self._translate(subject_key, number=section.item.number)
+        if wording.is_round(result, section.results):
+            subject = self._translate(
+                "minutes-doc-round", subject=subject, number=result.round_number
+            )
+        key = "minutes-doc-vote-cancelled" if result.ballot.cancel_reason else "minutes-doc-vote"
+        label = Strong(self._translate(key, subject=subject))
+        question = " ".join(wording.question_text(result.ballot).split())
+        return paragraph(label, f" {wording.with_full_stop(question)}", keep_with_next=True)
+
+    def _vote_table(self, result: Result) -> Block:
+        choice_width = 46 if result.ballot.kind is BallotKind.RANKING else 26
+        widths = {
+            "minutes-doc-column-choice": choice_width,
+            "minutes-doc-column-count": 10,
+            "minutes-doc-column-organisations": 90 - choice_width,
+        }
+        translate = self.translator.for_language(self.language)
+        return layout.translated_table(widths, self._vote_rows(result), translate)
 
     def _vote_rows(self, result: Result) -> list[tuple[str, str, str]]:
-        """Group by option; a ranking by the whole order. Those who did not vote come last."""
+        """Return a row for each choice that was made: its label, its count and the voters' names.
+
+        In a ranking, each whole order is one choice. Those who did not vote come last.
+        """
         ballot = result.ballot
-
-        def label(key: str) -> str:
-            if key in BUILT_IN_CHOICES:
-                return self.translator.to_plain_text(
-                    wording.choice_text(ballot, key), self.language
-                )
-            return wording.list_titles(ballot, [key])
-
-        labels = {key: label(key) for key in ballot.keys}
-        groups: dict[str, list[NamedVote]] = {text: [] for text in labels.values()}
+        labels = {key: self._choice_label(ballot, key) for key in ballot.keys}
+        votes_by_label: dict[str, list[NamedVote]] = {label: [] for label in labels.values()}
         for vote in sorted(result.votes, key=lambda vote: vote.choice is None):
             marks = [labels[key] for key in selected_keys(ballot, vote.choice or "")]
-            if marks and ballot.kind is BallotKind.RANKING:
+            if not marks:
+                marks = [self._translate("minutes-doc-not-voting")]
+            elif ballot.kind is BallotKind.RANKING:
                 marks = [" → ".join(marks)]
-            for mark in marks or [self._t("not-voting")]:
-                groups.setdefault(mark, []).append(vote)
-        return [
-            (choice, str(len(votes)), "; ".join(map(_marked_name, votes)))
-            for choice, votes in groups.items()
-            if votes
-        ]
+            for mark in marks:
+                votes_by_label.setdefault(mark, []).append(vote)
+
+        rows = []
+        for label, votes in votes_by_label.items():
+            if votes:
+                names = "; ".join(_marked_name(vote) for vote in votes)
+                rows.append((label, str(len(votes)), names))
+        return rows
+
+    def _choice_label(self, ballot: Ballot, key: str) -> str:
+        if key in BUILT_IN_CHOICES:
+            return self._plain_text(wording.choice_text(ballot, key))
+        return wording.list_titles(ballot, [key])
 
     def _provenance(self) -> Paragraph:
+        """Return the line that counts the own and the entered votes, and gives the check codes."""
         results = self.content.results
-        own = sum(result.own_count for result in results)
-        codes = "; ".join(
-            self._t("code", number=str(r.ballot.id), code=check_code(r.ballot.file_sha256 or ""))
-            for r in results
-        )
+        codes = []
+        for result in results:
+            code = check_code(result.ballot.file_sha256 or "")
+            codes.append(
+                self._translate("minutes-doc-code", number=str(result.ballot.id), code=code)
+            )
+
         published = [result for result in results if not result.outcome.is_withheld]
-        entered = sum(result.outcome.voted for result in published) - own
-        source = "own" if not entered else "mixed" if own else "entered"
-        text = self._t("provenance", source=source, own=own, entered=entered, codes=codes)
+        own_count = sum(result.own_count for result in results)
+        entered_count = sum(result.outcome.voted for result in published) - own_count
+        if not entered_count:
+            source = "own"
+        elif own_count:
+            source = "mixed"
+        else:
+            source = "entered"
+        text = self._translate(
+            "minutes-doc-provenance",
+            source=source,
+            own=own_count,
+            entered=entered_count,
+            codes="; ".join(codes),
+        )
         return paragraph(text, style=Style.CELL)
 
     def _late_dissent(self, dissent: Dissent) -> Paragraph:
-        [number] = (
-            section.item.number
-            for section in self.content.sections
-            if any(result.ballot.id == dissent.ballot_id for result in section.results)
+        item_numbers = {}
+        for section in self.content.sections:
+            for result in section.results:
+                item_numbers[result.ballot.id] = section.item.number
+        label = self._translate(
+            "minutes-doc-late-dissent",
+            name=dissent.organisation,
+            number=item_numbers[dissent.ballot_id],
+            day=self._day(dissent.at),
         )
-        label = self._t(
-            "late-dissent", name=dissent.organisation, number=number, day=self._day(dissent.at)
-        )
-        return paragraph(Strong(label), *self._dissent(dissent).spans[1:])
+        return _dissent_paragraph(label, dissent)
+
+
+def _dissent_paragraph(label: str, dissent: Dissent) -> Paragraph:
+    text = wording.with_full_stop(" ".join(dissent.text.split()))
+    return paragraph(Strong(label), f" {text}")
 
 
 def _marked_name(vote: NamedVote) -> str:
-    return vote.name if vote.source in _UNMARKED_SOURCES else f"{vote.name}*"
+    if vote.source in _UNMARKED_SOURCES:
+        return vote.name
+    return f"{vote.name}*"
+
+
+def _lower_first(text: str) -> str:
+    return text[0].lower() + text[1:]

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import partial
 
-from bot.features.assembly.minutes.content import collect, list_dissents
+from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.minutes.document import MinutesDocument
 from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import Dissent, Meeting
 from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import LazyFile
@@ -15,7 +16,10 @@ from bot.lib.refusal import Refusal
 
 
 def minutes_file(context: Context, edition: Edition, language: Language) -> LazyFile:
-    """Return «Протокол № 3 от 2026-03-02.docx». Two bodies' minutes can have the same name."""
+    """Return an edition's Word file, named by its number and date.
+
+    Each body numbers its own minutes, so two files can have the same name.
+    """
     content = context.store.minutes.load_content(edition)
     name = _translate_name(context, "minutes-file-name", content, edition, language)
     return LazyFile(name, _document(context, content, edition, language).render_minutes)
@@ -32,34 +36,50 @@ def extract_file(context: Context, edition: Edition, item_id: int, language: Lan
     content = context.store.minutes.load_content(edition)
     for section in content.sections:
         if section.item.id == item_id:
-            key, number = "minutes-file-extract", section.item.number
-            name = _translate_name(context, key, content, edition, language, item=number)
+            name = _translate_name(
+                context,
+                "minutes-file-extract",
+                content,
+                edition,
+                language,
+                item=section.item.number,
+            )
             document = _document(context, content, edition, language)
             return LazyFile(name, partial(document.render_extract, section))
     raise Refusal("minutes-lack-item")
 
 
 class IssuedMinutes(MinutesDocument):
+    """Minutes that are not a draft, and so always have an edition."""
+
     edition: Edition
-    """Only a draft has none."""
 
 
 def list_valid_minutes(context: Context, language: Language) -> list[IssuedMinutes]:
     """Return each meeting's latest edition that awaits no signature, the earliest meeting first."""
-    dissents, documents = context.store.dissents.list_all(), []
+    dissents = context.store.dissents.list_all()
+    documents = []
     for edition, content in context.store.minutes.list_valid():
-        ballot_ids = {result.ballot.id for result in content.results}
-        late = [d for d in dissents if d.ballot_id in ballot_ids and d not in content.dissents]
-        documents.append(IssuedMinutes(content, edition, late, language))
+        late_dissents = _filter_late(dissents, content)
+        documents.append(IssuedMinutes(content, edition, late_dissents, language))
     return documents
+
+
+def _filter_late(dissents: Iterable[Dissent], content: Content) -> list[Dissent]:
+    """Return the dissents to the content's results that it does not print as they now read."""
+    ballot_ids = {result.ballot.id for result in content.results}
+    relevant = [dissent for dissent in dissents if dissent.ballot_id in ballot_ids]
+    return [dissent for dissent in relevant if dissent not in content.dissents]
 
 
 def _document(
     context: Context, content: Content, edition: Edition | None, language: Language
 ) -> MinutesDocument:
-    dissents = list_dissents(context, edition.meeting_id, content.results) if edition else []
-    late = [dissent for dissent in dissents if dissent not in content.dissents]
-    return MinutesDocument(content, edition, late, language)
+    late_dissents = []
+    if edition:
+        dissents = context.store.dissents.list_for_meeting(edition.meeting_id)
+        late_dissents = _filter_late(dissents, content)
+    return MinutesDocument(content, edition, late_dissents, language)
 
 
 def _translate_name(
@@ -71,5 +91,8 @@ def _translate_name(
     **values: int,
 ) -> str:
     translate = context.app.renderer.translator.for_language(language)
-    reference = {"number": str(edition.number), "edition": edition.edition} if edition else {}
-    return f"{translate(key, day=content.day.isoformat(), **reference, **values)}.docx"
+    variables: dict[str, object] = {"day": content.day.isoformat(), **values}
+    if edition:
+        variables["number"] = str(edition.number)
+        variables["edition"] = edition.edition
+    return f"{translate(key, **variables)}.docx"

@@ -11,9 +11,17 @@ from bot.lib.parsing.text import line_parser
 
 MAX_LINE_CHARS = 300
 
-SIGNER, COUNTERS, TELL = "minutes_signer", "minutes_counters", "minutes_tell"
-WRONG, RIGHT = "minutes_wrong", "minutes_right"
-SCAN, PAGES = "minutes_scan", "minutes_pages"
+SIGNER = "minutes_signer"
+COUNTERS = "minutes_counters"
+TELL = "minutes_tell"
+"""Whether to send a new edition to everybody, although its results and attendance are the same."""
+
+WRONG = "minutes_wrong"
+RIGHT = "minutes_right"
+
+SCAN = "minutes_scan"
+PAGES = "minutes_pages"
+"""The further files of a scan that has more than one."""
 
 
 def _list_signers(context: Context, meeting_id: int) -> dict[int, str]:
@@ -21,18 +29,23 @@ def _list_signers(context: Context, meeting_id: int) -> dict[int, str]:
     return signers.list_candidates(context, meeting, collect(context, meeting))
 
 
-_line = line_parser(MAX_LINE_CHARS)
-_SIGNER = questions.pick(SIGNER, subject_options=_list_signers, optional=True)
-_TELL = questions.switch(TELL, default=False)
+_parse_line = line_parser(MAX_LINE_CHARS)
+_SIGNER_QUESTION = questions.pick(SIGNER, subject_options=_list_signers, optional=True)
+_TELL_QUESTION = questions.switch(TELL, default=False)
 
 ISSUE_FORM = Form(
     "minutes_issue",
-    (_SIGNER, questions.optional_text(COUNTERS, _line), _TELL),
+    (_SIGNER_QUESTION, questions.optional_text(COUNTERS, _parse_line), _TELL_QUESTION),
     is_irreversible=True,
 )
 TYPO_FORM = Form(
     "minutes_typo",
-    (questions.text_question(WRONG, _line), questions.text_question(RIGHT, _line), _SIGNER, _TELL),
+    (
+        questions.text_question(WRONG, _parse_line),
+        questions.text_question(RIGHT, _parse_line),
+        _SIGNER_QUESTION,
+        _TELL_QUESTION,
+    ),
     is_irreversible=True,
 )
 SCAN_FORM = Form(

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from enum import Enum, auto
 from zlib import crc32
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
 from bot.features.assembly.minutes import files, forms, services, signers, typos, views
 from bot.features.assembly.minutes.content import collect, minutes_date
-from bot.features.assembly.minutes.models import Edition
+from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
 from bot.features.assembly.minutes.wording import is_printed_corrected
 from bot.features.assembly.models import Meeting
@@ -31,6 +32,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
     Attachments,
+    Block,
     Button,
     Heading,
     LazyFile,
@@ -43,20 +45,19 @@ from bot.framework.screen import (
 from bot.lib.refusal import Refusal
 
 MAX_PREVIEWED_PLACES = 10
-_RUN = Permission.RUN_MEETING
+"""How many of the places with a typo the review quotes."""
 
 routes = Routes(Permission.SEE_MEETINGS)
 
 
 @routes.page(callbacks.ShowAllMinutes, permission=Permission.READ, path="/minutes")
 def show_all_minutes(request: Request) -> Screen:
-    store, editions = request.store, request.store.minutes.list_latest()
+    store = request.store
+    editions = store.minutes.list_latest()
     bodies = {body.id: body for body in store.bodies.list_all()}
-    meetings = {
-        meeting.id: meeting
-        for is_remote in (False, True)
-        for meeting in store.meetings.list_all(is_remote=is_remote)
-    }
+    in_halls = store.meetings.list_all(is_remote=False)
+    absentee_votes = store.meetings.list_all(is_remote=True)
+    meetings = {meeting.id: meeting for meeting in [*in_halls, *absentee_votes]}
 
     def to_row(edition: Edition) -> Row:
         meeting = meetings[edition.meeting_id]
@@ -64,13 +65,10 @@ def show_all_minutes(request: Request) -> Screen:
         details = [meeting.title, body_name(bodies[edition.body_id]), views.status(edition)]
         return Row(title, details, link=callbacks.ShowMinutes(meeting.id))
 
-    return screen(
-        Heading(Text("minutes-all")),
-        Table(editions, to_row),
-        None if editions else Text("minutes-none"),
-        buttons=[menu_button()],
-        source=callbacks.ShowAllMinutes(),
-    )
+    blocks: list[Block] = [Heading(Text("minutes-all")), Table(editions, to_row)]
+    if not editions:
+        blocks.append(Text("minutes-none"))
+    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowAllMinutes())
 
 
 @routes.page(callbacks.ShowMinutes, path="/minutes/{}", allows_email_link=True)
@@ -102,6 +100,7 @@ def show_files(request: Request, minutes: Meeting) -> Screen:
 
 @routes.page(callbacks.GetMinutesFile, allows_email_link=True)
 def get_file(request: Request, minutes: Meeting, number: int, language: Language) -> Screen:
+    """Send an edition's Word file or, before the issue, a draft to those who run the meeting."""
     if runs_meeting(request, minutes) and not request.store.minutes.find_latest(minutes.id):
         return _file_screen(files.draft_file(request, minutes, language))
     edition = _get_edition(request, minutes.id, number)
@@ -116,7 +115,11 @@ def get_extract(request: Request, agenda_item_id: int) -> Screen:
 
 @routes.page(callbacks.GetMinutesScan, allows_email_link=True)
 def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
-    """A direct reply will do, since a signed paper is never recalled."""
+    """Send the scan of the signed paper.
+
+    Unlike other uploaded files it is sent as a direct reply, which no recall can reach. That is
+    safe, because a signed paper is never recalled.
+    """
     edition = _get_edition(request, minutes.id, number)
     if not edition.scan:
         raise Refusal("button-expired")
@@ -132,8 +135,10 @@ def default_answers(request: Request, minutes: Meeting) -> Answers:
     services.check_may_issue(request, state)
     content = collect(request, minutes, state.content)
     signer_id = signers.propose(request, state, content) or ""
-    hidden = [] if content.results else [forms.COUNTERS]
-    if state.content is None or content.differs_in_substance(state.content):
+    hidden = []
+    if not content.results:
+        hidden.append(forms.COUNTERS)
+    if state.is_news(content):
         hidden.append(forms.TELL)  # everybody is told anyway
     return {
         forms.SIGNER: str(signer_id),
@@ -145,64 +150,86 @@ def default_answers(request: Request, minutes: Meeting) -> Answers:
 
 def _describe_state(state: MinutesState) -> str:
     """Return what changes with each edition and each result, to notice what happened meanwhile."""
-    results = [(each.ballot.file_sha256, each.ballot.is_procedural) for each in state.results]
-    return f"{state.edition.edition if state.edition else 0} {crc32(repr(results).encode())}"
+    edition_number = state.edition.edition if state.edition else 0
+    results = [(result.ballot.file_sha256, result.ballot.is_procedural) for result in state.results]
+    return f"{edition_number} {crc32(repr(results).encode())}"
 
 
 def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text:
     """Say what the issue will do, and name the gaps that the signer would notice."""
     state = load_state(request, minutes)
-    edition, content = state.edition, collect(request, minutes, state.content)
-    if edition:
-        number = str(edition.number)
-        lines = [Text.of("minutes-will-reissue", number=number, edition=edition.edition + 1)]
-    else:
-        number = str(request.store.minutes.find_next_number(minutes.body_id, content.day.year))
-        lines = [Text.of("minutes-will-issue", number=number)]
-        lines += [] if minutes.closed_at else [Text("minutes-will-close")]
-    if state.content is None or content.differs_in_substance(state.content):
-        lines.append(Text("minutes-will-be-sent"))
+    content = collect(request, minutes, state.content)
+    lines = _describe_effects(request, state, content)
+
     if not minutes.is_remote:
         lines.append(Text.of("minutes-turnout", count=content.voter_count, of=len(content.voters)))
-        lines += [] if content.chair else [Text("minutes-no-chair")]
-    waiting = [each for each in state.ballots if each.awaits_signature]
-    lines += [
-        Text.of("minutes-will-cover", question=mark_if_procedural(each, short_question(each)))
-        for each in waiting
+        if not content.chair:
+            lines.append(Text("minutes-no-chair"))
+    for ballot in state.ballots:
+        if ballot.awaits_signature:
+            question = mark_if_procedural(ballot, short_question(ballot))
+            lines.append(Text.of("minutes-will-cover", question=question))
+
+    skipped = [
+        str(section.item.number) for section in content.sections if not section.was_considered
     ]
-    if skipped := [str(each.item.number) for each in content.sections if not each.was_considered]:
+    if skipped:
         lines.append(Text.of("minutes-skipped", numbers=", ".join(skipped), count=len(skipped)))
-    if not (answers.get(forms.SIGNER) or (minutes.is_remote and state.is_all_final)):
+    needs_signature = not (minutes.is_remote and state.is_all_final)
+    if needs_signature and not answers.get(forms.SIGNER):
         lines.append(Text("minutes-nobody-asked"))
     return Text.of("lines", lines=tuple(lines))
 
 
+def _describe_effects(request: Request, state: MinutesState, content: Content) -> list[Text]:
+    """Say which number the minutes get, and whether the meeting closes and everybody is told."""
+    if state.edition:
+        lines = [_describe_reissue(state.edition)]
+    else:
+        number = request.store.minutes.find_next_number(state.meeting.body_id, content.day.year)
+        lines = [Text.of("minutes-will-issue", number=str(number))]
+        if not state.meeting.closed_at:
+            lines.append(Text("minutes-will-close"))
+    if state.is_news(content):
+        lines.append(Text("minutes-will-be-sent"))
+    return lines
+
+
+def _describe_reissue(latest: Edition) -> Text:
+    return Text.of("minutes-will-reissue", number=str(latest.number), edition=latest.edition + 1)
+
+
 def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Screen | None:
-    """The issuer vouches for the results, so they must be those that the form was opened on."""
+    """Show the minutes again if a result or the edition has changed since the form was opened.
+
+    The issuer vouches for the results, so nothing may be issued that they have not seen.
+    """
     if answers[PRESET_KEY] == _describe_state(load_state(request, meeting)):
         return None
     return show_minutes(request, meeting).prepend(Text("minutes-changed-meanwhile"))
 
 
 def _issue(
-    request: Request, meeting: Meeting, answers: Answers, counters: str | None, typo: str | None
+    request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
 ) -> Screen:
+    signer = answers.get(forms.SIGNER)
+    asked_id = int(signer) if signer else None
     services.issue(
         request,
         meeting,
-        asked_id=int(answers[forms.SIGNER]) if answers.get(forms.SIGNER) else None,
+        asked_id=asked_id,
         counters=counters,
         tells_everybody=answers.get(forms.TELL) == YES,
         typo=typo,
     )
-    shown = show_minutes(request, request.store.meetings.get(meeting.id))
-    return shown.prepend(Text("minutes-issued"))
+    closed_meeting = request.store.meetings.get(meeting.id)
+    return show_minutes(request, closed_meeting).prepend(Text("minutes-issued"))
 
 
 @routes.form(
     callbacks.IssueMinutes,
     forms.ISSUE_FORM,
-    permission=_RUN,
+    permission=Permission.RUN_MEETING,
     refresh=show_minutes,
     initial=default_answers,
     preview=describe_issue,
@@ -210,15 +237,19 @@ def _issue(
 def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     if changed := _show_if_changed(request, minutes, answers):
         return changed
-    return _issue(request, minutes, answers, answers.get(forms.COUNTERS) or None, None)
+    counters = answers.get(forms.COUNTERS) or None
+    return _issue(request, minutes, answers, counters=counters, typo=None)
 
 
 def default_typo_answers(request: Request, minutes: Meeting) -> Answers:
-    _get_edition(request, minutes.id)
-    return {k: v for k, v in default_answers(request, minutes).items() if k != forms.COUNTERS}
+    _get_edition(request, minutes.id)  # refuses minutes that have not been issued
+    answers = dict(default_answers(request, minutes))
+    del answers[forms.COUNTERS]
+    return answers
 
 
 def check_typo_exists(request: Request, draft: Draft, wrong: str) -> Screen | None:
+    """Ask for the wrong words again if nothing that the minutes print has them."""
     if typos.list_matches(request, request.store.meetings.get(draft.subject), wrong):
         return None
     draft = replace(draft, answers=engine.merge(draft.answers, {forms.WRONG: None}))
@@ -227,27 +258,29 @@ def check_typo_exists(request: Request, draft: Draft, wrong: str) -> Screen | No
 
 
 def describe_typo(request: Request, minutes: Meeting, answers: Answers) -> Text:
-    places = typos.list_matches(request, minutes, answers[forms.WRONG], answers[forms.RIGHT])
-    quoted = tuple(Text.of("minutes-place", text=each) for each in places[:MAX_PREVIEWED_PLACES])
-    edition = _get_edition(request, minutes.id)
-    mended = typos.list_mended_ballots(request, minutes, answers[forms.WRONG], answers[forms.RIGHT])
-    notes = {
-        "minutes-will-note" if is_printed_corrected(ballot) else "minutes-will-stand-beside"
-        for ballot in mended
-        if ballot.correction
-    }
-    lines = (
-        Text.of("minutes-will-reissue", number=str(edition.number), edition=edition.edition + 1),
-        Text.of("minutes-will-read", count=len(places), lines=quoted),
-        *map(Text, sorted(notes)),
-    )
-    return Text.of("lines", lines=lines)
+    """Quote the places as they will read, and say how a ballot's correction will be printed."""
+    wrong = answers[forms.WRONG]
+    right = answers[forms.RIGHT]
+    places = typos.list_matches(request, minutes, wrong, right)
+    quotes = tuple(Text.of("minutes-place", text=place) for place in places[:MAX_PREVIEWED_PLACES])
+    lines = [
+        _describe_reissue(_get_edition(request, minutes.id)),
+        Text.of("minutes-will-read", count=len(places), lines=quotes),
+    ]
+
+    mended = typos.list_mended_ballots(request, minutes, wrong, right)
+    corrected = [ballot for ballot in mended if ballot.correction]
+    if any(is_printed_corrected(ballot) for ballot in corrected):
+        lines.append(Text("minutes-will-note"))
+    if any(not is_printed_corrected(ballot) for ballot in corrected):
+        lines.append(Text("minutes-will-stand-beside"))
+    return Text.of("lines", lines=tuple(lines))
 
 
 @routes.form(
     callbacks.FixMinutesTypo,
     forms.TYPO_FORM,
-    permission=_RUN,
+    permission=Permission.RUN_MEETING,
     refresh=show_minutes,
     initial=default_typo_answers,
     preview=describe_typo,
@@ -256,14 +289,16 @@ def describe_typo(request: Request, minutes: Meeting, answers: Answers) -> Text:
 def submit_typo(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     if changed := _show_if_changed(request, minutes, answers):
         return changed
-    wrong, right = answers[forms.WRONG], answers[forms.RIGHT]
+    wrong = answers[forms.WRONG]
+    right = answers[forms.RIGHT]
     counters = request.store.minutes.load_content(_get_edition(request, minutes.id)).counters
     meeting = typos.mend(request, minutes, wrong, right)
-    return _issue(request, meeting, answers, counters, f"{wrong} → {right}")
+    return _issue(request, meeting, answers, counters=counters, typo=f"{wrong} → {right}")
 
 
 @routes.button(callbacks.CloseWithoutMinutes, permission=Permission.MANAGE, refresh=show_minutes)
 def close_without_minutes(request: Request, minutes: Meeting) -> Screen:
+    """Cancel an absentee vote that decided nothing, so that it needs no minutes."""
     if not load_state(request, minutes).has_decided_nothing:
         raise Refusal("button-expired")
     translate = request.app.renderer.translator.for_language(request.app.default_language)
@@ -293,7 +328,7 @@ def describe_scan(request: Request, answers: Answers) -> Text:
 @routes.form(
     callbacks.AddMinutesScan,
     forms.SCAN_FORM,
-    permission=_RUN,
+    permission=Permission.RUN_MEETING,
     refresh=show_minutes,
     initial=check_takes_scan,
     preview=describe_scan,
@@ -307,17 +342,40 @@ def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answer
 # Tasks
 
 
+class _Duty(Enum):
+    """What somebody has to do about the minutes of one meeting."""
+
+    ISSUE = auto()
+    REISSUE = auto()
+    SIGN = auto()
+    UPLOAD_SCAN = auto()
+    CALL_SIGNER = auto()
+    CLOSE_WITHOUT_MINUTES = auto()
+
+
+_TASK_TEXT_KEYS = {
+    _Duty.ISSUE: ("task-minutes-issue", "task-minutes-issue-button"),
+    _Duty.REISSUE: ("task-minutes-reissue", "task-minutes-reissue-button"),
+    _Duty.SIGN: ("task-minutes-sign", "task-minutes-sign-button"),
+    _Duty.UPLOAD_SCAN: ("task-minutes-scan", "task-minutes-scan-button"),
+    _Duty.CALL_SIGNER: ("task-minutes-call", "task-minutes-call-button"),
+    _Duty.CLOSE_WITHOUT_MINUTES: ("task-minutes-close", "task-minutes-close-button"),
+}
+"""The text of each task, and the label of its button."""
+
+
 def list_tasks(request: Request) -> list[Task]:
     """Return what the user must issue, reissue, sign or have signed."""
     tasks = []
     for meeting in request.store.minutes.list_unfinished_meetings():
         edition = request.store.minutes.find_latest(meeting.id)
         may_issue = signers.may_issue(request, meeting)
-        if not (may_issue or (edition and edition.asked_id == request.actor.id)):
+        is_asked = edition is not None and edition.asked_id == request.actor.id
+        if not may_issue and not is_asked:
             continue
         state = load_state(request, meeting)
         if services.is_asked_to_sign(request, state, request.actor.id):
-            task = _task(request, meeting, "sign", callbacks.ShowMinutes(meeting.id))
+            task = _task(request, meeting, _Duty.SIGN, callbacks.ShowMinutes(meeting.id))
             tasks.append(replace(task, priority=PRIORITY_AT_RISK))
         elif may_issue and (issuer_task := _find_issuer_task(request, state)):
             tasks.append(issuer_task)
@@ -325,34 +383,54 @@ def list_tasks(request: Request) -> list[Task]:
 
 
 def _task(
-    request: Request, meeting: Meeting, name: str, callback: Callback, **values: str | None
+    request: Request, meeting: Meeting, duty: _Duty, callback: Callback, **values: str | None
 ) -> Task:
+    text_key, button_key = _TASK_TEXT_KEYS[duty]
     day = minutes_date(meeting, request.app.zone)
-    text = Text.of(f"task-minutes-{name}", title=meeting.title, day=day, **values)
-    return Task(None, text, Button(Text(f"task-minutes-{name}-button"), callback))
+    text = Text.of(text_key, title=meeting.title, day=day, **values)
+    return Task(None, text, Button(Text(button_key), callback))
 
 
 def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
-    """There is none while the person asked has time to sign, and is being reminded."""
-    edition, meeting = state.edition, state.meeting
+    """Return the next step for a user who may issue these minutes.
+
+    There is none while the person who was asked still has time to sign, and is being reminded.
+    """
+    edition = state.edition
+    meeting = state.meeting
     show = callbacks.ShowMinutes(meeting.id)
+
     is_with_signer = edition and edition.asked_id and not state.is_outdated
     if state.has_decided_nothing and request.actor.is_organiser and not is_with_signer:
-        return _task(request, meeting, "close", callbacks.CloseWithoutMinutes(meeting.id))
+        close = callbacks.CloseWithoutMinutes(meeting.id)
+        return _task(request, meeting, _Duty.CLOSE_WITHOUT_MINUTES, close)
+
     if edition is None or state.is_outdated:
-        issue = show if state.find_obstacle(request.now) else callbacks.IssueMinutes(meeting.id)
-        return _task(request, meeting, "reissue" if edition else "issue", issue)
+        duty = _Duty.REISSUE if edition else _Duty.ISSUE
+        if state.find_obstacle(request.now):  # the screen of the minutes explains it
+            return _task(request, meeting, duty, show)
+        return _task(request, meeting, duty, callbacks.IssueMinutes(meeting.id))
+
     if edition.asked_id is None:
-        return _task(
-            request, meeting, "scan", callbacks.AddMinutesScan(meeting.id, edition.edition)
-        )
+        add_scan = callbacks.AddMinutesScan(meeting.id, edition.edition)
+        return _task(request, meeting, _Duty.UPLOAD_SCAN, add_scan)
+
     has_time = request.now < services.signature_due_at(request, edition)
     if has_time and services.is_asked_to_sign(request, state, edition.asked_id):
         return None
-    listings = request.store.listings.list_for_person(edition.asked_id)
-    phones = (each.phone for each in listings if each.phone and request.actor.is_organiser)
     signer = request.store.people.get(edition.asked_id).name
-    return _task(request, meeting, "call", show, signer=signer, phone=next(phones, None))
+    phone = _find_phone(request, edition.asked_id)
+    return _task(request, meeting, _Duty.CALL_SIGNER, show, signer=signer, phone=phone)
+
+
+def _find_phone(request: Request, person_id: int) -> str | None:
+    """Return a person's telephone number, which only staff are shown."""
+    if not request.actor.is_organiser:
+        return None
+    for listing in request.store.listings.list_for_person(person_id):
+        if listing.phone:
+            return listing.phone
+    return None
 
 
 FEATURE = routes.feature(

@@ -13,7 +13,10 @@ from bot.framework.request import Context, Request
 
 
 def may_issue(request: Request, meeting: Meeting) -> bool:
-    """Staff and the secretary may. The chair does not, so as to be able to sign."""
+    """Return whether the user is staff or the meeting's secretary.
+
+    Being the chair is not enough: whoever issues minutes cannot sign them.
+    """
     is_secretary = request.actor.person_id == meeting.secretary_id
     return (request.actor.is_organiser or is_secretary) and runs_meeting(request, meeting)
 
@@ -22,27 +25,30 @@ def list_listings(context: Context, organisation_ids: Collection[int]) -> dict[i
     """Return the people of these organisations; for a merged one, those of its successor."""
     listings = context.store.listings.list_by_organisation()
     organisations = context.store.organisations.get_many(organisation_ids)
-    return {
-        id_: listings.get(each.merged_into_id or id_, []) for id_, each in organisations.items()
-    }
+    result = {}
+    for organisation_id, organisation in organisations.items():
+        result[organisation_id] = listings.get(organisation.merged_into_id or organisation_id, [])
+    return result
 
 
 def list_representatives(context: Context, content: Content) -> list[tuple[Listing, str]]:
     """Return (listing, organisation's name) of those who now act for a voter that took part."""
-    names = {each.organisation_id: each.name for each in content.voters if each.took_part}
+    names = {voter.organisation_id: voter.name for voter in content.voters if voter.took_part}
     listings = list_listings(context, names)
-    return [
-        (listing, name)
-        for id_, name in names.items()
-        for listing in listings[id_]
-        if not listing.is_contact
-    ]
+    representatives = []
+    for organisation_id, name in names.items():
+        for listing in listings[organisation_id]:
+            if not listing.is_contact:
+                representatives.append((listing, name))
+    return representatives
 
 
 def list_signer_ids(context: Context, content: Content) -> set[int]:
     """Return the chair and the present representatives of the voters that took part."""
     ids = {listing.person_id for listing, _name in list_representatives(context, content)}
-    return ids | {content.chair.person_id} if content.chair and content.chair.person_id else ids
+    if content.chair and content.chair.person_id:
+        ids.add(content.chair.person_id)
+    return ids
 
 
 def may_sign(context: Context, person_id: int | None, edition: Edition, content: Content) -> bool:
@@ -56,7 +62,8 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
     A signature is pressed in the chat or on the website, so they need an address that works, and
     a chair who has left the cluster cannot be asked.
     """
-    labels, chair = {}, content.chair
+    labels = {}
+    chair = content.chair
     if (
         chair
         and chair.person_id in context.store.meetings.list_invited_person_ids(meeting)
@@ -65,25 +72,43 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
         labels[chair.person_id] = chair.name or ""
     for listing, name in list_representatives(context, content):
         if listing.channel in context.app.channels:
-            labels.setdefault(listing.person_id, ", ".join(filter(None, (listing.name, name))))
+            label = f"{listing.name}, {name}" if listing.name else name
+            labels.setdefault(listing.person_id, label)
     labels.pop(context.actor_id, None)
     return labels
 
 
 def propose(context: Context, state: MinutesState, content: Content) -> int | None:
-    """Return the id of a new chair, the last signer, the chair, an attendee or any candidate.
+    """Return the id of the person whom the form proposes as the signer.
 
-    Returns None if nobody can be asked, nobody was asked last time, or no signature is needed.
+    That is the first of these who can be asked: a new chair, whoever signed or was asked last time,
+    the chair, an attendee, any other candidate. The last two are not proposed if the minutes need
+    no signature. It returns None if nobody fits, or if the last issuer chose to ask nobody.
     """
-    edition, candidates = state.edition, list_candidates(context, state.meeting, content)
-    earlier_ids = [edition.signed_by, edition.asked_id] if edition else []
-    if edition and edition.issued_by and not any(earlier_ids):
+    candidates = list_candidates(context, state.meeting, content)
+    earlier_ids = []
+    if state.edition:
+        earlier_ids = [state.edition.signed_by, state.edition.asked_id]
+        if state.edition.issued_by and not any(earlier_ids):
+            return None
+
+    chair_id = _chair_id(content)
+    if chair_id == _chair_id(state.content):
+        preferred_ids = [*earlier_ids, chair_id]
+    else:
+        preferred_ids = [chair_id, *earlier_ids]
+    needs_signature = not (content.is_remote and state.is_all_final)
+    if needs_signature:
+        preferred_ids += [voter.attendee.person_id for voter in content.voters if voter.attendee]
+        preferred_ids += candidates
+
+    for person_id in preferred_ids:
+        if person_id in candidates:
+            return person_id
+    return None
+
+
+def _chair_id(content: Content | None) -> int | None:
+    if content is None or content.chair is None:
         return None
-    chair_id = content.chair.person_id if content.chair else None
-    old_chair = state.content.chair if state.content else None
-    is_chair_new = chair_id != (old_chair.person_id if old_chair else None)
-    preferred_ids = [chair_id, *earlier_ids] if is_chair_new else [*earlier_ids, chair_id]
-    if not (content.is_remote and state.is_all_final):
-        attendees = (each.attendee for each in content.voters)
-        preferred_ids += [*(each.person_id for each in attendees if each), *candidates]
-    return next((id_ for id_ in preferred_ids if id_ in candidates), None)
+    return content.chair.person_id

@@ -16,20 +16,26 @@ _UNDECIDED = {Verdict.NO_QUORUM, Verdict.RUN_OFF, Verdict.TIE}
 
 @dataclass(frozen=True)
 class MinutesState:
+    """A meeting's latest minutes, beside its ballots as they now stand."""
+
     meeting: Meeting
     edition: Edition | None
-    """The latest; None before the issue, like `content`."""
+    """The latest edition; None before the issue."""
     content: Content | None
+    """What that edition says; None before the issue."""
     ballots: list[Ballot]
-    """All of the meeting's, as they stand."""
+    """All the meeting's ballots, as they stand."""
     results: list[Result]
-    """Those that are counted, as they stand."""
+    """The results of the counted ballots, as they stand."""
     has_scan: bool
-    """False also if a file of the scan never arrived from Telegram, so that it can be sent anew."""
+    """Whether the edition has a scan. One whose download failed does not count."""
 
     @property
     def open_ballot(self) -> Ballot | None:
-        return next((ballot for ballot in self.ballots if ballot.is_open), None)
+        for ballot in self.ballots:
+            if ballot.is_open:
+                return ballot
+        return None
 
     @property
     def is_all_final(self) -> bool:
@@ -48,13 +54,25 @@ class MinutesState:
         is_signed = self.edition and self.edition.is_signed
         if not is_over or is_signed or any(ballot.final_at for ballot in self.ballots):
             return False
-        outcomes = [each.outcome for each in self.results if not each.ballot.cancel_reason]
-        return all(each.verdict in _UNDECIDED and not each.winners for each in outcomes)
+        outcomes = [result.outcome for result in self.results if not result.ballot.cancel_reason]
+        return all(outcome.verdict in _UNDECIDED and not outcome.winners for outcome in outcomes)
 
     @property
     def is_outdated(self) -> bool:
         """Whether a result was corrected, cancelled or added after the issue."""
         return self.content is not None and not self.content.has_same_results(self.results)
+
+    @property
+    def is_current(self) -> bool:
+        """Whether the edition still holds: it is not outdated, nor is the meeting cancelled."""
+        return not self.is_outdated and not self.meeting.cancel_reason
+
+    def is_news(self, new_content: Content) -> bool:
+        """Return whether an edition with this content must go to everybody.
+
+        The first one must, and so must one with other results or other attendance.
+        """
+        return self.content is None or new_content.differs_in_substance(self.content)
 
     def find_obstacle(self, now: datetime) -> Refusal | None:
         """Return why nobody can issue the minutes now, or None."""
@@ -72,12 +90,17 @@ class MinutesState:
 
 def load_state(context: Context, meeting: Meeting) -> MinutesState:
     edition = context.store.minutes.find_latest(meeting.id)
-    scan = (edition.scan or "").split() if edition else []
+    content = None
+    has_scan = False
+    if edition:
+        content = context.store.minutes.load_content(edition)
+        if edition.scan:
+            has_scan = not context.store.files.has_any_failed(edition.scan.split())
     return MinutesState(
-        meeting,
-        edition,
-        context.store.minutes.load_content(edition) if edition else None,
-        context.store.ballots.list_for_meeting(meeting.id),
-        list_results(context, meeting),
-        has_scan=bool(scan) and not context.store.files.has_any_failed(scan),
+        meeting=meeting,
+        edition=edition,
+        content=content,
+        ballots=context.store.ballots.list_for_meeting(meeting.id),
+        results=list_results(context, meeting),
+        has_scan=has_scan,
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
+from typing import Any, TypeVar
 
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Option, Seat
 from bot.features.assembly.operations import ballots
@@ -13,12 +13,8 @@ from bot.framework.request import Context
 
 T = TypeVar("T", Meeting, AgendaItem, Seat)
 
-_FIELDS = {
-    Meeting: ("title", "place"),
-    AgendaItem: ("title", "speaker", "heard", "spoke", "decided"),
-    Seat: ("attendee_name", "attendee_position"),
-}
 _CONTEXT_CHARS = 30
+"""How much of the text on each side of a typo is quoted."""
 
 
 def _pattern(wrong: str) -> re.Pattern[str]:
@@ -32,12 +28,28 @@ def _replace_words(wrong: str, right: str, text: str) -> str:
 
 
 def _list_fields(record: Meeting | AgendaItem | Seat) -> dict[str, str]:
-    [names] = (names for model, names in _FIELDS.items() if isinstance(record, model))
-    return {name: text for name in names if (text := getattr(record, name))}
+    """Return the typed texts of a record that minutes print, by field name, without empty ones."""
+    names: tuple[str, ...]
+    if isinstance(record, Meeting):
+        names = ("title", "place")
+    elif isinstance(record, AgendaItem):
+        names = ("title", "speaker", "heard", "spoke", "decided")
+    else:
+        names = ("attendee_name", "attendee_position")
+    texts = {name: getattr(record, name) for name in names}
+    return {name: text for name, text in texts.items() if text}
+
+
+def _mend_record(record: T, wrong: str, right: str) -> T:
+    changes: dict[str, Any] = {}
+    for name, text in _list_fields(record).items():
+        changes[name] = _replace_words(wrong, right, text)
+    return replace(record, **changes)
 
 
 def _list_counted(context: Context, meeting: Meeting) -> list[Ballot]:
-    return [each for each in context.store.ballots.list_for_meeting(meeting.id) if each.verdict]
+    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
+    return [ballot for ballot in all_ballots if ballot.verdict]
 
 
 def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = "") -> list[str]:
@@ -45,17 +57,27 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
     store = context.store
     records: list[Meeting | AgendaItem | Seat] = [meeting, *store.agenda.list_for(meeting.id)]
     records += store.seats.list_for(meeting.id)
-    texts = [text for record in records for text in _list_fields(record).values()]
+    texts: list[str] = []
+    for record in records:
+        texts += _list_fields(record).values()
     for ballot in _list_counted(context, meeting):
-        texts += [ballot.correction or ballot.question, *(each.title for each in ballot.options)]
+        texts.append(ballot.correction or ballot.question)
+        texts += [option.title for option in ballot.options]
+
     places = []
     for text in texts:
         for match in _pattern(wrong).finditer(text):
-            before, after = text[: match.start()], text[match.end() :]
-            before = f"…{before[-_CONTEXT_CHARS:]}" if before[_CONTEXT_CHARS:] else before
-            after = f"{after[:_CONTEXT_CHARS]}…" if after[_CONTEXT_CHARS:] else after
-            places.append(" ".join(f"{before}{right}{after}".split()))
+            places.append(_quote(text[: match.start()], right, text[match.end() :]))
     return places
+
+
+def _quote(before: str, words: str, after: str) -> str:
+    """Return the words on one line, with the nearest of the text before and after them."""
+    if len(before) > _CONTEXT_CHARS:
+        before = f"…{before[-_CONTEXT_CHARS:]}"
+    if len(after) > _CONTEXT_CHARS:
+        after = f"{after[:_CONTEXT_CHARS]}…"
+    return " ".join(f"{before}{words}{after}".split())
 
 
 def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: str) -> list[Ballot]:
@@ -65,7 +87,7 @@ def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: s
     for ballot in _list_counted(context, meeting):
         options = tuple(Option(option.key, fix(option.title)) for option in ballot.options)
         wording = ballot.correction or ballot.question
-        if (fix(wording), options) == (wording, ballot.options):
+        if fix(wording) == wording and options == ballot.options:
             continue
         edited = replace(ballot, question=fix(wording), options=options)
         if ballot.correction or not ballots.may_take_wording(ballot, edited):
@@ -82,18 +104,15 @@ def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: s
 def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
     """Replace `wrong` wherever `list_matches` finds it, and return the meeting as saved.
 
-    A ballot whose words are fixed gets an editorial correction instead.
+    A ballot whose words can no longer change gets an editorial correction instead.
     """
-    store, fix = context.store, partial(_replace_words, wrong, right)
-
-    def fix_record(record: T) -> T:
-        return replace(record, **{key: fix(text) for key, text in _list_fields(record).items()})  # type: ignore[arg-type]
-
-    meeting = fix_record(meeting)
+    store = context.store
+    meeting = _mend_record(meeting, wrong, right)
     store.meetings.update(meeting)
     for item in store.agenda.list_for(meeting.id):
-        store.agenda.update(fix_record(item))
-    store.seats.save(meeting.id, map(fix_record, store.seats.list_for(meeting.id)))
+        store.agenda.update(_mend_record(item, wrong, right))
+    seats = [_mend_record(seat, wrong, right) for seat in store.seats.list_for(meeting.id)]
+    store.seats.save(meeting.id, seats)
     for ballot in list_mended_ballots(context, meeting, wrong, right):
         ballots.save_wording(context, ballot)
     context.audit("minutes typo corrected", meeting=meeting.id)

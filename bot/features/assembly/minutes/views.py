@@ -33,11 +33,15 @@ from bot.framework.screen import (
 )
 
 MAX_EXCERPT_CHARS = 200
-"""Of a question or a dissent on a screen. The Word file has all of it."""
+"""How much of a question or a dissent a screen shows. The Word file has all of it."""
+MAX_REFERENCE_CHARS = 60
+"""How much of a question is quoted merely to say which one is meant."""
+
+_FILE_IN_LANGUAGE_TEXT_KEYS = {Language.RU: "minutes-in-ru", Language.EN: "minutes-in-en"}
 
 
 def title(edition: Edition, day: date) -> Text:
-    """Return «Протокол № 3 от 2 марта 2026 г.», with the edition if it is not the first."""
+    """Return "Minutes No. 3" with the date, and with the edition if it is not the first."""
     return Text.of("minutes-title", number=str(edition.number), day=day, edition=edition.edition)
 
 
@@ -50,6 +54,7 @@ def status(edition: Edition) -> Status:
 
 
 def file_button(meeting_id: int, language: Language, label: str = "minutes-get-file") -> Button:
+    """Return the button of the latest edition's Word file. `label` is a locale key."""
     return Button(Text(label), callbacks.GetMinutesFile(meeting_id, 0, language))
 
 
@@ -58,13 +63,18 @@ def open_button(meeting_id: int, label: str = "minutes-open") -> Button:
 
 
 def issue_button(state: MinutesState) -> Button:
-    label = "minutes-reissue" if state.edition else "minutes-issue"
-    return Button(Text(label), callbacks.IssueMinutes(state.meeting.id))
+    label = Text("minutes-reissue") if state.edition else Text("minutes-issue")
+    return Button(label, callbacks.IssueMinutes(state.meeting.id))
 
 
 def _sign_button(edition: Edition, dissents: Sequence[Dissent]) -> Button:
     callback = callbacks.SignMinutes(edition.meeting_id, edition.edition, fingerprint(dissents))
     return Button(Text("minutes-sign"), callback)
+
+
+def _scan_button(edition: Edition) -> Button:
+    callback = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
+    return Button(Text("minutes-get-scan"), callback)
 
 
 def _dissent_button(meeting_id: int, results: Sequence[Result]) -> Button:
@@ -73,33 +83,35 @@ def _dissent_button(meeting_id: int, results: Sequence[Result]) -> Button:
     return Button(Text("dissent-button"), callbacks.ChooseDissent(meeting_id))
 
 
-def _excerpt(text: str) -> str:
-    return shorten(text, MAX_EXCERPT_CHARS, placeholder="…")
+def _excerpt(text: str, limit: int = MAX_EXCERPT_CHARS) -> str:
+    return shorten(text, limit, placeholder="…")
 
 
 def _result_row(result: Result, results: Sequence[Result]) -> Row:
-    ballot, decided = result.ballot, None
+    """Return a ballot's question and numbers or, after a choice among options, its resolution."""
+    ballot = result.ballot
+    details = [wording.correction_note(ballot), wording.numbers_line(result, results)]
     is_last_round = not wording.has_next_round(result, results)
     if wording.is_resolution(result) and len(ballot.options) > 1 and is_last_round:
-        decided = wording.resolution_text(result)
-    details = [wording.correction_note(ballot), wording.numbers_line(result, results)]
-    return Row(
-        decided or mark_if_procedural(ballot, _excerpt(wording.question_text(ballot))), details
-    )
+        return Row(wording.resolution_text(result), details)
+    question = _excerpt(wording.question_text(ballot))
+    return Row(mark_if_procedural(ballot, question), details)
 
 
 def _results_and_dissents(results: Sequence[Result], dissents: Sequence[Dissent]) -> list[Block]:
-    """The dissents come first, so that a signer finds them on the first page."""
+    """Return two tables. The dissents come first, so that a signer finds them on the first page."""
     questions = {result.ballot.id: result.ballot.question for result in results}
 
     def dissent_row(dissent: Dissent) -> Row:
-        question = shorten(questions[dissent.ballot_id], 60, placeholder="…")
+        question = _excerpt(questions[dissent.ballot_id], MAX_REFERENCE_CHARS)
         author = Text.of("minutes-dissent-by", name=dissent.organisation, question=question)
         return Row(author, [_excerpt(dissent.text)])
 
     return [
         Table(dissents, dissent_row, caption=Text.of("minutes-dissents", count=len(dissents))),
-        Table(results, lambda each: _result_row(each, results), caption=Text("minutes-results")),
+        Table(
+            results, lambda result: _result_row(result, results), caption=Text("minutes-results")
+        ),
     ]
 
 
@@ -113,19 +125,20 @@ def _status_line(request: Request, state: MinutesState, edition: Edition) -> Tex
         return Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
     if edition.scan:
         return Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
-    if edition.asked_id is None:
-        return Text("minutes-line-paper" if edition.needs_signature else "minutes-line-automatic")
-    return Text.of("minutes-line-asked", name=request.store.people.get(edition.asked_id).name)
+    if edition.asked_id is not None:
+        return Text.of("minutes-line-asked", name=request.store.people.get(edition.asked_id).name)
+    key = "minutes-line-paper" if edition.needs_signature else "minutes-line-automatic"
+    return Text(key)
 
 
 def minutes_screen(request: Request, meeting: Meeting) -> Screen:
     state = load_state(request, meeting)
     if state.edition and state.content:
-        shown = _issued_screen(request, state, state.edition, state.content)
+        result = _issued_screen(request, state, state.edition, state.content)
     else:
-        shown = _draft_screen(request, state)
+        result = _draft_screen(request, state)
     back = Button(Text("form-back"), show_meeting(meeting)).as_back()
-    return replace(shown.append_buttons(back), source=callbacks.ShowMinutes(meeting.id))
+    return replace(result.append_buttons(back), source=callbacks.ShowMinutes(meeting.id))
 
 
 def _may_issue_now(request: Request, state: MinutesState) -> bool:
@@ -137,73 +150,103 @@ def _obstacle_part(request: Request, state: MinutesState) -> Screen:
     obstacle = state.find_obstacle(request.now)
     if not (obstacle and signers.may_issue(request, state.meeting)):
         return screen()
-    ballot = state.open_ballot
-    finish = Button(Text("minutes-to-ballot"), callbacks.ShowBallot(ballot.id)) if ballot else None
-    return screen(refusal_text(obstacle), buttons=[finish])
+    buttons = []
+    if state.open_ballot:
+        buttons.append(
+            Button(Text("minutes-to-ballot"), callbacks.ShowBallot(state.open_ballot.id))
+        )
+    return screen(refusal_text(obstacle), buttons=buttons)
 
 
 def _draft_screen(request: Request, state: MinutesState) -> Screen:
-    meeting, is_runner = state.meeting, runs_meeting(request, state.meeting)
+    meeting = state.meeting
+    is_runner = runs_meeting(request, meeting)
     dissents = list_dissents(request, meeting.id, state.results)
     obstacle = _obstacle_part(request, state)
+
+    buttons = []
+    if _may_issue_now(request, state):
+        buttons.append(issue_button(state).as_primary())
+    buttons += obstacle.buttons
+    if is_runner:
+        buttons.append(file_button(meeting.id, request.language, "minutes-get-draft"))
+
+    heading = Text("minutes-draft") if is_runner else Text("minutes-not-issued")
     return screen(
-        Heading(Text("minutes-draft" if is_runner else "minutes-not-issued")),
+        Heading(heading),
         Text.of("as-is", text=meeting.title),
         *obstacle.blocks,
         *_results_and_dissents(state.results, dissents),
-        buttons=[
-            issue_button(state).as_primary() if _may_issue_now(request, state) else None,
-            *obstacle.buttons,
-            file_button(meeting.id, request.language, "minutes-get-draft") if is_runner else None,
-        ],
+        buttons=buttons,
     )
 
 
 def _issued_screen(
     request: Request, state: MinutesState, edition: Edition, content: Content
 ) -> Screen:
-    meeting, dissents = state.meeting, list_dissents(request, state.meeting.id, content.results)
-    is_current = not (state.is_outdated or meeting.cancel_reason)
-    may_sign = is_current and not edition.is_signed
-    may_sign = may_sign and signers.may_sign(request, request.actor.person_id, edition, content)
-    may_scan = is_current and not state.has_scan and runs_meeting(request, meeting)
+    meeting = state.meeting
+    dissents = list_dissents(request, meeting.id, content.results)
     may_issue = _may_issue_now(request, state)
-    is_edited = may_issue and is_current and _is_edited(request, meeting, content)
-    acting_ids = set(request.list_acting_ids())
-    is_voter = any(each.organisation_id in acting_ids for each in content.voters)
+    is_edited = may_issue and state.is_current and _is_edited(request, meeting, content)
     obstacle = _obstacle_part(request, state) if state.is_outdated else screen()
 
-    sign, reissue = _sign_button(edition, dissents), issue_button(state)
-    if may_issue and (is_edited or state.is_outdated):
-        primary = reissue
-    elif may_sign and edition.needs_signature:
-        primary = sign
-    else:
-        primary = file_button(meeting.id, request.language)
-    scan = callbacks.GetMinutesScan(meeting.id, edition.edition)
-    add_scan = callbacks.AddMinutesScan(meeting.id, edition.edition)
-    others = [
-        *obstacle.buttons,
-        file_button(meeting.id, request.language),
-        Button(Text("minutes-get-scan"), scan) if edition.scan else None,
-        sign if may_sign else None,
-        Button(Text("minutes-fix-typo"), callbacks.FixMinutesTypo(meeting.id))
-        if may_issue
-        else None,
-        Button(Text("minutes-add-scan"), add_scan) if may_scan else None,
-        _dissent_button(meeting.id, content.results) if is_voter and content.results else None,
-        Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id)),
-        reissue if may_issue else None,
-    ]
-    return screen(
+    blocks: list[Block] = [
         Heading(title(edition, content.day)),
         _subject_line(content),
         _status_line(request, state, edition),
-        Text("minutes-line-edited") if is_edited else None,
-        *obstacle.blocks,
-        *_results_and_dissents(content.results, dissents),
-        buttons=[primary.as_primary(), *(button for button in others if button != primary)],
-    )
+    ]
+    if is_edited:
+        blocks.append(Text("minutes-line-edited"))
+    blocks += obstacle.blocks
+    blocks += _results_and_dissents(content.results, dissents)
+
+    sign = None
+    is_signable = state.is_current and not edition.is_signed
+    if is_signable and signers.may_sign(request, request.actor.person_id, edition, content):
+        sign = _sign_button(edition, dissents)
+
+    if may_issue and (is_edited or state.is_outdated):
+        primary = issue_button(state)
+    elif sign and edition.needs_signature:
+        primary = sign
+    else:
+        primary = file_button(meeting.id, request.language)
+
+    buttons = [*obstacle.buttons, *_issued_buttons(request, state, edition, content, sign=sign)]
+    others = [button for button in buttons if button != primary]
+    return screen(*blocks, buttons=[primary.as_primary(), *others])
+
+
+def _issued_buttons(
+    request: Request,
+    state: MinutesState,
+    edition: Edition,
+    content: Content,
+    *,
+    sign: Button | None,
+) -> list[Button]:
+    """Return all that the user can do with issued minutes. `sign` is None unless they may sign."""
+    meeting = state.meeting
+    may_issue = _may_issue_now(request, state)
+    acting_ids = set(request.list_acting_ids())
+    is_voter = any(voter.organisation_id in acting_ids for voter in content.voters)
+
+    buttons = [file_button(meeting.id, request.language)]
+    if edition.scan:
+        buttons.append(_scan_button(edition))
+    if sign:
+        buttons.append(sign)
+    if may_issue:
+        buttons.append(Button(Text("minutes-fix-typo"), callbacks.FixMinutesTypo(meeting.id)))
+    if state.is_current and not state.has_scan and runs_meeting(request, meeting):
+        add_scan = callbacks.AddMinutesScan(meeting.id, edition.edition)
+        buttons.append(Button(Text("minutes-add-scan"), add_scan))
+    if is_voter and content.results:
+        buttons.append(_dissent_button(meeting.id, content.results))
+    buttons.append(Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id)))
+    if may_issue:
+        buttons.append(issue_button(state))
+    return buttons
 
 
 def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
@@ -226,66 +269,96 @@ def card_part(request: Request, meeting: Meeting) -> Screen:
     if stage is Stage.BEFORE or (meeting.is_remote and not meeting.closed_at):
         return screen()
     state = load_state(request, meeting)
-    edition, show = state.edition, open_button(meeting.id)
-    issue = issue_button(state) if _may_issue_now(request, state) else None
-    if edition is None or state.content is None:
-        if meeting.cancel_reason:
-            return screen()
-        is_over = stage is Stage.AFTER
-        draft = open_button(meeting.id, "minutes-draft") if runs_meeting(request, meeting) else None
-        return screen(
-            Text("minutes-line-not-issued") if is_over else None,
-            buttons=[issue.as_primary() if issue and is_over else issue, draft],
-        )
+    if state.edition is None or state.content is None:
+        return _unissued_card_part(request, state)
+
     line = Text.of(
         "minutes-card-line",
-        title=title(edition, state.content.day),
-        status=_status_line(request, state, edition),
+        title=title(state.edition, state.content.day),
+        status=_status_line(request, state, state.edition),
     )
-    if issue and state.is_outdated:
-        return screen(line, buttons=[issue.as_primary(), show])
+    show = open_button(meeting.id)
+    if state.is_outdated and _may_issue_now(request, state):
+        return screen(line, buttons=[issue_button(state).as_primary(), show])
     return screen(line, buttons=[show.as_primary()])
 
 
+def _unissued_card_part(request: Request, state: MinutesState) -> Screen:
+    meeting = state.meeting
+    if meeting.cancel_reason:
+        return screen()
+    is_over = meeting.stage(request.now) is Stage.AFTER
+
+    buttons = []
+    if _may_issue_now(request, state):
+        issue = issue_button(state)
+        if is_over:
+            issue = issue.as_primary()
+        buttons.append(issue)
+    if runs_meeting(request, meeting):
+        buttons.append(open_button(meeting.id, "minutes-draft"))
+
+    if is_over:
+        return screen(Text("minutes-line-not-issued"), buttons=buttons)
+    return screen(buttons=buttons)
+
+
 def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
-    """List the extracts of the latest edition, which is the first, and then every other file."""
-    latest, meeting_id = editions[0], editions[0].meeting_id
+    """List the extracts of the latest edition, and then the files of all editions.
+
+    Args:
+        editions: At least one, the latest first.
+    """
+    latest = editions[0]
+    meeting_id = latest.meeting_id
     content = request.store.minutes.load_content(latest)
-    item_ids = {item.id for item in request.store.agenda.list_for(meeting_id)}
-    extracts = [
-        Row(f"{item.number}. {_excerpt(item.title)}", link=callbacks.GetExtract(item.id))
-        for item in (section.item for section in content.sections)
-        if item.id in item_ids
-    ]
-    rows = []
+
+    existing_item_ids = {item.id for item in request.store.agenda.list_for(meeting_id)}
+    extract_rows = []
+    for section in content.sections:
+        item = section.item
+        if item.id in existing_item_ids:
+            label = f"{item.number}. {_excerpt(item.title)}"
+            extract_rows.append(Row(label, link=callbacks.GetExtract(item.id)))
+
+    edition_rows = []
     for edition in editions:
-        label = Text.of("minutes-edition", edition=edition.edition)
-        typo = Text.of("minutes-edition-typo", typo=edition.typo) if edition.typo else None
-        is_replaced = edition is not latest and not edition.is_signed
-        details: list[Value] = [
-            Text.of("as-is", text=edition.issued_at),
-            Status(Text("minutes-status-replaced")) if is_replaced else status(edition),
-            typo,
-        ]
-        file = callbacks.GetMinutesFile(meeting_id, edition.edition, request.language)
-        rows.append(Row(label, details, link=file))
-        if edition.scan:
-            scan = callbacks.GetMinutesScan(meeting_id, edition.edition)
-            rows.append(Row(Text.of("minutes-edition-scan", edition=edition.edition), link=scan))
+        edition_rows += _edition_rows(edition, request.language, is_latest=edition is latest)
+
+    buttons = []
+    for language in Language:
+        if language is not request.language:
+            buttons.append(file_button(meeting_id, language, _FILE_IN_LANGUAGE_TEXT_KEYS[language]))
+    buttons.append(open_button(meeting_id, "form-back").as_back())
+
     return screen(
         Heading(title(latest, content.day)),
-        Table(extracts, lambda row: row, caption=Text("minutes-extracts")),
-        Table(rows, lambda row: row, caption=Text("minutes-editions")),
-        buttons=[
-            *(
-                file_button(meeting_id, language, f"minutes-in-{language}")
-                for language in Language
-                if language is not request.language
-            ),
-            open_button(meeting_id, "form-back").as_back(),
-        ],
+        Table(extract_rows, lambda row: row, caption=Text("minutes-extracts")),
+        Table(edition_rows, lambda row: row, caption=Text("minutes-editions")),
+        buttons=buttons,
         source=callbacks.ShowMinutesFiles(meeting_id),
     )
+
+
+def _edition_rows(edition: Edition, language: Language, *, is_latest: bool) -> list[Row]:
+    """Return the row of an edition's Word file, and that of its scan if it has one."""
+    if is_latest or edition.is_signed:
+        badge = status(edition)
+    else:
+        badge = Status(Text("minutes-status-replaced"))
+    details: list[Value] = [Text.of("as-is", text=edition.issued_at), badge, _typo_line(edition)]
+    file = callbacks.GetMinutesFile(edition.meeting_id, edition.edition, language)
+    rows = [Row(Text.of("minutes-edition", edition=edition.edition), details, link=file)]
+    if edition.scan:
+        scan = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
+        rows.append(Row(Text.of("minutes-edition-scan", edition=edition.edition), link=scan))
+    return rows
+
+
+def _typo_line(edition: Edition) -> Text | None:
+    if not edition.typo:
+        return None
+    return Text.of("minutes-edition-typo", typo=edition.typo)
 
 
 # Messages
@@ -293,47 +366,52 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
 
 def notice(edition: Edition, content: Content) -> Screen:
     """Return what every recipient's message about an issue begins with. It has no buttons."""
-    return screen(
+    message = screen(
         Heading(title(edition, content.day)),
         _subject_line(content),
-        Text.of("minutes-edition-typo", typo=edition.typo) if edition.typo else None,
+        _typo_line(edition),
         *_results_and_dissents(content.results, content.dissents),
-        Text("minutes-final-when-signed") if content.results and edition.needs_signature else None,
     )
+    if content.results and edition.needs_signature:
+        return message.append(Text("minutes-final-when-signed"))
+    return message
 
 
 def notice_buttons(
     edition: Edition, content: Content, *, language: Language, is_asked: bool, may_dissent: bool
 ) -> list[Button]:
-    meeting_id, results = edition.meeting_id, content.results
-    buttons = [
-        _sign_button(edition, content.dissents).as_primary() if is_asked else None,
-        file_button(meeting_id, language),
-        _dissent_button(meeting_id, results) if may_dissent and results else None,
-        open_button(meeting_id, "record-open"),
-    ]
-    return list(filter(None, buttons))
+    buttons = []
+    if is_asked:
+        buttons.append(_sign_button(edition, content.dissents).as_primary())
+    buttons.append(file_button(edition.meeting_id, language))
+    if may_dissent and content.results:
+        buttons.append(_dissent_button(edition.meeting_id, content.results))
+    buttons.append(open_button(edition.meeting_id, "record-open"))
+    return buttons
 
 
 def list_entered(content: Content) -> dict[int, Text]:
     """Return, by organisation id, the paragraph that says what others entered for it."""
     lines: dict[int, list[Text]] = {}
-    for each in content.attendance:
-        if each.took_part and each.is_entered:
-            name = each.attendee.name if each.attendee else None
-            lines[each.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
+    for attendance in content.attendance:
+        if attendance.took_part and attendance.is_entered:
+            name = attendance.attendee.name if attendance.attendee else None
+            lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
     for result in content.results:
-        question = shorten(result.ballot.question, 60, placeholder="…")
+        question = _excerpt(result.ballot.question, MAX_REFERENCE_CHARS)
         for vote in result.votes:
             if vote.choice and vote.is_entered:
                 choice = wording.choice_text(result.ballot, vote.choice)
                 line = Text.of("minutes-entered-vote", question=question, choice=choice)
                 lines.setdefault(vote.organisation_id, []).append(line)
-    return {
-        each.organisation_id: Text.of("minutes-entered", name=each.name, lines=tuple(own_lines))
-        for each in content.attendance
-        if (own_lines := lines.get(each.organisation_id))
-    }
+
+    paragraphs = {}
+    for attendance in content.attendance:
+        own_lines = lines.get(attendance.organisation_id)
+        if own_lines:
+            paragraph = Text.of("minutes-entered", name=attendance.name, lines=tuple(own_lines))
+            paragraphs[attendance.organisation_id] = paragraph
+    return paragraphs
 
 
 def signed_notice(edition: Edition, content: Content) -> Screen:
@@ -346,15 +424,11 @@ def signed_notice(edition: Edition, content: Content) -> Screen:
 
 
 def scan_notice(edition: Edition, content: Content) -> Screen:
-    """A chat gets the files, and an email leads to them by the button."""
-    scan = callbacks.GetMinutesScan(edition.meeting_id, edition.edition)
+    """Return the message with a signed paper. A chat gets its files, and an email a button."""
     return screen(
         Heading(Text.of("minutes-signed", title=title(edition, content.day))),
         _subject_line(content),
         Text.of("minutes-scan-by", name=edition.scanner_name),
         Attachments(edition.scan),
-        buttons=[
-            Button(Text("minutes-get-scan"), scan),
-            open_button(edition.meeting_id, "record-open"),
-        ],
+        buttons=[_scan_button(edition), open_button(edition.meeting_id, "record-open")],
     )

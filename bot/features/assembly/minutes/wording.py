@@ -8,6 +8,9 @@ from bot.features.assembly.counting.choices import selected_keys, winning_option
 from bot.features.assembly.decisions.wording import resolution, starts_with_verb
 from bot.features.assembly.minutes.models import Result
 from bot.features.assembly.models import (
+    ABSTAIN,
+    AGAINST,
+    AGAINST_ALL,
     BUILT_IN_CHOICES,
     FOR,
     Ballot,
@@ -19,9 +22,18 @@ from bot.features.assembly.models import (
 )
 from bot.framework.screen import Text
 
+_CHOICE_LABELS = {
+    FOR: Text("minutes-choice-for"),
+    AGAINST: Text("minutes-choice-against"),
+    ABSTAIN: Text("minutes-choice-abstain"),
+    AGAINST_ALL: Text("minutes-choice-against_all"),
+}
+
 
 def with_full_stop(text: str) -> str:
-    return text if text.endswith((".", "!", "?", "…", ":", ";")) else f"{text}."
+    if text.endswith((".", "!", "?", "…", ":", ";")):
+        return text
+    return f"{text}."
 
 
 def join(texts: Iterable[Text], key: str = "minutes-comma") -> Text:
@@ -29,7 +41,7 @@ def join(texts: Iterable[Text], key: str = "minutes-comma") -> Text:
     items = list(texts)
     if len(items) == 1:
         return items[0]
-    middle = len(items) // 2
+    middle = len(items) // 2  # halving keeps the nesting shallow for a long list
     return Text.of(key, first=join(items[:middle], key), second=join(items[middle:], key))
 
 
@@ -40,21 +52,22 @@ def list_titles(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> s
 
 def choice_text(ballot: Ballot, choice: str) -> Text:
     if choice in BUILT_IN_CHOICES:
-        return Text(f"minutes-choice-{choice}")
+        return _CHOICE_LABELS[choice]
     return Text.of("as-is", text=list_titles(ballot, selected_keys(ballot, choice)))
 
 
 def is_resolution(result: Result) -> bool:
     """Return whether the ballot decided something, if only some of its seats."""
-    ballot = result.ballot
-    outcome = result.outcome
-    is_decided = bool(outcome.winners) or outcome.verdict is Verdict.ORDERED
-    return is_decided and not (ballot.is_procedural or ballot.cancel_reason)
+    if result.ballot.is_procedural or result.ballot.cancel_reason:
+        return False
+    return bool(result.outcome.winners) or result.outcome.verdict is Verdict.ORDERED
 
 
 def has_next_round(result: Result, results: Sequence[Result]) -> bool:
-    following = (each.ballot for each in results if each.ballot.previous_id == result.ballot.id)
-    return any(not ballot.cancel_reason for ballot in following)
+    for other in results:
+        if other.ballot.previous_id == result.ballot.id and not other.ballot.cancel_reason:
+            return True
+    return False
 
 
 def is_round(result: Result, results: Sequence[Result]) -> bool:
@@ -64,22 +77,28 @@ def is_round(result: Result, results: Sequence[Result]) -> bool:
 
 
 def is_printed_corrected(ballot: Ballot) -> bool:
-    """Return whether its editorial correction is printed as the text, with the old words in a note.
+    """Return whether a ballot's editorial correction is printed in place of its question.
 
-    Words on which somebody pressed a vote stay the text. So do those whose correction renames an
-    option, since that is not a wording.
+    The old words then go into a note. Words on which somebody pressed a vote are never replaced.
+    Neither are those whose correction renames an option ("old → new"), which would not read as a
+    question.
     """
     return bool(ballot.correction and not ballot.is_pressed and "→" not in ballot.correction)
 
 
 def _printed_question(ballot: Ballot) -> str:
-    return str(ballot.correction) if is_printed_corrected(ballot) else ballot.question
+    if is_printed_corrected(ballot):
+        return str(ballot.correction)
+    return ballot.question
 
 
 def correction_note(ballot: Ballot) -> Text | None:
+    """Return the note with whichever wording is not printed as the question; None without one."""
     if is_printed_corrected(ballot):
         return Text.of("minutes-doc-as-voted", text=ballot.question)
-    return Text.of("minutes-doc-correction", text=ballot.correction) if ballot.correction else None
+    if ballot.correction:
+        return Text.of("minutes-doc-correction", text=ballot.correction)
+    return None
 
 
 def question_text(ballot: Ballot) -> str:
@@ -95,7 +114,8 @@ def resolution_text(result: Result) -> Text:
     ballot = result.ballot
     outcome = result.outcome
     question = _printed_question(ballot)
-    winners = [*result.earlier_winners, *(each.title for each in winning_options(ballot, outcome))]
+    winners = list(result.earlier_winners)
+    winners += [option.title for option in winning_options(ballot, outcome)]
     if outcome.verdict is Verdict.ORDERED:
         return Text.of("minutes-resolved-order", question=question, order=_order(result))
     if not winners or starts_with_verb(question):
@@ -106,10 +126,12 @@ def resolution_text(result: Result) -> Text:
 
 
 def _order(result: Result) -> str:
-    return "; ".join(
-        f"{place}) {list_titles(result.ballot, keys, ', ')}"
-        for place, keys in enumerate(result.outcome.order, 1)
-    )
+    """Return the options by place, as in "1) A; 2) B, C"."""
+    places = []
+    for place, keys in enumerate(result.outcome.order, 1):
+        titles = list_titles(result.ballot, keys, ", ")
+        places.append(f"{place}) {titles}")
+    return "; ".join(places)
 
 
 def numbers_line(result: Result, results: Sequence[Result]) -> Text:
@@ -135,33 +157,42 @@ def numbers_line(result: Result, results: Sequence[Result]) -> Text:
 
 def _numbers(result: Result) -> Text:
     ballot = result.ballot
-    outcome = result.outcome
-    if outcome.is_withheld:
+    if result.outcome.is_withheld:
         return Text("minutes-withheld")
-    keys = list(ballot.keys)
-    if not ballot.is_for_or_against:
-        keys.sort(key=lambda key: (key in BUILT_IN_CHOICES, -outcome.tallies[key]))
-    tallies = [
-        Text.of(
-            "minutes-tally",
-            choice=Text(f"minutes-choice-{key}")
-            if key in BUILT_IN_CHOICES
-            else list_titles(ballot, [key]),
-            votes=outcome.tallies[key],
-        )
-        for key in keys
-    ]
-    if (silent := outcome.took_part - outcome.voted - outcome.invalid) and not ballot.is_on_paper:
-        tallies.append(Text.of("minutes-not-voting", count=silent))
+    if ballot.is_for_or_against:
+        kind = BallotKind.MOTION
+        tallies = join(_list_tallies(result), "minutes-comma")
+    else:
+        kind = ballot.kind
+        tallies = join(_list_tallies(result), "minutes-semicolon")
+    issued = ballot.paper_count.issued if ballot.paper_count else 0
     return Text.of(
         "minutes-numbers",
         procedure=ballot.procedure.value,
-        issued=ballot.paper_count.issued if ballot.paper_count else 0,
-        invalid=outcome.invalid,
-        kind=(BallotKind.MOTION if ballot.is_for_or_against else ballot.kind).value,
-        tallies=join(tallies, "minutes-comma" if ballot.is_for_or_against else "minutes-semicolon"),
+        issued=issued,
+        invalid=result.outcome.invalid,
+        kind=kind.value,
+        tallies=tallies,
         verdict=_verdict_text(result),
     )
+
+
+def _list_tallies(result: Result) -> list[Text]:
+    """Return the votes for each choice, with the leading option first, and who did not vote."""
+    ballot = result.ballot
+    outcome = result.outcome
+    keys = list(ballot.keys)
+    if not ballot.is_for_or_against:
+        keys.sort(key=lambda key: (key in BUILT_IN_CHOICES, -outcome.tallies[key]))
+
+    tallies = []
+    for key in keys:
+        choice = _CHOICE_LABELS[key] if key in BUILT_IN_CHOICES else list_titles(ballot, [key])
+        tallies.append(Text.of("minutes-tally", choice=choice, votes=outcome.tallies[key]))
+    not_voting = outcome.took_part - outcome.voted - outcome.invalid
+    if not_voting and not ballot.is_on_paper:
+        tallies.append(Text.of("minutes-not-voting", count=not_voting))
+    return tallies
 
 
 def _verdict_text(result: Result) -> Text:
@@ -175,12 +206,8 @@ def _verdict_text(result: Result) -> Text:
         return Text.of("minutes-run-off", names=list_titles(ballot, outcome.leaders))
     if outcome.verdict is Verdict.TIE:
         return Text.of("minutes-tie", names=list_titles(ballot, outcome.tied))
-    is_adopted = outcome.verdict is not Verdict.NOT_ADOPTED
-    is_unanimous = is_adopted and outcome.tallies.get(FOR) == outcome.took_part
-    verdict = Text.of(
-        "minutes-verdict-procedural" if ballot.is_procedural else "minutes-verdict",
-        verdict="unanimous" if is_unanimous else "adopted" if is_adopted else "rejected",
-    )
+
+    verdict = _adoption_text(result)
     if ballot.kind is BallotKind.RANKING and not ballot.is_for_or_against:
         is_stated = is_resolution(result) and outcome.verdict is Verdict.ORDERED
         key = "minutes-ranked" if is_stated else "minutes-ranked-order"
@@ -192,21 +219,39 @@ def _verdict_text(result: Result) -> Text:
     return Text.of("minutes-sentence", text=verdict)
 
 
+def _adoption_text(result: Result) -> Text:
+    """Say whether a ballot that reached a verdict was adopted, and whether unanimously."""
+    outcome = result.outcome
+    if outcome.verdict is Verdict.NOT_ADOPTED:
+        variant = "rejected"
+    elif outcome.tallies.get(FOR) == outcome.took_part:
+        variant = "unanimous"
+    else:
+        variant = "adopted"
+    key = "minutes-verdict-procedural" if result.ballot.is_procedural else "minutes-verdict"
+    return Text.of(key, verdict=variant)
+
+
 def _count_empty_seats(result: Result) -> int:
     """Return the seats for which no option qualified, in a ballot that filled the others."""
-    ballot = result.ballot
-    outcome = result.outcome
-    is_selected = ballot.has_selection and outcome.verdict is Verdict.ADOPTED
-    return ballot.seats - len(outcome.winners) if is_selected else 0
+    if result.ballot.has_selection and result.outcome.verdict is Verdict.ADOPTED:
+        return result.ballot.seats - len(result.outcome.winners)
+    return 0
 
 
 def _is_majority_in_doubt(result: Result) -> bool:
-    """Return whether a reader needs to be told how many votes it took."""
+    """Return whether a reader needs to be told how many votes it took.
+
+    They do if the majority is not the ordinary one, if the choice with the most votes still failed,
+    or if seats stayed empty.
+    """
     terms = result.ballot.terms
     outcome = result.outcome
     if terms.threshold is Threshold.PLURALITY:
         return False
-    is_ordinary = (terms.threshold, terms.base) == (Threshold.MAJORITY, ThresholdBase.PARTICIPATING)
-    leads = outcome.leader_votes == max(outcome.tallies.values())
-    is_surprise = leads and outcome.verdict is Verdict.NOT_ADOPTED
-    return not is_ordinary or is_surprise or _count_empty_seats(result) > 0
+    is_ordinary = (
+        terms.threshold is Threshold.MAJORITY and terms.base is ThresholdBase.PARTICIPATING
+    )
+    has_most_votes = outcome.leader_votes == max(outcome.tallies.values())
+    has_leader_failed = has_most_votes and outcome.verdict is Verdict.NOT_ADOPTED
+    return not is_ordinary or has_leader_failed or _count_empty_seats(result) > 0
