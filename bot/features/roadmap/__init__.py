@@ -1,0 +1,20 @@
+"""The road map: action items, milestones and the reports on them.
+
+An action item says who does what by when. A milestone is an action item that has a phase of the
+cluster's road map, or belongs to a joint project. An ordinary item is done when all its owners have
+reported; a milestone stays open until staff or a decision close it.
+
+* `models`, `rules`: the records, the template of the road map, and what counts as news.
+* `callbacks`, `policies`, `forms`: buttons, access and questions.
+* `labels`, `views`, `chart`: texts, tables, messages and the Gantt chart.
+* `news`: the job that tells people what has changed.
+* `lifecycle`: publishing, closing and reopening, which minutes and decisions also do.
+* `services`, `handlers`: what users do, and the routes.
+
+People are told of differences, not of events. An item stores what they last heard of it, and a job
+sends whatever has changed since. A day's changes to milestones thus make one message, and a change
+that was undone makes none.
+
+The assembly imports this package, and not the other way round. Giving action items under an agenda
+item is therefore in `bot.features.assembly.action_items`.
+"""

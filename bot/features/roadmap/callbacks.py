@@ -39,7 +39,7 @@ class ShowActionItem(Callback, tag="act"):
 
 
 class ShowActionItems(Callback, tag="acts"):
-    """Those of an agenda item. The assembly handles it."""
+    """List the action items of an agenda item. Its handler is in the assembly."""
 
     agenda_item_id: int
 
@@ -61,7 +61,7 @@ class SetOwner(Callback, tag="actwho"):
 class SetDue(Callback, tag="actdue"):
     action_item_id: int
     day: Day
-    """A page fills it in; see `Choice.date_button`."""
+    """The new due date, which a page fills in; see `Choice.date_button`."""
 
 
 class NewReport(Callback, tag="repnew"):

@@ -5,8 +5,10 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import replace
 from datetime import date
+from enum import StrEnum
 
-from bot.features.roadmap.models import ActionItem, Phase
+from bot.features.roadmap.labels import PHASE_LABELS
+from bot.features.roadmap.models import ActionItem, Phase, Report
 from bot.features.roadmap.rules import TemplateRole
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -29,35 +31,63 @@ MAX_TEXT_CHARS = 500
 MAX_RESULT_CHARS = 1000
 MAX_REPORT_CHARS = 3000
 
-TEXT, DUE, RESULT, PHASE = "action_text", "action_due", "action_result", "action_phase"
-ASSIGNEE, ORGANISATION, PERSON = "action_for", "action_organisation", "action_person"
+TEXT = "action_text"
+DUE = "action_due"
+RESULT = "action_result"
+PHASE = "action_phase"
+ASSIGNEE = "action_for"
+ORGANISATION = "action_organisation"
+PERSON = "action_person"
 DONE_ON = "action_done_on"
-REPORT_TEXT, REPORT_FILES = "report_text", "report_files"
+
+REPORT_TEXT = "report_text"
+REPORT_FILES = "report_files"
 ASSEMBLY_DATE = "template_date"
-TEMPLATE_OWNERS = tuple(f"template_{role}" for role in TemplateRole)
+TEMPLATE_OWNERS = {
+    TemplateRole.HOST: "template_host",
+    TemplateRole.CENTRE: "template_centre",
+    TemplateRole.AUTHORITY: "template_authority",
+}
+"""The keys of the questions that ask which organisation has each role."""
 
 _PHASES = (None, *Phase)
-"""The index is the option of the picker."""
+"""The options of the picker of phases, whose answer is an index into this tuple."""
+
+
+class AssigneeKind(StrEnum):
+    """The answers to the question ASSIGNEE."""
+
+    ORGANISATION = "organisation"
+    PERSON = "person"
+    EVERYBODY = "everybody"
+    STAFF = "staff"
 
 
 def _list_phases(context: Context) -> dict[int, str]:
-    labels = (Text(f"phase-{phase or 'none'}") for phase in _PHASES)
-    return {index: in_user_language(context, label) for index, label in enumerate(labels)}
+    options = {}
+    for index, phase in enumerate(_PHASES):
+        label = PHASE_LABELS[phase] if phase else Text("phase-none")
+        options[index] = in_user_language(context, label)
+    return options
 
 
 def _list_people(context: Context) -> dict[int, str]:
     """Return {person id: name} of the staff and of those who act for a participant, by name."""
-    acting = [each for each in context.store.listings.list_of_participants() if not each.is_contact]
-    names = {each.person_id: each.name for each in acting if each.name}
-    staff = context.store.organisers.list_all()
-    names |= {each.person_id: each.name for each in staff if each.name}
+    names = {}
+    for listing in context.store.listings.list_of_participants():
+        if listing.name and not listing.is_contact:
+            names[listing.person_id] = listing.name
+    for organiser in context.store.organisers.list_all():
+        if organiser.name:
+            names[organiser.person_id] = organiser.name
     return dict(sorted(names.items(), key=lambda pair: pair[1]))
 
 
 def _parse_any_date(text: str, context: ParseContext) -> str:
     """Accept a past date too, if it has a year. One without means its next occurrence."""
     with suppress(Refusal):
-        if (day := parse_document_date(text, context.today)) < context.today:
+        day = parse_document_date(text, context.today)
+        if day < context.today:
             return day.isoformat()
     return questions.parse_future_date_answer(text, context)
 
@@ -73,22 +103,23 @@ def _any_date_question(key: str) -> Question:
     return replace(questions.future_date_question(key), parse=_parse_any_date)
 
 
+def _is_for_organisation(answers: Answers) -> bool:
+    return answers.get(ASSIGNEE) == AssigneeKind.ORGANISATION
+
+
+def _is_for_person(answers: Answers) -> bool:
+    return answers.get(ASSIGNEE) == AssigneeKind.PERSON
+
+
 # A new owner or date is always told, but by `bot.features.roadmap.news`, which joins several items.
 DUE_QUESTION = replace(_any_date_question(DUE), tell=Tell.NEVER)
 _QUESTIONS = (
     questions.text_question(TEXT, line_parser(MAX_TEXT_CHARS)),
     questions.choice_question(
-        ASSIGNEE, ("organisation", "person", "everybody", "staff"), tell=Tell.NEVER
+        ASSIGNEE, tuple(kind.value for kind in AssigneeKind), tell=Tell.NEVER
     ),
-    questions.pick_organisation(
-        ORGANISATION, when=lambda answers: answers.get(ASSIGNEE) == "organisation", tell=Tell.NEVER
-    ),
-    questions.pick(
-        PERSON,
-        options=_list_people,
-        when=lambda answers: answers.get(ASSIGNEE) == "person",
-        tell=Tell.NEVER,
-    ),
+    questions.pick_organisation(ORGANISATION, when=_is_for_organisation, tell=Tell.NEVER),
+    questions.pick(PERSON, options=_list_people, when=_is_for_person, tell=Tell.NEVER),
     DUE_QUESTION,
     replace(
         questions.text_question(
@@ -106,7 +137,7 @@ ITEM_FORM = Form(
         Question(DONE_ON, _parse_done_on, widget=Widget.DATE, display=date.fromisoformat),
     ),
 )
-"""Its last question is only for editing an item that is done."""
+"""The form of the road map. Its last question is only for editing an item that is done."""
 MEETING_ITEM_FORM = Form("meeting_action_item", _QUESTIONS)
 PROJECT_MILESTONE_FORM = Form("project_milestone", _QUESTIONS)
 REPORT_FORM = Form(
@@ -119,7 +150,7 @@ TEMPLATE_FORM = Form(
         _any_date_question(ASSEMBLY_DATE),
         *(
             replace(questions.pick_organisation(key, optional=True), default=None)
-            for key in TEMPLATE_OWNERS
+            for key in TEMPLATE_OWNERS.values()
         ),
     ),
 )
@@ -128,51 +159,81 @@ TEMPLATE_FORM = Form(
 def answers_for_everybody(text: str, result: str, code: str) -> Answers:
     """Return the answers of an action item for all participants, but for its date."""
     no_phase = str(_PHASES.index(None))
-    return {TEXT: text, RESULT: result, ASSIGNEE: "everybody", PHASE: no_phase, PRESET_KEY: code}
+    return {
+        TEXT: text,
+        RESULT: result,
+        ASSIGNEE: AssigneeKind.EVERYBODY.value,
+        PHASE: no_phase,
+        PRESET_KEY: code,
+    }
 
 
-def _assignee_kind(item: ActionItem) -> str:
+def _assignee_kind(item: ActionItem) -> AssigneeKind:
     if item.person_id:
-        return "person"
+        return AssigneeKind.PERSON
     if item.organisation_id:
-        return "organisation"
-    return "everybody" if item.is_for_everybody else "staff"
+        return AssigneeKind.ORGANISATION
+    if item.is_for_everybody:
+        return AssigneeKind.EVERYBODY
+    return AssigneeKind.STAFF
 
 
 def to_answers(item: ActionItem) -> Answers:
-    """A project's milestone has no phase, and neither has an item that awaits the minutes."""
+    """Return the answers with which the form opens to edit an item.
+
+    The phase is left out for a project's milestone, and for an item that awaits the minutes.
+    """
     kind = _assignee_kind(item)
+    organisation = str(item.organisation_id) if kind is AssigneeKind.ORGANISATION else ""
     answers = {
         TEXT: item.text,
-        ASSIGNEE: kind,
-        ORGANISATION: str(item.organisation_id) if kind == "organisation" else "",
+        ASSIGNEE: kind.value,
+        ORGANISATION: organisation,
         PERSON: str(item.person_id or ""),
         DUE: item.due.isoformat(),
         RESULT: item.result or "",
     }
     if item.done_on:
         answers[DONE_ON] = item.done_on.isoformat()
-    has_phase = item.published_on and not item.project_id
-    return answers | {PHASE: str(_PHASES.index(item.phase))} if has_phase else answers
+    if item.published_on and not item.project_id:
+        answers[PHASE] = str(_PHASES.index(item.phase))
+    return answers
 
 
 def from_answers(context: Context, answers: Answers, old: ActionItem | None = None) -> ActionItem:
-    """Return a new or edited item, unsaved. A representative's is their organisation's too."""
-    kind, text, due = answers[ASSIGNEE], answers[TEXT], date.fromisoformat(answers[DUE])
-    person_id = int(answers[PERSON]) if kind == "person" else None
-    organisation_id = int(answers[ORGANISATION]) if kind == "organisation" else None
-    if old and person_id and person_id == old.person_id:
-        organisation_id = old.organisation_id
-    elif person_id:
-        organisation_id = next(iter(context.store.organisations.list_acting_ids(person_id)), None)
+    """Return a new or edited item, unsaved.
+
+    An item that is given to a representative belongs to their organisation too.
+    """
+    kind = answers[ASSIGNEE]
+    person_id = None
+    organisation_id = None
+    if kind == AssigneeKind.ORGANISATION:
+        organisation_id = int(answers[ORGANISATION])
+    elif kind == AssigneeKind.PERSON:
+        person_id = int(answers[PERSON])
+        if old and person_id == old.person_id:
+            organisation_id = old.organisation_id
+        else:
+            acting_ids = context.store.organisations.list_acting_ids(person_id)
+            organisation_id = next(iter(acting_ids), None)
+
+    text = answers[TEXT]
+    due = date.fromisoformat(answers[DUE])
+    done_on = date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None
+    item = old or ActionItem(text=text, due=due, code=answers.get(PRESET_KEY))
     return replace(
-        old or ActionItem(text=text, due=due, code=answers.get(PRESET_KEY)),
+        item,
         text=text,
         due=due,
-        done_on=date.fromisoformat(answers[DONE_ON]) if DONE_ON in answers else None,
+        done_on=done_on,
         result=answers.get(RESULT) or None,
         phase=_PHASES[int(answers.get(PHASE, 0))],
         person_id=person_id,
         organisation_id=organisation_id,
-        is_for_everybody=kind == "everybody",
+        is_for_everybody=kind == AssigneeKind.EVERYBODY,
     )
+
+
+def report_to_answers(report: Report) -> Answers:
+    return {REPORT_TEXT: report.html, REPORT_FILES: report.files}

@@ -11,6 +11,7 @@ from bot.features.home.views import menu_button
 from bot.features.roadmap import callbacks, forms, lifecycle, news, policies, rules, services, views
 from bot.features.roadmap.callbacks import Place
 from bot.features.roadmap.chart import gantt_chart
+from bot.features.roadmap.labels import STAGE_LABELS
 from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.feature import Feature, Task
@@ -34,6 +35,7 @@ from bot.framework.records.responses import OVERDUE_TASK_TTL
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Block,
     Button,
     Facts,
     Heading,
@@ -42,7 +44,6 @@ from bot.framework.screen import (
     Screen,
     Table,
     Text,
-    Value,
     screen,
 )
 from bot.lib.refusal import Refusal
@@ -50,12 +51,22 @@ from bot.lib.reports import spreadsheet_writer
 
 MAX_NEXT_MILESTONES = 3
 CLOSED_ITEMS_SHOWN_FOR = timedelta(days=60)
-"""After its due date. Then its meeting and the search lead to it. A done milestone stays."""
+"""How long after its due date a closed item stays on the road map.
+
+After that, its meeting and the search lead to it. A milestone that is done always stays.
+"""
 
 
 def _list_editable(request: Request, item: ActionItem) -> Collection[str]:
-    """Only staff make an item a milestone."""
-    return forms.to_answers(item).keys() - (() if request.actor.is_organiser else {forms.PHASE})
+    """Return the keys of the questions that the user may answer. Only staff can set a phase."""
+    keys = set(forms.to_answers(item))
+    if not request.actor.is_organiser:
+        keys.discard(forms.PHASE)
+    return keys
+
+
+def _audience(context: Context, item: ActionItem) -> Audience:
+    return Audience(news.list_owner_ids(context, item))
 
 
 def _show_parent(item: ActionItem) -> callbacks.ShowActionItems | callbacks.ShowRoadmap:
@@ -84,7 +95,7 @@ ACTION_ITEM = RecordType[ActionItem](
         is_relied_on=services.is_relied_on,
         cancel=services.cancel,
     ),
-    messages=Messages(audience=lambda context, item: Audience(news.list_owner_ids(context, item))),
+    messages=Messages(audience=_audience),
     responding=Responding(
         answered_label="reports",
         entry_button=views.entry_button,
@@ -102,10 +113,7 @@ REPORT = RecordType[Report](
     editing=Editing(
         permission=Permission.REPRESENT,
         form=forms.REPORT_FORM,
-        to_answers=lambda report: {
-            forms.REPORT_TEXT: report.html,
-            forms.REPORT_FILES: report.files,
-        },
+        to_answers=forms.report_to_answers,
         save=services.save_report,
     ),
     removal=Removal(delete=services.delete_report),
@@ -127,35 +135,47 @@ routes.job(news.JOB)(news.tell)
     menu=("menu-roadmap", 3),
 )
 def show_roadmap(request: Request) -> Screen:
-    today, is_staff = request.today, request.actor.is_organiser
+    today = request.today
+    is_staff = request.actor.is_organiser
     items = rules.by_urgency(
         request.store.action_items.list_current(today - CLOSED_ITEMS_SHOWN_FOR)
     )
-    items = [item for item in items if is_staff or item.state is not State.CANCELLED]
+    if not is_staff:
+        items = [item for item in items if item.state is not State.CANCELLED]
     milestones = [item for item in items if item.is_milestone]
-    standing = [item for item in milestones if item.state is not State.CANCELLED]
-    others = [item for item in items if not item.is_milestone]
-    build_table = partial(views.item_table, today=today)
+    other_items = [item for item in items if not item.is_milestone]
+    uncancelled = [item for item in milestones if item.state is not State.CANCELLED]
+
     if is_staff:
         participants = list_participants(request)
-        build_table = partial(views.editable_table, today=today, participants=participants)
-    new = Button(Text("roadmap-new"), callbacks.NewRoadmapItem())
-    from_template = list(filter(rules.is_from_template, standing))
-    template_label = Text("roadmap-redate" if from_template else "roadmap-template")
-    template = Button(template_label, callbacks.ApplyTemplate())
-    return screen(
-        Heading(Text("menu-roadmap")),
-        views.progress_facts(standing, today) if standing else Text("roadmap-empty"),
-        gantt_chart(standing, today) if standing else None,
-        replace(build_table(milestones), caption=Text("roadmap-milestones")),
-        replace(build_table(others), caption=Text("roadmap-action-items")),
-        buttons=[
-            new if is_staff else None,
-            template if is_staff and all(item.is_open for item in from_template) else None,
-            menu_button(),
-        ],
-        source=callbacks.ShowRoadmap(),
-    )
+        milestone_table = views.editable_table(milestones, today, participants)
+        other_table = views.editable_table(other_items, today, participants)
+    else:
+        milestone_table = views.item_table(milestones, today)
+        other_table = views.item_table(other_items, today)
+
+    blocks: list[Block] = [Heading(Text("menu-roadmap"))]
+    if uncancelled:
+        blocks.append(views.progress_facts(uncancelled, today))
+        blocks.append(gantt_chart(uncancelled, today))
+    else:
+        blocks.append(Text("roadmap-empty"))
+    blocks.append(replace(milestone_table, caption=Text("roadmap-milestones")))
+    blocks.append(replace(other_table, caption=Text("roadmap-action-items")))
+
+    buttons = _staff_buttons(uncancelled) if is_staff else []
+    return screen(*blocks, buttons=[*buttons, menu_button()], source=callbacks.ShowRoadmap())
+
+
+def _staff_buttons(milestones: Sequence[ActionItem]) -> list[Button]:
+    """Return the buttons that add an item, and that apply the template or move its dates."""
+    buttons = [Button(Text("roadmap-new"), callbacks.NewRoadmapItem())]
+    from_template = [item for item in milestones if rules.is_from_template(item)]
+    if not from_template:
+        buttons.append(Button(Text("roadmap-template"), callbacks.ApplyTemplate()))
+    elif all(item.is_open for item in from_template):
+        buttons.append(Button(Text("roadmap-redate"), callbacks.ApplyTemplate()))
+    return buttons
 
 
 @routes.page(
@@ -181,15 +201,23 @@ def show_progress(request: Request) -> Screen:
 
 
 def _list_from_template(request: Request) -> list[ActionItem]:
-    """Raise Refusal once one of them is done: their dates are no longer an estimate."""
-    items = list(filter(rules.is_from_template, request.store.action_items.list_milestones()))
+    """Return the milestones that were made from the template.
+
+    Raises:
+        Refusal: If one of them is done, since their dates are then no longer an estimate.
+    """
+    milestones = request.store.action_items.list_milestones()
+    items = [item for item in milestones if rules.is_from_template(item)]
     if not all(item.is_open for item in items):
         raise Refusal("roadmap-has-template")
     return items
 
 
 def _initial_template_answers(request: Request) -> Answers:
-    return {HIDDEN_KEY: " ".join(forms.TEMPLATE_OWNERS)} if _list_from_template(request) else {}
+    """Hide the questions about owners if the form will only move the dates."""
+    if _list_from_template(request):
+        return {HIDDEN_KEY: " ".join(forms.TEMPLATE_OWNERS.values())}
+    return {}
 
 
 @routes.form(
@@ -205,8 +233,8 @@ def submit_template(request: Request, answers: Answers) -> Screen:
     else:
         services.apply_template(request, answers)
     milestones = request.store.action_items.list_milestones()
-    past = sum(rules.is_from_template(item) and item.is_backdated for item in milestones)
-    return show_roadmap(request).prepend(Text.of("roadmap-template-applied", past=past))
+    backdated_count = sum(rules.is_from_template(item) and item.is_backdated for item in milestones)
+    return show_roadmap(request).prepend(Text.of("roadmap-template-applied", past=backdated_count))
 
 
 @routes.form(
@@ -223,8 +251,14 @@ def submit_item(request: Request, answers: Answers) -> Screen:
 def set_owner(request: Request, action_item: ActionItem, option: int) -> Screen:
     if option and option not in list_participants(request):
         raise Refusal("button-expired")
-    answers = {forms.ASSIGNEE: "organisation", forms.ORGANISATION: str(option)}
-    editing.edit_record(request, action_item, answers if option else {forms.ASSIGNEE: "staff"})
+    if option:
+        answers = {
+            forms.ASSIGNEE: forms.AssigneeKind.ORGANISATION.value,
+            forms.ORGANISATION: str(option),
+        }
+    else:
+        answers = {forms.ASSIGNEE: forms.AssigneeKind.STAFF.value}
+    editing.edit_record(request, action_item, answers)
     return show_roadmap(request).prepend(Text("record-saved"))
 
 
@@ -246,30 +280,19 @@ def set_due(request: Request, action_item: ActionItem, day: callbacks.Day) -> Sc
     allows_email_link=True,
 )
 def show_action_item(request: Request, action_item: ActionItem) -> Screen:
-    item, repository, is_staff = action_item, request.store.action_items, request.actor.is_organiser
-    own_ids = {organisation.id for organisation in request.list_own_organisations()}
-    reports = [
-        report
-        for report in repository.list_reports(item.id)
-        if request.has_permission(Permission.READ)
-        and policies.may_read_report(request, item, report, own_ids)
-    ]
-    decision = repository.find_citation(item.decision_id) if item.decision_id else None
-    facts: dict[str, Value] = {
-        "action-state": views.status(item, request.today),
-        "action-who": views.assignee_text(item),
-        "label-action_due": item.due,
-        "label-action_done_on": item.done_on,
-        "action-decision": Text.of(
-            "decision-number", number=str(decision.number), on=decision.decided_on
-        )
-        if decision
-        else None,
-        "label-action_phase": views.phase_text(item),
-        "label-action_result": item.result,
-    }
+    item = action_item
+    reports = _list_readable_reports(request, item)
+    decision = None
+    if item.decision_id:
+        decision = request.store.action_items.find_citation(item.decision_id)
+
+    blocks: list[Block] = [views.item_facts(item, decision, request.today)]
+    if not item.published_on:
+        blocks.append(Text("action-told-with-minutes"))
+    blocks.append(_report_table(request, reports))
+
     buttons = _report_buttons(request, item)
-    if is_staff and item.published_on:
+    if request.actor.is_organiser and item.published_on:
         buttons += views.state_buttons(item, Place.CARD)
     if decision:
         ballot = request.app.features.record_types["ballot"].show(decision.ballot_id)
@@ -277,26 +300,38 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     if item.project_id:
         project = request.app.features.record_types["project"].show(item.project_id)
         buttons.append(Button(Text("action-open-project"), project))
-    return card(
-        request,
-        item,
-        Facts(facts),
-        None if item.published_on else Text("action-told-with-minutes"),
-        _report_table(request, reports),
-        buttons=buttons,
-        has_progress=item.is_open and not (item.is_reported or item.is_backdated),
-    )
+
+    awaits_reports = item.is_open and not item.is_reported and not item.is_backdated
+    return card(request, item, *blocks, buttons=buttons, has_progress=awaits_reports)
+
+
+def _list_readable_reports(request: Request, item: ActionItem) -> list[Report]:
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    reports = request.store.action_items.list_reports(item.id)
+    if not request.has_permission(Permission.READ):  # a guest of the item's meeting
+        return []
+    return [
+        report for report in reports if policies.may_read_report(request, item, report, own_ids)
+    ]
 
 
 def _report_buttons(request: Request, item: ActionItem) -> list[Button]:
+    """Return the buttons with which an owner reports, or staff enter an owner's report."""
     if not item.is_open or item.is_reported:
         return []
-    owner_ids, button = news.list_owner_ids(request, item), views.report_button(item)
-    if {*owner_ids} & {*request.list_acting_ids()}:
+    owner_ids = news.list_owner_ids(request, item)
+    if set(owner_ids).intersection(request.list_acting_ids()):
+        report = views.report_button(item)
+        # Another feature may have a button that does the very thing which the item asks for.
         action = request.app.features.action_item_buttons.get(item.code or "")
-        return [action, button] if action else [button.as_primary()]
+        if action:
+            return [action, report]
+        return [report.as_primary()]
     if owner_ids and request.actor.is_organiser:
-        entry = views.report_button(item, item.organisation_id or 0)
+        if item.organisation_id is None:
+            entry = views.report_button(item)
+        else:
+            entry = views.report_button(item, item.organisation_id)
         return [replace(entry, label=Text("report-enter"))]
     return []
 
@@ -310,7 +345,10 @@ def _report_table(request: Request, reports: Sequence[Report]) -> Table[Report]:
 
 
 def show_place(request: Request, action_item: ActionItem, place: Place) -> Screen:
-    return show_roadmap(request) if place is Place.TABLE else show_action_item(request, action_item)
+    """Return the screen that a button was on."""
+    if place is Place.TABLE:
+        return show_roadmap(request)
+    return show_action_item(request, action_item)
 
 
 @routes.button(callbacks.SetDone, refresh=show_place)
@@ -322,11 +360,13 @@ def set_done(request: Request, action_item: ActionItem, enabled: int, place: Pla
     else:
         lifecycle.reopen(request, action_item)
     item = ACTION_ITEM.get(request, action_item.id)
-    is_announced = item.state is State.DONE and item.is_milestone and not item.is_backdated
-    receipt = Text("action-will-be-announced" if is_announced else "record-saved")
-    is_late = item.done_on is not None and item.due < item.done_on
-    hint = [Text.of("action-done-late", day=item.done_on)] if is_late else []
-    return show_place(request, item, place).prepend(receipt, *hint)
+    if item.state is State.DONE and item.is_milestone and not item.is_backdated:
+        receipt = [Text("action-will-be-announced")]
+    else:
+        receipt = [Text("record-saved")]
+    if item.done_on is not None and item.due < item.done_on:
+        receipt.append(Text.of("action-done-late", day=item.done_on))
+    return show_place(request, item, place).prepend(*receipt)
 
 
 # Reports
@@ -345,20 +385,19 @@ def submit_report(
     files = tuple(answers[forms.REPORT_FILES].split())
     reply = Reply(answers[forms.REPORT_TEXT], files, request.now)
     report = services.add_report(request, action_item, acting_for, reply)
-    shown = editing.created(request, REPORT, report.id)
-    return shown.prepend(Text("report-to-confirm" if action_item.is_milestone else "report-saved"))
+    receipt = Text("report-to-confirm") if action_item.is_milestone else Text("report-saved")
+    return editing.created(request, REPORT, report.id).prepend(receipt)
 
 
 @routes.page(callbacks.ShowReport, permission=Permission.READ, path="/reports/{}")
 def show_report(request: Request, report: Report) -> Screen:
     item = ACTION_ITEM.get(request, report.action_item_id)
-    return card(
-        request,
-        report,
-        Facts({"action-what": item.text, "report-at": report.at}),
-        Text.of("as-is", text=Markup(report.html)) if report.html else None,
-        Text("report-is-entered") if report.is_entered else None,
-    )
+    blocks: list[Block] = [Facts({"action-what": item.text, "report-at": report.at})]
+    if report.html:
+        blocks.append(Text.of("as-is", text=Markup(report.html)))
+    if report.is_entered:
+        blocks.append(Text("report-is-entered"))
+    return card(request, report, *blocks)
 
 
 def list_tasks(request: Request) -> list[Task]:
@@ -368,36 +407,38 @@ def list_tasks(request: Request) -> list[Task]:
     tasks = []
     for item in request.store.action_items.list_open():
         button = Button(Text("record-open"), callbacks.ShowActionItem(item.id))
-        is_own = item.is_for_staff and (
-            item.person_id in {None, request.actor.id} or item.stage(request.today) is Stage.OVERDUE
-        )
-        is_forgotten = lifecycle.deadline(request, item) < request.now - OVERDUE_TASK_TTL
-        if item.is_reported or item.is_backdated or item.has_owner_left or is_forgotten:
-            unattended = "task-owner-left" if item.has_owner_left else "task-unattended"
-            key = "task-reported" if item.is_reported else unattended
-            tasks.append(Task(None, Text.of(key, text=item.text), button))
-        elif is_own:
-            text = Text.of("as-is", text=item.text)
-            tasks.append(Task(lifecycle.deadline(request, item), text, button))
+        deadline = lifecycle.deadline(request, item)
+        is_forgotten = deadline < request.now - OVERDUE_TASK_TTL
+        if item.is_reported:
+            tasks.append(Task(None, Text.of("task-reported", text=item.text), button))
+        elif item.has_owner_left:
+            tasks.append(Task(None, Text.of("task-owner-left", text=item.text), button))
+        elif item.is_backdated or is_forgotten:
+            tasks.append(Task(None, Text.of("task-unattended", text=item.text), button))
+        elif _is_for_this_organiser(request, item):
+            tasks.append(Task(deadline, Text.of("as-is", text=item.text), button))
     return tasks
 
 
+def _is_for_this_organiser(request: Request, item: ActionItem) -> bool:
+    """Return whether it is the user's or all the staff's, or a colleague's and overdue."""
+    if not item.is_for_staff:
+        return False
+    return item.person_id in {None, request.actor.id} or item.stage(request.today) is Stage.OVERDUE
+
+
 def export_roadmap(context: Context, language: Language) -> spreadsheet_writer.Table:
+    """Return the spreadsheet of the milestones."""
     translate = partial(context.app.renderer.translator.to_plain_text, language=language)
-    rows = tuple(
-        (
-            item.text,
-            item.due,
-            translate(Text(f"action-stage-{item.stage(context.today)}")),
-            translate(views.assignee_text(item)),
-            translate(Text.of("as-is", text=views.phase_text(item))),
-            item.done_on,
-        )
-        for item in context.store.action_items.list_milestones()
-    )
+    rows = []
+    for item in context.store.action_items.list_milestones():
+        stage = translate(STAGE_LABELS[item.stage(context.today)])
+        assignee = translate(views.assignee_text(item))
+        phase = translate(Text.of("as-is", text=views.phase_text(item)))
+        rows.append((item.text, item.due, stage, assignee, phase, item.done_on))
     headers = tuple(translate(Text(key)) for key in (*views.COLUMNS, "label-action_done_on"))
     title = translate(Text("table-roadmap"))
-    return spreadsheet_writer.Table(title, headers, rows, context.local_now)
+    return spreadsheet_writer.Table(title, headers, tuple(rows), context.local_now)
 
 
 FEATURE = routes.feature(

@@ -19,9 +19,18 @@ def deadline(context: Context, item: ActionItem) -> datetime:
 
 
 def save(context: Context, item: ActionItem, *, is_new: bool = False) -> ActionItem:
-    """Store an item, await the reports that it now needs, and have the change told."""
+    """Store an item, ask for the reports that it now needs, and schedule the news of the change.
+
+    Args:
+        is_new: Tell the assignees of an ordinary item at once, without waiting for corrections.
+
+    Returns:
+        The item as it now reads from the store, with its read-only fields.
+    """
     repository = context.store.action_items
-    author_id = None if item.decision_id else context.actor_id  # whoever signed it is told too
+    # The author of a change is not told of it. If a decision closed the item, there is no author,
+    # so whoever made that decision final is told like everybody else.
+    author_id = None if item.decision_id else context.actor_id
     repository.update(replace(item, changed_by=author_id or None))
     item = repository.get(item.id)
     if item.is_open and not item.is_backdated:

@@ -7,9 +7,12 @@ from datetime import date, datetime, timedelta
 from enum import StrEnum
 
 SOON = timedelta(days=7)
+"""How near its due date an item counts as due soon."""
 
 
 class Phase(StrEnum):
+    """The part of founding and running a cluster to which a milestone belongs."""
+
     INITIATION = "initiation"
     ASSEMBLY = "assembly"
     STRATEGY = "strategy"
@@ -20,6 +23,8 @@ class Phase(StrEnum):
 
 
 class State(StrEnum):
+    """The stored state of an action item. `Stage` adds what follows from its date and reports."""
+
     OPEN = "open"
     DONE = "done"
     CANCELLED = "cancelled"
@@ -47,9 +52,9 @@ class ActionItem:
     """What is expected, in more words."""
     organisation_id: int | None = None
     person_id: int | None = None
-    """Reads as None once they no longer act for the organisation, which then has the item."""
+    """The assignee. It reads as None once they have left the organisation, which keeps the item."""
     is_for_everybody: bool = False
-    """Each member of the meeting's body, or else each participant, reports for itself."""
+    """Whether each member of the meeting's body, or else each participant, reports for itself."""
     phase: Phase | None = None
     project_id: int | None = None
     has_owner_left_project: bool = False
@@ -61,18 +66,21 @@ class ActionItem:
     decision_id: int | None = None
     """The decision that completed it."""
     published_on: date | None = None
-    """None while only those who run its meeting see it, until the minutes are issued."""
+    """The day it became visible; None while it waits for the minutes of its meeting."""
 
     is_assignee_notified: bool = False
+    """Whether its present assignees have been told that it is theirs."""
     notified_stage: Stage | None = None
-    """With `notified_due`, what people last heard. Their next message tells the difference."""
+    """The stage of which people last heard. Their next message tells the difference."""
     notified_due: date | None = None
+    """The due date of which people last heard."""
     changed_by: int | None = None
     """Who made the last change, and so need not hear of it."""
 
     body_id: int | None = None
-    """That of its meeting. Read only, like the fields below."""
+    """The id of its meeting's body. Read only, like the fields below."""
     organisation: str | None = None
+    """The name of its organisation."""
     person: str | None = None
     """The name of the person to whom it was given, even if they have left since."""
     project: str | None = None
@@ -110,7 +118,9 @@ class ActionItem:
             return Stage.REPORTED
         if self.due < today:
             return Stage.OVERDUE
-        return Stage.SOON if self.due <= today + SOON else Stage.PLANNED
+        if self.due <= today + SOON:
+            return Stage.SOON
+        return Stage.PLANNED
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -121,14 +131,14 @@ class Report:
     action_item_id: int
     organisation_id: int
     html: str
-    """Sanitised Telegram HTML. Empty if a filed reply had only files."""
+    """The text, as sanitised Telegram HTML. Empty if a filed reply had only files."""
     files: str
-    """References, separated by spaces."""
+    """The references of its files, separated by spaces."""
     is_entered: bool
     """Whether staff entered it for the organisation."""
     at: datetime
     organisation: str = ""
-    """Read only."""
+    """The name of the organisation. Read only."""
 
 
 @dataclass(frozen=True)

@@ -23,8 +23,10 @@ from bot.framework.screen import Screen, Text, screen
 from bot.lib.work_calendar import QUIET_HOURS_END
 
 JOB = "notify of action items"
-MILESTONES, OTHER_ITEMS = "milestones", "other items"
-"""The keys of the job."""
+MILESTONES = "milestones"
+"""The key of the job that runs in the morning."""
+OTHER_ITEMS = "other items"
+"""The key of the job that runs soon after a change."""
 
 NEWS = MessageKind("roadmap news", is_bulk=True, keeps_old_values=True)
 WITHDRAWN = MessageKind("action item withdrawn", is_bulk=True)
@@ -32,6 +34,7 @@ ROADMAP = Subject("roadmap", 0)
 """The subject of a message about several items, which deleting one of them must not recall."""
 
 News = tuple[tuple[Event, ActionItem], ...]
+"""What one person is told in one message."""
 
 
 def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
@@ -41,7 +44,8 @@ def list_owner_ids(context: Context, item: ActionItem) -> list[int]:
     if item.organisation_id:
         return [item.organisation_id]
     if item.body_id:
-        return [each.organisation_id for each in context.store.bodies.list_members(item.body_id)]
+        members = context.store.bodies.list_members(item.body_id)
+        return [member.organisation_id for member in members]
     return list(list_participants(context))
 
 
@@ -53,7 +57,7 @@ def _list_assignee_ids(context: Context, item: ActionItem) -> set[int]:
 
 def _list_people_ids(context: Context, organisation_ids: Sequence[int]) -> set[int]:
     addressees = context.store.copies.list_addressees(Audience(organisation_ids))
-    return {each.person_id for each in addressees}
+    return {addressee.person_id for addressee in addressees}
 
 
 def schedule(context: Context, item: ActionItem, *, is_new: bool = False) -> None:
@@ -74,81 +78,102 @@ def _schedule_morning(context: Context) -> None:
 def tell(job: JobContext) -> None:
     """Send each person one message, and come back every morning while a milestone is ahead."""
     is_morning = job.key == MILESTONES
-    items = [
-        each for each in job.store.action_items.list_to_tell() if each.is_milestone == is_morning
-    ]
-    news_by_person = _collect(job, items)
-    build = cache(lambda news: _build_message(job, news))
-    key, send_at = job.app.new_ref(), job.app.calendar.next_sending_time(job.now)
+    candidates = job.store.action_items.list_to_tell()
+    items = [item for item in candidates if item.is_milestone == is_morning]
+    news_by_person = _collect_news(job, items)
+
+    @cache  # most people get the same news
+    def build_message(news: News) -> Screen:
+        return _build_message(job, news)
+
+    key = job.app.new_ref()
+    send_at = job.app.calendar.next_sending_time(job.now)
     notifications = []
-    for person in job.store.copies.list_addressees(Audience(person_ids=[*news_by_person])):
+    for person in job.store.copies.list_addressees(Audience(person_ids=list(news_by_person))):
         news = tuple(news_by_person[person.person_id])
-        about = news[0][1] if len(news) == 1 else ROADMAP
+        _event, first_item = news[0]
+        about = first_item if len(news) == 1 else ROADMAP
         notifications.append(
-            Notification(person, build(news), NEWS, key, not_before=send_at, about=about)
+            Notification(person, build_message(news), NEWS, key, not_before=send_at, about=about)
         )
     job.notify_each(notifications)
-    _mark_told(job, items)
+    _mark_notified(job, items)
+
     if is_morning and any(item.is_open and item.due >= job.today for item in items):
         _schedule_morning(job)
 
 
-def _collect(
+def _collect_news(
     context: Context, items: Sequence[ActionItem]
 ) -> dict[int, list[tuple[Event, ActionItem]]]:
     """Return {person id: what is new to them}, with at most one event for each item."""
-    everybody = cache(lambda: _list_people_ids(context, [*list_participants(context)]))
+
+    @cache
+    def list_everybody() -> set[int]:
+        return _list_people_ids(context, list(list_participants(context)))
+
     news = defaultdict(list)
     for item in items:
-        event, events = rules.find_event(item, context.today), {}
+        event = rules.find_event(item, context.today)
+        events_by_person = {}
         if event and rules.is_news_for_everybody(item, event):
-            events = dict.fromkeys(everybody(), event)
+            events_by_person = dict.fromkeys(list_everybody(), event)
         elif event is Event.DONE and item.notified_stage is Stage.REPORTED:
-            events = dict.fromkeys(context.store.organisers.list_ids(), event)
+            events_by_person = dict.fromkeys(context.store.organisers.list_ids(), event)
         elif event and item.is_assignee_notified:
-            events = _for_assignees(context, item, event)
-        if item.is_open and not (
-            item.is_assignee_notified or item.is_backdated or item.is_reported
-        ):
-            events |= dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED)
-        for person_id, own_event in events.items():
-            if person_id != item.changed_by or own_event in {Event.SOON, Event.OVERDUE}:
-                news[person_id].append((own_event, item))
+            events_by_person = _for_assignees(context, item, event)
+
+        awaits_report = item.is_open and not item.is_backdated and not item.is_reported
+        if awaits_report and not item.is_assignee_notified:
+            events_by_person |= dict.fromkeys(_list_assignee_ids(context, item), Event.ASSIGNED)
+
+        for person_id, person_event in events_by_person.items():
+            is_caused_by_time = person_event in {Event.SOON, Event.OVERDUE}
+            if person_id != item.changed_by or is_caused_by_time:
+                news[person_id].append((person_event, item))
     return news
 
 
 def _for_assignees(context: Context, item: ActionItem, event: Event) -> dict[int, Event]:
-    """Those who have reported on an item for everybody hear only of its cancellation."""
+    """Return {person id: event} for the assignees who should hear of an event.
+
+    Those who have already reported on an item for everybody hear only of its cancellation.
+    """
     if not item.is_for_everybody or event is Event.CANCELLED:
         return dict.fromkeys(_list_assignee_ids(context, item), event)
     responses = context.store.responses.list_for(Subject.of(item))
-    reported_ids = {each.organisation_id for each in responses if each.answered_at}
-    owing_ids = [id_ for id_ in list_owner_ids(context, item) if id_ not in reported_ids]
-    own_event = Event.CLOSED if event is Event.DONE else event
-    return dict.fromkeys(_list_people_ids(context, owing_ids), own_event)
+    reported_ids = {response.organisation_id for response in responses if response.answered_at}
+    owner_ids = list_owner_ids(context, item)
+    owing_ids = [owner_id for owner_id in owner_ids if owner_id not in reported_ids]
+    if event is Event.DONE:
+        event = Event.CLOSED
+    return dict.fromkeys(_list_people_ids(context, owing_ids), event)
 
 
 def _build_message(context: Context, news: News) -> Screen:
-    cancellations = (
-        context.store.changes.find(Subject.of(item), Action.CANCELLED)
-        for event, item in news
-        if event is Event.CANCELLED
-    )
-    reasons = dict.fromkeys(each.new_value for each in cancellations if each)
-    return views.news_message(news, *(Text.of("record-reason", reason=each) for each in reasons))
+    """Return the message with this news, and once each reason for a cancellation in it."""
+    reasons = []
+    for event, item in news:
+        if event is not Event.CANCELLED:
+            continue
+        cancellation = context.store.changes.find(Subject.of(item), Action.CANCELLED)
+        if cancellation and cancellation.new_value not in reasons:
+            reasons.append(cancellation.new_value)
+    reason_lines = [Text.of("record-reason", reason=reason) for reason in reasons]
+    return views.news_message(news, *reason_lines)
 
 
-def _mark_told(context: Context, items: Sequence[ActionItem]) -> None:
+def _mark_notified(context: Context, items: Sequence[ActionItem]) -> None:
     for item in items:
-        told = replace(
+        notified = replace(
             item,
             is_assignee_notified=not item.is_backdated,
             notified_stage=item.stage(context.today),
             notified_due=item.due,
         )
-        if told != item:
-            context.store.action_items.update(told)
-            copies.schedule_posts(context, told)
+        if notified != item:
+            context.store.action_items.update(notified)
+            copies.schedule_posts(context, notified)
 
 
 def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
@@ -162,23 +187,32 @@ def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
     for item in items:
         for person_id in _list_assignee_ids(context, item):
             by_person[person_id].append(item)
-    _mark_told(context, [item for item in items if item.notified_stage is None])
-    return {id_: views.news_paragraph(Event.ASSIGNED, own) for id_, own in by_person.items()}
+    _mark_notified(context, [item for item in items if item.notified_stage is None])
+    return {
+        person_id: views.news_paragraph(Event.ASSIGNED, assigned_items)
+        for person_id, assigned_items in by_person.items()
+    }
 
 
 def tell_withdrawn(context: Context, item: ActionItem, *, is_deleted: bool) -> None:
-    """Tell those who knew of it as theirs. A deleted text is not quoted: it may be the mistake."""
+    """Tell the assignees who knew of an open item that it was deleted or given to another.
+
+    The text of a deleted item is not quoted, since it may have been the mistake.
+    """
     if not (item.is_open and item.is_assignee_notified):
         return
-    text = Text.of("news-reassigned", text=item.text)
+    if is_deleted:
+        text = Text.of("news-deleted", due=item.notified_due)
+    else:
+        text = Text.of("news-reassigned", text=item.text)
+    about = ROADMAP if is_deleted else item
+    assignees = Audience(person_ids=_list_assignee_ids(context, item))
     context.notify_all(
-        context.store.copies.list_addressees(
-            Audience(person_ids=_list_assignee_ids(context, item))
-        ),
-        screen(Text.of("news-deleted", due=item.notified_due) if is_deleted else text),
+        context.store.copies.list_addressees(assignees),
+        screen(text),
         kind=WITHDRAWN,
         key=context.app.new_ref(),
-        about=ROADMAP if is_deleted else item,
+        about=about,
         exclude_id=context.actor_id,
         not_before=context.app.calendar.next_sending_time(context.now),
     )

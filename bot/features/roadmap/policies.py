@@ -10,17 +10,18 @@ from bot.framework.request import Request
 
 def _may_on_meeting(request: Request, permission: Permission, item: ActionItem) -> bool:
     """Apply the assembly's policy to the agenda item under which it was given."""
+    if item.agenda_item_id is None:
+        return False
     policy = request.app.features.policies["agenda_item"]
-    return item.agenda_item_id is not None and policy.only_if[permission].holds(
-        request, policy.load(request, item.agenda_item_id)
-    )
+    agenda_item = policy.load(request, item.agenda_item_id)
+    return policy.only_if[permission].holds(request, agenda_item)
 
 
 def _may_edit(request: Request, item: ActionItem) -> bool:
-    """Staff may, and the chair and the secretary of its meeting unless it is a milestone."""
-    return request.actor.is_organiser or (
-        not item.is_milestone and _may_on_meeting(request, Permission.RUN_MEETING, item)
-    )
+    """Let staff edit any item, and a meeting's chair and secretary its items but milestones."""
+    if request.actor.is_organiser:
+        return True
+    return not item.is_milestone and _may_on_meeting(request, Permission.RUN_MEETING, item)
 
 
 def _may_read(request: Request, item: ActionItem) -> bool:
@@ -31,14 +32,22 @@ def _may_read(request: Request, item: ActionItem) -> bool:
 
 
 def may_read_report(request: Request, item: ActionItem, report: Report, own_ids: set[int]) -> bool:
-    """All members read the report on a milestone; any other is for its authors and the staff."""
+    """Return whether the user may read a report on this item.
+
+    All members read the report of a milestone's single owner. Any other report is only for its
+    organisation and the staff.
+
+    Args:
+        own_ids: The ids of the user's organisations.
+    """
     is_public = item.is_milestone and not item.is_for_everybody
     return request.actor.is_organiser or is_public or report.organisation_id in own_ids
 
 
 def _may_open_report(request: Request, report: Report) -> bool:
     item = request.store.action_items.get(report.action_item_id)
-    return may_read_report(request, item, report, {o.id for o in request.list_own_organisations()})
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    return may_read_report(request, item, report, own_ids)
 
 
 def _may_edit_report(request: Request, report: Report) -> bool:

@@ -10,17 +10,14 @@ from enum import StrEnum
 from math import ceil
 
 from bot.features.roadmap.models import ActionItem, Phase, Stage
+from bot.lib.vocabulary.meetings import MILESTONE_CODES_BY_DOCUMENT_TITLE
 from bot.lib.work_calendar import WorkCalendar
 
 DEFAULT_DURATION = timedelta(days=14)
-ASSEMBLY_CODE, LEGAL_FORM_CODE = "assembly", "legal_form"
-_CODES_BY_DOCUMENT_TITLE = {
-    r"(проект )?устава?\b|(draft )?charter\b": "charter",
-    r"(проект )?соглашени[ея] (об участии|участников)": "agreement",
-    r"(cluster )?participation agreement": "agreement",
-    r"(проект )?(программ|стратеги)\w .*(развития|кластера)": "programme",
-    r"(cluster )?development (programme|strategy)": "programme",
-}
+"""The length of a bar in the chart if no earlier item shows when the work begins."""
+
+ASSEMBLY_CODE = "assembly"
+LEGAL_FORM_CODE = "legal_form"
 
 
 class TemplateRole(StrEnum):
@@ -33,8 +30,10 @@ class TemplateRole(StrEnum):
 
 @dataclass(frozen=True)
 class TemplateEntry:
+    """A typical milestone, dated from the day of the general assembly."""
+
     code: str
-    """Selects the messages `template-<code>` and `template-result-<code>`."""
+    """The name that its milestone keeps in `ActionItem.code`. It also selects the wording."""
     phase: Phase
     offset_days: int
     """The due date, in days after the general assembly."""
@@ -76,8 +75,10 @@ def is_from_template(item: ActionItem) -> bool:
 
 def find_document_code(title: str) -> str | None:
     """Return the entry of the template that asks for a document whose title starts like this."""
-    patterns = _CODES_BY_DOCUMENT_TITLE.items()
-    return next((code for start, code in patterns if re.match(start, title.casefold())), None)
+    for pattern, code in MILESTONE_CODES_BY_DOCUMENT_TITLE.items():
+        if re.match(pattern, title.casefold()):
+            return code
+    return None
 
 
 def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:
@@ -89,15 +90,22 @@ def by_urgency(items: Sequence[ActionItem]) -> list[ActionItem]:
 
 def start_date(item: ActionItem, items: Sequence[ActionItem]) -> date:
     """Return the due date before it in its phase or project, or assume DEFAULT_DURATION."""
-    related = (e for e in items if (e.phase, e.project_id) == (item.phase, item.project_id))
-    earlier = (each.due for each in related if each.due < item.due)
-    return max(earlier, default=item.due - DEFAULT_DURATION)
+    earlier_dates = []
+    for other in items:
+        is_related = other.phase == item.phase and other.project_id == item.project_id
+        if is_related and other.due < item.due:
+            earlier_dates.append(other.due)
+    return max(earlier_dates, default=item.due - DEFAULT_DURATION)
 
 
 def month_starts(first: date, last: date, *, limit: int) -> list[date]:
     """Return the first days of at most `limit` evenly spaced months, from that of `first`."""
-    months = range(first.year * 12 + first.month - 1, last.year * 12 + last.month)
-    return [date(month // 12, month % 12 + 1, 1) for month in months[:: ceil(len(months) / limit)]]
+    # Months are counted from January of the year 0, so that they form a plain range.
+    first_month = first.year * 12 + first.month - 1
+    last_month = last.year * 12 + last.month - 1
+    months = range(first_month, last_month + 1)
+    step = ceil(len(months) / limit)
+    return [date(month // 12, month % 12 + 1, 1) for month in months[::step]]
 
 
 class Event(StrEnum):
@@ -119,20 +127,27 @@ def find_event(item: ActionItem, today: date) -> Event | None:
 
     Only the cluster's own milestones announce their dates. Owners have their reminders.
     """
-    stage, told = item.stage(today), item.notified_stage
-    if item.is_backdated or told is None or stage is Stage.REPORTED:
+    stage = item.stage(today)
+    notified_stage = item.notified_stage
+    if item.is_backdated or notified_stage is None or stage is Stage.REPORTED:
         return None
     if not item.is_open:
-        return None if stage is told else Event(stage)
-    if told in {Stage.REPORTED, Stage.DONE, Stage.CANCELLED}:
+        return None if stage is notified_stage else Event(stage)
+    if notified_stage in {Stage.REPORTED, Stage.DONE, Stage.CANCELLED}:
         return Event.REOPENED
     if item.due != item.notified_due and stage is not Stage.OVERDUE:
         return Event.MOVED
-    return Event(stage) if item.phase and stage not in {told, Stage.PLANNED} else None
+    if item.phase and stage is not notified_stage and stage is not Stage.PLANNED:
+        return Event(stage)  # it is now due soon, or overdue
+    return None
 
 
 def is_news_for_everybody(item: ActionItem, event: Event) -> bool:
-    """Of a project's milestone, the others hear only that it was reached, or after all was not."""
+    """Return whether all participants hear of an event, and not only the item's assignees.
+
+    They hear of everything that happens to the cluster's own milestones, except a cancellation. Of
+    a project's milestone they hear only that it was reached, or was not reached after all.
+    """
     if event is Event.REOPENED:
         return item.is_milestone and item.notified_stage is Stage.DONE
     if event is Event.DONE:

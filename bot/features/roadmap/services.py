@@ -1,4 +1,4 @@
-"""Adding, changing and reporting on action items. Reminders are the platform's."""
+"""Adding, changing and reporting on action items. The framework sends the reminders."""
 
 from __future__ import annotations
 
@@ -18,6 +18,24 @@ from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 
+_TEMPLATE_TEXT_KEYS = {
+    "founding_decision": ("template-founding_decision", "template-result-founding_decision"),
+    "initiative_group": ("template-initiative_group", "template-result-initiative_group"),
+    "register": ("template-register", "template-result-register"),
+    "assembly": ("template-assembly", "template-result-assembly"),
+    "legal_form": ("template-legal_form", "template-result-legal_form"),
+    "cluster_map": ("template-cluster_map", "template-result-cluster_map"),
+    "project_selection": ("template-project_selection", "template-result-project_selection"),
+    "draft_programme": ("template-draft_programme", "template-result-draft_programme"),
+    "charter": ("template-charter", "template-result-charter"),
+    "agreement": ("template-agreement", "template-result-agreement"),
+    "founding_meeting": ("template-founding_meeting", "template-result-founding_meeting"),
+    "registration": ("template-registration", "template-result-registration"),
+    "programme": ("template-programme", "template-result-programme"),
+    "official_status": ("template-official_status", "template-result-official_status"),
+}
+"""The text and the expected result of each entry of `rules.TEMPLATE`, by its code."""
+
 
 def create(request: Request, item: ActionItem, *, is_published: bool = True) -> Screen:
     """Save a new item and return its card. Only its assignees will hear of it.
@@ -30,25 +48,24 @@ def create(request: Request, item: ActionItem, *, is_published: bool = True) -> 
         item = replace(
             item, published_on=request.today, notified_stage=stage, notified_due=item.due
         )
-    item = lifecycle.save(
-        request, replace(item, id=request.store.action_items.add(item)), is_new=True
-    )
+    item_id = request.store.action_items.add(item)
+    item = lifecycle.save(request, replace(item, id=item_id), is_new=True)
     return editing.created(request, type_of(request, item), item.id)
 
 
 def apply_template(request: Request, answers: Answers) -> None:
     """Add the template's milestones, all open and worded in the cluster's language."""
-    day, translate = (
-        date.fromisoformat(answers[forms.ASSEMBLY_DATE]),
-        request.app.in_default_language,
-    )
+    day = date.fromisoformat(answers[forms.ASSEMBLY_DATE])
+    translate = request.app.in_default_language
     for entry in rules.TEMPLATE:
-        owner = answers.get(f"template_{entry.role}")
+        text_key, result_key = _TEMPLATE_TEXT_KEYS[entry.code]
+        owner = answers.get(forms.TEMPLATE_OWNERS[entry.role])
+        owner_id = int(owner) if owner else None
         milestone = ActionItem(
-            text=translate(Text(f"template-{entry.code}")),
-            result=translate(Text(f"template-result-{entry.code}")),
+            text=translate(Text(text_key)),
+            result=translate(Text(result_key)),
             due=rules.template_due_date(entry, day, request.app.calendar),
-            organisation_id=int(owner) if owner else None,
+            organisation_id=owner_id,
             phase=entry.phase,
             code=entry.code,
         )
@@ -71,6 +88,7 @@ def redate_template(request: Request, items: Sequence[ActionItem], answers: Answ
 
 
 def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
+    """Save an edited item. Former assignees are told, and a new owner is asked for a report."""
     new = forms.from_answers(request, answers, old)
     has_same_owner = (
         new.organisation_id == old.organisation_id and new.is_for_everybody == old.is_for_everybody
@@ -92,10 +110,13 @@ def save_edit(request: Request, old: ActionItem, answers: Answers) -> None:
 def mark_done(request: Request, item: ActionItem) -> None:
     """Close an item today, or on its date if staff gave that date for something in the past."""
     changes = request.store.changes.list_for(Subject.of(item))
-    is_estimate = item.code not in {None, rules.ASSEMBLY_CODE} and not any(
-        change.field == forms.DUE for change in changes
-    )
-    lifecycle.close(request, item, day=item.due if item.is_backdated and not is_estimate else None)
+    was_date_edited = any(change.field == forms.DUE for change in changes)
+    # The template only guesses its dates, apart from that of the assembly, which staff typed.
+    is_date_estimated = item.code not in {None, rules.ASSEMBLY_CODE} and not was_date_edited
+    if item.is_backdated and not is_date_estimated:
+        lifecycle.close(request, item, day=item.due)
+    else:
+        lifecycle.close(request, item)
 
 
 def is_relied_on(context: Context, item: ActionItem) -> bool:
@@ -118,8 +139,10 @@ def cancel(request: Request, item: ActionItem, _reason: str) -> None:
 
 def list_reporting_ids(context: Context, action_item: ActionItem) -> list[int]:
     """Return the organisations that may report now; refuse if it is done or cancelled."""
-    if not action_item.is_open:
-        raise Refusal(f"action-is-{action_item.state}")
+    if action_item.state is State.DONE:
+        raise Refusal("action-is-done")
+    if action_item.state is State.CANCELLED:
+        raise Refusal("action-is-cancelled")
     return news.list_owner_ids(context, action_item)
 
 
@@ -139,7 +162,10 @@ def add_report(request: Request, item: ActionItem, acting_for: ActingFor, reply:
 
 
 def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> None:
-    """Note that an organisation has done its part. The last closes an item, but no milestone."""
+    """Note that an organisation has done its part.
+
+    The last missing report closes an ordinary item. A milestone waits for staff to confirm it.
+    """
     repository = request.store.action_items
     responses.mark_answered(request, item, acting_for)
     item = repository.get(item.id)
@@ -153,9 +179,10 @@ def mark_reported(request: Request, item: ActionItem, acting_for: ActingFor) -> 
 
 
 def list_filing_options(context: Context, item: ActionItem) -> dict[int, Text]:
-    return (
-        {1: Text("report-file-as")} if item.is_open and news.list_owner_ids(context, item) else {}
-    )
+    """Return the answers as which staff can file a reply from the inbox, by option number."""
+    if item.is_open and news.list_owner_ids(context, item):
+        return {1: Text("report-file-as")}
+    return {}
 
 
 def file_reply(
@@ -179,19 +206,27 @@ def save_report(request: Request, report: Report, answers: Answers) -> None:
 
 
 def delete_report(request: Request, report: Report) -> None:
-    """Without its only report, the organisation is asked again, unless staff closed the item."""
-    repository, organisation_id = request.store.action_items, report.organisation_id
+    """Delete a report and, if it was its organisation's only one, ask for a report again.
+
+    An item that its reports had closed is reopened for that. Any other closed item stays closed.
+    """
+    repository = request.store.action_items
+    organisation_id = report.organisation_id
     repository.delete_report(report.id)
     item = repository.get(report.action_item_id)
-    if any(each.organisation_id == organisation_id for each in repository.list_reports(item.id)):
+    other_reports = repository.list_reports(item.id)
+    if any(other.organisation_id == organisation_id for other in other_reports):
         return
-    was_closed_by_reports = item.state is State.DONE and item.is_reported and not item.is_milestone
-    if item.is_open or (
-        was_closed_by_reports and organisation_id in news.list_owner_ids(request, item)
-    ):
-        responses.undo_entry(request, item, organisation_id)
-        request.store.responses.clear(Subject.of(item), [organisation_id])
-        item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
-        if item.notified_stage in {Stage.REPORTED, Stage.DONE}:
-            item = replace(item, notified_stage=item.stage(request.today))
-        lifecycle.save(request, item)
+    if not item.is_open:
+        was_closed_by_reports = (
+            item.state is State.DONE and item.is_reported and not item.is_milestone
+        )
+        if not was_closed_by_reports or organisation_id not in news.list_owner_ids(request, item):
+            return
+
+    responses.undo_entry(request, item, organisation_id)
+    request.store.responses.clear(Subject.of(item), [organisation_id])
+    item = replace(repository.get(item.id), state=State.OPEN, done_on=None)
+    if item.notified_stage in {Stage.REPORTED, Stage.DONE}:
+        item = replace(item, notified_stage=item.stage(request.today))
+    lifecycle.save(request, item)

@@ -8,7 +8,8 @@ from datetime import date
 from textwrap import shorten
 
 from bot.features.roadmap import callbacks
-from bot.features.roadmap.models import ActionItem, Report, Stage, State
+from bot.features.roadmap.labels import PHASE_LABELS, STAGE_LABELS
+from bot.features.roadmap.models import ActionItem, Citation, Report, Stage, State
 from bot.features.roadmap.rules import Event
 from bot.framework.chat_layout import shorten_label
 from bot.framework.records.callbacks import EditRecord
@@ -24,6 +25,7 @@ from bot.framework.screen import (
     StatusTone,
     Table,
     Text,
+    Value,
     screen,
 )
 from bot.lib.parsing.person_names import surname_with_initials
@@ -31,7 +33,7 @@ from bot.lib.parsing.rich_text import strip_html
 
 MAX_EXCERPT_CHARS = 300
 MAX_OWNERS_IN_ROW = 40
-"""In a larger cluster the others are found by Edit, whose picker can be searched."""
+"""How many owners a row offers. The others are found by Edit, whose picker can be searched."""
 
 COLUMNS = ("action-what", "label-action_due", "action-state", "action-who", "label-action_phase")
 _TONES: dict[Stage, StatusTone] = {
@@ -41,6 +43,27 @@ _TONES: dict[Stage, StatusTone] = {
     Stage.DONE: "good",
 }
 
+_MILESTONE_NEWS_TEXT_KEYS = {
+    Event.ASSIGNED: "news-milestone-assigned",
+    Event.DONE: "news-milestone-done",
+    Event.REOPENED: "news-milestone-reopened",
+    Event.CANCELLED: "news-milestone-cancelled",
+    Event.MOVED: "news-milestone-moved",
+    Event.OVERDUE: "news-milestone-overdue",
+    Event.SOON: "news-milestone-soon",
+}
+"""The headings of news about milestones. CLOSED is missing: everybody hears that one is DONE."""
+
+_ACTION_NEWS_TEXT_KEYS = {
+    Event.ASSIGNED: "news-action-assigned",
+    Event.DONE: "news-action-done",
+    Event.CLOSED: "news-action-closed",
+    Event.REOPENED: "news-action-reopened",
+    Event.CANCELLED: "news-action-cancelled",
+    Event.MOVED: "news-action-moved",
+}
+"""The headings of news about other items, which are never announced as SOON or OVERDUE."""
+
 
 def assignee_text(item: ActionItem) -> Text:
     """Name the assignee: «ЦКР», «Иванов И. И. (ЦКР)», the staff or all participants."""
@@ -49,11 +72,13 @@ def assignee_text(item: ActionItem) -> Text:
         return Text.of("action-person", person=person, who=item.organisation)
     if name := person or item.organisation:
         return Text.of("as-is", text=name)
-    return Text("action-everybody" if item.is_for_everybody else "action-staff")
+    if item.is_for_everybody:
+        return Text("action-everybody")
+    return Text("action-staff")
 
 
 def assignee_on_paper(item: ActionItem) -> Text:
-    """A paper for outsiders names the organisation, and no person."""
+    """Name the assignee in a paper for outsiders: the organisation, and never a person."""
     return assignee_text(replace(item, person=None))
 
 
@@ -68,13 +93,33 @@ def item_line(item: ActionItem) -> Text:
 
 def status(item: ActionItem, today: date) -> Status:
     stage = item.stage(today)
-    return Status(Text(f"action-stage-{stage}"), _TONES.get(stage, "neutral"))
+    return Status(STAGE_LABELS[stage], _TONES.get(stage, "neutral"))
 
 
 def phase_text(item: ActionItem) -> Text | None:
     if item.project_id:
         return Text.of("phase-project", title=item.project)
-    return Text(f"phase-{item.phase}") if item.phase else None
+    if item.phase:
+        return PHASE_LABELS[item.phase]
+    return None
+
+
+def item_facts(item: ActionItem, decision: Citation | None, today: date) -> Facts:
+    """Return the facts on an item's card. `decision` is the one that completed it, if any."""
+    citation = None
+    if decision:
+        citation = Text.of("decision-number", number=str(decision.number), on=decision.decided_on)
+    return Facts(
+        {
+            "action-state": status(item, today),
+            "action-who": assignee_text(item),
+            "label-action_due": item.due,
+            "label-action_done_on": item.done_on,
+            "action-decision": citation,
+            "label-action_phase": phase_text(item),
+            "label-action_result": item.result,
+        }
+    )
 
 
 def item_table(items: Sequence[ActionItem], today: date) -> Table[ActionItem]:
@@ -93,21 +138,20 @@ def editable_table(
 ) -> Table[ActionItem]:
     """Return `item_table`, in whose rows a page changes the date, the state and the owner."""
     owner_ids = {item.organisation_id for item in items}
-    offered_ids = sorted(participants, key=lambda id_: id_ not in owner_ids)[:MAX_OWNERS_IN_ROW]
-    labels = {id_: Text.of("as-is", text=shorten_label(participants[id_])) for id_ in offered_ids}
+    owners_first = sorted(participants, key=lambda participant_id: participant_id not in owner_ids)
+    labels = {}
+    for participant_id in owners_first[:MAX_OWNERS_IN_ROW]:
+        labels[participant_id] = Text.of("as-is", text=shorten_label(participants[participant_id]))
 
     def to_row(item: ActionItem) -> Row:
-        save = Button(Text("record-save"), callbacks.SetDue(item.id, ""))
-        owners = [
-            Button(label, callbacks.SetOwner(item.id, id_))
-            for id_, label in {0: Text("action-staff"), **labels}.items()
-            if item.person_id or item.is_for_everybody or id_ != (item.organisation_id or 0)
-        ]
-        other = Button(Text("action-other-owner"), EditRecord.of(item))
+        due: Value = item.due
+        if item.state is not State.CANCELLED:
+            save = Button(Text("record-save"), callbacks.SetDue(item.id, ""))
+            due = Choice(item.due, (), date_button=save)
         cells = (
-            item.due if item.state is State.CANCELLED else Choice(item.due, (), date_button=save),
+            due,
             Choice(status(item, today), state_buttons(item, callbacks.Place.TABLE)),
-            Choice(assignee_text(item), [*owners, other] if item.is_open else ()),
+            Choice(assignee_text(item), _owner_buttons(item, labels)),
             phase_text(item),
         )
         return Row(item.text, cells, callbacks.ShowActionItem(item.id))
@@ -115,22 +159,45 @@ def editable_table(
     return replace(item_table(items, today), to_row=to_row)
 
 
+def _owner_buttons(item: ActionItem, labels: Mapping[int, Text]) -> list[Button]:
+    """Return the buttons that give an open item to the staff or to one of these participants.
+
+    The present owner is left out, unless the item is for one of its people.
+    """
+    if not item.is_open:
+        return []
+    is_for_person_or_everybody = bool(item.person_id) or item.is_for_everybody
+    buttons = []
+    if is_for_person_or_everybody or item.organisation_id is not None:
+        buttons.append(Button(Text("action-staff"), callbacks.SetOwner(item.id, option=0)))
+    for participant_id, label in labels.items():
+        if is_for_person_or_everybody or participant_id != item.organisation_id:
+            buttons.append(Button(label, callbacks.SetOwner(item.id, participant_id)))
+    buttons.append(Button(Text("action-other-owner"), EditRecord.of(item)))
+    return buttons
+
+
 def state_buttons(item: ActionItem, place: callbacks.Place) -> list[Button]:
-    """Return those with which staff close the item, or return it to its owner."""
+    """Return the buttons with which staff close the item, or return it to its owner."""
     close = Button(Text("action-done"), callbacks.SetDone(item.id, 1, place))
     reopen = Button(Text("action-reopen"), callbacks.SetDone(item.id, 0, place))
     if not item.is_open:
         return [reopen]
-    return [close.as_primary(), reopen] if item.is_reported else [close]
+    if item.is_reported:
+        return [close.as_primary(), reopen]
+    return [close]
 
 
 def report_button(item: ActionItem, organisation_id: int = 0) -> Button:
+    """Return the button that opens a report. With the id 0, the organisation is found later."""
     return Button(Text("report-new"), callbacks.NewReport(item.id, organisation_id))
 
 
 def entry_button(item: ActionItem, response: Response) -> Button | None:
     """Return the call list's button for a report that came by telephone."""
-    return None if response.answered_at else report_button(item, response.organisation_id)
+    if response.answered_at:
+        return None
+    return report_button(item, response.organisation_id)
 
 
 def report_title(report: Report) -> Text:
@@ -142,16 +209,21 @@ def report_excerpt(report: Report) -> str | None:
 
 
 def progress_facts(milestones: Sequence[ActionItem], today: date) -> Facts:
-    done, total = sum(each.state is State.DONE for each in milestones), len(milestones)
+    total = len(milestones)
+    done = sum(milestone.state is State.DONE for milestone in milestones)
+    overdue = sum(milestone.stage(today) is Stage.OVERDUE for milestone in milestones)
     progress = Progress(Text.of("record-progress", done=done, total=total), done, total)
-    overdue = sum(each.stage(today) is Stage.OVERDUE for each in milestones)
-    return Facts(
-        {"roadmap-done": progress, "roadmap-overdue": Status(overdue, "bad") if overdue else None}
-    )
+    facts: dict[str, Value] = {"roadmap-done": progress}
+    if overdue:
+        facts["roadmap-overdue"] = Status(overdue, "bad")
+    return Facts(facts)
 
 
 def news_paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
-    """It names no person, so that an erasure need not find the message."""
+    """Return a heading for the event and a line for each item, of which there is at least one.
+
+    It names no person, so that erasing a person need not find this message.
+    """
     lines = tuple(
         Text.of(
             "news-line",
@@ -163,15 +235,22 @@ def news_paragraph(event: Event, items: Sequence[ActionItem]) -> Text:
         )
         for item in items
     )
-    kind = "milestone" if items[0].is_milestone else "action"
-    heading = Text.of(f"news-{kind}-{event}", count=len(items))
+    keys = _MILESTONE_NEWS_TEXT_KEYS if items[0].is_milestone else _ACTION_NEWS_TEXT_KEYS
+    heading = Text.of(keys[event], count=len(items))
     return Text.of("news-paragraph", heading=heading, lines=lines)
 
 
 def news_message(news: Sequence[tuple[Event, ActionItem]], *reasons: Text) -> Screen:
-    by_event = {event: [item for each, item in news if each is event] for event in Event}
-    button = Button(Text("menu-roadmap"), callbacks.ShowRoadmap())
+    """Return a message with a paragraph for each kind of event, followed by `reasons`."""
+    paragraphs = []
+    for event in Event:
+        items = [item for item_event, item in news if item_event is event]
+        if items:
+            paragraphs.append(news_paragraph(event, items))
+
     if len(news) == 1:
-        button = Button(Text("record-open"), callbacks.ShowActionItem(news[0][1].id))
-    paragraphs = (news_paragraph(event, items) for event, items in by_event.items() if items)
+        _event, only_item = news[0]
+        button = Button(Text("record-open"), callbacks.ShowActionItem(only_item.id))
+    else:
+        button = Button(Text("menu-roadmap"), callbacks.ShowRoadmap())
     return screen(*paragraphs, *reasons, buttons=[button])

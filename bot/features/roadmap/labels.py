@@ -1,0 +1,25 @@
+"""The names of the phases of the road map and of the stages of an action item."""
+
+from __future__ import annotations
+
+from bot.features.roadmap.models import Phase, Stage
+from bot.framework.screen import Text
+
+PHASE_LABELS = {
+    Phase.INITIATION: Text("phase-initiation"),
+    Phase.ASSEMBLY: Text("phase-assembly"),
+    Phase.STRATEGY: Text("phase-strategy"),
+    Phase.LEGAL_FORM: Text("phase-legal_form"),
+    Phase.AGREEMENT: Text("phase-agreement"),
+    Phase.FORMALISATION: Text("phase-formalisation"),
+    Phase.DEVELOPMENT: Text("phase-development"),
+}
+
+STAGE_LABELS = {
+    Stage.PLANNED: Text("action-stage-planned"),
+    Stage.SOON: Text("action-stage-soon"),
+    Stage.OVERDUE: Text("action-stage-overdue"),
+    Stage.REPORTED: Text("action-stage-reported"),
+    Stage.DONE: Text("action-stage-done"),
+    Stage.CANCELLED: Text("action-stage-cancelled"),
+}
