@@ -20,22 +20,27 @@ class Place(StrEnum):
 
 
 class ShowAnnouncements(Callback, tag="nl"):
-    pass
+    """Show the list of the announcements that the user may read."""
 
 
 class ShowAnnouncement(Callback, tag="no"):
+    """Show the card of one announcement."""
+
     announcement_id: int
 
 
 class NewAnnouncement(Callback, tag="nw"):
-    pass
+    """Open the form that writes an announcement."""
 
 
 class Acknowledge(Callback, tag="nk"):
+    """Confirm that an organisation has read an announcement."""
+
     announcement_id: int
     acting_for: int
+    """The id of the organisation; 0 lets the framework find it, or ask for it."""
     place: Place = field(compare=False)
-    """Not compared, so that the link in an email finds the same action on the card."""
+    """Where the button is. Not compared, so that an email's link matches the card's button."""
 
 
 class UndoAcknowledgement(Callback, tag="nu"):
@@ -43,3 +48,4 @@ class UndoAcknowledgement(Callback, tag="nu"):
 
     announcement_id: int
     acting_for: int
+    """The id of the organisation."""

@@ -15,10 +15,14 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 
 MAX_TEXT_CHARS = 3800
-"""Telegram's 4096, less room for the lines below the text and for the mark of a repeat."""
+"""The longest text: Telegram's 4096, less room for the footer and for the mark of a repeat."""
 
-EVERYBODY, TICKED = str(ASSEMBLY_ID), "0"
-"""The audience is the id of a body, or TICKED."""
+EVERYBODY = str(ASSEMBLY_ID)
+"""The audience "All participants". An audience is stored as the id of a body."""
+TICKED = "0"
+"""The audience "Chosen organisations", which is the id of no body."""
+
+# The keys of the questions. Each has the messages `question-<key>` and `label-<key>`.
 TEXT = "announcement_text"
 FILES = "announcement_files"
 AUDIENCE = "announcement_audience"
@@ -29,98 +33,136 @@ GROUPS = "announcement_groups"
 
 
 def list_groups(context: Context) -> dict[int, str]:
+    """Return the titles of the group chats in which it can be posted, by id."""
     return {group.id: group.title for group in context.store.group_chats.list_connected()}
 
 
 def _list_group_titles(context: Context) -> dict[int, str]:
+    """Return the titles of all group chats by id, since an old answer may name a former one."""
     return {group.id: group.title for group in context.store.group_chats.list_all()}
 
 
 def _list_audiences(context: Context, *, with_former: bool = False) -> dict[int, str]:
-    bodies = context.store.bodies.list_all()
-    return {
-        ASSEMBLY_ID: in_user_language(context, Text("announcement-audience-everybody")),
-        **{
-            body.id: body.name
-            for body in bodies
-            if body.name and (with_former or (body.member_ids and not body.cancel_reason))
-        },
-        int(TICKED): in_user_language(context, Text(f"announcement-audience-{TICKED}")),
-    }
+    """Return the names of the audiences by id: everybody, each body, and chosen organisations.
+
+    Args:
+        with_former: Include empty and dissolved bodies, which an old answer may still name.
+    """
+    audiences = {ASSEMBLY_ID: in_user_language(context, Text("announcement-audience-everybody"))}
+    for body in context.store.bodies.list_all():
+        is_active = bool(body.member_ids) and not body.cancel_reason
+        if body.name and (is_active or with_former):
+            audiences[body.id] = body.name
+    audiences[int(TICKED)] = in_user_language(context, Text("announcement-audience-0"))
+    return audiences
+
+
+def _is_for_ticked_organisations(answers: Answers) -> bool:
+    return answers.get(AUDIENCE) == TICKED
 
 
 TEXT_QUESTION = questions.formatted_text(TEXT, limit=MAX_TEXT_CHARS)
+
+AUDIENCE_QUESTION = replace(
+    questions.pick(
+        AUDIENCE,
+        options=_list_audiences,
+        labels=partial(_list_audiences, with_former=True),
+        tell=Tell.NEVER,
+    ),
+    default=EVERYBODY,
+    choices=(TICKED,),  # so that a page knows which option reveals the next field
+    label_prefix="announcement-audience",
+)
+
+ORGANISATIONS_QUESTION = questions.pick_organisation(
+    ORGANISATIONS,
+    many=True,
+    when=_is_for_ticked_organisations,
+    tell=Tell.NEVER,
+)
+
+GROUPS_QUESTION = questions.pick(
+    GROUPS,
+    options=list_groups,
+    labels=_list_group_titles,
+    many=True,
+    optional=True,
+    tell=Tell.NEVER,
+)
 
 ANNOUNCEMENT_FORM = Form(
     "announcement",
     (
         TEXT_QUESTION,
         questions.files(FILES),
-        replace(
-            questions.pick(
-                AUDIENCE,
-                options=_list_audiences,
-                labels=partial(_list_audiences, with_former=True),
-                tell=Tell.NEVER,
-            ),
-            default=EVERYBODY,
-            choices=(TICKED,),  # so that a page knows which option reveals the next field
-            label_prefix="announcement-audience",
-        ),
-        questions.pick_organisation(
-            ORGANISATIONS,
-            many=True,
-            when=lambda answers: answers.get(AUDIENCE) == TICKED,
-            tell=Tell.NEVER,
-        ),
+        AUDIENCE_QUESTION,
+        ORGANISATIONS_QUESTION,
         questions.now_or_later(SEND_AT),
         questions.switch(ACKNOWLEDGE, default=False),
-        questions.pick(
-            GROUPS,
-            options=list_groups,
-            labels=_list_group_titles,
-            many=True,
-            optional=True,
-            tell=Tell.NEVER,
-        ),
+        GROUPS_QUESTION,
     ),
 )
 
 
 def default_time(context: Context) -> Answers:
-    """Propose the end of quiet hours while they last. "Now" ignores them."""
+    """Propose the end of quiet hours as the time of sending, if they have begun.
+
+    The author can still choose "Now", which ignores quiet hours.
+    """
     send_at = context.app.calendar.next_sending_time(context.now)
-    return {} if send_at == context.now else {SEND_AT: send_at.astimezone(UTC).isoformat()}
+    if send_at == context.now:
+        return {}
+    return {SEND_AT: send_at.astimezone(UTC).isoformat()}
 
 
 def to_answers(announcement: Announcement) -> Answers:
-    """The time of sending is left out once it has happened."""
-    body_id = announcement.body_id
+    """Return the answers with which the form opens to edit an announcement.
+
+    The time is left out once the announcement is sent, so that it can no longer be changed.
+    """
+    if announcement.body_id is None:
+        audience = TICKED
+        ticked_organisations = to_picked(announcement.organisation_ids)
+    else:
+        audience = str(announcement.body_id)
+        ticked_organisations = ""
+    acknowledge = YES if announcement.asks_acknowledgement else NO
+
     answers = {
         TEXT: announcement.html,
         FILES: announcement.files,
-        AUDIENCE: str(body_id or TICKED),
-        ORGANISATIONS: "" if body_id else to_picked(announcement.organisation_ids),
-        ACKNOWLEDGE: YES if announcement.asks_acknowledgement else NO,
+        AUDIENCE: audience,
+        ORGANISATIONS: ticked_organisations,
+        ACKNOWLEDGE: acknowledge,
         GROUPS: to_picked(announcement.group_ids),
     }
-    return (
-        answers if announcement.is_sent else answers | {SEND_AT: announcement.send_at.isoformat()}
-    )
+    if not announcement.is_sent:
+        answers[SEND_AT] = announcement.send_at.isoformat()
+    return answers
 
 
 def from_answers(answers: Answers, now: datetime) -> Announcement:
     """Return an unsaved announcement. If it is for a body, it has no organisations yet."""
-    body_id, send_at = int(answers[AUDIENCE]) or None, answers.get(SEND_AT, NOW)
+    if answers[AUDIENCE] == TICKED:
+        body_id = None
+        organisation_ids = tuple(picked_ids(answers[ORGANISATIONS]))
+    else:
+        body_id = int(answers[AUDIENCE])
+        organisation_ids = ()
+
+    chosen_time = answers.get(SEND_AT, NOW)
+    send_at = now if chosen_time == NOW else datetime.fromisoformat(chosen_time)
+
     return Announcement(
         id=0,
         html=answers[TEXT],
-        send_at=now if send_at == NOW else datetime.fromisoformat(send_at),
+        send_at=send_at,
         is_sent=False,
         cancel_reason=None,
         files=answers[FILES],
         body_id=body_id,
-        organisation_ids=() if body_id else tuple(picked_ids(answers[ORGANISATIONS])),
+        organisation_ids=organisation_ids,
         group_ids=tuple(picked_ids(answers.get(GROUPS, ""))),
         asks_acknowledgement=answers[ACKNOWLEDGE] == YES,
         acknowledge_by=None,
@@ -133,13 +175,13 @@ def apply_answers(old: Announcement, answers: Answers, now: datetime) -> Announc
     new = replace(from_answers(answers, now), id=old.id)
     if not old.is_sent:
         return new
-    keeps_roll = new.body_id and new.body_id == old.body_id
-    is_corrected = (new.html, new.files) != (old.html, old.files)
-    return replace(
-        new,
-        is_sent=True,
-        send_at=old.send_at,
-        organisation_ids=old.organisation_ids if keeps_roll else new.organisation_ids,
-        acknowledge_by=old.acknowledge_by if new.asks_acknowledgement else None,
-        corrected_at=now if is_corrected else old.corrected_at,
-    )
+
+    new = replace(new, is_sent=True, send_at=old.send_at, corrected_at=old.corrected_at)
+    if new.body_id is not None and new.body_id == old.body_id:
+        # The recipients stay the same, even if the body's members have changed since.
+        new = replace(new, organisation_ids=old.organisation_ids)
+    if new.asks_acknowledgement:
+        new = replace(new, acknowledge_by=old.acknowledge_by)
+    if new.html != old.html or new.files != old.files:
+        new = replace(new, corrected_at=now)
+    return new

@@ -1,4 +1,4 @@
-"""The routes of announcements and their record type. New domains follow this one."""
+"""The routes of announcements, and the record type that describes them to the framework."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ from bot.framework.records.filing import Filing
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, Markup, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Facts, Heading, Markup, Screen, Table, Text, screen
 
 ANNOUNCEMENT = RecordType[Announcement](
     model=Announcement,
@@ -63,76 +63,97 @@ ANNOUNCEMENT = RecordType[Announcement](
     files=lambda announcement: announcement.files.split(),
 )
 
-_ASKED = Acting(among=services.list_asked_ids, by_contacts=True)
+_ASKED_ORGANISATION = Acting(among=services.list_asked_ids, by_contacts=True)
+"""The source of a handler's `acting_for`: an organisation that is asked to confirm reading."""
 
 routes = Routes(Permission.READ, section=callbacks.ShowAnnouncements)
 
 
+# Reading
+
+
 @routes.page(callbacks.ShowAnnouncements, path="/announcements", menu=("menu-announcements", 4))
 def show_announcements(request: Request) -> Screen:
-    repository, is_staff = request.store.announcements, request.actor.is_organiser
+    """List all announcements for staff, and for a member those that were sent to them."""
     own_ids = [organisation.id for organisation in request.list_own_organisations()]
-    headlines = repository.list_all() if is_staff else repository.list_sent_to(own_ids)
-    new = Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary()
-    return screen(
+    if request.actor.is_organiser:
+        headlines = request.store.announcements.list_all()
+    else:
+        headlines = request.store.announcements.list_sent_to(own_ids)
+
+    blocks: list[Block] = [
         Heading(Text("menu-announcements")),
         Table(headlines, lambda headline: views.list_row(headline, request.now)),
-        None if headlines else Text("announcements-none"),
-        buttons=[new if is_staff else None, menu_button()],
-        source=callbacks.ShowAnnouncements(),
-    )
+    ]
+    if not headlines:
+        blocks.append(Text("announcements-none"))
+
+    buttons = []
+    if request.actor.is_organiser:
+        buttons.append(Button(Text("announcement-new"), callbacks.NewAnnouncement()).as_primary())
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowAnnouncements())
 
 
 @routes.page(callbacks.ShowAnnouncement, path="/announcements/{}", allows_email_link=True)
 def show_announcement(request: Request, announcement: Announcement) -> Screen:
-    is_staff, reason = request.actor.is_organiser, announcement.cancel_reason
-    is_readable = is_staff or not reason
-    lines = tuple(views.list_remarks(announcement)) if not reason else ()
-    acknowledge = views.acknowledge_button(announcement, Place.CARD)
-    return card(
-        request,
-        announcement,
-        Text.of("announcement-cancelled-because", reason=reason) if reason else None,
-        Text.of("as-is", text=Markup(announcement.html)) if is_readable else None,
-        Text.of("lines", lines=lines) if lines else None,
-        _facts(request, announcement),
-        heading=views.number(announcement),
-        buttons=[
-            acknowledge if _is_awaited(request, announcement) else None,
-            None if reason or is_staff else views.ask_button(announcement),
-        ],
-    )
+    """Show the card. Only staff can read the text of a cancelled announcement."""
+    is_staff = request.actor.is_organiser
+    cancel_reason = announcement.cancel_reason
+    remarks = views.list_remarks(announcement)
+
+    blocks: list[Block] = []
+    if cancel_reason:
+        blocks.append(Text.of("announcement-cancelled-because", reason=cancel_reason))
+    if is_staff or not cancel_reason:
+        blocks.append(Text.of("as-is", text=Markup(announcement.html)))
+    if remarks and not cancel_reason:
+        blocks.append(Text.of("lines", lines=tuple(remarks)))
+    blocks.append(_facts(request, announcement))
+
+    buttons = []
+    if _awaits_acknowledgement(request, announcement):
+        buttons.append(views.acknowledge_button(announcement, Place.CARD))
+    if not is_staff and not cancel_reason:
+        buttons.append(views.ask_button(announcement))
+
+    # `card` adds what every record has: its files, Edit, History, Delete and the way back.
+    return card(request, announcement, *blocks, heading=views.number(announcement), buttons=buttons)
 
 
 def _facts(request: Request, announcement: Announcement) -> Facts:
-    """Members see only the time."""
+    """Return the time of sending and, for staff, the recipients and the groups."""
     time_key = "announcement-sent" if announcement.is_sent else "announcement-will-be-sent"
     if not request.actor.is_organiser:
         return Facts({time_key: announcement.send_at})
-    questions = {question.key: question for question in forms.ANNOUNCEMENT_FORM.questions}
-    names = in_words(
-        request, questions[forms.ORGANISATIONS], to_picked(announcement.organisation_ids)
+
+    recipients = in_words(
+        request, forms.ORGANISATIONS_QUESTION, to_picked(announcement.organisation_ids)
     )
-    groups = in_words(request, questions[forms.GROUPS], to_picked(announcement.group_ids))
-    body = in_words(request, questions[forms.AUDIENCE], str(announcement.body_id or ""))
+    groups = in_words(request, forms.GROUPS_QUESTION, to_picked(announcement.group_ids))
+    body_name = in_words(request, forms.AUDIENCE_QUESTION, str(announcement.body_id or ""))
     return Facts(
         {
             time_key: announcement.send_at,
-            f"label-{forms.AUDIENCE}": body or names,
-            f"label-{forms.GROUPS}": groups or None,
+            "label-announcement_audience": body_name or recipients,
+            "label-announcement_groups": groups or None,
         }
     )
 
 
-def _is_awaited(request: Request, announcement: Announcement) -> bool:
+def _awaits_acknowledgement(request: Request, announcement: Announcement) -> bool:
     return responses.is_awaited_from(request, request.actor.id, announcement)
+
+
+# Writing and sending
 
 
 def describe_sending(request: Request, answers: Answers) -> Text:
     """Say how many organisations it is for, and name those that it will not reach."""
-    ids = services.list_recipient_ids(request, forms.from_answers(answers, request.now))
-    lines = (Text.of("announcement-preview", count=len(ids)), *unreachable_lines(request, ids))
-    return Text.of("lines", lines=lines)
+    announcement = forms.from_answers(answers, request.now)
+    recipient_ids = services.list_recipient_ids(request, announcement)
+    summary = Text.of("announcement-preview", count=len(recipient_ids))
+    return Text.of("lines", lines=(summary, *unreachable_lines(request, recipient_ids)))
 
 
 @routes.form(
@@ -145,16 +166,26 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     preview=describe_sending,
 )
 def submit_announcement(request: Request, answers: Answers) -> Screen:
-    return created(request, ANNOUNCEMENT, services.add(request, answers))
+    """Save a new announcement and show its card. Unless it is for later, it is sent now."""
+    announcement_id = services.add(request, answers)
+    return created(request, ANNOUNCEMENT, announcement_id)
 
 
 @routes.job(services.SEND_JOB)
 def send_scheduled(job: JobContext) -> None:
+    """Send an announcement whose time has come. Its author gets no copy."""
     announcement = services.find(job, int(job.key))
-    if announcement and not announcement.is_sent:
-        creation = job.store.changes.find(Subject.of(announcement), Action.CREATED)
-        author_ids = [creation.author_id] if creation and creation.author_id else []
-        copies.send_notice(job, services.save(job, announcement), except_ids=author_ids)
+    if announcement is None or announcement.is_sent:
+        return
+    creation = job.store.changes.find(Subject.of(announcement), Action.CREATED)
+    author_ids = []
+    if creation and creation.author_id:
+        author_ids.append(creation.author_id)
+    announcement = services.save(job, announcement)
+    copies.send_notice(job, announcement, except_ids=author_ids)
+
+
+# Acknowledging
 
 
 def show_place(request: Request, announcement: Announcement, place: Place) -> Screen:
@@ -163,27 +194,35 @@ def show_place(request: Request, announcement: Announcement, place: Place) -> Sc
         return responses.call_list_screen(request, announcement)
     # With several organisations the press came from "For which organisation?", not the notice.
     is_on_notice = place is Place.NOTICE and len(request.list_own_organisations()) == 1
-    if is_on_notice and not (_is_awaited(request, announcement) or announcement.cancel_reason):
-        return screen(buttons=views.notice_buttons(announcement, is_acknowledged=True))
-    return show_announcement(request, announcement)
+    if not is_on_notice:
+        return show_announcement(request, announcement)
+    if _awaits_acknowledgement(request, announcement) or announcement.cancel_reason:
+        return show_announcement(request, announcement)
+    return screen(buttons=views.notice_buttons(announcement, is_acknowledged=True))
 
 
-@routes.button(callbacks.Acknowledge, refresh=show_place, acting=_ASKED, allows_email_link=True)
+@routes.button(
+    callbacks.Acknowledge, refresh=show_place, acting=_ASKED_ORGANISATION, allows_email_link=True
+)
 def acknowledge(
     request: Request, announcement: Announcement, acting_for: ActingFor, place: Place
 ) -> Screen:
+    """Note that an organisation has read the announcement. Staff can enter that for it."""
     responses.mark_answered(request, announcement, acting_for)
-    shown, noted = (
-        show_place(request, announcement, place),
-        Text.of("announcement-noted", name=acting_for.name),
-    )
-    if acting_for.is_entered:  # its row may have moved to another page
+    reply = show_place(request, announcement, place)
+    if acting_for.is_entered:
+        # Offer Undo at the top: the organisation's row may have moved to another page of the list.
         undo = callbacks.UndoAcknowledgement(announcement.id, acting_for.organisation_id)
-        shown = shown.prepend_buttons(Button(Text("announcement-undo"), undo))
-    return shown.prepend(noted) if shown.blocks else replace(shown, alert=noted)
+        reply = reply.prepend_buttons(Button(Text("announcement-undo"), undo))
+
+    receipt = Text.of("announcement-noted", name=acting_for.name)
+    if not reply.blocks:  # only the buttons of the notice change, so the receipt is a pop-up
+        return replace(reply, alert=receipt)
+    return reply.prepend(receipt)
 
 
 def show_call_list(request: Request, announcement: Announcement) -> Screen:
+    """Show staff which organisations have confirmed, and whom to telephone."""
     return responses.call_list_screen(request, announcement)
 
 
@@ -191,7 +230,7 @@ def show_call_list(request: Request, announcement: Announcement) -> Screen:
     callbacks.UndoAcknowledgement,
     permission=Permission.MANAGE,
     refresh=show_call_list,
-    acting=_ASKED,
+    acting=_ASKED_ORGANISATION,
 )
 def undo_acknowledgement(
     request: Request, announcement: Announcement, acting_for: ActingFor

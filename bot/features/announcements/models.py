@@ -10,7 +10,7 @@ from bot.features.assembly.models import ASSEMBLY_ID
 
 @dataclass(frozen=True)
 class Headline:
-    """As much of an announcement as a list shows."""
+    """The part of an announcement that a list shows."""
 
     id: int
     html: str
@@ -19,25 +19,29 @@ class Headline:
     """When it is to be sent, or was sent."""
     is_sent: bool
     cancel_reason: str | None
+    """Why staff withdrew it; None if they have not."""
 
 
 @dataclass(frozen=True)
 class Announcement(Headline):
+    """An announcement with its files and its recipients."""
+
     files: str
-    """References, separated by spaces."""
+    """The references of its files, separated by spaces."""
     body_id: int | None
-    """The body that it is addressed to; None if organisations were ticked."""
+    """The body that it is addressed to; None if staff ticked organisations instead."""
     organisation_ids: tuple[int, ...]
-    """The ticked organisations or the members of its body when it was sent."""
+    """The recipients: the ticked organisations or, once it is sent, the body's members then."""
     group_ids: tuple[int, ...]
     """The group chats in which it is posted."""
     asks_acknowledgement: bool
+    """Whether each recipient is asked to confirm reading it."""
     acknowledge_by: datetime | None
-    """Set when the organisations are asked."""
+    """The deadline for confirming; None unless the recipients have been asked."""
     corrected_at: datetime | None
     """When the text or the files were last changed after sending."""
 
     @property
     def is_for_everybody(self) -> bool:
-        """Those who join later may read it too."""
+        """Whether it is for all participants, including those who join after it was sent."""
         return self.body_id == ASSEMBLY_ID

@@ -9,12 +9,15 @@ from bot.framework.request import Request
 
 
 def _may_read(request: Request, announcement: Announcement) -> bool:
-    """Staff read all; members what was sent to everybody or to their organisation."""
+    """Let staff read everything, and members what was sent to all or to their organisation."""
     if request.actor.is_organiser:
         return True
     own_ids = {organisation.id for organisation in request.list_own_organisations()}
-    is_addressed = announcement.is_for_everybody or own_ids & {*announcement.organisation_ids}
-    return bool(announcement.is_sent and own_ids and is_addressed)
+    if not announcement.is_sent or not own_ids:
+        return False
+    if announcement.is_for_everybody:
+        return True
+    return not own_ids.isdisjoint(announcement.organisation_ids)
 
 
 POLICY = Policy(

@@ -1,4 +1,7 @@
-"""Saving, sending and removing announcements. Copies, recall and reminders are the platform's."""
+"""Saving, sending and removing announcements.
+
+Delivering the notice, recalling its copies and reminding are done by `bot.framework.records`.
+"""
 
 from __future__ import annotations
 
@@ -17,8 +20,12 @@ from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 SEND_JOB = "send announcement"
+"""The job that sends a scheduled announcement. Its key is the announcement's id."""
+
 ACKNOWLEDGEMENT_WORKING_DAYS = 3
+"""How long the recipients have to confirm reading an announcement."""
 ACKNOWLEDGEMENT_TIME = time(18)
+"""The time of that deadline on its last day, in the cluster's zone."""
 
 
 def find(context: Context, announcement_id: int) -> Announcement | None:
@@ -26,6 +33,7 @@ def find(context: Context, announcement_id: int) -> Announcement | None:
 
 
 def add(request: Request, answers: Answers) -> int:
+    """Store a new announcement from the form's answers, and return its id."""
     announcement = forms.from_answers(answers, request.now)
     announcement_id = request.store.announcements.add(announcement)
     save(request, replace(announcement, id=announcement_id))
@@ -39,30 +47,37 @@ def save_edit(request: Request, announcement: Announcement, answers: Answers) ->
 def save(context: Context, announcement: Announcement) -> Announcement:
     """Store an announcement, as sent if its time has come, and return it as stored.
 
-    From then on it has an audience, to which the platform sends the notice.
+    A later time schedules SEND_JOB. Once it is sent, the announcement has an `audience`, to which
+    the framework delivers the notice, and its recipients are asked to confirm reading it if the
+    author wanted that.
     """
-    if not announcement.is_sent and announcement.send_at > context.now:
-        context.store.jobs.schedule(SEND_JOB, str(announcement.id), announcement.send_at)
-    elif not announcement.is_sent:
-        context.audit("announcement sent", announcement=announcement.id)
-        linked_ids = tuple(
-            id_ for id_ in forms.list_groups(context) if id_ in announcement.group_ids
-        )
-        announcement = replace(
-            announcement, is_sent=True, send_at=context.now, group_ids=linked_ids
-        )
+    if not announcement.is_sent:
+        if announcement.send_at > context.now:
+            context.store.jobs.schedule(SEND_JOB, str(announcement.id), announcement.send_at)
+        else:
+            announcement = _mark_sent(context, announcement)
+
     if announcement.is_sent and not announcement.organisation_ids:
-        announcement = replace(
-            announcement, organisation_ids=list_recipient_ids(context, announcement)
-        )
+        recipient_ids = list_recipient_ids(context, announcement)
+        announcement = replace(announcement, organisation_ids=recipient_ids)
+
     if announcement.is_sent and announcement.asks_acknowledgement:
         due_at = announcement.acknowledge_by or _acknowledgement_deadline(context)
         announcement = replace(announcement, acknowledge_by=due_at)
         responses.ask(context, announcement, announcement.organisation_ids, due_at)
     else:
         responses.stop_asking(context, announcement)
+
     context.store.announcements.update(announcement)
     return announcement
+
+
+def _mark_sent(context: Context, announcement: Announcement) -> Announcement:
+    """Journal the sending, and drop the groups that were disconnected while it waited."""
+    context.audit("announcement sent", announcement=announcement.id)
+    connected_ids = forms.list_groups(context)
+    group_ids = tuple(group_id for group_id in connected_ids if group_id in announcement.group_ids)
+    return replace(announcement, is_sent=True, send_at=context.now, group_ids=group_ids)
 
 
 def list_recipient_ids(context: Context, announcement: Announcement) -> tuple[int, ...]:
@@ -79,36 +94,53 @@ def _acknowledgement_deadline(context: Context) -> datetime:
 
 
 def list_unsent_ids(context: Context) -> list[int]:
-    headlines = context.store.announcements.list_all()
-    return [each.id for each in headlines if not (each.is_sent or each.cancel_reason)]
+    """Return the ids of the announcements that are waiting for their time."""
+    unsent_ids = []
+    for headline in context.store.announcements.list_all():
+        if not headline.is_sent and not headline.cancel_reason:
+            unsent_ids.append(headline.id)
+    return unsent_ids
 
 
 def audience(_context: Context, announcement: Announcement) -> Audience:
+    """Return who should have the notice: nobody until the announcement is sent."""
     if not announcement.is_sent:
         return Audience()
     return Audience(announcement.organisation_ids)
 
 
 def list_asked_ids(_context: Context, announcement: Announcement) -> tuple[int, ...]:
-    """Return the organisations that are asked to confirm reading it; refuse if it is withdrawn."""
+    """Return the organisations that are asked to confirm reading the announcement.
+
+    Raises:
+        Refusal: If it is cancelled.
+    """
     if announcement.cancel_reason:
         raise Refusal("record-is-cancelled")
-    return announcement.organisation_ids if announcement.acknowledge_by else ()
+    if announcement.acknowledge_by is None:
+        return ()
+    return announcement.organisation_ids
 
 
 def is_acknowledged(context: Context, announcement: Announcement) -> bool:
+    """Return whether any organisation has confirmed reading it. Then it cannot be deleted."""
     return any(response.answered_at for response in responses.list_for(context, announcement))
 
 
 def list_filing_options(_context: Context, announcement: Announcement) -> dict[int, Text]:
-    is_asking = announcement.acknowledge_by and not announcement.cancel_reason
-    return {1: Text("announcement-acknowledge")} if is_asking else {}
+    """Return the answers as which staff can file a reply from the inbox, by option number."""
+    if announcement.acknowledge_by is None or announcement.cancel_reason:
+        return {}
+    return {1: Text("announcement-acknowledge")}
 
 
 def file_acknowledgement(
     request: Request, announcement: Announcement, acting_for: ActingFor, _reply: Reply, _option: int
 ) -> None:
-    """An organisation's own acknowledgement stays as it is."""
+    """Enter a reply from the inbox as its organisation's acknowledgement.
+
+    If the organisation has already confirmed by itself, that confirmation stays as it is.
+    """
     responses.mark_answered(request, announcement, acting_for)
 
 
@@ -117,6 +149,9 @@ def delete(request: Request, announcement: Announcement) -> None:
 
 
 def cancel(request: Request, announcement: Announcement, reason: str) -> None:
-    """Keep the text on record for staff. The files go: nobody could delete them later."""
+    """Cancel the announcement and remove its files. Staff can still read its text.
+
+    A cancelled record cannot be edited, so nobody could delete the files later.
+    """
     cancelled = replace(announcement, cancel_reason=reason, files="")
     request.store.announcements.update(cancelled)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from datetime import datetime
 
 from bot.features.announcements import callbacks
@@ -28,11 +27,12 @@ MAX_TITLE_CHARS = 60
 
 
 def title(announcement: Headline) -> str:
-    """Return the first words of the text."""
+    """Return the first words of the text, at most MAX_TITLE_CHARS, since there is no title."""
     text = " ".join(strip_html(announcement.html).split())
     if len(text) <= MAX_TITLE_CHARS:
         return text
-    return f"{text[:MAX_TITLE_CHARS].rsplit(' ', 1)[0].rstrip(',.:;—')}…"
+    whole_words = text[:MAX_TITLE_CHARS].rsplit(" ", 1)[0]
+    return whole_words.rstrip(",.:;—") + "…"
 
 
 def number(announcement: Headline) -> Text:
@@ -40,7 +40,10 @@ def number(announcement: Headline) -> Text:
 
 
 def notice(_context: Context, announcement: Announcement) -> Screen:
-    """The text comes first, because its first line is the subject of an email."""
+    """Return the message that the recipients get.
+
+    The text comes before the number, because an email takes its subject from the first line.
+    """
     footer = [number(announcement), *list_remarks(announcement)]
     return screen(
         Text.of("announcement-notice", text=Markup(announcement.html), footer=tuple(footer)),
@@ -48,30 +51,35 @@ def notice(_context: Context, announcement: Announcement) -> Screen:
     )
 
 
-def list_remarks(announcement: Announcement) -> Sequence[Text]:
-    times = {
-        "announcement-corrected": announcement.corrected_at,
-        "announcement-confirm-by": announcement.acknowledge_by,
-    }
-    return [Text.of(key, at=at) for key, at in times.items() if at]
+def list_remarks(announcement: Announcement) -> list[Text]:
+    """Return the lines under the text: when it was corrected, and by when to confirm it."""
+    remarks = []
+    if announcement.corrected_at:
+        remarks.append(Text.of("announcement-corrected", at=announcement.corrected_at))
+    if announcement.acknowledge_by:
+        remarks.append(Text.of("announcement-confirm-by", at=announcement.acknowledge_by))
+    return remarks
 
 
-def notice_buttons(announcement: Announcement, *, is_acknowledged: bool) -> list[Button | None]:
-    acknowledge = acknowledge_button(announcement, Place.NOTICE)
-    if is_acknowledged:
-        acknowledge = acknowledge.as_option(is_chosen=True)
-    return [
-        acknowledge if announcement.asks_acknowledgement else None,
-        ask_button(announcement),
-    ]
+def notice_buttons(announcement: Announcement, *, is_acknowledged: bool) -> list[Button]:
+    buttons = []
+    if announcement.asks_acknowledgement:
+        acknowledge = acknowledge_button(announcement, Place.NOTICE)
+        if is_acknowledged:
+            acknowledge = acknowledge.as_option(is_chosen=True)
+        buttons.append(acknowledge)
+    buttons.append(ask_button(announcement))
+    return buttons
 
 
 def acknowledge_button(announcement: Announcement, place: Place) -> Button:
-    callback = callbacks.Acknowledge(announcement.id, 0, place)
+    """Return the button for any reader: their organisation is found when they press it."""
+    callback = callbacks.Acknowledge(announcement.id, acting_for=0, place=place)
     return Button(Text("announcement-acknowledge"), callback).as_primary()
 
 
 def ask_button(announcement: Announcement) -> Button:
+    """Return the button that writes to the organisers about this announcement."""
     return write_button(Topic.ANNOUNCEMENT, announcement.id)
 
 
@@ -85,12 +93,13 @@ def entry_button(announcement: Announcement, response: Response) -> Button:
 
 
 def status(announcement: Headline, now: datetime) -> Status | ShortTime:
-    at = ShortTime(announcement.send_at, now)
+    """Return the time at which it was sent, or a badge if it is scheduled or cancelled."""
     if announcement.cancel_reason:
         return Status(Text("announcement-cancelled"), "bad")
-    return (
-        at if announcement.is_sent else Status(Text.of("announcement-scheduled", at=at), "active")
-    )
+    send_at = ShortTime(announcement.send_at, now)
+    if announcement.is_sent:
+        return send_at
+    return Status(Text.of("announcement-scheduled", at=send_at), "active")
 
 
 def list_row(announcement: Headline, now: datetime) -> Row:
