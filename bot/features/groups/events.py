@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
 from bot.features.announcements.callbacks import Acknowledge
+from bot.features.assembly.attendance.labels import RSVP_LABELS
 from bot.features.assembly.callbacks import AnswerPoll, RecordRsvp
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.assembly.polls import services as poll_services
@@ -47,18 +47,19 @@ def handle(request: Request, telegram_id: int, event: GroupEvent) -> Screen | No
     A press that must go on in the private chat gets a screen with only the button to there.
     """
     chat = request.store.group_chats.find_by_telegram_id(telegram_id)
-    anybody = Context(request.now, request.store, request.app)
+    # A context has no actor, so nothing that is built from it can be personal.
+    context = Context(request.now, request.store, request.app)
     match event:
         case GroupPress():
             return _answer_press(request, chat, event)
         case GroupCommand():
-            reply = _answer_command(anybody, telegram_id, chat, event)
+            reply = _answer_command(context, telegram_id, chat, event)
             return replace(reply, language=request.app.default_language)
         case ChatUpgrade(new_chat_id=new_chat_id) if chat:
             request.store.group_chats.move(chat.id, new_chat_id, request.now)
-            services.catch_up(anybody, chat.id)
+            services.catch_up(context, chat.id)
         case ChatMembership(can_post=False) if chat:
-            services.set_problem(anybody, chat.id, ChatProblem.REMOVED)
+            services.set_problem(context, chat.id, ChatProblem.REMOVED)
         case ChatMembership(can_post=True) if chat and chat.problem is ChatProblem.REMOVED:
             if request.actor.is_organiser:
                 services.set_connected(request, chat, is_connected=True)
@@ -71,6 +72,7 @@ def handle(request: Request, telegram_id: int, event: GroupEvent) -> Screen | No
 def _answer_command(
     context: Context, telegram_id: int, chat: GroupChat | None, command: GroupCommand
 ) -> Screen:
+    """Connect the chat if the command has a code, and otherwise point to the private chat."""
     if not command.code:
         key = "group-only-private" if chat and chat.is_connected else "group-greeting"
         link = Button(Text("group-open-private"), url=context.app.identity.link)
@@ -92,24 +94,29 @@ def _run(request: Request, callback: Callback) -> None:
     request.app.routes[type(callback)].handler(request, callback)
 
 
-def _answer_rsvp(request: Request, callback: RecordRsvp, own: ActingFor) -> Text:
+def _answer_rsvp(request: Request, callback: RecordRsvp, acting_for: ActingFor) -> Text:
     _run(request, callback)
-    return Text.of("group-answer-saved", name=own.name, answer=Text(f"rsvp-{callback.answer}"))
+    return Text.of("group-answer-saved", name=acting_for.name, answer=RSVP_LABELS[callback.answer])
 
 
-def _answer_poll(request: Request, callback: AnswerPoll, own: ActingFor) -> Text:
-    """The shared buttons show no ticks, so a second press takes one of several marks back."""
+def _answer_poll(request: Request, callback: AnswerPoll, acting_for: ActingFor) -> Text:
+    """Mark an option or, in a poll that takes several marks, take an existing mark back.
+
+    Shared buttons cannot show an organisation's ticks, so the same button has to do both.
+    """
     poll = access.load(request, Subject("poll", callback.poll_id))
-    is_marked = callback.option in poll_services.list_marks(request, poll, own.organisation_id)
-    _run(request, replace(callback, is_ticked=int(not (is_marked and takes_several(poll)))))
-    marks = poll_services.list_marks(request, poll, own.organisation_id)
+    old_marks = poll_services.list_marks(request, poll, acting_for.organisation_id)
+    takes_mark_back = callback.option in old_marks and takes_several(poll)
+    _run(request, replace(callback, is_ticked=int(not takes_mark_back)))
+
+    marks = poll_services.list_marks(request, poll, acting_for.organisation_id)
     key = "group-answer-saved" if marks else "group-answer-removed"
-    return Text.of(key, name=own.name, answer=marks_text(poll, marks))
+    return Text.of(key, name=acting_for.name, answer=marks_text(poll, marks))
 
 
-def _acknowledge(request: Request, callback: Acknowledge, own: ActingFor) -> Text:
+def _acknowledge(request: Request, callback: Acknowledge, acting_for: ActingFor) -> Text:
     _run(request, callback)
-    return Text.of("announcement-noted", name=own.name)
+    return Text.of("announcement-noted", name=acting_for.name)
 
 
 _ACTIONS: Mapping[type[Callback], Callable[[Request, Any, ActingFor], Text]] = {
@@ -121,29 +128,47 @@ _ACTIONS: Mapping[type[Callback], Callable[[Request, Any, ActingFor], Text]] = {
 
 
 def _answer_press(request: Request, chat: GroupChat | None, press: GroupPress) -> Screen:
+    """Act for the user's only organisation, or else lead them to the private chat."""
     callback = request.app.renderer.codec.find(press.data)
+    # After a restore from a backup, the ids in a button may belong to other records.
     is_lost = press.shown_at and request.store.held_messages.is_in_lost_period(press.shown_at)
     if chat is None or callback is None or type(callback) not in _ACTIONS or is_lost:
-        return Screen((), alert=Text("group-button-expired"))
-    with suppress(Refusal):
+        return _pop_up(Text("group-button-expired"))
+
+    try:
         authorise_callback(request, callback)
-        try:
-            with request.savepoint():
-                if own := _find_own(request, callback):
-                    own_press = replace(callback, **{FIELD: own.organisation_id})
-                    return Screen((), alert=_ACTIONS[type(callback)](request, own_press, own))
-        except Refusal as refusal:
-            return Screen((), alert=refusal_text(refusal))
-    [subject] = (Subject(*each) for each in object_ids(callback).items())
-    link = request.app.start_link(posts.start_code(subject))
+    except Refusal:
+        return _link_to_private_chat(request, callback)
+
+    try:
+        with request.savepoint():
+            acting_for = _find_only_organisation(request, callback)
+            if acting_for:
+                action = _ACTIONS[type(callback)]
+                resolved_callback = replace(callback, **{FIELD: acting_for.organisation_id})
+                return _pop_up(action(request, resolved_callback, acting_for))
+    except Refusal as refusal:
+        return _pop_up(refusal_text(refusal))
+    return _link_to_private_chat(request, callback)
+
+
+def _pop_up(text: Text) -> Screen:
+    return Screen((), alert=text)
+
+
+def _link_to_private_chat(request: Request, callback: Callback) -> Screen:
+    """Return a screen with only the button that opens the callback's record."""
+    [(record_type, record_id)] = object_ids(callback).items()
+    link = request.app.start_link(posts.start_code(Subject(record_type, record_id)))
     return screen(buttons=[Button(Text("group-open"), url=link)])
 
 
-def _find_own(request: Request, callback: Callback) -> ActingFor | None:
+def _find_only_organisation(request: Request, callback: Callback) -> ActingFor | None:
     """Return the user's only organisation that is asked; None if they must choose.
 
     Raises:
         Refusal: If they can answer for none, or nobody can answer any more.
     """
     list_acting = request.app.routes[type(callback)].list_acting
-    return resolve(list_acting(request, callback) if list_acting else [], chosen_id=0)
+    candidates = list_acting(request, callback) if list_acting else []
+    return resolve(candidates, chosen_id=0)

@@ -7,6 +7,7 @@ import re
 from bot.features.assembly.models import ASSEMBLY_ID, Body
 from bot.features.assembly.views import body_name
 from bot.features.groups import callbacks, posts, services
+from bot.features.groups.labels import PROBLEM_LABELS
 from bot.features.groups.models import GroupChat
 from bot.features.home.views import menu_button
 from bot.framework.feature import Feature
@@ -31,7 +32,9 @@ from bot.lib.address import TELEGRAM
 from bot.lib.refusal import Refusal
 
 _CHANNEL_RIGHTS = "post_messages+edit_messages+delete_messages"
+"""The administrator's rights that Telegram proposes when the bot is added to a channel."""
 _RECORD_CODE = re.compile(rf"({'|'.join(posts.POSTS)})-(\d{{1,9}})")
+"""The result of `posts.start_code`, such as "meeting-12"."""
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowGroupChats)
 routes.job(copies.UPDATE_POSTS_JOB)(services.update_posts)
@@ -51,56 +54,58 @@ def _connect_link(request: Request, code: str) -> str:
 def show_chats(request: Request) -> Screen:
     bodies = {body.id: body for body in request.store.bodies.list_all()}
     link = _connect_link(request, services.make_code(request, ASSEMBLY_ID))
+    buttons = [Button(Text("group-connect"), url=link).as_primary()]
+    for body in bodies.values():
+        if not body.cancel_reason:
+            label = Text.of("group-link-for", body=body_name(body))
+            buttons.append(Button(label, callbacks.ShowGroupLink(body.id)))
+    buttons.append(menu_button())
     return screen(
         Heading(Text("group-chats")),
         Text("group-chats-how"),
         Table(request.store.group_chats.list_all(), lambda chat: _to_row(chat, bodies)),
-        buttons=[
-            Button(Text("group-connect"), url=link).as_primary(),
-            *(
-                Button(
-                    Text.of("group-link-for", body=body_name(body)),
-                    callbacks.ShowGroupLink(body.id),
-                )
-                for body in bodies.values()
-                if not body.cancel_reason
-            ),
-            menu_button(),
-        ],
+        buttons=buttons,
         source=callbacks.ShowGroupChats(),
     )
 
 
 def _to_row(chat: GroupChat, bodies: dict[int, Body]) -> Row:
-    status = Status(Text("group-chat-disconnected"))
     if chat.problem:
-        status = Status(Text(f"group-chat-problem-{chat.problem}"), "bad")
+        status = Status(PROBLEM_LABELS[chat.problem], "bad")
     elif chat.is_connected:
         status = Status(Text("group-chat-connected"), "good")
-    again = Button(Text("group-chat-again"), callbacks.SetChatConnected(chat.id, 1))
-    stop = Button(Text("group-chat-disconnect"), callbacks.SetChatConnected(chat.id, 0))
-    buttons = [again] if chat.problem or not chat.is_connected else []
+    else:
+        status = Status(Text("group-chat-disconnected"))
+
+    buttons = []
+    if chat.problem or not chat.is_connected:
+        reconnect = callbacks.SetChatConnected(chat.id, enabled=1)
+        buttons.append(Button(Text("group-chat-again"), reconnect))
+    if chat.is_connected:
+        disconnect = callbacks.SetChatConnected(chat.id, enabled=0)
+        buttons.append(Button(Text("group-chat-disconnect"), disconnect))
+
     body = body_name(bodies[chat.body_id]) if chat.body_id in bodies else None
-    return Row(chat.title, [body, status], buttons=buttons + [stop] * chat.is_connected)
+    return Row(chat.title, [body, status], buttons=buttons)
 
 
 @routes.page(callbacks.ShowGroupLink, path="/bodies/{}/group", required_channel=TELEGRAM)
 def show_link(request: Request, body: Body) -> Screen:
     """Show the ways to connect a body's chat, to use or to pass on to the chat's administrator."""
-    code, bot = services.make_code(request, body.id), request.app.identity
+    code = services.make_code(request, body.id)
+    bot = request.app.identity
     link = _connect_link(request, code)
     command = f"/start@{bot.username} {code}"
-    channel = Button(
-        Text("group-connect-channel"), url=f"{bot.link}?startchannel&admin={_CHANNEL_RIGHTS}"
-    )
+
+    buttons = [Button(Text("group-connect"), url=link).as_primary()]
+    if body.is_assembly:
+        channel_link = f"{bot.link}?startchannel&admin={_CHANNEL_RIGHTS}"
+        buttons.append(Button(Text("group-connect-channel"), url=channel_link))
+    buttons.append(Button(Text("form-back"), callbacks.ShowGroupChats()).as_back())
     return screen(
         Heading(Text.of("group-link-title", body=body_name(body))),
         Text.of("group-link-how", link=Linkified(link), command=Linkified(command)),
-        buttons=[
-            Button(Text("group-connect"), url=link).as_primary(),
-            channel if body.is_assembly else None,
-            Button(Text("form-back"), callbacks.ShowGroupChats()).as_back(),
-        ],
+        buttons=buttons,
         source=callbacks.ShowGroupLink(body.id),
     )
 
@@ -120,8 +125,9 @@ def open_record(request: Request, code: str) -> Screen | None:
     try:
         return access.show_card(request, Subject(match[1], int(match[2])))
     except Refusal:
-        is_member = request.has_permission(Permission.READ)
-        raise Refusal("group-not-for-you" if is_member else "group-members-only") from None
+        if request.has_permission(Permission.READ):
+            raise Refusal("group-not-for-you") from None
+        raise Refusal("group-members-only") from None
 
 
 FEATURE = routes.feature(

@@ -20,17 +20,19 @@ class ChatProblem(StrEnum):
 
 @dataclass(frozen=True, kw_only=True)
 class GroupChat:
+    """A group or channel that is connected to a body, or once was."""
+
     id: int
-    """That of the `people` row which stands for the chat in the outbox; not its Telegram id."""
+    """The id of the `people` row that stands for the chat in the outbox; not its Telegram id."""
     title: str
     body_id: int
-    """Whose events it gets. That body may have been deleted since."""
+    """The body whose events it gets, which may have been deleted since."""
     topic_id: int | None = None
     """The forum topic for new posts; None for the general one."""
     is_connected: bool = True
     """Whether it gets new posts. Edits and recalls reach the old ones in any case."""
     problem: ChatProblem | None = None
-    """Set until staff try again or a post arrives."""
+    """Why posting failed; it is cleared when staff try again or a post arrives."""
 
 
 @dataclass(frozen=True)
@@ -39,19 +41,19 @@ class GroupCommand:
 
     name: str
     title: str
-    """That of the chat."""
+    """The title of the chat."""
     bot_username: str = ""
     """The bot named in "/command@bot"; "" if none was."""
     code: str = ""
     """What follows "/start". The words after other commands are not kept."""
     topic_id: int | None = None
     is_by_admin: bool | None = False
-    """Checked only if there is a code; None if Telegram did not say."""
+    """Whether an administrator sent it; None if Telegram did not say. Checked only for a code."""
 
 
 @dataclass(frozen=True)
 class GroupPress:
-    """A button was pressed under a post. The post is shared, so the answer is only a pop-up."""
+    """A press of a button under a post. The post is shared, so the answer is only a pop-up."""
 
     data: str
     query_id: str

@@ -32,20 +32,31 @@ from bot.framework.messages import MessageKind
 from bot.framework.records import responses
 from bot.framework.records.models import Record, Subject
 from bot.framework.request import Context
-from bot.framework.screen import Attachments, Button, Deadline, Facts, Heading, Screen, Text, screen
+from bot.framework.screen import (
+    Attachments,
+    Block,
+    Button,
+    Deadline,
+    Facts,
+    Heading,
+    Screen,
+    Text,
+    screen,
+)
+from bot.lib.vocabulary.meetings import OF_ACCESS, PASSCODE
 
 CARD = MessageKind("group card", is_bulk=True)
 RESULT = MessageKind("group result", is_bulk=True)
 MAX_LINES = 10
 MAX_LINE_CHARS = 300
-"""With MAX_LINES it keeps a post within one message, which can be edited."""
+"""The longest line. With MAX_LINES it keeps a post within one message, which can be edited."""
 NEWS_TTL = timedelta(days=7)
-"""A milestone that was reached longer ago is not posted."""
+"""How long a reached milestone, or a post that failed, is still worth posting."""
 _PRIVATE_PATTERNS = (
     r"https?://\S+|\b(?:[a-z\d-]+\.)+[a-z]{2,}/\S*",  # a link
     r"\S*@\S+",  # an email address or a Telegram name
     r"(?<!\d)(?<!\d )(?!\d{1,3}(?: \d{3})+\b(?![ -]\d))\+?\d(?:[ ()-]*\d){9,}",  # a phone number
-    r"\b(?:код|пароль|пин|passcode|password|code|pin)\b(?: доступа)?\W+\w*\d\w*",
+    rf"\b(?:{PASSCODE})\b(?: {OF_ACCESS})?\W+\w*\d\w*",  # a passcode
 )
 _PRIVATE = re.compile("|".join(_PRIVATE_PATTERNS), re.IGNORECASE)
 
@@ -53,16 +64,22 @@ R = TypeVar("R")
 WithOptions = TypeVar("WithOptions", Poll, Ballot)
 
 
+def _is_of_chats_body(record: Meeting | Poll, chat: GroupChat) -> bool:
+    return record.body_id == chat.body_id
+
+
 @dataclass(frozen=True, kw_only=True)
 class Posts(Generic[R]):
     """What groups see of one type of record. A builder returns None if there is nothing to show."""
 
     card: Callable[[Context, R], Screen | None]
+    """Builds the first post, which is edited as the record changes."""
     is_news: Callable[[Context, R], bool]
     """Whether a chat that does not have the card yet should get it."""
-    is_for: Callable[[Any, GroupChat], bool] = lambda record, chat: record.body_id == chat.body_id
+    is_for: Callable[[Any, GroupChat], bool] = _is_of_chats_body
+    """Whether the record concerns this chat at all."""
     result: Callable[[Context, R], Screen | None] = lambda _context, _record: None
-    """A second post, for the chats that have had the card."""
+    """Builds a second post, for the chats that have had the card."""
     changes_at: Callable[[R], datetime | None] = lambda _record: None
     """When the card changes although nobody has done anything."""
 
@@ -80,26 +97,30 @@ def _open_button(context: Context, record: Record, label: str = "group-open") ->
 def _public(words: str) -> str:
     """Return typed words without links, addresses, telephone numbers and passcodes, shortened."""
     words = _PRIVATE.sub("…", words)
-    return words if len(words) <= MAX_LINE_CHARS else f"{words[:MAX_LINE_CHARS]}…"
+    if len(words) <= MAX_LINE_CHARS:
+        return words
+    return f"{words[:MAX_LINE_CHARS]}…"
 
 
 def _with_public_options(record: WithOptions) -> WithOptions:
-    options: Any = tuple(replace(each, title=_public(each.title)) for each in record.options)
+    options: Any = tuple(replace(option, title=_public(option.title)) for option in record.options)
     return replace(record, options=options)
 
 
 def _numbered(titles: Sequence[str | Text]) -> Text | None:
-    listed = [
-        Text.of("group-numbered", number=number, text=title)
-        for number, title in enumerate(titles[:MAX_LINES], 1)
-    ]
-    more = len(titles) - len(listed)
-    return lines(*listed, Text.of("group-more", count=more) if more else None)
+    """Return the first MAX_LINES titles as a numbered list; None if there are none."""
+    entries = []
+    for number, title in enumerate(titles[:MAX_LINES], 1):
+        entries.append(Text.of("group-numbered", number=number, text=title))
+    if len(titles) > MAX_LINES:
+        entries.append(Text.of("group-more", count=len(titles) - MAX_LINES))
+    return lines(*entries)
 
 
 def _turnout(context: Context, record: Record, key: str) -> Text:
     asked = responses.list_for(context, record)
-    return Text.of(key, count=sum(bool(each.answered_at) for each in asked), total=len(asked))
+    answered = [response for response in asked if response.answered_at]
+    return Text.of(key, count=len(answered), total=len(asked))
 
 
 def _meeting_card(context: Context, meeting: Meeting) -> Screen:
@@ -108,78 +129,95 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
         was_planned = Text.of("meeting-was-planned", at=meeting.starts_at)
         return screen(Heading(Text.of("meeting-cancelled-title", title=title)), was_planned)
     place = _public(meeting.place) if meeting.place else Text("group-online")
-    shown = screen(
+    post = screen(
         Heading(Text.of("group-meeting", title=title)),
         Facts({"meeting-when": period(context, meeting), "label-meeting_place": place}),
         _numbered([_public(item.title) for item in context.store.agenda.list_for(meeting.id)]),
         buttons=[_open_button(context, meeting)],
     )
     if not takes_rsvps(meeting, context.now):
-        return shown
+        return post
+
     quorum = count_quorum(context, meeting)
-    forecast = quorum_progress(quorum).text if quorum.stage is Stage.BEFORE else None
-    figures = (_turnout(context, meeting, "group-answered"), *filter(None, [forecast]))
-    return shown.append(Text.of("lines", lines=figures)).prepend_buttons(*rsvp_buttons(meeting))
+    figures = [_turnout(context, meeting, "group-answered")]
+    if quorum.stage is Stage.BEFORE:
+        figures.append(quorum_progress(quorum).text)
+    post = post.append(Text.of("lines", lines=tuple(figures)))
+    return post.prepend_buttons(*rsvp_buttons(meeting))
 
 
 def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     standing = absentee_views.list_standing(vote)
     if vote.cancel_reason or not standing:
         return None
-    questions = [
-        Text("group-withdrawn") if each.cancel_reason else _public(each.correction or each.question)
-        for each in vote.ballots
-    ]
-    shown = screen(
-        absentee_views.heading(vote),
-        _numbered(questions) if questions[1:] else Text.of("as-is", text=questions[0]),
-    )
+
+    questions: list[str | Text] = []
+    for ballot in vote.ballots:
+        if ballot.cancel_reason:
+            questions.append(Text("group-withdrawn"))
+        else:
+            questions.append(_public(ballot.correction or ballot.question))
+    if len(questions) > 1:
+        subject = _numbered(questions)
+    else:
+        subject = Text.of("as-is", text=questions[0])
+
+    post = screen(absentee_views.heading(vote), subject)
     if vote.stage(context.now) is Stage.AFTER:
-        return shown.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
-    shown = shown.append(Text.of("group-vote-deadline", at=Deadline(vote.ends_at)))
+        return post.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
+    post = post.append(Text.of("group-vote-deadline", at=Deadline(vote.ends_at)))
     if not any(ballot.is_secret for ballot in standing):
-        shown = shown.append(_turnout(context, vote, "group-voted"))
-    return shown.append_buttons(_open_button(context, vote, "group-vote").as_primary())
+        post = post.append(_turnout(context, vote, "group-voted"))
+    return post.append_buttons(_open_button(context, vote, "group-vote").as_primary())
 
 
 def _results(context: Context, meeting: Meeting) -> Screen | None:
-    """Those of a hall wait for the signature, since staff may have mistyped a count of hands."""
+    """Return the post with the results of a closed meeting or absentee vote."""
+    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
+    published = [ballot for ballot in all_ballots if _has_public_result(meeting, ballot)]
+    if not published or not meeting.closed_at:
+        return None
 
-    def describe(ballot: Ballot) -> Text | None:
+    if meeting.is_remote:
+        title = Text("group-vote-results")
+    else:
+        title = Text.of("group-meeting-results", title=_public(meeting.title))
+    blocks: list[Block | None] = [Heading(title)]
+    for ballot in published[:MAX_LINES]:
         question = Text.of("as-is", text=_public(ballot.correction or ballot.question))
         outcome = ballots.count(context, ballot)
-        return lines(question, *absentee_views.short_result(_with_public_options(ballot), outcome))
+        result = absentee_views.short_result(_with_public_options(ballot), outcome)
+        blocks.append(lines(question, *result))
+    if len(published) > MAX_LINES:
+        blocks.append(Text.of("group-more", count=len(published) - MAX_LINES))
+    return screen(*blocks, buttons=[_open_button(context, meeting)])
 
-    counted = [
-        ballot
-        for ballot in context.store.ballots.list_for_meeting(meeting.id)
-        if ballot.verdict and not (ballot.cancel_reason or ballot.is_procedural)
-        if ballot.final_at or meeting.is_remote
-    ]
-    if not (counted and meeting.closed_at):
-        return None
-    title = Text.of("group-meeting-results", title=_public(meeting.title))
-    more = len(counted[MAX_LINES:])
-    return screen(
-        Heading(Text("group-vote-results") if meeting.is_remote else title),
-        *map(describe, counted[:MAX_LINES]),
-        Text.of("group-more", count=more) if more else None,
-        buttons=[_open_button(context, meeting)],
-    )
+
+def _has_public_result(meeting: Meeting, ballot: Ballot) -> bool:
+    """Return whether a group may see a ballot's result.
+
+    A result from a hall waits for the signature, since staff may have mistyped a count of hands.
+    """
+    if not ballot.verdict or ballot.cancel_reason or ballot.is_procedural:
+        return False
+    return meeting.is_remote or ballot.final_at is not None
 
 
 def _poll_card(context: Context, poll: Poll) -> Screen | None:
     if poll.cancel_reason:
         return None
-    is_open = poll.is_open(context.now)
+    buttons: list[Button] = []
+    if poll.is_open(context.now):
+        terms = poll_views.terms_text(poll)
+        buttons += poll_views.option_buttons(_with_public_options(poll))
+    else:
+        terms = Text("poll-is-closed")
+    buttons.append(_open_button(context, poll))
     return screen(
         Heading(Text.of("poll-heading", question=_public(poll.question))),
-        poll_views.terms_text(poll) if is_open else Text("poll-is-closed"),
+        terms,
         poll_views.turnout_text(context.store.polls.list_answers(poll.id)),
-        buttons=[
-            *(poll_views.option_buttons(_with_public_options(poll)) if is_open else ()),
-            _open_button(context, poll),
-        ],
+        buttons=buttons,
     )
 
 
@@ -194,14 +232,16 @@ def _poll_result(context: Context, poll: Poll) -> Screen | None:
 
 
 def _announcement(context: Context, announcement: Announcement) -> Screen | None:
-    """Staff chose to post these words and files, so nothing is taken out of them."""
+    """Return an announcement whole: staff chose to post these words and files."""
     if announcement.cancel_reason or not announcement.is_sent:
         return None
-    acknowledge = announcement_views.acknowledge_button(announcement, Place.NOTICE)
+    buttons = []
+    if announcement.asks_acknowledgement:
+        buttons.append(announcement_views.acknowledge_button(announcement, Place.NOTICE))
     return screen(
         *announcement_views.notice(context, announcement).blocks,
         Attachments(announcement.files),
-        buttons=[acknowledge if announcement.asks_acknowledgement else None],
+        buttons=buttons,
     )
 
 
@@ -213,15 +253,24 @@ def _milestone(context: Context, item: ActionItem) -> Screen | None:
 
 
 def _is_fresh_milestone(context: Context, item: ActionItem) -> bool:
-    """The group hears of it with the members, by when a mistaken press has been undone."""
-    is_told = item.notified_stage is item.stage(context.today) and not item.is_backdated
-    return is_told and item.done_on is not None and context.today - item.done_on <= NEWS_TTL
+    """Return whether a milestone was reached lately, and the members have been told.
+
+    Waiting for the members' message gives staff time to undo a mistaken press of "Done".
+    """
+    if item.is_backdated or item.done_on is None:
+        return False
+    are_members_notified = item.notified_stage is item.stage(context.today)
+    return are_members_notified and context.today - item.done_on <= NEWS_TTL
+
+
+def _is_coming_meeting(context: Context, meeting: Meeting) -> bool:
+    return meeting.called_at is not None and takes_rsvps(meeting, context.now)
 
 
 POSTS: Mapping[str, Posts[Any]] = {
     "meeting": Posts[Meeting](
         card=_meeting_card,
-        is_news=lambda context, each: bool(each.called_at) and takes_rsvps(each, context.now),
+        is_news=_is_coming_meeting,
         result=_results,
         changes_at=lambda meeting: meeting.starts_at,
     ),
@@ -251,7 +300,9 @@ POSTS: Mapping[str, Posts[Any]] = {
 
 def build(context: Context, record: Record, chat_id: int, kind: str) -> Screen | None:
     """Return what a chat's post of this `MessageKind` should show now; None if it should go."""
-    posts, chat = POSTS[Subject.of(record).type], context.store.group_chats.get(chat_id)
+    posts = POSTS[Subject.of(record).type]
+    chat = context.store.group_chats.get(chat_id)
     if not posts.is_for(record, chat):
         return None
-    return {CARD.name: posts.card, RESULT.name: posts.result}[kind](context, record)
+    builders = {CARD.name: posts.card, RESULT.name: posts.result}
+    return builders[kind](context, record)

@@ -8,6 +8,7 @@ from datetime import datetime, timedelta
 
 from bot.features.assembly.views import body_name
 from bot.features.groups import callbacks, posts
+from bot.features.groups.labels import PROBLEM_LABELS
 from bot.features.groups.models import ChatProblem, GroupChat
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies
@@ -19,8 +20,11 @@ from bot.lib.address import telegram_address
 from bot.lib.refusal import Refusal
 
 CODE_TTL = timedelta(days=7)
+"""How long a code that connects a chat is valid."""
 _USED_CODE = "group code"
+"""The rate limit that counts how often a code has connected a chat."""
 _SHOWN_CODE = "group code shown"
+"""The rate limit that counts how often a code was posted: in all, and in each chat."""
 _SIGNATURE_CHARS = 24
 CONNECTED = MessageKind("chat connected")
 FAILED = MessageKind("chat failed")
@@ -30,7 +34,8 @@ FAILED = MessageKind("chat failed")
 
 
 def _sign(context: Context, fields: str) -> str:
-    return f"{fields}-{context.app.hash_address(f'group {fields}')[:_SIGNATURE_CHARS]}"
+    signature = context.app.hash_address(f"group {fields}")[:_SIGNATURE_CHARS]
+    return f"{fields}-{signature}"
 
 
 def make_code(request: Request, body_id: int) -> str:
@@ -40,32 +45,40 @@ def make_code(request: Request, body_id: int) -> str:
 
 
 def claim_code(context: Context, code: str, telegram_id: int) -> int:
-    """Return the id of a code's body. Everybody in this chat has seen it, so no other can use it.
+    """Tie a code to the chat in which it was posted, and return the id of its body.
+
+    Everybody in this chat has now seen the code, so no other chat can use it.
 
     Raises:
         Refusal: If it is forged, used, expired or another chat's, or its maker or body is gone.
     """
-    store, fields = context.store, code.rpartition("-")[0]
+    store = context.store
+    fields, _, _signature = code.rpartition("-")
     if not hmac.compare_digest(code.encode(), _sign(context, fields).encode()):
         raise Refusal("group-code-refused")
+
     body_id, maker_id, expires_at = map(int, fields.split("-"))
-    body, here = store.bodies.find(body_id), f"{code} {telegram_id}"
-    shown, shown_here = (store.rate_limits.count(_SHOWN_CODE, k, context.now) for k in (code, here))
+    body = store.bodies.find(body_id)
+    code_in_this_chat = f"{code} {telegram_id}"
+    times_shown = store.rate_limits.count(_SHOWN_CODE, code, context.now)
+    times_shown_here = store.rate_limits.count(_SHOWN_CODE, code_in_this_chat, context.now)
     if (
         expires_at <= context.now.timestamp()
         or store.rate_limits.count(_USED_CODE, code, context.now)
-        or shown > shown_here
+        or times_shown > times_shown_here
         or maker_id not in store.organisers.list_ids()
         or body is None
         or body.cancel_reason
     ):
         raise Refusal("group-code-refused")
-    for key in (code, here):
-        store.rate_limits.add(_SHOWN_CODE, key, context.now + CODE_TTL)
+
+    store.rate_limits.add(_SHOWN_CODE, code, context.now + CODE_TTL)
+    store.rate_limits.add(_SHOWN_CODE, code_in_this_chat, context.now + CODE_TTL)
     return body_id
 
 
 def use_code(context: Context, code: str) -> None:
+    """Mark a code as used, so that `claim_code` refuses it from now on."""
     context.store.rate_limits.add(_USED_CODE, code, context.now + CODE_TTL)
 
 
@@ -98,7 +111,10 @@ def describe_purpose(context: Context, chat: GroupChat) -> Text:
 
 
 def set_connected(context: Context, chat: GroupChat, *, is_connected: bool) -> None:
-    """Disconnecting takes the current events out of the chat, which may have been the wrong one."""
+    """Connect a chat and post the current events there, or disconnect it and recall them.
+
+    They are recalled because staff may have connected the wrong chat.
+    """
     context.store.group_chats.save(replace(chat, is_connected=is_connected, problem=None))
     action = "chat connected" if is_connected else "chat disconnected"
     context.audit(action, chat=chat.id, body=chat.body_id)
@@ -113,11 +129,14 @@ def set_connected(context: Context, chat: GroupChat, *, is_connected: bool) -> N
 def _tell_staff(
     context: Context, chat: GroupChat, kind: MessageKind, heading: Text, text: Text
 ) -> None:
-    again = Button(Text("group-chat-again"), callbacks.SetChatConnected(chat.id, 1))
-    show = Button(Text("group-chats"), callbacks.ShowGroupChats())
+    buttons = []
+    if kind is FAILED:
+        reconnect = callbacks.SetChatConnected(chat.id, enabled=1)
+        buttons.append(Button(Text("group-chat-again"), reconnect))
+    buttons.append(Button(Text("group-chats"), callbacks.ShowGroupChats()))
     context.notify_all(
         context.store.organisers.list_all(),
-        screen(Heading(heading), text, buttons=[again if kind is FAILED else None, show]),
+        screen(Heading(heading), text, buttons=buttons),
         kind=kind,
         key=context.app.new_ref(),
         about=chat,
@@ -134,13 +153,14 @@ def set_problem(context: Context, chat_id: int, problem: ChatProblem | None) -> 
     context.store.group_chats.save(replace(chat, problem=problem, is_connected=is_connected))
     if problem:
         heading = Text.of("group-chat-failed", title=chat.title)
-        _tell_staff(context, chat, FAILED, heading, Text(f"group-chat-problem-{problem}"))
+        _tell_staff(context, chat, FAILED, heading, PROBLEM_LABELS[problem])
 
 
 # Posting
 
 
 def _list_current(context: Context) -> list[Record]:
+    """Return the meetings that are not closed, the running votes and the open polls."""
     return [
         *context.store.meetings.list_unclosed(),
         *context.store.absentee_votes.list_running(),
@@ -158,15 +178,15 @@ def catch_up(context: Context, chat_id: int) -> None:
 
     It also lacks those from before an upgrade to a supergroup, which can no longer be edited.
     """
-    store, current = context.store, _list_current(context)
+    store = context.store
+    current = [Subject.of(record) for record in _list_current(context)]
     failed = store.group_chats.list_failed_subjects(chat_id, context.now - posts.NEWS_TTL)
-    for subject in dict.fromkeys([*map(Subject.of, current), *failed]):
+    for subject in dict.fromkeys([*current, *failed]):
         record = type_of(context, subject).load(context, subject.id)
-        lost_ids = [
-            copy.id
-            for copy in copies.list_posts(context, subject)
-            if copy.person_id == chat_id and copy.is_lost_post
-        ]
+        lost_ids = []
+        for copy in copies.list_posts(context, subject):
+            if copy.person_id == chat_id and copy.is_lost_post:
+                lost_ids.append(copy.id)
         store.copies.mark_recalled(lost_ids, context.now)
         if record:
             _post_missing(context, record, send_at=context.now)
@@ -180,26 +200,31 @@ def update_posts(job: JobContext) -> None:
     record = record_type.load(job, subject.id)
     if record is None:
         return
-    declared = posts.POSTS[subject.type]
-    if (changes_at := declared.changes_at(record)) and changes_at > job.now:
+    declaration = posts.POSTS[subject.type]
+    changes_at = declaration.changes_at(record)
+    if changes_at and changes_at > job.now:
         job.store.jobs.schedule(copies.UPDATE_POSTS_JOB, job.key, changes_at)
     copies.update_posts(job, record)
     send_at = copies.unless_too_late(job, record, job.app.calendar.next_sending_time(job.now))
-    if record_type.messages.chooses_own_time and declared.is_news(job, record):
+    if record_type.messages.chooses_own_time and declaration.is_news(job, record):
         send_at = job.now
     _post_missing(job, record, send_at=send_at)
 
 
 def _post_missing(context: Context, record: Record, *, send_at: datetime) -> None:
+    """Queue each connected chat's next post about a record: the card, and later the result."""
     subject = Subject.of(record)
-    declared = posts.POSTS[subject.type]
-    held = {(copy.person_id, copy.kind) for copy in copies.list_posts(context, subject)}
+    declaration = posts.POSTS[subject.type]
+    existing = {(copy.person_id, copy.kind) for copy in copies.list_posts(context, subject)}
     for chat in context.store.group_chats.list_connected():
-        has_card = (chat.id, posts.CARD.name) in held
+        has_card = (chat.id, posts.CARD.name) in existing
         kind = posts.RESULT if has_card else posts.CARD
-        if (chat.id, kind.name) in held or not (has_card or declared.is_news(context, record)):
+        if (chat.id, kind.name) in existing:
             continue
-        if post := posts.build(context, record, chat.id, kind.name):
+        if not has_card and not declaration.is_news(context, record):
+            continue
+        post = posts.build(context, record, chat.id, kind.name)
+        if post:
             recipient = Addressee(chat.id, context.app.default_language)
             key = context.app.new_ref()
             context.notify(recipient, post, kind=kind, key=key, about=record, not_before=send_at)
