@@ -17,15 +17,16 @@ class AnnouncementRepository(Repository):
         return int(self._sql.value("insert_announcement", **params))
 
     def update(self, announcement: Announcement) -> None:
+        """Overwrite an announcement and replace its audience."""
         params = asdict(announcement)
-        organisation_ids, group_ids = params.pop("organisation_ids"), params.pop("group_ids")
+        organisation_ids = json.dumps(params.pop("organisation_ids"))
+        group_ids = json.dumps(params.pop("group_ids"))
         self._sql.change("update_announcement", **params)
         self._delete_audience(announcement.id)
-        ids = json.dumps(organisation_ids)
-        self._sql.change("insert_announcement_organisations", id=announcement.id, ids=ids)
         self._sql.change(
-            "insert_announcement_groups", id=announcement.id, ids=json.dumps(group_ids)
+            "insert_announcement_organisations", id=announcement.id, ids=organisation_ids
         )
+        self._sql.change("insert_announcement_groups", id=announcement.id, ids=group_ids)
 
     def delete(self, announcement_id: int) -> None:
         self._delete_audience(announcement_id)
@@ -44,12 +45,14 @@ class AnnouncementRepository(Repository):
         return from_row(
             Announcement,
             row,
-            organisation_ids=tuple(each[0] for each in organisations),
-            group_ids=tuple(each[0] for each in groups),
+            organisation_ids=tuple(
+                organisation["organisation_id"] for organisation in organisations
+            ),
+            group_ids=tuple(group["group_chat_id"] for group in groups),
         )
 
     def list_all(self) -> list[Headline]:
-        """Return the scheduled ones, then the others, newest first."""
+        """Return the scheduled announcements, then the others, newest first."""
         return self._sql.list_of("list_announcements", Headline)
 
     def list_sent_to(self, organisation_ids: Sequence[int]) -> list[Headline]:

@@ -26,7 +26,7 @@ class LinkRepository(Repository):
         return self._sql.find("find_link", Link, id=link_id)
 
     def list_current(self) -> list[Link]:
-        """Return those between participants that have not ended, by the names of their sides."""
+        """Return the links between participants that have not ended, by their sides' names."""
         return self._sql.list_of("list_current_links", Link)
 
 
@@ -50,22 +50,25 @@ class ProjectRepository(Repository):
         self._sql.change("delete_project", id=project_id)
 
     def has_milestones(self, project_id: int) -> bool:
-        """Cancelled ones count too."""
+        """Return whether a project has any milestone, even a cancelled one."""
         return bool(self._sql.value("has_project_milestones", id=project_id))
 
     def find(self, project_id: int) -> Project | None:
-        return next(iter(self._to_projects(self._sql.all("find_project", id=project_id))), None)
+        projects = self._to_projects(self._sql.all("find_project", id=project_id))
+        return projects[0] if projects else None
 
     def list_all(self) -> list[Project]:
-        """Return them by priority, then oldest first; closed ones last."""
+        """Return all projects by priority, then oldest first; closed ones come last."""
         return self._to_projects(self._sql.all("list_projects"))
 
     def _to_projects(self, rows: Sequence[Any]) -> list[Project]:
-        participants: dict[int, dict[int, str]] = defaultdict(dict)
+        """Build projects from their rows, loading all their participants with one query."""
+        names_by_project: dict[int, dict[int, str]] = defaultdict(dict)
         ids = json.dumps([row["id"] for row in rows])
-        for each in self._sql.all("list_project_participants", ids=ids):
-            participants[each["project_id"]][each["id"]] = each["short_name"]
-        return [from_row(Project, row, ticked=participants[row["id"]]) for row in rows]
+        for participant in self._sql.all("list_project_participants", ids=ids):
+            names = names_by_project[participant["project_id"]]
+            names[participant["id"]] = participant["short_name"]
+        return [from_row(Project, row, ticked=names_by_project[row["id"]]) for row in rows]
 
 
 def _columns(project: Project) -> dict[str, object]:

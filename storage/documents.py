@@ -80,13 +80,22 @@ class DocumentRepository(Repository):
         compared_id: int | None,
         comparison: Comparison | None,
     ) -> None:
+        """Store the text of a version's file, and how it differs from the version `compared_id`.
+
+        Without a `comparison`, `compared_id` is not stored either.
+        """
+        if comparison:
+            comparison_json = comparison.to_json()
+        else:
+            comparison_json = None
+            compared_id = None
         self._sql.change(
             "save_document_version_reading",
             id=version_id,
             readability=content.readability,
             text=content.text,
-            compared_id=compared_id if comparison else None,
-            comparison=comparison.to_json() if comparison else None,
+            compared_id=compared_id,
+            comparison=comparison_json,
         )
 
     def find_comparison(self, version_id: int) -> Comparison | None:
@@ -114,7 +123,7 @@ class ReviewRepository(Repository):
             Review,
             row,
             asked_ids=tuple(json.loads(row["asked_ids"])),
-            commenter_ids=tuple(each[0] for each in commenters),
+            commenter_ids=tuple(commenter["organisation_id"] for commenter in commenters),
         )
 
     def list_cancelled_ids(self, version_id: int) -> list[int]:
@@ -133,7 +142,7 @@ class ReviewRepository(Repository):
         return self._sql.find("find_comment", Comment, id=comment_id)
 
     def list_comments(self, review_id: int) -> list[Comment]:
-        """Return what needs an answer: general comments, then in the order of the document."""
+        """Return the comments that need an answer: general ones, then in the document's order."""
         comments = self._sql.list_of("list_comments", Comment, review_id=review_id)
         return [comment for comment in comments if not comment.is_only_source]
 

@@ -18,7 +18,7 @@ class DossierRepository(Repository):
         self._sql.change("update_cluster_profile", **asdict(profile))
 
     def list_status_changes(self) -> list[StatusChange]:
-        """Return them oldest first."""
+        """Return when each organisation was added or changed its status, oldest first."""
         return self._sql.list_of("list_status_changes", StatusChange)
 
     def list_files(self, references: Sequence[str]) -> dict[str, tuple[str, str]]:

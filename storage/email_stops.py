@@ -10,11 +10,12 @@ from datetime import datetime
 
 from storage.sql import Repository, to_micros
 
-_LOG_ENTRY = re.compile(r"stop:(\w{64}):(\w{64}):(\d{1,18})")
+_LOG_ENTRY = re.compile(r"stop:(?P<key>\w{64}):(?P<hash>\w{64}):(?P<stopped_at>\d{1,18})")
+"""A stop as the erasure log has it. The time is in microseconds since the Unix epoch."""
 
 
 class EmailStopRepository(Repository):
-    """Addresses are in lower case.
+    """The list of stopped addresses. Pass every address in lower case.
 
     The key is generated with the first stop and kept in the database, so that stops survive a
     restore on another machine and a change of any secret.
@@ -27,17 +28,21 @@ class EmailStopRepository(Repository):
         self.apply(address)
 
     def apply(self, address: str) -> None:
-        """Close the identity with this address if it was stopped. Call it for every new one."""
+        """Close the identity with this address if it was stopped. Call it for each new address."""
         self._sql.change("close_stopped_address", address=address, hash=self._hash(address))
 
     def lift(self, address: str) -> None:
-        """Open an address that was stopped or has bounced: its owner has proved it."""
+        """Reopen an address that was stopped or has bounced, once its owner has proved it."""
         self._sql.change("delete_email_stop", hash=self._hash(address))
         self._sql.change("reopen_address", address=address)
 
     def list_log_entries(self) -> list[str]:
-        """Return each stop as a word for the erasure log, with the key, which a backup may lack."""
-        return ["stop:{}:{}:{}".format(*row) for row in self._sql.all("list_email_stops")]
+        """Return an entry of the erasure log for each stop.
+
+        Each entry includes the key, because a backup from before the first stop has none.
+        """
+        rows = self._sql.all("list_email_stops")
+        return [f"stop:{row['key']}:{row['address_hash']}:{row['stopped_at']}" for row in rows]
 
     def repeat_logged(self, entries: Iterable[str], since: datetime) -> int:
         """Add the stops among the erasure log's entries, and return how many were new.
@@ -45,13 +50,17 @@ class EmailStopRepository(Repository):
         Those before `since` are skipped: a backup of that time has them unless they were lifted.
         """
         count = 0
-        for match in filter(None, map(_LOG_ENTRY.fullmatch, sorted(entries))):
-            key, address_hash, stopped_at = match[1], match[2], int(match[3])
+        for entry in sorted(entries):
+            stop = _LOG_ENTRY.fullmatch(entry)
+            if stop is None:
+                continue
+            stopped_at = int(stop["stopped_at"])
             if stopped_at >= to_micros(since):
-                self._sql.change("insert_email_stop_key", key=key)
-                count += self._sql.change("insert_email_stop", hash=address_hash, at=stopped_at)
-        for row in self._sql.all("list_email_addresses") if count else ():
-            self.apply(row["address"])
+                self._sql.change("insert_email_stop_key", key=stop["key"])
+                count += self._sql.change("insert_email_stop", hash=stop["hash"], at=stopped_at)
+        if count:
+            for row in self._sql.all("list_email_addresses"):
+                self.apply(row["address"])
         return count
 
     def _hash(self, address: str) -> str:

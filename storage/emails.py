@@ -67,18 +67,22 @@ class EmailRepository(Repository):
         return self._sql.find("find_outbox_email", OutboxEmail, id=delivery_id)
 
     def find_recipient(self, person_id: int) -> EmailRecipient | None:
-        """Return None if the person is unknown or erased, or has no email address."""
+        """Return a person with their email address; None if unknown, erased or without one."""
         return self._sql.find("find_email_recipient", EmailRecipient, person_id=person_id)
 
     def list_closed_addresses(self) -> list[ClosedAddress]:
-        """Return one for each current listing of a participant, oldest listing first."""
+        """Return the closed addresses, once for each listing with a participant, oldest first."""
         return self._sql.list_of("list_closed_addresses", ClosedAddress)
 
     def find_by_message_id(self, message_id: str) -> OutboxEmail | None:
         """Return our email with this Message-ID local part; None if unknown or forged."""
         match = _MESSAGE_ID_PATTERN.fullmatch(message_id)
-        email = self.find(int(match[1])) if match else None
-        return email if email and email.message_id == message_id else None
+        if match is None:
+            return None
+        email = self.find(int(match[1]))
+        if email is None or email.message_id != message_id:
+            return None
+        return email
 
     def find_thread_parent(self, email: OutboxEmail) -> tuple[str, str]:
         """Return (message id, subject) of the email that this one replies to, or ("", "").
@@ -94,10 +98,14 @@ class EmailRepository(Repository):
             "subject_id": email.subject_id,
             "person_id": email.person_id,
         }
-        if row := self._sql.one("find_answered_email", **params):
-            return row["email_ids"].split()[-1].removeprefix("-"), row["email_subject"]
+        inbox_item = self._sql.one("find_answered_email", **params)
+        if inbox_item:
+            latest_id = inbox_item["email_ids"].split()[-1]  # "-" if that email had no id
+            return latest_id.removeprefix("-"), inbox_item["email_subject"]
         first = self._sql.find("find_first_email_about", OutboxEmail, **params, id=email.id)
-        return (first.message_id if first else ""), ""
+        if first is None:
+            return "", ""
+        return first.message_id, ""
 
     def prefer_channel(self, person_id: int, channel: str, kind: str, key: str) -> None:
         """Send a queued message on this channel if possible, whatever the recipient prefers."""
@@ -106,7 +114,7 @@ class EmailRepository(Repository):
         )
 
     def prefer_channel_about(self, person_id: int, channel: str, subject: Subject) -> None:
-        """Like `prefer_channel`, for all the person's queued messages about a record."""
+        """Prefer a channel for all of a person's queued messages about a record."""
         params = {"person_id": person_id, "channel": channel}
         self._sql.change("route_deliveries_about", **params, **subject._asdict())
 

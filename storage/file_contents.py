@@ -49,21 +49,21 @@ class FileContents(ABC):
 
 
 class FolderContents(FileContents):
-    """One file per content. The folder is created on the first write."""
+    """Contents in a folder, one file each. The folder is created on the first write."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
 
     def write(self, digest: str, content: bytes) -> None:
         self._folder.mkdir(mode=0o700, parents=True, exist_ok=True)
-        path, temporary_path = self._folder / digest, self._folder / f".{secrets.token_hex(8)}"
         if self._load(digest) == content:
             return
+        temporary_path = self._folder / f".{secrets.token_hex(8)}"
         with temporary_path.open("wb") as file:
             file.write(content)
             file.flush()
             os.fsync(file.fileno())
-        temporary_path.rename(path)
+        temporary_path.rename(self._folder / digest)
 
     def list_digests(self) -> list[str]:
         return [path.name for path in self._folder.glob("*") if not path.name.startswith(".")]

@@ -85,17 +85,17 @@ class FileRepository(Repository):
 
     def list_by_reference(self, references: Sequence[str]) -> list[StoredFile]:
         """Return the known ones among these files, in the given order. A photo gets a name."""
-        rows = (
-            self._sql.all("list_files_by_reference", refs=json.dumps(references))
-            if references
-            else []
-        )
-        known = {row["reference"]: row for row in rows}
-        return [
-            StoredFile(row["id"], reference, row["name"] or f"photo-{row['id']}.jpg")
-            for reference in references
-            if (row := known.get(reference))
-        ]
+        if not references:
+            return []
+        rows = self._sql.all("list_files_by_reference", refs=json.dumps(references))
+        rows_by_reference = {row["reference"]: row for row in rows}
+        files = []
+        for reference in references:
+            row = rows_by_reference.get(reference)
+            if row is not None:
+                name = row["name"] or f"photo-{row['id']}.jpg"
+                files.append(StoredFile(row["id"], reference, name))
+        return files
 
     def mark_shared(self, reference: str) -> None:
         """Clear a file's owner, so that it survives the erasure of the person who sent it."""
@@ -106,7 +106,7 @@ class FileRepository(Repository):
         self._sql.change("upsert_stored_file", **asdict(new_file), sha256=sha256)
 
     def mark_downloaded(self, file: FileRecord, sha256: str, size: int) -> None:
-        """Like `mark_stored`, but a file that has been deleted stays deleted."""
+        """Record that a download has finished. A file that was deleted meanwhile stays deleted."""
         self._sql.change("mark_file_downloaded", id=file.id, sha256=sha256, size=size)
 
     def list_pending_downloads(self, now: datetime, *, limit: int) -> list[FileRecord]:
@@ -156,6 +156,7 @@ class FileRepository(Repository):
         )
 
     def list_outsider_ids(self) -> list[int]:
+        """Return the ids of the people whose files count as those of outsiders."""
         return [row["owner_id"] for row in self._sql.all("list_outsider_file_owners")]
 
     def clear_outsider_flag(self, person_id: int) -> None:
@@ -174,15 +175,20 @@ class FileRepository(Repository):
         if references:
             self._delete_unmentioned(set(references), skipped_tables=("outbox", "drafts"))
 
-    def _delete_unmentioned(self, unused: set[str], *, skipped_tables: Collection[str]) -> None:
-        """All text columns of the actual schema are searched, so no feature need declare any."""
-        lengths = set(map(len, unused))
-        kinds = {reference.partition(":")[0] for reference in unused}
+    def _delete_unmentioned(self, references: set[str], *, skipped_tables: Collection[str]) -> None:
+        """Delete those of the files whose reference occurs in no text column of the database.
+
+        The columns are read from the schema, so a feature need not declare where it keeps files.
+        """
+        unused = set(references)
+        kinds = {reference.partition(":")[0] for reference in references}  # such as "photo"
+        lengths = {len(reference) for reference in references}
         for table, column in self._sql.all("list_possible_file_columns"):
-            for kind in () if table in skipped_tables else kinds:
+            if table in skipped_tables:
+                continue
+            for kind in kinds:
                 for text in self._sql.search_column(table, column, f"{kind}:"):
-                    starts = (match.start() for match in re.finditer(kind, text))
-                    unused -= {text[start : start + size] for start in starts for size in lengths}
+                    unused -= _find_possible_references(text, kind, lengths)
         for reference in unused:
             self._sql.change("delete_file", reference=reference)
 
@@ -193,3 +199,15 @@ class FileRepository(Repository):
     def list_digests(self) -> list[str]:
         """Return the hashes of all contents that file records refer to."""
         return [row["sha256"] for row in self._sql.all("list_file_digests")]
+
+
+def _find_possible_references(text: str, kind: str, lengths: Collection[int]) -> set[str]:
+    """Return the substrings that begin with `kind` and have one of these lengths.
+
+    Going by length finds a reference whatever follows it, in JSON as in a plain list.
+    """
+    substrings = set()
+    for match in re.finditer(kind, text):
+        for length in lengths:
+            substrings.add(text[match.start() : match.start() + length])
+    return substrings

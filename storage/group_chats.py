@@ -41,7 +41,7 @@ class GroupChatRepository(Repository):
         self._sql.change("mark_post_lost", person_id=chat_id, message_id=message_id)
 
     def retry_edits(self, chat_id: int, now: datetime) -> None:
-        """Queue again the edits and deletions that failed while the bot was shut out."""
+        """Queue again the edits and deletions that failed while the bot could not write there."""
         self._sql.change("retry_chat_edits", person_id=chat_id, now=now)
 
     def list_all(self) -> list[GroupChat]:

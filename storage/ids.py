@@ -21,7 +21,10 @@ class IdRepository(Repository):
         return dict(self._sql.all("list_last_ids"))
 
     def reserve(self, last_ids: Mapping[str, int]) -> None:
-        """Make each table's new ids exceed the given one. For SQLite, the format of backups."""
+        """Raise each table's counter, so that its new ids exceed the given one.
+
+        This works only on SQLite, which is the format of backups.
+        """
         for table, last_id in last_ids.items():
             self._sql.change_unnamed(_RAISE_LAST_ID, name=table, id=last_id)
             self._sql.change_unnamed(_INSERT_LAST_ID, name=table, id=last_id)

@@ -40,22 +40,25 @@ class InboxRepository(Repository):
     def has_email(self, person_id: int, message_id: str) -> bool:
         """Return whether the person's email with this Message-ID is in the inbox."""
         rows = self._sql.all("list_inbox_email_ids", person_id=person_id)
-        return any((message_id or "-") in row["email_ids"].split() for row in rows)
+        stored_id = message_id or "-"  # how an email without an id is stored
+        return any(stored_id in row["email_ids"].split() for row in rows)
 
     def lacks_file(self, reference: str) -> bool:
         """Return whether an item or an answer refers to a file that is not saved yet."""
         return bool(self._sql.value("is_inbox_file_unsaved", reference=reference))
 
     def delete(self, item_id: int) -> None:
-        """Its answers go with it."""
+        """Delete an item together with its answers."""
         self._sql.change("delete_inbox_item", id=item_id)
 
     def delete_expired(self, now: datetime) -> None:
         """Delete, with their files, the held items that were never sent."""
         rows = self._sql.all("list_expired_inbox_items", before=now - HELD_TTL)
+        references: list[str] = []
         for row in rows:
             self.delete(row["id"])
-        FileRepository(self._sql).delete_unused([f for row in rows for f in row["files"].split()])
+            references += row["files"].split()
+        FileRepository(self._sql).delete_unused(references)
 
     def add_answer(self, item_id: int, author_id: int, html: str, files: str, at: datetime) -> int:
         params = {"item_id": item_id, "author_id": author_id, "html": html, "files": files}
@@ -73,7 +76,9 @@ class InboxRepository(Repository):
     def find_latest_answer(self, person_id: int) -> InboxAnswer | None:
         """Return the last answer that a person wrote or received."""
         answer_id = self._sql.value("find_latest_inbox_answer_id", person_id=person_id)
-        return self.find_answer(answer_id) if answer_id else None
+        if answer_id is None:
+            return None
+        return self.find_answer(answer_id)
 
     def list_answers(self, item_id: int) -> list[InboxAnswer]:
         return self._sql.list_of("list_inbox_answers", InboxAnswer, item_id=item_id)

@@ -8,12 +8,12 @@ from __future__ import annotations
 from datetime import timedelta
 
 UPDATE_RETENTION = timedelta(days=7)
-"""Ids of handled updates."""
+"""How long the ids of handled updates are kept."""
 BODY_RETENTION = timedelta(days=180)
-"""Texts of outbox messages."""
+"""How long the text of an outbox message is kept after it was sent or given up."""
 ATTEMPT_RETENTION = timedelta(days=90)
-"""Records of delivery attempts."""
+"""How long the records of delivery attempts are kept."""
 DORMANT_CARD_TTL = timedelta(days=30)
-"""Dormant live cards, counted from their last change."""
+"""How long a dormant live card is tracked after its last change."""
 UNCHANGED_DRAFT_TTL = timedelta(days=1)
 """How long a form that was left without a new answer can still be sent from its page."""

@@ -16,8 +16,12 @@ from storage.message_retention import ATTEMPT_RETENTION, BODY_RETENTION
 from storage.sql import Repository, from_optional_micros, from_row, to_micros
 
 CRASHES_BEFORE_SUSPECT = 2
+"""How many crashes during its attempts make a message suspect; see `Delivery.is_suspect`."""
 _KINDS_WITHOUT_ACCESS_CHECK = {"listing ended"}
-"""Notices of an ending reach even those who have lost access."""
+"""The kinds of message that are sent even if the recipient has lost access since they were queued.
+
+Otherwise nobody could be told that their listing has ended.
+"""
 
 
 class DeliveryState(StrEnum):
@@ -77,15 +81,15 @@ class Delivery:
     replaces_message_id: int | None = None
     """The id of a Telegram message to change instead of sending a new one."""
     is_suspect: bool = False
-    """Sending it crashed more than once, so it is sent alone to protect other messages."""
+    """Whether sending it crashed more than once. It is then sent alone, to protect the others."""
     is_deletion: bool = False
-    """Delete the message `replaces_message_id`, if Telegram allows that."""
+    """Whether to delete the message `replaces_message_id`, if Telegram allows that."""
     is_chat_only: bool = False
-    """It is an edit or a secret vote's receipt, which is never emailed."""
+    """Whether it must never be emailed, being an edit or a secret vote's receipt."""
     topic_id: int | None = None
     """The forum topic, if the recipient is a group that has chosen one."""
     has_moved: bool = False
-    """It has already followed a migrated group to a new chat id."""
+    """Whether it has already followed a migrated group to a new chat id."""
     is_reworded: bool = False
     """Whether `body` differs from the one that was queued."""
     subject_type: str | None = None
@@ -105,7 +109,7 @@ class ChannelRouting:
     channel: str = TELEGRAM
     """The channel of the claiming worker."""
     enabled_channels: Sequence[str] = (TELEGRAM,)
-    """The worker of the first one also fails messages to people who have no address."""
+    """All channels in use. The first one's worker also fails messages to people with no address."""
     down_channels: Sequence[str] = ()
     """Channels with an outage, used only for people who have no other."""
 
@@ -199,20 +203,21 @@ class OutboxRepository(Repository):
 
     def enqueue_all(self, messages: Iterable[NewMessage], now: datetime) -> None:
         """Queue messages in order with one statement, ignoring duplicates."""
-        by_body: dict[str, list[dict[str, object]]] = {}
+        # Thousands of messages may share a body, so each body is passed only once, as a key.
+        rows_by_body: dict[str, list[dict[str, object]]] = {}
         for position, message in enumerate(messages):
-            by_body.setdefault(message["body"], []).append(
-                {
-                    **message,
-                    "body": None,
-                    "position": position,
-                    "skips_access_check": int(message["kind"] in _KINDS_WITHOUT_ACCESS_CHECK),
-                    "is_deletion": int(message["is_deletion"]),
-                    "priority": Priority.BROADCAST if message["is_bulk"] else Priority.DIRECT,
-                }
-            )
-        if by_body:
-            encoded = json.dumps(by_body, default=to_micros, ensure_ascii=False)
+            priority = Priority.BROADCAST if message["is_bulk"] else Priority.DIRECT
+            row = {
+                **message,
+                "body": None,
+                "position": position,
+                "skips_access_check": int(message["kind"] in _KINDS_WITHOUT_ACCESS_CHECK),
+                "is_deletion": int(message["is_deletion"]),
+                "priority": priority,
+            }
+            rows_by_body.setdefault(message["body"], []).append(row)
+        if rows_by_body:
+            encoded = json.dumps(rows_by_body, default=to_micros, ensure_ascii=False)
             self._sql.change("insert_deliveries", messages=encoded, now=now)
 
     def claim(
@@ -244,14 +249,15 @@ class OutboxRepository(Repository):
         self._sql.change("expire_deliveries", now=now)
         claimed: list[Delivery] = []
         for priority in (Priority.DIRECT, Priority.BROADCAST):
-            busy_chats = {*skip_chats, *(delivery.chat_id for delivery in claimed)}
+            busy_chats = set(skip_chats) | {delivery.chat_id for delivery in claimed}
             candidates = self._list_sendable(
                 priority, busy_chats, now, prepare, limit=limit - len(claimed), routing=routing
             )
-            for row, prepared in candidates:
+            for row, body in candidates:
                 is_suspect = row["crash_count"] >= CRASHES_BEFORE_SUSPECT
-                if not is_suspect or (is_idle and not claimed):
-                    claimed.append(self._lease(row, prepared, now, now + lease, routing.channel))
+                would_go_alone = is_idle and not claimed
+                if would_go_alone or not is_suspect:
+                    claimed.append(self._lease(row, body, now, now + lease, routing.channel))
                 if is_suspect:
                     return claimed
         return claimed
@@ -266,7 +272,10 @@ class OutboxRepository(Repository):
         limit: int,
         routing: ChannelRouting,
     ) -> list[tuple[Row, str]]:
-        """Return (row, what to send), querying again whenever a message was given up."""
+        """Return (row, body to send) for the next messages of one priority.
+
+        Giving up a message may uncover the same person's next one, so the query is then repeated.
+        """
         params = {
             "priority": priority,
             "now": now,
@@ -278,23 +287,26 @@ class OutboxRepository(Repository):
             "down": json.dumps(routing.down_channels),
         }
         while rows := self._sql.all("list_next_deliveries", **params, limit=limit):
-            sendable = [
-                (row, prepared)
-                for row in rows
-                if (prepared := self._prepare_or_drop(row, prepare, now)) is not None
-            ]
+            sendable = []
+            for row in rows:
+                body = self._prepare_or_drop(row, prepare, now)
+                if body is not None:
+                    sendable.append((row, body))
             if len(sendable) == len(rows):
                 return sendable
         return []
 
     def _prepare_or_drop(self, row: Row, prepare: MessagePreparer, now: datetime) -> str | None:
+        """Return the body to send, or give the message up and return None."""
         if row["address"] is None or row["unreachable_since"] is not None:
             self.fail_queued(row["person_id"], now, only_chat=bool(row["is_chat_only"]))
             return None
-        prepared = prepare(from_row(QueuedMessage, row)) if row["has_access"] else None
-        if prepared is None:
+        body = None
+        if row["has_access"]:
+            body = prepare(from_row(QueuedMessage, row))
+        if body is None:
             self._sql.change("expire_obsolete_delivery", id=row["id"], now=now)
-        return prepared
+        return body
 
     def _lease(self, row: Row, body: str, now: datetime, until: datetime, channel: str) -> Delivery:
         self._sql.change("lease_delivery", id=row["id"], leased_until=until, channel=channel)
@@ -320,7 +332,10 @@ class OutboxRepository(Repository):
     def retry_unreached(
         self, person_id: int, kinds: Collection[str], *, since: datetime, now: datetime
     ) -> None:
-        """Queue again the edits and these kinds of message, if a closed address failed them."""
+        """Queue again what failed after `since` because the person's address was closed.
+
+        Only edits, deletions and messages of these `kinds` are retried.
+        """
         params = {"person_id": person_id, "kinds": json.dumps([*kinds]), "since": since, "now": now}
         self._sql.change("retry_unreached_corrections", **params)
 
@@ -341,9 +356,9 @@ class OutboxRepository(Repository):
         return from_row(OutboxBacklog, self._sql.one("measure_outbox_backlog", now=now))
 
     def count_given_up(self, *, since: datetime) -> tuple[int, datetime | None]:
-        """Return how many messages failed through our fault after `since`, and the first time.
+        """Return how many messages we gave up after `since`, and when the first of them was.
 
-        Those are the ones whose content was rejected, or that kept crashing the process.
+        Only our own faults count: content that was rejected, or that kept crashing the process.
         """
         row = self._sql.one("count_given_up_messages", since=since)
         return row["total"], from_optional_micros(row["first_at"])
@@ -355,7 +370,9 @@ class OutboxRepository(Repository):
 
 
 def _delivery_from_row(row: Row, channel: str, **field_values: object) -> Delivery:
-    address, has_moved = Address(channel, row["address"] or "0"), row["reason"] == "moved"
+    # The recipient of an interrupted delivery may have lost their address since it began.
+    address = Address(channel, row["address"] or "0")
+    has_moved = row["reason"] == "moved"
     return from_row(Delivery, row, address=address, has_moved=has_moved, **field_values)
 
 
@@ -389,6 +406,8 @@ class AttemptRepository(Repository):
         return True
 
     def _update_delivery(self, delivery: Delivery, result: AttemptResult, now: datetime) -> int:
+        will_retry = result.state is DeliveryState.READY
+        finished_at = None if will_retry else now
         return self._sql.change(
             "update_delivery_after_attempt",
             id=delivery.id,
@@ -397,7 +416,7 @@ class AttemptRepository(Repository):
             uncertain_attempts=result.added_uncertain_attempts,
             failed_attempts=result.added_failed_attempts,
             message_id=result.message_id,
-            finished_at=None if result.state is DeliveryState.READY else now,
+            finished_at=finished_at,
             reason=result.reason,
         )
 

@@ -27,8 +27,9 @@ def connect_read_only(path: Path) -> Iterator[sqlite3.Connection]:
     A database without a write-ahead log has no writer and is opened as immutable. Otherwise SQLite
     would create a log and leave it behind.
     """
-    immutable = "" if path.with_name(f"{path.name}-wal").exists() else "&immutable=1"
-    uri = f"{path.absolute().as_uri()}?mode=ro{immutable}"
+    uri = f"{path.absolute().as_uri()}?mode=ro"
+    if not path.with_name(f"{path.name}-wal").exists():
+        uri += "&immutable=1"
     with closing(sqlite3.connect(uri, uri=True, isolation_level=None)) as connection:
         connection.row_factory = sqlite3.Row
         yield connection
@@ -110,7 +111,7 @@ def copy_database(path: Path, destination: Path) -> None:
     """
     with connect_read_only(path) as source, closing(sqlite3.connect(destination)) as target:
         source.execute("BEGIN")
-        source.execute("SELECT COUNT(*) FROM sqlite_master").fetchone()
+        source.execute("SELECT COUNT(*) FROM sqlite_master").fetchone()  # takes the snapshot
         source.backup(target)
         target.execute("PRAGMA journal_mode = DELETE")
 
@@ -140,4 +141,6 @@ def find_corruption(path: Path) -> str:
         return str(error)
     if integrity != "ok":
         return str(integrity).splitlines()[0]
-    return f"{len(orphans)} orphan rows" if orphans else ""
+    if orphans:
+        return f"{len(orphans)} orphan rows"
+    return ""

@@ -1,4 +1,4 @@
-"""Action items, milestones among them, and reports."""
+"""Action items, which include the milestones, and the reports on them."""
 
 from __future__ import annotations
 
@@ -33,22 +33,25 @@ class ActionItemRepository(Repository):
 
     def find_id_by_code(self, code: str) -> int | None:
         """Return the id of the open milestone that was made from this entry of the template."""
-        return next((item.id for item in self.list_open() if item.code == code), None)
+        for item in self.list_open():
+            if item.code == code:
+                return item.id
+        return None
 
     def list_for_meeting(self, meeting_id: int) -> list[ActionItem]:
-        """Return those not cancelled, in the order of the agenda."""
+        """Return a meeting's action items in the order of the agenda, except cancelled ones."""
         return self._sql.list_of("list_action_items_for_meeting", ActionItem, meeting_id=meeting_id)
 
     def list_for_project(self, project_id: int) -> list[ActionItem]:
-        """Return those not cancelled, by due date."""
+        """Return a project's milestones by due date, except cancelled ones."""
         return self._sql.list_of("list_project_milestones", ActionItem, project_id=project_id)
 
     def list_milestones(self) -> list[ActionItem]:
-        """Return those of the cluster and its projects that are not cancelled, by due date."""
+        """Return the cluster's and the projects' milestones by due date, except cancelled ones."""
         return self._sql.list_of("list_milestones", ActionItem)
 
     def list_open(self) -> list[ActionItem]:
-        """Return the published ones, by due date."""
+        """Return the items that are open and published, by due date."""
         return self._sql.list_of("list_open_action_items", ActionItem)
 
     def list_current(self, since: date) -> list[ActionItem]:
@@ -60,6 +63,7 @@ class ActionItemRepository(Repository):
         return self._sql.list_of("list_action_items_to_tell", ActionItem)
 
     def find_citation(self, decision_id: int) -> Citation | None:
+        """Return what the card of a milestone says about the decision that completed it."""
         return self._sql.find("find_decision_citation", Citation, id=decision_id)
 
     def add_report(self, report: Report) -> int:

@@ -10,7 +10,7 @@ from storage.sql import Repository
 
 
 class SessionRepository(Repository):
-    """A session or link ends with its address."""
+    """Sessions and sign-in links. Deleting an address also deletes those that act under it."""
 
     def add(self, session: str, address: Address | None, expires_at: datetime) -> None:
         """Start a session: without an address if its owner has not consented yet."""
@@ -28,12 +28,16 @@ class SessionRepository(Repository):
         row = self._sql.one("find_session", token=session, now=now, is_link=0)
         if row is None:
             return None
-        return Session(Address(row["channel"], row["address"]) if row["address"] else None)
+        if not row["address"]:
+            return Session(None)
+        return Session(Address(row["channel"], row["address"]))
 
     def find_link(self, link: str, now: datetime) -> Address | None:
         """Return the address that an unused, unexpired link signs in."""
         row = self._sql.one("find_session", token=link, now=now, is_link=1)
-        return Address(row["channel"], row["address"]) if row and row["address"] else None
+        if row is None or not row["address"]:
+            return None
+        return Address(row["channel"], row["address"])
 
     def attach(self, session: str, address: Address, expires_at: datetime) -> None:
         """Let a session act under a stored address. Does nothing if there is no such session."""

@@ -49,12 +49,18 @@ class Sql:
     def __init__(
         self, connection: RawConnection, queries: Mapping[str, str], *, read_only: bool = False
     ) -> None:
-        """`queries` maps names to SQL. `read_only` informs repositories; it is not enforced."""
+        """Bind the named queries to a connection.
+
+        Args:
+            connection: The connection of either engine.
+            queries: SQL texts by name, as from `load_queries`.
+            read_only: Tells repositories that the connection cannot write. It is not enforced here.
+        """
         self._connection = connection
         self._queries = queries
         self.read_only = read_only
         self.commit_callbacks: list[Callable[[], None]] = []
-        """Called by `Database` after the commit. A rollback, also to a savepoint, drops them."""
+        """What `Database` calls after the commit. A rollback, also to a savepoint, drops them."""
 
     def _execute(self, name: str, params: dict[str, object]) -> Cursor:
         return self._connection.execute(self._queries[name], params)
@@ -66,7 +72,9 @@ class Sql:
     def find(self, name: str, convert: RowConverter[T], /, **params: object) -> T | None:
         """Run the named query and return its first row converted, or None if there is no row."""
         row = self.one(name, **params)
-        return None if row is None else _convert(convert, row)
+        if row is None:
+            return None
+        return _convert(convert, row)
 
     def get(self, name: str, convert: RowConverter[T], refusal_key: str, /, **params: object) -> T:
         """Run the named query and return its first row converted.
@@ -102,7 +110,7 @@ class Sql:
         return self._execute(name, params).rowcount
 
     def change_unnamed(self, statement: str, /, **params: object) -> None:
-        """Run a statement that is not in `queries/`, being generated or for one engine only."""
+        """Run a statement that is not in `queries/`: a generated one, or one for one engine."""
         self._connection.execute(statement, params)
 
     def all_unnamed(self, query: str, /, **params: object) -> list[Any]:
@@ -112,7 +120,8 @@ class Sql:
     def search_column(self, table: str, column: str, part: str) -> Iterator[str]:
         """Yield a column's values that contain `part`. The names must come from the schema."""
         select = f'SELECT DISTINCT "{column}" FROM "{table}" WHERE "{column}" LIKE :pattern'  # noqa: S608 - schema names
-        return (str(row[0]) for row in self._connection.execute(select, {"pattern": f"%{part}%"}))
+        rows = self._connection.execute(select, {"pattern": f"%{part}%"})
+        return (str(row[0]) for row in rows)
 
     @contextmanager
     def savepoint(self) -> Iterator[None]:
@@ -132,7 +141,9 @@ class Sql:
 
 def _convert(convert: RowConverter[T], row: sqlite3.Row) -> T:
     is_record_type = is_dataclass(convert)
-    return from_row(convert, row) if is_record_type else convert(row)
+    if is_record_type:
+        return from_row(convert, row)
+    return convert(row)
 
 
 class Repository:
@@ -158,14 +169,19 @@ def from_optional_micros(microseconds: int | None) -> datetime | None:
 
 
 def to_json_rows(rows: Iterable[Mapping[str, object]]) -> str:
-    """Return rows for a statement that reads `json_each`, with flags and times as stored."""
+    """Encode rows as a JSON array for a query with `json_each`, with flags and times as stored."""
+    stored_rows = []
+    for row in rows:
+        stored_rows.append({name: _to_stored_value(value) for name, value in row.items()})
+    return json.dumps(stored_rows)
 
-    def convert(value: object) -> object:
-        if isinstance(value, datetime):
-            return to_micros(value)
-        return int(value) if isinstance(value, bool) else value
 
-    return json.dumps([{name: convert(value) for name, value in row.items()} for row in rows])
+def _to_stored_value(value: object) -> object:
+    if isinstance(value, datetime):
+        return to_micros(value)
+    if isinstance(value, bool):
+        return int(value)
+    return value
 
 
 sqlite3.register_adapter(datetime, to_micros)
@@ -183,12 +199,17 @@ def from_row(cls: Callable[..., T], row: Any, **field_values: object) -> T:  # n
     Raises:
         TypeError: If a field has neither a column nor a value, even if it has a default.
     """
-    values = tuple(row.values() if isinstance(row, dict) else row)  # a lookup by name is slow
+    # Columns are read by position, because a lookup by name is slow.
+    if isinstance(row, dict):
+        values = tuple(row.values())
+    else:
+        values = tuple(row)
     for position, name, convert in _column_converters(cls, tuple(row.keys())):
         if name not in field_values:
             value = values[position]
             field_values[name] = None if value is None else convert(value)
-    if missing := _field_names(cls) - field_values.keys():
+    missing = _field_names(cls) - field_values.keys()
+    if missing:
         raise TypeError(f"the row has no column for {sorted(missing)} of {cls.__name__}")
     return cls(**field_values)
 
@@ -203,24 +224,37 @@ def _column_converters(
     cls: type, columns: tuple[str, ...]
 ) -> list[tuple[int, str, Callable[[Any], object]]]:
     """Return (position, name, converter) for each column that matches a field of the dataclass."""
+    annotations_by_field = {field.name: str(field.type) for field in fields(cls)}
+    converters = []
+    for position, name in enumerate(columns):
+        if name in annotations_by_field:
+            converters.append((position, name, _choose_converter(cls, annotations_by_field[name])))
+    return converters
+
+
+def _choose_converter(cls: type, annotation: str) -> Callable[[Any], object]:
+    """Return the function that turns a column's value, unless NULL, into that of a field.
+
+    The annotation is text, such as "Stage | None". A name that is not a basic type is looked up
+    in the module of the dataclass.
+    """
+    if annotation == "str | None":
+        return _to_optional_text
     basic_converters = {
         "int": int,
         "str": str,
-        "str | None": lambda text: str(text) or None,
         "bool": bool,
         "datetime": from_micros,
         "date": date.fromisoformat,
     }
     converters = vars(sys.modules[cls.__module__]) | basic_converters
-    type_names = {field.name: str(field.type) for field in fields(cls)}
-    for type_name in type_names.values():
-        base_name = type_name.removesuffix(" | None")
-        converters.setdefault(type_name, converters.get(base_name, _raise_unsupported_type))
-    return [
-        (position, name, converters[type_names[name]])
-        for position, name in enumerate(columns)
-        if name in type_names
-    ]
+    type_name = annotation.removesuffix(" | None")
+    converter: Callable[[Any], object] = converters.get(type_name, _raise_unsupported_type)
+    return converter
+
+
+def _to_optional_text(value: object) -> str | None:
+    return str(value) or None
 
 
 def _raise_unsupported_type(value: object) -> object:

@@ -27,7 +27,7 @@ T = TypeVar("T")
 _BUSY_TIMEOUT_SECONDS = 10
 """How long a transaction waits for another process to release the write lock."""
 _CACHED_STATEMENTS = 1024
-"""Room for every named query. With the default of 128, they would be compiled again and again."""
+"""The size of the statement cache. With the default of 128, queries are often compiled again."""
 _PRAGMAS = (
     "PRAGMA journal_mode = WAL",
     "PRAGMA synchronous = FULL",
@@ -39,7 +39,7 @@ _PRAGMAS = (
 )
 _READ_ONLY_PRAGMAS = ("PRAGMA query_only = ON", "PRAGMA wal_autocheckpoint = 0")
 _LOCK_ALERT_SECONDS = 2.0
-"""A wait for the write lock this long is no ordinary commit, and is shown in `/readyz`."""
+"""How long a wait for the write lock may last before `/readyz` reports it."""
 
 
 class SqliteConnection(Connection):
@@ -135,9 +135,10 @@ class SqliteDatabase(Database):
             raise
 
     async def disable_fsync(self) -> None:
-        await self._writer.call(
-            lambda: self._writer.raw.execute("PRAGMA synchronous = OFF").close()
-        )
+        def set_pragma() -> None:
+            self._writer.raw.execute("PRAGMA synchronous = OFF").close()
+
+        await self._writer.call(set_pragma)
 
 
 async def open_database(path: Path) -> SqliteDatabase:
@@ -153,7 +154,10 @@ async def open_database(path: Path) -> SqliteDatabase:
 
 
 async def _connect(path: Path, pragmas: tuple[str, ...]) -> SqliteConnection:
-    """Connect, and close again on failure: the thread would keep the process alive."""
+    """Open a connection and apply the pragmas.
+
+    If that fails, the connection is closed again, or its thread would keep the process alive.
+    """
     driver = await aiosqlite.connect(
         path,
         isolation_level=None,

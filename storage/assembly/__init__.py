@@ -1,0 +1,1 @@
+"""The repositories of bodies, meetings, ballots, minutes, decisions and polls."""

@@ -1,4 +1,4 @@
-"""What only absentee votes have, and the comparison of a ballot's roll with the one before."""
+"""The state of absentee votes, and the comparison of a ballot's roll with the previous one."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from storage.sql import Repository, from_micros
 
 class AbsenteeRepository(Repository):
     def save_progress(self, vote: AbsenteeVote) -> None:
-        """Store the fields that a meeting lacks."""
+        """Store the fields that only an absentee vote has; `MeetingRepository` stores the rest."""
         self._sql.change(
             "update_absentee_progress",
             id=vote.id,
@@ -25,7 +25,7 @@ class AbsenteeRepository(Repository):
         )
 
     def list_running(self) -> list[Meeting]:
-        """Return those that were sent and are not closed, the earliest deadline first."""
+        """Return the votes that were sent and are not closed, the earliest deadline first."""
         return self._sql.list_of("list_running_absentee_votes", meeting_from_row)
 
     def list_undecided(self) -> list[Ballot]:
@@ -38,17 +38,23 @@ class AbsenteeRepository(Repository):
         return [(row["id"], from_micros(row["starts_at"]), row["title"]) for row in rows]
 
     def list_roll(self, vote_id: int) -> dict[int, bool]:
-        """Return {organisation id: whether it votes on a question that stands}; {} until sent."""
+        """Return {organisation id: whether it has a vote} for an absentee vote; {} until sent.
+
+        An organisation has a vote if at least one question that is not cancelled includes it.
+        """
         rows = self._sql.all("list_absentee_roll", id=vote_id)
         return {row["organisation_id"]: bool(row["has_vote"]) for row in rows}
 
     def mark_responses(self, vote: Subject, organisation_ids: Collection[int]) -> None:
-        """Count those that have voted on all their questions as having answered."""
+        """Mark each of these organisations as having answered if it voted on all its questions."""
         params = {"type": vote.type, "id": vote.id, "ids": json.dumps(list(organisation_ids))}
         self._sql.change("mark_absentee_responses", **params)
 
     def list_roll_changes(self, ballot_id: int) -> list[RollChange]:
-        """Return [] for a body's first ballot, and before the opening."""
+        """Return how a ballot's roll differs from that of its body's previous ballot.
+
+        The list is empty for a body's first ballot, and before the opening.
+        """
         previous_id = self._sql.value("find_previous_ballot_id", id=ballot_id)
         if previous_id is None:
             return []

@@ -16,13 +16,16 @@ class VoterCounts:
 
     eligible: int
     promised: int
+    """Those whose RSVP says that somebody will attend."""
     in_hall: int
+    """Those that came and have not left."""
     present: int
-    """With those who have left."""
+    """Those that came, including any that have left since."""
 
 
 class AttendanceRepository(Repository):
     def count_voters(self, meeting: Meeting, promises: Collection[Rsvp]) -> VoterCounts:
+        """Count a meeting's voting organisations. `promises` are the RSVPs that mean attending."""
         row = self._sql.one(
             "count_voting_seats",
             meeting_id=meeting.id,
@@ -35,7 +38,7 @@ class AttendanceRepository(Repository):
     def set_guests_present(
         self, meeting_id: int, person_ids: Sequence[int], *, is_present: bool
     ) -> bool:
-        """Return whether anything changed."""
+        """Mark these guests as present or absent, and return whether anything changed."""
         params = {"ids": json.dumps(list(person_ids)), "is_present": int(is_present)}
         return bool(self._sql.change("set_guests_present", meeting_id=meeting_id, **params))
 

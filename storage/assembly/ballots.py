@@ -23,14 +23,18 @@ from bot.lib.refusal import Refusal
 from storage.sql import Repository, from_row, to_json_rows
 
 _CHARS_PER_SECRET_VOTE = 44
-"""More than any vote needs. Otherwise the gap left by the previous version of the row would show
-how long the last choice was."""
+"""The length to which the row of a secret ballot is padded, for each vote in it.
+
+It is more than any vote needs. Without padding, the gap that the previous version of the row leaves
+in the database file would show how long the last choice was.
+"""
 
 
 class BallotRepository(Repository):
     def add(self, ballot: Ballot) -> Ballot:
         """Insert a prepared ballot and return it with its id."""
-        return replace(ballot, id=int(self._sql.value("insert_ballot", **_columns(ballot))))
+        ballot_id = int(self._sql.value("insert_ballot", **_columns(ballot)))
+        return replace(ballot, id=ballot_id)
 
     def update(self, ballot: Ballot) -> None:
         """Overwrite a ballot; raise Refusal if the stored one is final."""
@@ -41,7 +45,7 @@ class BallotRepository(Repository):
         self._sql.change("update_ballot_correction", id=ballot_id, correction=correction)
 
     def delete(self, ballot_id: int) -> None:
-        """Delete it with its roll. It must have no votes and no dissents."""
+        """Delete a ballot with its roll. It must have no votes and no dissents."""
         self._sql.change("delete_ballot_roll", ballot_id=ballot_id)
         self._sql.change("delete_ballot", id=ballot_id)
 
@@ -55,17 +59,17 @@ class BallotRepository(Repository):
         return self._sql.find("find_next_round", ballot_from_row, id=ballot_id)
 
     def list_for_meeting(self, meeting_id: int) -> list[Ballot]:
-        """Return all of them by agenda item, then in the order of voting."""
+        """Return a meeting's ballots by agenda item, then in the order of voting."""
         return self._sql.list_of("list_ballots_of_meeting", ballot_from_row, meeting_id=meeting_id)
 
     def list_for_subject(self, kind: BallotSubjectKind, subject_id: int) -> list[Ballot]:
-        """Return all of them, cancelled ones too, oldest first."""
+        """Return the ballots on a subject, such as a body, oldest first; cancelled ones too."""
         return self._sql.list_of(
             "list_ballots_on_subject", ballot_from_row, kind=kind, id=subject_id
         )
 
     def list_unfinished(self) -> list[Ballot]:
-        """Return those that are open or await a signature, oldest first."""
+        """Return the ballots that are open or await a signature, oldest first."""
         return self._sql.list_of("list_unfinished_ballots", ballot_from_row)
 
     def list_opened_ids(self) -> list[int]:
@@ -75,25 +79,28 @@ class BallotRepository(Repository):
 def _columns(ballot: Ballot) -> dict[str, object]:
     params = asdict(ballot)
     terms = params.pop("terms")
-    paper_count = params["paper_count"]
+    if ballot.paper_count is not None:
+        params["paper_count"] = json.dumps(params["paper_count"], sort_keys=True)
     options = [[option.key, option.title] for option in ballot.options]
     return {
         **params,
         **terms,
         "options": json.dumps(options, ensure_ascii=False),
         "left_out_ids": json.dumps(ballot.left_out_ids),
-        "paper_count": paper_count and json.dumps(paper_count, sort_keys=True),
     }
 
 
 def ballot_from_row(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
+    paper_count = None
+    if row["paper_count"]:
+        paper_count = PaperCount(**json.loads(row["paper_count"]))
     return from_row(
         Ballot,
         row,
         terms=from_row(VotingTerms, row),
-        options=tuple(Option(*pair) for pair in json.loads(row["options"])),
+        options=tuple(Option(key, title) for key, title in json.loads(row["options"])),
         left_out_ids=tuple(json.loads(row["left_out_ids"])),
-        paper_count=row["paper_count"] and PaperCount(**json.loads(row["paper_count"])),
+        paper_count=paper_count,
     )
 
 
@@ -109,15 +116,18 @@ class VoteRepository(Repository):
     """
 
     def load_box(self, ballot: Ballot) -> BallotBox:
+        """Return a ballot's whole roll, its votes and, if it is secret, the anonymous choices."""
         votes = self._sql.list_of("list_votes", Vote, ballot_id=ballot.id)
-        return BallotBox(
-            tuple(self.list_roll(ballot.id)),
-            {vote.organisation_id: vote for vote in votes},
-            self._load_secret_choices(ballot.id) if ballot.is_secret else {},
-        )
+        votes_by_organisation = {vote.organisation_id: vote for vote in votes}
+        roll = tuple(self.list_roll(ballot.id))
+        secret_choices = self._load_secret_choices(ballot.id) if ballot.is_secret else {}
+        return BallotBox(roll, votes_by_organisation, secret_choices)
 
     def load_part(self, ballot_id: int, ids: Collection[int], person_id: int) -> BallotBox:
-        """Return a box with only these organisations and a person's other votes; never count it."""
+        """Return a box with only these organisations, and the other votes that a person cast.
+
+        That is enough to check a new vote. Never count such a box: most votes are missing from it.
+        """
         params = {"ballot_id": ballot_id, "ids": json.dumps(list(ids))}
         roll = self._sql.list_of("list_part_of_ballot_roll", _to_roll_entry, **params)
         votes = self._sql.list_of("list_part_of_votes", Vote, person_id=person_id, **params)
@@ -129,21 +139,23 @@ class VoteRepository(Repository):
         return row["voted"], row["eligible"]
 
     def list_roll(self, ballot_id: int) -> list[RollEntry]:
-        """Return it by name, with those who were left out; [] before the opening."""
+        """Return a ballot's roll by name, with those who were left out; [] before the opening."""
         return self._sql.list_of("list_ballot_roll", _to_roll_entry, ballot_id=ballot_id)
 
     def add_roll(self, ballot_id: int, roll: Iterable[RollEntry]) -> None:
-        rows = to_json_rows(
-            {**asdict(entry), "representative_ids": json.dumps(entry.representative_ids)}
-            for entry in roll
-        )
-        self._sql.change("insert_ballot_roll", ballot_id=ballot_id, rows=rows)
+        rows = []
+        for entry in roll:
+            row = asdict(entry)
+            row["representative_ids"] = json.dumps(entry.representative_ids)
+            rows.append(row)
+        self._sql.change("insert_ballot_roll", ballot_id=ballot_id, rows=to_json_rows(rows))
 
     def set_presence(self, ballot_id: int, ids: Collection[int], *, is_present: bool) -> None:
         params = {"ids": json.dumps(list(ids)), "is_present": int(is_present)}
         self._sql.change("update_roll_presence", ballot_id=ballot_id, **params)
 
     def refresh_names(self, ballot_id: int) -> None:
+        """Copy the organisations' present names to a ballot's roll."""
         self._sql.change("update_roll_names", ballot_id=ballot_id)
 
     def save(self, ballot_id: int, votes: Iterable[Vote]) -> None:
@@ -155,7 +167,10 @@ class VoteRepository(Repository):
         self._sql.change("delete_votes", ballot_id=ballot_id, ids=ids)
 
     def add_secret_choice(self, ballot_id: int, tracking_code: str, choice: str) -> None:
-        """Rewrite the ballot's single row, which is sorted by the random tracking codes."""
+        """Add a choice to the single row that holds all choices of a secret ballot.
+
+        The row is sorted by the random tracking codes, so it does not show the order of voting.
+        """
         choices = self._load_secret_choices(ballot_id) | {tracking_code: choice}
         content = json.dumps(choices, sort_keys=True, separators=(",", ":"))
         padded = content.ljust(len(choices) * _CHARS_PER_SECRET_VOTE)
@@ -166,7 +181,10 @@ class VoteRepository(Repository):
         return json.loads(content) if content else {}
 
     def list_secret_codes(self) -> set[str]:
-        """Return the codes of all secret votes without dashes. A damaged row raises nothing."""
+        """Return the tracking codes of all secret votes, without their dashes.
+
+        The rows are searched as text instead of being parsed, so that a damaged one raises nothing.
+        """
         content = "".join(str(row["choices"]) for row in self._sql.all("list_secret_votes"))
         return set(re.findall(r'"(\w{12})"\s*:', content.replace("-", "")))
 
@@ -175,7 +193,8 @@ class VoteRepository(Repository):
         for row in self._sql.all("list_secret_votes"):
             if f'"{tracking_code}"' in str(row["choices"]):
                 return int(row["ballot_id"])
-        return self._sql.value("find_ballot_id_by_code", code=tracking_code) or None
+        ballot_id: int | None = self._sql.value("find_ballot_id_by_code", code=tracking_code)
+        return ballot_id
 
     def list_awaited_ballot_ids(self, meeting_id: int, organisation_id: int) -> set[int]:
         """Return a meeting's ballots in which an organisation has a vote and has not cast it."""
@@ -184,7 +203,8 @@ class VoteRepository(Repository):
 
     def list_voter_names(self, ballot_id: int) -> dict[int, str | None]:
         """Return who pressed or entered each vote, by organisation id. A name may be missing."""
-        return {row[0]: row[1] for row in self._sql.all("list_voter_names", ballot_id=ballot_id)}
+        rows = self._sql.all("list_voter_names", ballot_id=ballot_id)
+        return {row["organisation_id"]: row["name"] for row in rows}
 
     def has_been_organiser(self, person_id: int, *, since: datetime) -> bool:
         return bool(self._sql.value("has_been_organiser_since", person_id=person_id, at=since))

@@ -1,4 +1,4 @@
-"""Bodies and their lists."""
+"""Bodies and their members."""
 
 from __future__ import annotations
 
@@ -19,22 +19,25 @@ class BodyRepository(Repository):
         return int(self._sql.value("insert_body", name=name))
 
     def update(self, body: Body) -> None:
-        """Store all but its list."""
+        """Store a body's name and rules; `replace_members` stores its members."""
         params = asdict(body)
         del params["member_ids"]
-        self._sql.change("update_body", **params.pop("terms"), **params)
+        terms = params.pop("terms")
+        self._sql.change("update_body", **terms, **params)
 
     def delete(self, body_id: int) -> None:
         self._sql.change("delete_body_members", body_id=body_id)
         self._sql.change("delete_body", id=body_id)
 
     def find(self, body_id: int) -> Body | None:
-        return next(iter(_bodies_from_rows(self._sql.all("find_body", id=body_id))), None)
+        bodies = _bodies_from_rows(self._sql.all("find_body", id=body_id))
+        return bodies[0] if bodies else None
 
     def get(self, body_id: int) -> Body:
-        if body := self.find(body_id):
-            return body
-        raise Refusal("button-expired")
+        body = self.find(body_id)
+        if body is None:
+            raise Refusal("button-expired")
+        return body
 
     def list_all(self) -> list[Body]:
         """Return the general assembly and then the others, dissolved ones too."""
@@ -58,11 +61,11 @@ class BodyRepository(Repository):
 
 
 def _bodies_from_rows(rows: Iterable[Any]) -> list[Body]:
-    """A body has one row for each member, or a single one with no member."""
+    """Build bodies from rows: one row for each member, or a single row if a body has none."""
     bodies = []
     for _id, group in groupby(rows, key=lambda row: row["id"]):
-        own = list(group)
-        member_ids = tuple(row["member_id"] for row in own if row["member_id"])
-        terms = from_row(VotingTerms, own[0])
-        bodies.append(from_row(Body, own[0], terms=terms, member_ids=member_ids))
+        body_rows = list(group)
+        member_ids = tuple(row["member_id"] for row in body_rows if row["member_id"])
+        terms = from_row(VotingTerms, body_rows[0])
+        bodies.append(from_row(Body, body_rows[0], terms=terms, member_ids=member_ids))
     return bodies

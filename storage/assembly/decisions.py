@@ -12,7 +12,10 @@ from storage.sql import Repository
 
 class DecisionRepository(Repository):
     def add(self, ballot_id: int, decided_on: date, winners: Sequence[str]) -> int:
-        """Register it under the next number of its year and return the id; `winners` are titles."""
+        """Register a decision under the next number of its year, and return its id.
+
+        `winners` are the titles of the options that won.
+        """
         decision_id = self._sql.value(
             "insert_decision",
             year=decided_on.year,
@@ -44,9 +47,9 @@ class DissentRepository(Repository):
         self._sql.change("delete_dissent", ballot_id=ballot_id, organisation_id=organisation_id)
 
     def list_all(self) -> list[Dissent]:
-        """Return them oldest first."""
+        """Return the dissents to all ballots, oldest first."""
         return self._sql.list_of("list_all_dissents", Dissent)
 
     def list_for_meeting(self, meeting_id: int) -> list[Dissent]:
-        """Return those to any of its ballots, oldest first."""
+        """Return the dissents to any of a meeting's ballots, oldest first."""
         return self._sql.list_of("list_dissents_of_meeting", Dissent, meeting_id=meeting_id)

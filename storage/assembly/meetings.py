@@ -22,12 +22,13 @@ M = TypeVar("M", bound=Meeting)
 
 
 class MeetingRepository(Repository):
-    """A row is loaded as a `Meeting` or, if it is remote, as an `AbsenteeVote`."""
+    """The table `meetings`. A row is loaded as a `Meeting` or, if remote, as an `AbsenteeVote`."""
 
     def add(self, meeting: M) -> M:
         """Insert a meeting and return it with its id."""
         params = {**asdict(meeting), "is_remote": int(meeting.is_remote)}
-        saved = replace(meeting, id=int(self._sql.value("insert_meeting", **params)))
+        meeting_id = int(self._sql.value("insert_meeting", **params))
+        saved = replace(meeting, id=meeting_id)
         self.update(saved)
         return saved
 
@@ -35,7 +36,7 @@ class MeetingRepository(Repository):
         self._sql.change("update_meeting", **asdict(meeting))
 
     def delete(self, meeting_id: int) -> None:
-        """Delete it with its agenda, seats and guests. Its ballots must be gone."""
+        """Delete a meeting with its agenda, seats and guests. Delete its ballots first."""
         self._sql.change("delete_agenda", meeting_id=meeting_id)
         self._sql.change("delete_seats", meeting_id=meeting_id)
         self._sql.change("delete_meeting_guests", meeting_id=meeting_id)
@@ -48,7 +49,7 @@ class MeetingRepository(Repository):
         return self._sql.get("find_meeting", meeting_from_row, "button-expired", id=meeting_id)
 
     def list_all(self, *, is_remote: bool) -> list[Meeting]:
-        """Return those of one kind, the latest start first."""
+        """Return the meetings, or with `is_remote` the absentee votes, the latest start first."""
         return self._sql.list_of("list_meetings", meeting_from_row, is_remote=int(is_remote))
 
     def has_any(self, *, is_remote: bool, must_be_closed: bool = False) -> bool:
@@ -67,12 +68,16 @@ class MeetingRepository(Repository):
         return self._sql.list_of("list_meeting_guests", Guest, meeting_id=meeting_id)
 
     def replace_guests(self, meeting_id: int, person_ids: Collection[int], now: datetime) -> None:
-        """Those who stay keep their attendance and the time at which they were listed."""
+        """Make exactly these people the guests of a meeting.
+
+        Those who were guests already keep their attendance and the time at which they were listed.
+        """
         ids = json.dumps(sorted(set(person_ids)))
         self._sql.change("delete_other_meeting_guests", meeting_id=meeting_id, ids=ids)
         self._sql.change("insert_meeting_guests", meeting_id=meeting_id, ids=ids, now=now)
 
     def find_guest_without_address(self, name: str) -> int | None:
+        """Return the id of a guest of any meeting who has this name and no address."""
         person_id: int | None = self._sql.value("find_guest_without_address", name=name)
         return person_id
 
@@ -91,13 +96,17 @@ class MeetingRepository(Repository):
 
 
 def meeting_from_row(row: Any) -> Meeting:  # noqa: ANN401 - untyped database row
-    return from_row(AbsenteeVote, row, ballots=()) if row["is_remote"] else from_row(Meeting, row)
+    """Build a `Meeting` or, from a remote row, an `AbsenteeVote` without its ballots."""
+    if row["is_remote"]:
+        return from_row(AbsenteeVote, row, ballots=())
+    return from_row(Meeting, row)
 
 
 class AgendaRepository(Repository):
     def add(self, item: AgendaItem) -> AgendaItem:
         """Insert an item and return it with its id."""
-        return replace(item, id=int(self._sql.value("insert_agenda_item", **asdict(item))))
+        item_id = int(self._sql.value("insert_agenda_item", **asdict(item)))
+        return replace(item, id=item_id)
 
     def update(self, item: AgendaItem) -> None:
         self._sql.change("update_agenda_item", **asdict(item))
@@ -116,6 +125,8 @@ class AgendaRepository(Repository):
 
 
 class SeatRepository(Repository):
+    """Seats: each holds one organisation's RSVP and attendance at one meeting."""
+
     def list_for(self, meeting_id: int, only_ids: Collection[int] | None = None) -> list[Seat]:
         """Return the stored seats. Until a meeting is closed, those who did nothing have none."""
         if only_ids is None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from dataclasses import asdict
-from datetime import date
 from functools import cache
 from typing import Any
 
@@ -13,8 +12,8 @@ from pydantic import TypeAdapter
 
 from bot.features.assembly.minutes.models import Content, Edition, Participant
 from bot.features.assembly.models import Meeting
-from bot.features.people.models import PowerOfAttorney
 from storage.assembly.meetings import meeting_from_row
+from storage.people.listings import power_from_row
 from storage.sql import Repository, from_row
 
 
@@ -32,7 +31,7 @@ class MinutesRepository(Repository):
         return stored
 
     def save_signature(self, edition: Edition) -> None:
-        """Save who signed it and its scan."""
+        """Save an edition's signature and the scan of its signed paper."""
         self._sql.change("update_minutes_signature", **asdict(edition))
 
     def find_next_number(self, body_id: int, year: int) -> int:
@@ -48,7 +47,7 @@ class MinutesRepository(Repository):
         return _content_adapter().validate_json(stored)
 
     def list_editions(self, meeting_id: int) -> list[Edition]:
-        """Return those of one meeting, the latest first."""
+        """Return the editions of a meeting's minutes, the latest first."""
         return self._sql.list_of("list_minutes_editions", _edition_from_row, meeting_id=meeting_id)
 
     def list_latest(self) -> list[Edition]:
@@ -57,34 +56,32 @@ class MinutesRepository(Repository):
 
     def list_valid(self) -> list[tuple[Edition, Content]]:
         """Return each meeting's latest edition that awaits no signature, the earliest first."""
-        return [
-            (_edition_from_row(row), _content_adapter().validate_json(row["content"]))
-            for row in self._sql.all("list_valid_minutes")
-        ]
+        editions = []
+        for row in self._sql.all("list_valid_minutes"):
+            edition = _edition_from_row(row)
+            content = _content_adapter().validate_json(row["content"])
+            editions.append((edition, content))
+        return editions
 
     def list_unfinished_meetings(self) -> list[Meeting]:
-        """Return the closed ones whose minutes are still to be issued, reissued or signed."""
+        """Return the closed meetings whose minutes are still to be issued, reissued or signed."""
         return self._sql.list_of("list_meetings_with_unfinished_minutes", meeting_from_row)
 
     def list_participants(
         self, person_ids: Collection[int]
     ) -> dict[int, dict[int | None, Participant]]:
-        """Return {person id: {organisation id: the person there}}, present listings first.
+        """Return {person id: {organisation id: the person as listed there}}.
 
-        The key None is the person with only a name. Ended listings stay, for past meetings.
+        Present listings come first; ended ones are included for the sake of past meetings. Under
+        the key None, each person also appears with only a name.
         """
         people: dict[int, dict[int | None, Participant]] = {}
         for row in self._sql.all("list_minutes_participants", ids=json.dumps(list(person_ids))):
-            issued, until = (row[key] and date.fromisoformat(row[key]) for key in _POWER_DATES)
-            power = PowerOfAttorney(row["power_number"], issued, until)
-            listed = from_row(Participant, row, power=None if power == PowerOfAttorney() else power)
-            roles = people.setdefault(listed.person_id or 0, {})
-            roles.setdefault(row["organisation_id"], listed)
-            roles.setdefault(None, Participant(listed.person_id, listed.name))
+            listed = from_row(Participant, row, power=power_from_row(row, scan=None))
+            by_organisation = people.setdefault(row["person_id"], {})
+            by_organisation.setdefault(row["organisation_id"], listed)
+            by_organisation.setdefault(None, Participant(listed.person_id, listed.name))
         return people
-
-
-_POWER_DATES = ("power_date", "power_until")
 
 
 @cache

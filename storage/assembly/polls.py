@@ -27,15 +27,15 @@ class PollRepository(Repository):
         return self._sql.find("find_poll", _poll_from_row, id=poll_id)
 
     def list_all(self) -> list[Poll]:
-        """Return the latest deadline first, so that the open ones lead."""
+        """Return all polls, the latest deadline first, so that the open ones lead."""
         return self._sql.list_of("list_polls", _poll_from_row)
 
     def list_answers(self, poll_id: int) -> list[PollAnswer]:
-        """Return the participants that were asked, by name."""
+        """Return a `PollAnswer`, empty or not, for each participant that was asked, by name."""
         return self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)
 
     def replace_answers(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
-        """Ask exactly these organisations."""
+        """Replace a poll's answers, and with them the list of the organisations that are asked."""
         self._sql.change("delete_poll_answers", poll_id=poll_id)
         self._save(poll_id, answers)
 
@@ -44,14 +44,13 @@ class PollRepository(Repository):
         self._save(poll_id, [PollAnswer(organisation_id, "", keys)])
 
     def _save(self, poll_id: int, answers: Iterable[PollAnswer]) -> None:
-        rows = [
-            {
-                "id": each.organisation_id,
-                "marks": " ".join(map(str, sorted(each.keys))),
-                "dropped": each.dropped and json.dumps(asdict(each.dropped), default=str),
-            }
-            for each in answers
-        ]
+        rows = []
+        for answer in answers:
+            marks = " ".join(str(key) for key in sorted(answer.keys))
+            dropped = None
+            if answer.dropped is not None:
+                dropped = json.dumps(asdict(answer.dropped), default=str)
+            rows.append({"id": answer.organisation_id, "marks": marks, "dropped": dropped})
         self._sql.change("upsert_poll_answers", poll_id=poll_id, rows=json.dumps(rows))
 
 
@@ -66,7 +65,8 @@ def _poll_from_row(row: Any) -> Poll:  # noqa: ANN401 - untyped database row
 
 
 def _answer_from_row(row: Any) -> PollAnswer:  # noqa: ANN401 - untyped database row
-    keys, dropped = frozenset(map(int, row["marks"].split())), None
+    keys = frozenset(int(mark) for mark in row["marks"].split())
+    dropped = None
     if row["dropped"]:
         fields = json.loads(row["dropped"])
         fields["answered_at"] = datetime.fromisoformat(fields["answered_at"])

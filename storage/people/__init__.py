@@ -1,0 +1,1 @@
+"""The repositories of organisations, people, their accounts and their personal data."""

@@ -29,30 +29,33 @@ class AccountRepository(Repository):
         """Delete a person's address with its sessions; return it if it was a verified one."""
         params = {"person_id": person_id, "channel": channel}
         removed = self._sql.find("find_verified_identity", RemovedAddress, **params)
-        if self._sql.change("delete_identity", **params) and channel == TELEGRAM:
+        deleted_count = self._sql.change("delete_identity", **params)
+        if deleted_count and channel == TELEGRAM:
             self._sql.change("delete_live_cards_for_person", person_id=person_id)
         return removed
 
     def list_removed_addresses(self) -> list[RemovedAddress]:
         """Return the addresses that their owners have removed or replaced, from the journal."""
-        rows = self._sql.all("list_address_removals", pattern=f'%"{ADDRESS_REMOVED}"%')
-        entries = (json.loads(row["entry"]) for row in rows)
-        details = (entry["details"] for entry in entries if entry["action"] == ADDRESS_REMOVED)
-        return [
-            RemovedAddress(each["identity"], datetime.fromisoformat(each["verified_at"]))
-            for each in details
-        ]
+        addresses = []
+        for row in self._sql.all("list_address_removals", pattern=f'%"{ADDRESS_REMOVED}"%'):
+            entry = json.loads(row["entry"])
+            if entry["action"] == ADDRESS_REMOVED:
+                details = entry["details"]
+                verified_at = datetime.fromisoformat(details["verified_at"])
+                addresses.append(RemovedAddress(details["identity"], verified_at))
+        return addresses
 
     def repeat_removals(self, addresses: Iterable[RemovedAddress]) -> None:
-        """Delete the addresses that were removed in a later database."""
+        """Delete again, after a restore, the addresses that were removed since the backup."""
         for address in addresses:
             if row := self._sql.one("find_removed_identity", **asdict(address)):
                 self.remove_address(row["person_id"], row["channel"])
 
     def absorb(self, person_id: int, *, into_id: int, now: datetime) -> None:
-        """Give another record this one's addresses, consent, staff rights and correspondence.
+        """Join two records of one person, moving what `person_id` has to `into_id`.
 
-        The two must not have addresses on the same channel.
+        That includes addresses, consent, staff rights, correspondence and roles at meetings, but
+        not listings. The two records must not have addresses on the same channel.
         """
         ids = {"source_id": person_id, "target_id": into_id}
         self._sql.change("absorb_identities", **ids)

@@ -1,4 +1,4 @@
-"""Applications. A person has at most one that is pending."""
+"""Applications to join the cluster. A person has at most one that is pending."""
 
 from __future__ import annotations
 

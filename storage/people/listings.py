@@ -34,7 +34,10 @@ class ListingRepository(Repository):
         listed_by: int | None,
         now: datetime,
     ) -> int:
-        """Return the new id. `details.name`, if given, is shown instead of the person's name."""
+        """List a person for an organisation, and return the listing's id.
+
+        `details.name`, if given, is shown instead of the person's own name.
+        """
         values = {"organisation_id": organisation_id, "person_id": person_id, "role": role}
         return int(
             self._sql.value("insert_listing", **values, **_columns(details), by=listed_by, at=now)
@@ -52,6 +55,7 @@ class ListingRepository(Repository):
         self._sql.change("update_listing_role", id=listing_id, role=role)
 
     def renew(self, listing_id: int, listed_by: int | None, now: datetime) -> None:
+        """Make a listing count as made now, by `listed_by`; for a contact who gets the vote."""
         self._sql.change("renew_listing", id=listing_id, listed_by=listed_by, at=now)
 
     def set_listed_by(self, listing_id: int, person_id: int) -> None:
@@ -92,13 +96,14 @@ class ListingRepository(Repository):
         return bool(self._sql.value("has_been_listed", id=person_id))
 
     def list_contacted_ids(self, organisation_ids: Collection[int]) -> set[int]:
-        """Return those of their people who have signed in or have already been written to."""
+        """Return these organisations' people who have signed in or have been written to."""
         ids = json.dumps([*organisation_ids])
         return {row["id"] for row in self._sql.all("list_contacted_ids", ids=ids)}
 
     def list_welcomed(self) -> dict[int, datetime]:
         """Map people who have not signed in to when their welcome was last sent."""
-        return dict(self._sql.list_of("list_welcomed", _welcomed_from_row))
+        rows = self._sql.all("list_welcomed")
+        return {row["id"]: from_micros(row["welcomed_at"]) for row in rows}
 
     def mark_welcomed(self, person_ids: Collection[int], now: datetime) -> None:
         self._sql.change("mark_welcomed", ids=json.dumps(list(person_ids)), at=now)
@@ -118,25 +123,35 @@ def _columns(details: ListingDetails) -> dict[str, object]:
 
 
 def _listing_from_row(row: Any) -> Listing:  # noqa: ANN401 - untyped database row
-    issued, valid_until = (
-        date.fromisoformat(text) if text else None
-        for text in (row["power_date"], row["power_until"])
+    return from_row(Listing, row, power=power_from_row(row, scan=row["power_scan"]))
+
+
+def power_from_row(row: Any, *, scan: str | None) -> PowerOfAttorney | None:  # noqa: ANN401 - untyped database row
+    """Return the power of attorney in a row of `listings`, or None if all its fields are empty."""
+    power = PowerOfAttorney(
+        number=row["power_number"],
+        issued=_to_optional_date(row["power_date"]),
+        valid_until=_to_optional_date(row["power_until"]),
+        scan=scan,
     )
-    power = PowerOfAttorney(row["power_number"], issued, valid_until, row["power_scan"])
-    return from_row(Listing, row, power=None if power == PowerOfAttorney() else power)
+    if power == PowerOfAttorney():
+        return None
+    return power
 
 
-def _welcomed_from_row(row: Any) -> tuple[int, datetime]:  # noqa: ANN401 - untyped database row
-    return row["id"], from_micros(row["welcomed_at"])
+def _to_optional_date(text: str | None) -> date | None:
+    return date.fromisoformat(text) if text else None
 
 
 class InvitationRepository(Repository):
-    """Only the hash of an invitation's code is stored."""
+    """Invitations to take a listing. Only the hash of an invitation's code is stored."""
 
     def add_all(self, hashes: dict[int, str], made_by: int, expires_at: datetime) -> None:
         """Save one invitation for each {listing id: hash of its code}."""
-        rows = json.dumps([{"id": id_, "sha256": sha256} for id_, sha256 in hashes.items()])
-        self._sql.change("insert_invitations", rows=rows, made_by=made_by, expires_at=expires_at)
+        rows = [{"id": listing_id, "sha256": sha256} for listing_id, sha256 in hashes.items()]
+        self._sql.change(
+            "insert_invitations", rows=json.dumps(rows), made_by=made_by, expires_at=expires_at
+        )
 
     def find(self, sha256: str) -> Invitation | None:
         return self._sql.find("find_invitation", Invitation, sha256=sha256)
@@ -146,7 +161,7 @@ class InvitationRepository(Repository):
         return self._sql.find("find_taken_invitation", Invitation, listing_id=listing_id)
 
     def list_replaced(self, taker_id: int) -> list[Person]:
-        """Return the records, never signed in, whose listings a person took by invitation."""
+        """Return the people whose listings this one took by invitation, unless they signed in."""
         return self._sql.list_of("list_people_replaced_by_invitation", Person, id=taker_id)
 
     def mark_taken(
@@ -160,7 +175,10 @@ class ActivityRepository(Repository):
     def add(
         self, act: Act, actor_id: int | None, now: datetime, **columns: int | str | None
     ) -> None:
-        """`columns` are organisation_id, other_id, person_id, listing_id and value."""
+        """Add an entry to the activity log.
+
+        `columns` must give organisation_id, other_id, person_id, listing_id and value.
+        """
         self._sql.change("insert_activity", act=act, actor_id=actor_id, at=now, **columns)
 
     def add_each(
@@ -171,6 +189,7 @@ class ActivityRepository(Repository):
         organisation_ids: Iterable[int | None],
         value: str | None,
     ) -> None:
+        """Add the same entry for each organisation, with one statement."""
         ids = json.dumps([*organisation_ids])
         self._sql.change(
             "insert_activities", act=act, actor_id=actor_id, at=now, ids=ids, value=value

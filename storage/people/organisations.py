@@ -36,12 +36,15 @@ _MERGE_QUERIES = (
     "delete_merged_poll_answers",
     "mark_organisation_merged",
 )
-"""Everything but listings that follows an organisation into another. Closed records stay."""
+"""The queries that merge one organisation into another, in the order in which they must run.
+
+They do not move listings, and they leave closed records as they are.
+"""
 
 
 class OrganisationRepository(Repository):
     def add(self, details: OrganisationDetails, status: OrganisationStatus) -> int:
-        """Return the new id. The caller must check that no other organisation has the INN."""
+        """Insert an organisation and return its id. The caller checks that its INN is free."""
         return int(self._sql.value("insert_organisation", **_columns(details), status=status))
 
     def update_details(self, organisation_id: int, details: OrganisationDetails) -> None:
@@ -55,7 +58,10 @@ class OrganisationRepository(Repository):
         self._sql.change("update_organisation_status", **params)
 
     def delete(self, organisation_id: int, now: datetime) -> None:
-        """Keep only the id and the names, which the activity log shows."""
+        """Mark an organisation as deleted and clear its details.
+
+        The id and the names stay, because the activity log shows them.
+        """
         self._sql.change("delete_organisation", id=organisation_id, at=now)
 
     def merge(self, duplicate_id: int, survivor_id: int, now: datetime) -> None:
@@ -64,7 +70,7 @@ class OrganisationRepository(Repository):
             self._sql.change(query, duplicate_id=duplicate_id, survivor_id=survivor_id, now=now)
 
     def is_relied_on(self, organisation_id: int) -> bool:
-        """Return whether it has been on a roll, has answered anything, or is in charge of it."""
+        """Return whether it has been on a roll, has answered anything, or is in charge of work."""
         return bool(self._sql.value("is_organisation_relied_on", id=organisation_id))
 
     def find_running_title(self, organisation_id: int, now: datetime) -> str | None:
@@ -73,7 +79,7 @@ class OrganisationRepository(Repository):
         return title
 
     def find(self, organisation_id: int) -> Organisation | None:
-        """Merged and deleted ones are found too, as by `get` and `get_many`."""
+        """Return an organisation, even a merged or deleted one, as `get` and `get_many` do."""
         return self._sql.find("get_organisation", organisation_from_row, id=organisation_id)
 
     def get(self, organisation_id: int) -> Organisation:
@@ -97,7 +103,7 @@ class OrganisationRepository(Repository):
         return {row["id"]: row["name"] for row in rows}
 
     def list_for_person(self, person_id: int) -> list[Organisation]:
-        """Return those, even former ones, for which a person is listed, oldest listing first."""
+        """Return a person's organisations, even former participants, oldest listing first."""
         return self._sql.list_of(
             "list_organisations_for_person", organisation_from_row, person_id=person_id
         )

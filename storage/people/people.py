@@ -33,7 +33,8 @@ class PersonRepository(Repository):
     def are_all_known(self, channel: str, addresses: set[str]) -> bool:
         """Return whether `find_by_address` would find somebody for each of the addresses."""
         params = {"channel": channel, "addresses": json.dumps(list(addresses))}
-        return bool(self._sql.value("count_known_addresses", **params) == len(addresses))
+        known_count = int(self._sql.value("count_known_addresses", **params))
+        return known_count == len(addresses)
 
     def list_identities(self, person_id: int) -> list[Identity]:
         """Return a person's addresses, proven or not, oldest first."""

@@ -17,7 +17,7 @@ from storage.people.spreadsheets import ImportRepository
 from storage.sql import Repository
 
 DELETE = None
-_END = "ended_at = COALESCE(ended_at, :now)"
+_SET_ENDED_AT = "ended_at = COALESCE(ended_at, :now)"
 _BLANK_MESSAGE = """body = '', finished_at = COALESCE(finished_at, :now),
     state = CASE WHEN state IN ('ready', 'sending') THEN 'cancelled' ELSE state END"""
 
@@ -33,21 +33,22 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("imports", "sent_by"): DELETE,
     ("inbox_items", "person_id"): DELETE,
     ("listings", "person_id"): f"""name = NULL, position = NULL, phone = NULL, power_number = NULL,
-        power_date = NULL, power_until = NULL, power_scan = NULL, {_END}""",
+        power_date = NULL, power_until = NULL, power_scan = NULL, {_SET_ENDED_AT}""",
     ("live_cards", "person_id"): DELETE,
     ("meeting_guests", "person_id"): DELETE,
-    ("organisers", "person_id"): _END,
+    ("organisers", "person_id"): _SET_ENDED_AT,
     ("outbox", "mentions_id"): _BLANK_MESSAGE,
     ("outbox", "person_id"): DELETE,
     ("people", "id"): "name = NULL, erased_at = COALESCE(erased_at, :now)",
     ("text_targets", "person_id"): DELETE,
 }
-"""(table, column that names the person) -> DELETE, or the assignments that clear such a row.
+"""What the erasure of a person does to the rows that name them.
 
-All other rows stay, and name a person who no longer has a name or an address.
+A key is (table, column that names the person). Its value is DELETE, or the SQL assignments that
+clear such a row. All other rows stay, and name a person who no longer has a name or an address.
 """
 
-_TITLES = {
+_TITLE_QUERIES = {
     "organisation": "SELECT short_name FROM organisations WHERE id = t.organisation_id",
     "meeting": "SELECT title FROM meetings WHERE id = t.meeting_id",
     "ballot": "SELECT question FROM ballots WHERE id = t.ballot_id",
@@ -62,15 +63,17 @@ def list_references() -> dict[tuple[str, str], list[str]]:
     """
     references: dict[tuple[str, str], list[str]] = {}
     with closing(sqlite3.connect(":memory:", isolation_level=None)) as schema:
-        create_schema(schema, list_migrations()[-1][0])
+        latest_version = list_migrations()[-1][0]
+        create_schema(schema, latest_version)
         tables = schema.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
+        schema.row_factory = sqlite3.Row
         for (table,) in tables:
-            columns = [row[1] for row in schema.execute(f"PRAGMA table_info({table})")]
-            keys = schema.execute(f"PRAGMA foreign_key_list({table})")
-            naming = [key[3] for key in keys if key[2] == "people"]
+            columns = [column["name"] for column in schema.execute(f"PRAGMA table_info({table})")]
             if table == "people":
-                naming = ["id", *naming]
-            references |= {(table, column): columns for column in naming}
+                references[table, "id"] = columns
+            for foreign_key in schema.execute(f"PRAGMA foreign_key_list({table})"):
+                if foreign_key["table"] == "people":
+                    references[table, foreign_key["from"]] = columns
     return references
 
 
@@ -95,31 +98,37 @@ class PrivacyRepository(Repository):
         `meeting` and `ballot` with the title.
         """
         columns = list_references()[table, column]
-        titles = [f"({sql}) AS {name}" for name, sql in _TITLES.items() if f"{name}_id" in columns]
+        selected = []
+        for name, title_query in _TITLE_QUERIES.items():
+            if f"{name}_id" in columns:
+                selected.append(f"({title_query}) AS {name}")
+        selected.append("t.*")
         order = f"t.{columns[0]}, t.{columns[1]}"
-        select = (
-            f"SELECT {', '.join([*titles, 't.*'])} {_from_where(table, column)} ORDER BY {order}"
-        )
-        return [dict(row) for row in self._sql.all_unnamed(select, ids=json.dumps(list(ids)))]
+        select = f"SELECT {', '.join(selected)} {_from_where(table, column)} ORDER BY {order}"
+        rows = self._sql.all_unnamed(select, ids=json.dumps(list(ids)))
+        return [dict(row) for row in rows]
 
     def count_rows(self, table: str, column: str, ids: Collection[int]) -> int:
         """Return how many rows `list_rows` would give."""
         select = f"SELECT COUNT(*) {_from_where(table, column)}"
-        return int(self._sql.all_unnamed(select, ids=json.dumps(list(ids)))[0][0])
+        row = self._sql.all_unnamed(select, ids=json.dumps(list(ids)))[0]
+        return int(row[0])
 
     def count_journal_entries(self, ref: str) -> int:
         return int(self._sql.value("count_journal_entries_with_ref", pattern=f'%"{ref}"%'))
 
     def erase(self, person_id: int, now: datetime, *, scans: Collection[str] = ()) -> None:
-        """Apply ERASURE, and clear what hangs on those rows. Repeating it changes nothing.
+        """Erase a person's data: apply ERASURE, and clear the history and messages about them.
+
+        Repeating it changes nothing.
 
         The files that the person sent, and `scans`, are deleted unless another record has them.
 
         Source: 152-FZ, art. 21.
         """
-        owned = [row["reference"] for row in self.list_rows("files", "owner_id", [person_id])]
+        references = [row["reference"] for row in self.list_rows("files", "owner_id", [person_id])]
         for row in self._sql.all("list_inbox_files_of_person", id=person_id):
-            owned += row["files"].split()
+            references += row["files"].split()
         self._sql.change("keep_outsider_file_sizes_for_person", person_id=person_id)
         ImportRepository(self._sql).delete_of_person(person_id)
         self._sql.change("erase_history_of_inbox_items", id=person_id)
@@ -127,6 +136,9 @@ class PrivacyRepository(Repository):
         self._sql.change("erase_invitation_takers", id=person_id)
         self._sql.change("delete_messages_about_person", id=person_id)
         for (table, column), assignments in ERASURE.items():
-            action = f"UPDATE {table} SET {assignments}" if assignments else f"DELETE FROM {table}"  # noqa: S608 - constants
+            if assignments is DELETE:
+                action = f"DELETE FROM {table}"  # noqa: S608 - constants
+            else:
+                action = f"UPDATE {table} SET {assignments}"  # noqa: S608 - constants
             self._sql.change_unnamed(f"{action} WHERE {column} = :id", id=person_id, now=now)
-        FileRepository(self._sql).delete_unused([*owned, *scans])
+        FileRepository(self._sql).delete_unused([*references, *scans])

@@ -22,7 +22,10 @@ from storage.sql import Repository, from_row
 
 
 class ImportRepository(Repository):
-    """A list names many people, so it is deleted with its file as soon as it is decided."""
+    """Uploaded lists of participants, at most one for each sender.
+
+    A list names many people, so it is deleted with its file as soon as it is imported or discarded.
+    """
 
     def add(self, sent_by: int, now: datetime, file: str, messages: Sequence[str]) -> Import:
         """Save a list that has not been read yet, and delete the sender's earlier one."""
@@ -39,22 +42,23 @@ class ImportRepository(Repository):
         return self._sql.find("find_import_of_person", _import_from_row, person_id=person_id)
 
     def list_queued(self) -> list[Import]:
-        """Return those whose file waits to be read, oldest first."""
+        """Return the imports whose file waits to be read, oldest first."""
         return self._sql.list_of("list_queued_imports", _import_from_row)
 
     def save(self, pending: Import) -> None:
+        parsed_json = pending.parsed.to_json() if pending.parsed else None
         self._sql.change(
             "update_import",
             id=pending.id,
             messages=json.dumps(pending.messages, ensure_ascii=False),
             layout=json.dumps(asdict(pending.layout)),
-            parsed=pending.parsed and pending.parsed.to_json(),
+            parsed=parsed_json,
             shared_mailboxes=json.dumps(pending.shared_mailboxes, ensure_ascii=False),
             revision=pending.revision,
         )
 
     def save_parsed(self, queued: Import, parsed: ParsedList) -> bool:
-        """Return False if the import has been changed or deleted since it was queued."""
+        """Store what was read from a file; False if the import was changed or deleted meanwhile."""
         values = {"id": queued.id, "revision": queued.revision, "parsed": parsed.to_json()}
         return self._sql.change("update_parsed_import", **values) > 0
 
@@ -65,11 +69,11 @@ class ImportRepository(Repository):
         self._delete_copies(self._sql.all("delete_expired_imports", before=now - IMPORT_TTL))
 
     def _delete_copies(self, deleted_rows: Sequence[Any]) -> None:
+        """Delete what else holds the content of deleted imports: sent previews and the files."""
         for row in deleted_rows:
             self._sql.change("erase_import_previews", person_id=row["sent_by"])
-        FileRepository(self._sql).delete_unused(
-            [row["file"] for row in deleted_rows if row["file"]]
-        )
+        references = [row["file"] for row in deleted_rows if row["file"]]
+        FileRepository(self._sql).delete_unused(references)
 
     def list_merged_organisations(self) -> list[Organisation]:
         return self._sql.list_of("list_merged_organisations", organisation_from_row)
@@ -79,11 +83,12 @@ class ImportRepository(Repository):
 
 
 def _import_from_row(row: Any) -> Import:  # noqa: ANN401 - untyped database row
+    parsed = ParsedList.from_json(row["parsed"]) if row["parsed"] else None
     return from_row(
         Import,
         row,
         messages=json.loads(row["messages"]),
         layout=Layout(**json.loads(row["layout"])),
-        parsed=row["parsed"] and ParsedList.from_json(row["parsed"]),
+        parsed=parsed,
         shared_mailboxes=json.loads(row["shared_mailboxes"]),
     )

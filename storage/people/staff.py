@@ -1,4 +1,4 @@
-"""Organisers."""
+"""Organisers, past and present, and the people who could become one."""
 
 from __future__ import annotations
 
@@ -17,12 +17,17 @@ class Candidate:
     name: str | None
     email: str | None
     organisation: str | None
-    """The short name of one for which they are listed."""
+    """The short name of an organisation for which they are listed."""
     has_signed_in: bool
 
 
+def _sort_key(candidate: Candidate) -> str:
+    label = candidate.name or candidate.email or ""
+    return label.casefold()
+
+
 class OrganiserRepository(Repository):
-    """One row for each term as an organiser."""
+    """The organisers, with one row for each term that somebody has served."""
 
     def list_all(self) -> list[Organiser]:
         """Return the current organisers, longest-serving first."""
@@ -39,7 +44,7 @@ class OrganiserRepository(Repository):
     def list_candidates(self) -> list[Candidate]:
         """Return the listed people and former organisers who are not organisers, by name."""
         people = self._sql.list_of("list_organiser_candidates", Candidate)
-        return sorted(people, key=lambda person: (person.name or person.email or "").casefold())
+        return sorted(people, key=_sort_key)
 
     def has_any_signed_in(self) -> bool:
         """Return whether any current, former or erased organiser has ever signed in."""

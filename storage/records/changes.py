@@ -43,13 +43,16 @@ class ChangeRepository(Repository):
         return self._sql.find("find_change", Change, **subject._asdict(), action=action)
 
     def take_to_tell(self, subject: Subject) -> list[Change]:
-        """Return the edits that recipients have yet to hear of, oldest first, only once."""
+        """Return the edits that recipients have yet to hear of, oldest first, and mark them.
+
+        The next call does not return them again, so the caller must queue the message about them.
+        """
         changes = self._sql.list_of("list_changes_to_tell", Change, **subject._asdict())
         self._sql.change("mark_changes_told", **subject._asdict())
         return changes
 
     def undo_cancellation(self, subject: Subject) -> None:
-        """Let a cancelled record be edited again."""
+        """Remove the cancellation from a record's history, so that it can be edited again."""
         self._sql.change("delete_cancellation", **subject._asdict())
 
     def erase_values(self, subject: Subject) -> None:

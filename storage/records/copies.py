@@ -26,12 +26,11 @@ class CopyRepository(Repository):
         part_ids = defaultdict(list)
         for row in self._sql.all("list_copy_parts", **subject._asdict()):
             part_ids[row["outbox_id"]].append(row["message_id"])
-        return [
-            from_row(Copy, row, part_ids=tuple(part_ids[row["id"]]))
-            for row in self._sql.all("list_copies", **subject._asdict(), only_groups=only_groups)
-        ]
+        rows = self._sql.all("list_copies", **subject._asdict(), only_groups=only_groups)
+        return [from_row(Copy, row, part_ids=tuple(part_ids[row["id"]])) for row in rows]
 
     def save_bodies(self, copies: Sequence[Copy]) -> None:
+        """Store the bodies of these messages, with one statement for each distinct body."""
         ids_by_body = defaultdict(list)
         for copy in copies:
             ids_by_body[copy.body].append(copy.id)
@@ -39,7 +38,10 @@ class CopyRepository(Repository):
             self._sql.change("update_copy_bodies", body=body, ids=json.dumps(ids))
 
     def mark_outdated(self, subject: Subject, ids: Sequence[int]) -> None:
-        """Keep exactly these of a record's messages from being retried until they are updated."""
+        """Mark these of a record's messages as outdated, and clear the mark on its others.
+
+        The outbox does not retry an outdated message until it has been brought up to date.
+        """
         self._sql.change("mark_copies_outdated", **subject._asdict(), ids=json.dumps(ids))
 
     def is_outdated(self, message_id: int) -> bool:
@@ -47,7 +49,7 @@ class CopyRepository(Repository):
         return bool(self._sql.value("is_copy_outdated", id=message_id))
 
     def move_recalled(self, part: Subject, whole: Subject) -> None:
-        """Count the recalled messages about a removed part as those of the record that had it."""
+        """Reassign the recalled messages about a removed part to the record that it belonged to."""
         self._sql.change(
             "move_recalled_copies", **part._asdict(), new_type=whole.type, new_id=whole.id
         )
@@ -58,11 +60,12 @@ class CopyRepository(Repository):
 
     def cancel_replacements(self, subject: Subject, copies: Sequence[Copy], now: datetime) -> None:
         """Cancel and erase the earlier edits of these messages."""
+        chat_copies = [copy for copy in copies if copy.message_id]
         self._sql.change(
             "cancel_replacements",
             **subject._asdict(),
-            person_ids=json.dumps([copy.person_id for copy in copies if copy.message_id]),
-            message_ids=json.dumps([copy.message_id for copy in copies if copy.message_id]),
+            person_ids=json.dumps([copy.person_id for copy in chat_copies]),
+            message_ids=json.dumps([copy.message_id for copy in chat_copies]),
             now=now,
         )
 
@@ -88,4 +91,8 @@ class CopyRepository(Repository):
         None if the outbox did not send it; `Subject("", 0)` if it is about no record.
         """
         row = self._sql.one("find_message_subject", person_id=person_id, message_id=message_id)
-        return None if row is None else Subject(row["subject_type"] or "", row["subject_id"] or 0)
+        if row is None:
+            return None
+        if row["subject_id"] is None:
+            return Subject(row["subject_type"] or "", 0)
+        return Subject(row["subject_type"], row["subject_id"])

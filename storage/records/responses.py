@@ -11,7 +11,10 @@ from storage.sql import EPOCH, Repository
 
 
 class ResponseRepository(Repository):
-    """Lists leave out the organisations that no longer take part."""
+    """One response, given or awaited, for each request and organisation that it asks.
+
+    Lists leave out the organisations that no longer take part.
+    """
 
     def add_all(
         self, subject: Subject, organisation_ids: Collection[int], due_at: datetime
@@ -37,22 +40,23 @@ class ResponseRepository(Repository):
         return self._sql.list_of("list_responses", Response, **subject._asdict())
 
     def list_missing(self, organisation_ids: Collection[int], since: datetime) -> list[Response]:
-        """Return what these organisations owe with deadlines from `since`, most urgent first."""
+        """Return the responses that these organisations owe, due from `since`, earliest first."""
         ids = json.dumps([*organisation_ids])
         return self._sql.list_of("list_missing_responses", Response, ids=ids, since=since)
 
     def list_given(self, organisation_ids: Collection[int], since: datetime) -> list[Response]:
-        """As `list_missing`, for what they have answered."""
+        """Return the responses that these organisations gave, due from `since`, earliest first."""
         ids = json.dumps([*organisation_ids])
         return self._sql.list_of("list_given_responses", Response, ids=ids, since=since)
 
     def list_awaited_from(self, person_id: int, since: datetime = EPOCH) -> list[Response]:
-        """As `list_missing`, for the organisations for which a person is listed."""
+        """Return the responses that a person's organisations owe, as `list_missing` does."""
         return self._sql.list_of(
             "list_responses_awaited_from", Response, person_id=person_id, since=since
         )
 
     def is_entered_for(self, person_id: int, subject: Subject) -> bool:
+        """Return whether staff entered the response of one of the person's organisations."""
         return bool(
             self._sql.value("is_response_entered", **subject._asdict(), person_id=person_id)
         )
@@ -71,17 +75,21 @@ class ResponseRepository(Repository):
         *,
         is_entered: bool,
     ) -> bool:
-        """Return False if there is a response already, unless an own one replaces an entry."""
+        """Record an organisation's response, and return whether it is a new one.
+
+        It is new if there was none, or if the organisation's own response replaces one that staff
+        entered. Repeating an own response only updates who gave it and when, and returns False.
+        """
         params = {"organisation_id": organisation_id, "person_id": person_id, "now": now}
         if not is_entered:
             self._sql.change("renew_own_response", **subject._asdict(), **params)
-        return bool(
-            self._sql.change(
-                "mark_response_given", **subject._asdict(), **params, is_entered=int(is_entered)
-            )
+        changed_count = self._sql.change(
+            "mark_response_given", **subject._asdict(), **params, is_entered=int(is_entered)
         )
+        return changed_count > 0
 
     def clear_entered(self, subject: Subject, organisation_id: int) -> bool:
+        """Take back a response that staff entered; return False if there is no such response."""
         params = {**subject._asdict(), "organisation_id": organisation_id}
         return bool(self._sql.change("clear_entered_response", **params))
 
