@@ -15,7 +15,7 @@ A handler calls `request.store.meetings.get(7)`, and three things take part:
 3. A *named query* is a statement in `queries/*.sql`, which `Sql` (`sql.py`) runs by its name:
 
        -- name: find_meeting^
-       -- Return a meeting or an absentee vote.
+       -- Find a meeting or an absentee vote.
        SELECT * FROM meetings WHERE id = :id;
 
 The sign after a query's name comes from aiosql's file format and tells the reader what to expect:

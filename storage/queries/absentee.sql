@@ -1,35 +1,35 @@
 -- name: update_absentee_progress!
--- The columns that only an absentee vote uses.
+-- Store the columns that only an absentee vote uses.
 UPDATE meetings SET down_minutes = :down_minutes, is_extended = :is_extended, announced_result = :announced_result WHERE id = :id;
 
 -- name: list_running_absentee_votes
--- The earliest deadline first.
+-- List the absentee votes that were sent and are neither closed nor cancelled, the earliest deadline first.
 SELECT * FROM meetings
 WHERE is_remote = 1 AND called_at IS NOT NULL AND closed_at IS NULL AND cancel_reason IS NULL ORDER BY ends_at, id;
 
 -- name: list_undecided_ballots
--- Run-offs and ties of closed meetings and absentee votes that have no next round, oldest first.
--- Full scan: of a partial index that holds only run-offs and ties.
+-- List the run-offs and ties of closed meetings and absentee votes that have no next round, oldest first.
+-- Full scan: reads a partial index that holds only run-offs and ties.
 SELECT b.* FROM ballots b JOIN meetings m ON m.id = b.meeting_id
 WHERE b.verdict IN ('run_off', 'tie') AND b.cancel_reason IS NULL AND m.closed_at IS NOT NULL
     AND NOT EXISTS (SELECT 1 FROM ballots n WHERE n.previous_id = b.id AND n.cancel_reason IS NULL)
 ORDER BY b.closed_at, b.id;
 
 -- name: list_coming_agenda_items
--- Those of meetings in a hall that have not ended, by time and position.
+-- List the agenda items of the meetings that have not ended, by time and position. Absentee votes are left out.
 SELECT i.id, m.starts_at, i.title FROM meetings m JOIN agenda_items i ON i.meeting_id = m.id
 WHERE m.is_remote = 0 AND m.ends_at > :now AND m.closed_at IS NULL AND m.cancel_reason IS NULL
 ORDER BY m.starts_at, m.id, i.number;
 
 -- name: list_absentee_roll
--- The organisations on the rolls of its ballots, with those that were left out.
+-- List the organisations on the rolls of an absentee vote's ballots, including those that were left out.
 SELECT r.organisation_id, max(CASE WHEN r.is_left_out = 0 AND b.cancel_reason IS NULL THEN 1 ELSE 0 END) AS has_vote
 FROM ballots b JOIN ballot_rolls r ON r.ballot_id = b.id
 WHERE b.meeting_id = :id GROUP BY r.organisation_id ORDER BY r.organisation_id;
 
 -- name: mark_absentee_responses!
--- Those organisations in the JSON array :ids that have voted on every question on which they have a vote.
--- Full scan: of the subquery, which has one row for each of them.
+-- Mark as answered each organisation in the JSON array :ids that has voted on every question on which it has a vote.
+-- Full scan: reads the subquery, which has one row for each such organisation.
 UPDATE responses SET answered_at = done.answered_at, answered_by = done.person_id, is_entered = done.is_entered
 FROM (
     SELECT r.organisation_id AS voter_id, max(v.at) AS answered_at, max(v.person_id) AS person_id,
@@ -43,8 +43,8 @@ FROM (
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = done.voter_id;
 
 -- name: find_previous_ballot_id$
--- The same body's ballot that opened last before this one. One that was cancelled, or held by hands and is not final, does not
--- count: nobody may have read its notice.
+-- Find the same body's ballot that opened last before this one. A ballot that was cancelled, or held by hands and is
+-- not final, does not count, because possibly nobody has read its notice.
 SELECT p.id
 FROM ballots b
 JOIN meetings m ON m.id = b.meeting_id
@@ -56,8 +56,8 @@ WHERE b.id = :id AND p.opened_at <= b.opened_at
 ORDER BY p.opened_at DESC, p.id DESC LIMIT 1;
 
 -- name: list_roll_changes
--- Organisations on only one of two rolls, and the representatives whom staff listed for the others between the openings:
--- directly, by promoting a contact, or by an invitation that was taken.
+-- List the organisations on only one of two rolls, and the representatives whom staff listed for the others between the
+-- openings: directly, by promoting a contact, or by an invitation that was taken.
 SELECT 'added' AS kind, r.name AS organisation, NULL AS person
 FROM ballot_rolls r
 WHERE r.ballot_id = :id

@@ -1,9 +1,9 @@
 -- name: insert_announcement$
--- Returns the id, which is also the number that people see.
+-- Insert an announcement and return its id, which is also the number that people see.
 INSERT INTO announcements (html, send_at) VALUES (:html, :send_at) RETURNING id;
 
 -- name: update_announcement!
--- Overwrite every column.
+-- Overwrite every column of an announcement.
 UPDATE announcements
 SET html = :html, files = :files, body_id = :body_id,
     send_at = :send_at, is_sent = CAST(:is_sent AS INTEGER),
@@ -12,20 +12,20 @@ SET html = :html, files = :files, body_id = :body_id,
 WHERE id = :id;
 
 -- name: delete_announcement!
--- Its audience must be deleted first.
+-- Delete an announcement. Its audience must be deleted first.
 DELETE FROM announcements WHERE id = :id;
 
 -- name: find_announcement^
--- One announcement, without its audience.
+-- Find one announcement, without its audience.
 SELECT * FROM announcements WHERE id = :id;
 
 -- name: list_announcements
--- The latest time first, so the scheduled ones lead.
+-- List all announcements, the latest time first, so that the scheduled ones lead.
 -- Full scan: the list shows every announcement; a few hundred a year.
 SELECT id, html, send_at, is_sent, cancel_reason FROM announcements ORDER BY send_at DESC, id DESC;
 
 -- name: list_announcements_sent_to
--- Those for the general assembly, and those for any of the organisations in the JSON array :ids.
+-- List the sent, uncancelled announcements for the general assembly or for any organisation in the JSON array :ids.
 SELECT id, html, send_at, is_sent, cancel_reason FROM announcements a
 WHERE is_sent = 1 AND cancel_reason IS NULL AND (body_id = 1 OR EXISTS (
     SELECT 1 FROM announcement_organisations o
@@ -34,27 +34,27 @@ WHERE is_sent = 1 AND cancel_reason IS NULL AND (body_id = 1 OR EXISTS (
 ORDER BY send_at DESC, id DESC;
 
 -- name: list_announcement_organisations
--- The ids of the organisations that it is for.
+-- List the ids of the organisations that an announcement is for.
 SELECT organisation_id FROM announcement_organisations WHERE announcement_id = :id ORDER BY organisation_id;
 
 -- name: insert_announcement_organisations!
--- :ids is a JSON array.
+-- Add the organisations in the JSON array :ids to an announcement's audience.
 INSERT INTO announcement_organisations (announcement_id, organisation_id)
 SELECT :id, CAST(value AS BIGINT) FROM json_each(:ids);
 
 -- name: delete_announcement_organisations!
--- All those of one announcement.
+-- Remove all organisations from an announcement's audience.
 DELETE FROM announcement_organisations WHERE announcement_id = :id;
 
 -- name: list_announcement_groups
--- The ids of the group chats in which it is posted.
+-- List the ids of the group chats in which an announcement is posted.
 SELECT group_chat_id FROM announcement_groups WHERE announcement_id = :id ORDER BY group_chat_id;
 
 -- name: insert_announcement_groups!
--- :ids is a JSON array.
+-- Add the group chats in the JSON array :ids to an announcement's audience.
 INSERT INTO announcement_groups (announcement_id, group_chat_id)
 SELECT :id, CAST(value AS BIGINT) FROM json_each(:ids);
 
 -- name: delete_announcement_groups!
--- All those of one announcement.
+-- Remove all group chats from an announcement's audience.
 DELETE FROM announcement_groups WHERE announcement_id = :id;

@@ -1,11 +1,11 @@
 -- name: set_guests_present!
--- :ids is a JSON array of people. Affects only the rows that change.
+-- Mark the guests in the JSON array :ids as present or absent. Only rows that change are affected.
 UPDATE meeting_guests SET is_present = :is_present
 WHERE meeting_id = :meeting_id AND is_present <> :is_present
     AND person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: list_attendee_names
--- The name under which the organisation last listed the person, or else their own.
+-- List who attended a meeting for each organisation, by the name under which it last listed them, or else their own.
 SELECT s.organisation_id, COALESCE((
     SELECT l.name FROM listings l WHERE l.organisation_id = s.organisation_id AND l.person_id = p.id
     ORDER BY l.id DESC LIMIT 1

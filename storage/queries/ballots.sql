@@ -1,5 +1,5 @@
 -- name: insert_ballot$
--- Returns the id.
+-- Insert a prepared ballot and return its id.
 INSERT INTO ballots (
     meeting_id, agenda_item_id, question, kind, options, seats, max_marks, procedure, quorum, threshold, base, legal_force,
     is_procedural, left_out_ids, left_out_reason, previous_id, subject_kind, subject_id, milestone_id
@@ -11,7 +11,7 @@ VALUES (
 RETURNING id;
 
 -- name: update_ballot!
--- Overwrite every column that can change, unless it is final.
+-- Overwrite every column of a ballot that can change, unless the ballot is final.
 UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, correction = :correction, kind = :kind,
     options = :options, seats = :seats, max_marks = :max_marks, procedure = :procedure, quorum = :quorum,
     threshold = :threshold, base = :base, legal_force = :legal_force, is_procedural = :is_procedural,
@@ -22,79 +22,81 @@ UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, corre
 WHERE id = :id AND final_at IS NULL;
 
 -- name: update_ballot_correction!
--- The only thing that can change in a final ballot.
+-- Set a ballot's editorial correction, which is the only thing that can change once it is final.
 UPDATE ballots SET correction = :correction WHERE id = :id;
 
 -- name: delete_ballot!
--- After its roll.
+-- Delete a ballot. Its roll must be deleted first.
 DELETE FROM ballots WHERE id = :id;
 
 -- name: find_ballot^
--- In any state.
+-- Find a ballot in any state.
 SELECT * FROM ballots WHERE id = :id;
 
 -- name: find_next_round^
--- Unless it was cancelled.
+-- Find the round that follows a ballot, unless that round was cancelled.
 SELECT * FROM ballots WHERE previous_id = :id AND cancel_reason IS NULL;
 
 -- name: list_ballots_of_meeting
--- By agenda item: the counted ones in the order of counting, then the open ones, then the prepared ones.
--- Of those that were counted together, an amendment comes first.
+-- List a meeting's ballots by agenda item: the counted ones in the order of counting, then the open ones, then the
+-- prepared ones. Of those that were counted together, an amendment comes first.
 SELECT b.* FROM ballots b JOIN agenda_items i ON i.id = b.agenda_item_id
 WHERE b.meeting_id = :meeting_id
 ORDER BY i.number, b.closed_at IS NULL, b.closed_at, (b.closed_at IS NULL OR b.is_procedural = 0),
     b.opened_at IS NULL, b.opened_at, b.id;
 
 -- name: list_ballots_on_subject
--- Oldest first.
+-- List the ballots on a subject, such as a body or a version of a document, oldest first.
 SELECT * FROM ballots WHERE subject_kind = :kind AND subject_id = :id ORDER BY id;
 
 -- name: list_unfinished_ballots
--- Those that are open or await a signature, oldest first.
+-- List the ballots that are open or await a signature, oldest first.
 SELECT * FROM ballots WHERE opened_at IS NOT NULL AND final_at IS NULL AND cancel_reason IS NULL ORDER BY opened_at, id;
 
 -- name: list_opened_ballot_ids
+-- List the ids of all ballots that have ever been opened.
 -- Full scan: the integrity check reads every ballot.
 SELECT id FROM ballots WHERE opened_at IS NOT NULL ORDER BY id;
 
 -- name: insert_ballot_roll!
--- :rows is a JSON array of objects with every column.
+-- Insert a ballot's roll. :rows is a JSON array of objects with every column.
 INSERT INTO ballot_rolls (ballot_id, organisation_id, name, is_left_out, is_present, representative_ids)
 SELECT :ballot_id, CAST(value ->> 'organisation_id' AS BIGINT), value ->> 'name', CAST(value ->> 'is_left_out' AS BIGINT),
     CAST(value ->> 'is_present' AS BIGINT), value ->> 'representative_ids'
 FROM json_each(:rows);
 
 -- name: list_ballot_roll
--- By name.
+-- List a ballot's roll by name.
 SELECT * FROM ballot_rolls WHERE ballot_id = :ballot_id ORDER BY name, organisation_id;
 
 -- name: list_part_of_ballot_roll
--- The organisations in the JSON array :ids, by name.
+-- List a ballot's roll entries for the organisations in the JSON array :ids, by name.
 SELECT * FROM ballot_rolls
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY name, organisation_id;
 
 -- name: count_turnout^
--- How many organisations have voted, and how many have a vote.
+-- Count how many organisations have voted, and how many have a vote.
 SELECT (SELECT count(*) FROM votes WHERE ballot_id = :ballot_id) AS voted,
     (SELECT count(*) FROM ballot_rolls WHERE ballot_id = :ballot_id AND is_left_out = 0) AS eligible;
 
 -- name: update_roll_presence!
--- :ids is a JSON array of organisations.
+-- Mark the organisations in the JSON array :ids as present or absent on a ballot's roll.
 UPDATE ballot_rolls SET is_present = :is_present
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: update_roll_names!
--- Take over names that were corrected while the ballot was open.
+-- Copy the organisations' present names to a ballot's roll, since they may have been corrected while it was open.
 UPDATE ballot_rolls SET name = (SELECT o.short_name FROM organisations o WHERE o.id = ballot_rolls.organisation_id)
 WHERE ballot_id = :ballot_id;
 
 -- name: delete_ballot_roll!
--- Fails if it has votes or dissents.
+-- Delete a ballot's roll. This fails if the ballot has votes or dissents.
 DELETE FROM ballot_rolls WHERE ballot_id = :ballot_id;
 
 -- name: upsert_votes!
--- :rows is a JSON array of objects with the remaining columns.
+-- Save votes, each in place of its organisation's earlier one. :rows is a JSON array of objects with the remaining
+-- columns.
 INSERT INTO votes (ballot_id, organisation_id, choice, source, person_id, at, tracking_code, salt)
 SELECT :ballot_id, CAST(value ->> 'organisation_id' AS BIGINT), value ->> 'choice', value ->> 'source',
     CAST(value ->> 'person_id' AS BIGINT), CAST(value ->> 'at' AS BIGINT), value ->> 'tracking_code', value ->> 'salt'
@@ -103,31 +105,31 @@ ON CONFLICT (ballot_id, organisation_id) DO UPDATE SET choice = excluded.choice,
     person_id = excluded.person_id, at = excluded.at, tracking_code = excluded.tracking_code, salt = excluded.salt;
 
 -- name: delete_votes!
--- :ids is a JSON array of organisations.
+-- Delete the votes that the organisations in the JSON array :ids have in a ballot.
 DELETE FROM votes
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: list_votes
--- The votes in force.
+-- List the votes that are in force in a ballot.
 SELECT * FROM votes WHERE ballot_id = :ballot_id ORDER BY organisation_id;
 
 -- name: list_part_of_votes
--- Those of the organisations in the JSON array :ids, and those that a person cast.
+-- List a ballot's votes of the organisations in the JSON array :ids, and the votes that a person cast in it.
 SELECT * FROM votes WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 UNION ALL
 SELECT * FROM votes WHERE person_id = :person_id AND ballot_id = :ballot_id;
 
 -- name: list_voter_names
--- Who pressed or entered each vote.
+-- List who pressed or entered each vote of a ballot.
 SELECT v.organisation_id, p.name FROM votes v JOIN people p ON p.id = v.person_id
 WHERE v.ballot_id = :ballot_id ORDER BY v.organisation_id;
 
 -- name: find_ballot_id_by_code$
--- Only an open vote has its code here.
+-- Find the ballot of the open vote with this tracking code. The codes of secret votes are not in this table.
 SELECT ballot_id FROM votes WHERE tracking_code = :code;
 
 -- name: list_awaited_ballot_ids
--- A meeting's ballots in which an organisation has a vote and has not cast it.
+-- List a meeting's ballots in which an organisation has a vote and has not cast it.
 SELECT b.id FROM ballots b JOIN ballot_rolls r ON r.ballot_id = b.id
 WHERE b.meeting_id = :meeting_id AND r.organisation_id = :organisation_id AND r.is_left_out = 0
     AND NOT EXISTS (SELECT 1 FROM votes v WHERE v.ballot_id = b.id AND v.organisation_id = r.organisation_id)
@@ -139,14 +141,14 @@ INSERT INTO secret_votes (ballot_id, choices) VALUES (:ballot_id, :choices)
 ON CONFLICT (ballot_id) DO UPDATE SET choices = excluded.choices;
 
 -- name: find_secret_votes$
--- No row until the first vote.
+-- Return the JSON with the choices of a secret ballot; no row until the first vote.
 SELECT choices FROM secret_votes WHERE ballot_id = :ballot_id;
 
 -- name: list_secret_votes
--- Of every ballot.
+-- List the choices of every secret ballot.
 -- Full scan: one row per secret ballot, a few a year.
 SELECT ballot_id, choices FROM secret_votes ORDER BY ballot_id;
 
 -- name: has_been_organiser_since$
--- Now, or at any time after :at.
+-- Return whether a person is an organiser, or was one at any time since :at.
 SELECT EXISTS (SELECT 1 FROM organisers WHERE person_id = :person_id AND (ended_at IS NULL OR ended_at >= :at));

@@ -1,26 +1,26 @@
 -- name: insert_body$
--- Returns the id; update_body stores the rest.
+-- Insert a body and return its id; update_body stores the rest.
 INSERT INTO bodies (name) VALUES (:name) RETURNING id;
 
 -- name: update_body!
--- Overwrite every column.
+-- Overwrite every column of a body.
 UPDATE bodies SET name = :name, quorum = :quorum, threshold = :threshold, base = :base, legal_force = :legal_force,
     notice_days = :notice_days, min_ballot_days = :min_ballot_days, election_id = :election_id, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_body!
--- Its list must be deleted first.
+-- Delete a body. Its members must be deleted first.
 DELETE FROM bodies WHERE id = :id;
 
 -- name: find_body
--- Even a dissolved one, with a row for each member.
+-- Find a body, even a dissolved one, with a row for each member.
 SELECT b.*, o.id AS member_id FROM bodies b
 LEFT JOIN body_members m ON m.body_id = b.id
 LEFT JOIN organisations o ON o.id = m.organisation_id AND o.status <> 'former'
 WHERE b.id = :id ORDER BY m.organisation_id;
 
 -- name: list_bodies
--- The general assembly first; dissolved ones too.
+-- List all bodies, even dissolved ones, with a row for each member. The general assembly comes first.
 -- Full scan: a cluster has a few.
 SELECT b.*, o.id AS member_id FROM bodies b
 LEFT JOIN body_members m ON m.body_id = b.id
@@ -28,7 +28,7 @@ LEFT JOIN organisations o ON o.id = m.organisation_id AND o.status <> 'former'
 ORDER BY b.id, m.organisation_id;
 
 -- name: is_body_relied_on$
--- Whether anything refers to it.
+-- Return whether a meeting, an announcement, a poll or an election refers to a body.
 -- Full scan: once for a card that staff open; each part stops at its first row.
 SELECT EXISTS (
     SELECT 1 FROM meetings WHERE body_id = :id
@@ -38,12 +38,13 @@ SELECT EXISTS (
 );
 
 -- name: list_body_members
--- By name.
+-- List a body's present members by name.
 -- Full scan: the general assembly's list is the register.
 SELECT organisation_id, name, votes FROM current_body_members WHERE body_id = :body_id ORDER BY name, organisation_id;
 
 -- name: list_body_members_among
--- Those in the JSON array :ids, by name. It repeats the view, which SQLite would read whole before filtering.
+-- List those of a body's members that are in the JSON array :ids, by name. This repeats the view current_body_members,
+-- which SQLite would read whole before filtering.
 SELECT o.id AS organisation_id, o.short_name AS name, CASE WHEN :body_id <> 1 OR o.status = 'votes' THEN 1 ELSE 0 END AS votes
 FROM organisations o
 WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <> 'former'
@@ -51,9 +52,9 @@ WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <
 ORDER BY name, organisation_id;
 
 -- name: delete_body_members!
--- The whole list.
+-- Remove all members from a body.
 DELETE FROM body_members WHERE body_id = :body_id;
 
 -- name: insert_body_members!
--- :ids is a JSON array.
+-- Add the organisations in the JSON array :ids to a body.
 INSERT INTO body_members (body_id, organisation_id) SELECT :body_id, CAST(value AS BIGINT) FROM json_each(:ids);

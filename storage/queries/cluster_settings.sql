@@ -1,9 +1,9 @@
 -- name: get_cluster_settings^
--- The only row.
+-- Return the cluster's settings and profile, which are the table's only row.
 SELECT * FROM cluster_settings WHERE id = 1;
 
 -- name: update_cluster_settings!
--- Replaces every setting except the profile.
+-- Replace every setting except the profile.
 UPDATE cluster_settings
 SET name = :name, time_zone = :time_zone, country = :country, language = :language, operator_name = :operator_name,
     operator_address = :operator_address, logo = :logo, requires_identifiers = :requires_identifiers,

@@ -1,32 +1,32 @@
 -- name: insert_document$
--- Returns the id.
+-- Insert a document and return its id.
 INSERT INTO documents (title, drafter_id) VALUES (:title, :drafter_id) RETURNING id;
 
 -- name: update_document!
--- Overwrite every column.
+-- Overwrite every column of a document.
 UPDATE documents SET title = :title, drafter_id = :drafter_id, cancel_reason = :cancel_reason WHERE id = :id;
 
 -- name: delete_document!
--- After its versions.
+-- Delete a document. Its versions must be deleted first.
 DELETE FROM documents WHERE id = :id;
 
 -- name: find_document^
--- With the name of its drafter.
+-- Find a document, with the name of its drafter.
 SELECT d.*, o.short_name AS drafter FROM documents d LEFT JOIN organisations o ON o.id = d.drafter_id WHERE d.id = :id;
 
 -- name: list_documents
--- Newest first.
+-- List all documents, newest first.
 -- Full scan: the library shows every document.
 SELECT d.*, o.short_name AS drafter FROM documents d LEFT JOIN organisations o ON o.id = d.drafter_id ORDER BY d.id DESC;
 
 -- name: list_adopted_documents
--- Oldest decision first.
+-- List every version that was ever adopted, oldest decision first.
 SELECT v.title, v.file, a.decision_number, a.decided_on, 1 - v.is_outdated AS is_in_force
 FROM document_adoptions a JOIN titled_document_versions v ON v.id = a.version_id
 ORDER BY a.decided_on, a.decision_id;
 
 -- name: insert_document_version$
--- It gets the next number. Returns the id.
+-- Insert a version under the document's next number, and return its id.
 INSERT INTO document_versions (document_id, edition, file, note, uploaded_at, is_sent)
 VALUES (
     :document_id, (SELECT COALESCE(max(edition), 0) + 1 FROM document_versions WHERE document_id = :document_id),
@@ -34,62 +34,62 @@ VALUES (
 ) RETURNING id;
 
 -- name: update_document_version!
--- The text goes with the file that it came from.
+-- Overwrite what can change in a version. If its file is replaced, the text that was read from the old one is cleared.
 UPDATE document_versions
 SET text = CASE WHEN file = :file THEN text ELSE '' END, file = :file, note = :note, is_sent = CAST(:is_sent AS INTEGER), cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_document_version!
--- After its reviews.
+-- Delete a version. Its reviews must be deleted first.
 DELETE FROM document_versions WHERE id = :id;
 
 -- name: find_document_version^
--- Without its text.
+-- Find a version, without its text.
 SELECT * FROM titled_document_versions WHERE id = :id;
 
 -- name: list_document_versions
--- Those of one document, newest first.
+-- List the versions of one document, newest first.
 SELECT * FROM titled_document_versions WHERE document_id = :document_id ORDER BY edition DESC;
 
 -- name: list_all_document_versions
--- Newest first.
+-- List the versions of all documents, newest first.
 -- Full scan: the library shows the status of every document.
 SELECT * FROM titled_document_versions ORDER BY id DESC;
 
 -- name: list_unread_document_versions
--- Oldest first.
--- Full scan: of a partial index, which is nearly always empty.
+-- List the versions whose file waits to be read, oldest first.
+-- Full scan: reads a partial index, which is nearly always empty.
 SELECT * FROM titled_document_versions WHERE readability IS NULL AND cancel_reason IS NULL ORDER BY id;
 
 -- name: mark_document_versions_unread!
--- Those from the number :edition on.
+-- Have a document's versions from the number :edition on read and compared again.
 UPDATE document_versions SET readability = NULL, compared_id = NULL, comparison = NULL
 WHERE document_id = :document_id AND edition >= :edition;
 
 -- name: save_document_version_reading!
--- What the worker found.
+-- Store what the upload worker found in a version's file.
 UPDATE document_versions SET readability = :readability, text = :text, compared_id = :compared_id, comparison = :comparison
 WHERE id = :id;
 
 -- name: find_document_version_comparison$
--- JSON, or NULL.
+-- Return the JSON that compares a version with an earlier one, or NULL.
 SELECT comparison FROM document_versions WHERE id = :id;
 
 -- name: insert_review$
--- Returns the id.
+-- Insert a review and return its id.
 INSERT INTO document_reviews (version_id, note, due) VALUES (:version_id, :note, :due) RETURNING id;
 
 -- name: update_review!
--- Overwrite what can change.
+-- Overwrite what can change in a review.
 UPDATE document_reviews SET note = :note, due = :due, asked_ids = :asked_ids, is_closed = CAST(:is_closed AS INTEGER), cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_review!
--- Only one without comments is ever deleted.
+-- Delete a review, which must have no comments.
 DELETE FROM document_reviews WHERE id = :id;
 
 -- name: find_review^
--- With its version's title, drafter and file.
+-- Find a review, with its version's title, drafter and file.
 SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file,
     CASE WHEN EXISTS (
         SELECT 1 FROM titled_document_versions e WHERE e.document_id = v.document_id AND e.edition < v.edition AND e.is_public = 1
@@ -97,15 +97,15 @@ SELECT r.*, v.document_id, v.title, v.edition, v.drafter_id, v.drafter, v.file,
 FROM document_reviews r JOIN titled_document_versions v ON v.id = r.version_id WHERE r.id = :id;
 
 -- name: list_review_commenters
--- The organisations that have comments.
+-- List the organisations that have commented in a review.
 SELECT DISTINCT organisation_id FROM review_comments WHERE review_id = :id ORDER BY organisation_id;
 
 -- name: list_cancelled_reviews
--- Those of one version.
+-- List the ids of a version's cancelled reviews.
 SELECT id FROM document_reviews WHERE version_id = :version_id AND cancel_reason IS NOT NULL ORDER BY id;
 
 -- name: list_versions_with_unanswered_comments
--- The undecided ones.
+-- List the versions, neither adopted nor outdated, whose review has a comment without a conclusion.
 -- Full scan: one row for each review of a document.
 SELECT v.* FROM document_reviews r JOIN titled_document_versions v ON v.id = r.version_id
 WHERE r.cancel_reason IS NULL AND v.adopted_by_id IS NULL AND v.is_outdated = 0 AND EXISTS (
@@ -114,7 +114,7 @@ WHERE r.cancel_reason IS NULL AND v.adopted_by_id IS NULL AND v.is_outdated = 0 
 ORDER BY r.id;
 
 -- name: insert_comment$
--- Returns the id.
+-- Insert a comment and return its id.
 INSERT INTO review_comments (
     review_id, organisation_id, html, files, is_entered, is_read, source_id, section, section_index, quotation, is_change
 ) VALUES (
@@ -122,28 +122,28 @@ INSERT INTO review_comments (
 ) RETURNING id;
 
 -- name: update_comment!
--- Overwrite what can change.
+-- Overwrite what can change in a comment.
 UPDATE review_comments SET html = :html, files = :files, is_read = CAST(:is_read AS INTEGER), is_cut = CAST(:is_cut AS INTEGER),
     conclusion = :conclusion, explanation = :explanation, revision = :revision
 WHERE id = :id;
 
 -- name: delete_comment!
--- After the remarks that were found in its files.
+-- Delete a comment. The remarks that were found in its files must be deleted first.
 DELETE FROM review_comments WHERE id = :id;
 
 -- name: find_comment^
--- With the name of its organisation.
+-- Find a comment, with the name of its organisation.
 SELECT * FROM named_review_comments WHERE id = :id;
 
 -- name: list_comments
--- General ones first, then in the order of the document.
+-- List a review's comments: general ones first, then in the order of the document.
 SELECT * FROM named_review_comments WHERE review_id = :review_id ORDER BY COALESCE(section_index, -1), id;
 
 -- name: list_remarks_of_comment
--- Those found in its files, in their order there.
+-- List the remarks that were found in a comment's files, in their order there.
 SELECT * FROM named_review_comments WHERE source_id = :id ORDER BY id;
 
 -- name: list_unread_comments
--- Oldest first.
--- Full scan: of a partial index, which is nearly always empty.
+-- List the comments whose files wait to be read, oldest first.
+-- Full scan: reads a partial index, which is nearly always empty.
 SELECT * FROM named_review_comments WHERE is_read = 0 ORDER BY id;

@@ -1,19 +1,19 @@
 -- name: find_open_draft^
--- The draft that currently receives the person's messages.
+-- Find the draft that currently receives the person's messages.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id AND is_open = 1;
 
 -- name: find_draft^
--- Open or closed.
+-- Find a person's draft of a form, whether it is open or closed.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
 WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
 -- name: find_draft_by_version^
--- The draft with the version that a button carries; no row if it has changed since.
+-- Find the draft with the version that a button carries; no row if it has changed since.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts
 WHERE person_id = :person_id AND version = :version;
 
 -- name: upsert_draft!
--- To open it, run close_open_draft first: a person can have only one open draft.
+-- Insert or overwrite a draft. To open it, run close_open_draft first: a person can have only one open draft.
 INSERT INTO drafts (person_id, form, subject, step, answers, version, initial_answers, is_open, changed_at)
 VALUES (:person_id, :form, :subject, :step, :answers, :version, :initial_answers, :is_open, :changed_at)
 ON CONFLICT (person_id, form, subject) DO UPDATE
@@ -39,19 +39,19 @@ DELETE FROM drafts WHERE changed_at <= :before AND is_open = 0 AND answers = ini
 DELETE FROM drafts WHERE person_id = :person_id AND form = :form AND subject = :subject;
 
 -- name: list_drafts_for_person
--- The open draft, then the most recently changed first.
+-- List a person's drafts: the open draft, then the most recently changed first.
 SELECT form, subject, step, answers, version, initial_answers, changed_at FROM drafts WHERE person_id = :person_id
 ORDER BY is_open DESC, changed_at DESC, form, subject;
 
 -- name: find_text_target$
--- The encoded callback that receives the person's next chat text.
+-- Return the encoded callback that receives the person's next chat text.
 SELECT COALESCE((SELECT callback_data FROM text_targets WHERE person_id = :person_id), '');
 
 -- name: upsert_text_target!
--- The person was shown a screen that takes text.
+-- Record which callback receives the person's next chat text, because they were shown a screen that takes text.
 INSERT INTO text_targets (person_id, callback_data) VALUES (:person_id, :callback_data)
 ON CONFLICT (person_id) DO UPDATE SET callback_data = excluded.callback_data;
 
 -- name: delete_text_target!
--- The person was shown a screen that takes no text, or is being erased.
+-- Forget which callback receives the person's chat text, because they were shown a screen that takes none.
 DELETE FROM text_targets WHERE person_id = :person_id;

@@ -1,33 +1,34 @@
 -- name: insert_email_stop_key!
--- The first key stays.
+-- Store the key with which stopped addresses are hashed, unless there is one already.
 INSERT INTO email_stop_key (id, key) VALUES (1, :key) ON CONFLICT DO NOTHING;
 
 -- name: find_email_stop_key$
--- No row before the first stop.
+-- Return the key with which stopped addresses are hashed; no row before the first stop.
 SELECT key FROM email_stop_key WHERE id = 1;
 
 -- name: insert_email_stop!
--- A repeated stop changes nothing.
+-- Record that an address was stopped. A repeated stop changes nothing.
 INSERT INTO email_stops (address_hash, stopped_at) VALUES (:hash, :at) ON CONFLICT DO NOTHING;
 
 -- name: delete_email_stop!
--- The owner has proved the address.
+-- Delete a stop, because the owner has proved the address.
 DELETE FROM email_stops WHERE address_hash = :hash;
 
 -- name: close_stopped_address!
--- Affects no row unless the address was stopped.
+-- Mark an email address as stopped and unreachable, if there is a stop for its hash.
 UPDATE identities SET is_stopped = 1, unreachable_since = (SELECT stopped_at FROM email_stops WHERE address_hash = :hash)
 WHERE channel = 'email' AND address = :address AND EXISTS (SELECT 1 FROM email_stops WHERE address_hash = :hash);
 
 -- name: reopen_address!
--- After a stop or a bounce.
+-- Make an email address reachable again after a stop or a bounce.
 UPDATE identities SET is_stopped = 0, unreachable_since = NULL
 WHERE channel = 'email' AND address = :address AND unreachable_since IS NOT NULL;
 
 -- name: list_email_stops
+-- List all stops, each with the key of its hash.
 -- Full scan: one short row for each stop.
 SELECT k.key, s.address_hash, s.stopped_at FROM email_stops s JOIN email_stop_key k ON k.id = 1;
 
 -- name: list_email_addresses
--- To close again, after a restore, those that were stopped.
+-- List all email addresses, so that the stopped ones can be closed again after a restore.
 SELECT address FROM identities WHERE channel = 'email';

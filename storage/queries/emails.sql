@@ -1,16 +1,16 @@
 -- name: find_outbox_email^
--- An outbox message with its recipient's ref and language.
+-- Find an outbox message with its recipient's ref and language.
 SELECT d.id, d.person_id, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id WHERE d.id = :id;
 
 -- name: find_email_recipient^
--- A person with their email address, proved or not.
+-- Find a person with their email address, proved or not.
 SELECT p.id AS person_id, p.ref, p.language, i.address, i.is_stopped, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM people p JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
 WHERE p.id = :person_id;
 
 -- name: list_closed_addresses
--- The participants' listings whose email address was stopped or has bounced.
+-- List the participants' listings whose email address was stopped or has bounced.
 SELECT l.id AS listing_id, o.short_name AS organisation, i.address, i.is_stopped
 FROM identities i
 CROSS JOIN listings l
@@ -20,7 +20,7 @@ WHERE i.channel = 'email' AND i.unreachable_since IS NOT NULL
 ORDER BY l.id;
 
 -- name: find_first_email_about^
--- The first earlier email to the person about the same record.
+-- Find the first earlier email to the person about the same record.
 SELECT d.id, d.person_id, d.body, d.subject_type, d.subject_id, p.ref, p.language
 FROM outbox d JOIN people p ON p.id = d.person_id
 WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.state = 'sent' OR d.uncertain_attempts > 0)
@@ -28,7 +28,7 @@ WHERE d.person_id = :person_id AND d.id < :id AND d.channel = 'email' AND (d.sta
 ORDER BY d.id LIMIT 1;
 
 -- name: find_answered_email^
--- The verified emails of the inbox item that a receipt or an answer is about, if they are the recipient's.
+-- Find the verified emails of the inbox item that a receipt or an answer is about, if they are the recipient's.
 SELECT i.email_ids, i.email_subject FROM inbox_items i
 WHERE i.person_id = :person_id AND i.email_ids <> '' AND i.is_unverified = 0 AND i.id = CASE :subject_type
     WHEN 'inbox_item' THEN CAST(:subject_id AS BIGINT)
@@ -46,7 +46,8 @@ UPDATE outbox SET preferred_channel = :preferred_channel
 WHERE person_id = :person_id AND kind = :kind AND key = :key AND state = 'ready';
 
 -- name: route_delivery_by_telegram!
--- For a rejected email; affects no row the second time.
+-- Prefer Telegram for a message whose email was rejected, if the person is reachable there. No row is affected the
+-- second time.
 UPDATE outbox SET preferred_channel = 'telegram'
 WHERE id = :id AND preferred_channel <> 'telegram'
     AND EXISTS (SELECT 1 FROM reachable_identities o WHERE o.person_id = outbox.person_id AND o.channel = 'telegram');

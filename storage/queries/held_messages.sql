@@ -5,27 +5,27 @@ UPDATE outbox SET held_priority = priority, priority = 2
 WHERE state IN ('ready', 'sending') AND priority <> 2 AND due_at <= :now;
 
 -- name: upsert_restore_time!
--- 'backup' is the time of the backup. 'pending restore' and 'restore' are both the time of the
--- restore; the first is deleted once an organiser has decided.
+-- Store one of three times. 'backup' is the time of the backup. 'pending restore' and 'restore' are both the time of
+-- the restore; the first is deleted once an organiser has decided.
 INSERT INTO restore_times (name, at) VALUES (:name, :at)
 ON CONFLICT (name) DO UPDATE SET at = excluded.at;
 
 -- name: find_pending_restore_time$
--- Returns no row once an organiser has decided on the held messages.
+-- Return when the backup was restored; no row once an organiser has decided on the held messages.
 SELECT at FROM restore_times WHERE name = 'pending restore';
 
 -- name: get_restored_backup_time$
--- When the most recently restored backup was made.
+-- Return when the most recently restored backup was made.
 SELECT at FROM restore_times WHERE name = 'backup';
 
 -- name: is_in_lost_period$
--- Whether :at lies between the backup and its restore.
+-- Return whether :at lies between the backup and its restore.
 SELECT 1 FROM restore_times AS made CROSS JOIN restore_times AS restored
 WHERE made.name = 'backup' AND made.at < :at
   AND restored.name = 'restore' AND restored.at >= :at;
 
 -- name: get_last_delivery_id$
--- NULL if the outbox is empty.
+-- Return the id of the newest outbox message, or NULL if the outbox is empty.
 SELECT max(id) FROM outbox;
 
 -- name: hold_deliveries_after!
@@ -33,13 +33,13 @@ SELECT max(id) FROM outbox;
 UPDATE outbox SET held_priority = priority, priority = 2 WHERE id > :id AND state = 'ready' AND priority <> 2;
 
 -- name: count_held_deliveries
--- Held messages by the type of record that they are about.
+-- Count the held messages by the type of record that they are about.
 SELECT subject_type, count(*) AS total FROM outbox
 WHERE held_priority IS NOT NULL AND priority = 2 AND state = 'ready'
 GROUP BY subject_type ORDER BY min(id);
 
 -- name: release_held_deliveries!
--- Marks them as possible duplicates: they may have been sent after the backup was made.
+-- Release the held messages, marked as possible duplicates: they may have been sent after the backup was made.
 UPDATE outbox SET priority = held_priority, held_priority = NULL, uncertain_attempts = uncertain_attempts + 1
 WHERE held_priority IS NOT NULL AND priority = 2 AND state = 'ready';
 

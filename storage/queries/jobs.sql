@@ -6,22 +6,22 @@ ON CONFLICT (kind, key) DO UPDATE
 SET due_at = excluded.due_at, not_before = excluded.not_before, state = 'waiting', failed_attempts = 0, finished_at = NULL;
 
 -- name: cancel_job!
--- Affects no row unless the job is waiting.
+-- Cancel a job. No row is affected unless it is waiting.
 UPDATE jobs SET state = 'cancelled', finished_at = :at
 WHERE kind = :kind AND key = :key AND state = 'waiting';
 
 -- name: list_due_jobs
--- Waiting jobs whose time has come, earliest first.
+-- List the waiting jobs whose time has come, earliest first.
 SELECT id, kind, key, due_at, failed_attempts FROM jobs
 WHERE state = 'waiting' AND not_before <= :now
 ORDER BY not_before, id LIMIT :limit;
 
 -- name: find_next_job_time$
--- NULL if no job is waiting.
+-- Return when the first waiting job may run, or NULL if none is waiting.
 SELECT min(not_before) FROM jobs WHERE state = 'waiting';
 
 -- name: count_failed_jobs^
--- Jobs that were given up recently.
+-- Count the jobs that were given up after :since, and return when the first of them was.
 SELECT count(*) AS total, min(finished_at) AS first_at FROM jobs WHERE state = 'failed' AND finished_at > :since;
 
 -- name: finish_job!

@@ -1,5 +1,5 @@
 -- name: find_last_journal_entry^
--- The head of the hash chain.
+-- Find the head of the hash chain.
 SELECT id, hash FROM journal ORDER BY id DESC LIMIT 1;
 
 -- name: insert_journal_entry!
@@ -8,22 +8,22 @@ INSERT INTO journal (id, entry, previous_hash, hash, ballot_id)
 VALUES (:id, :entry, :previous_hash, :hash, :ballot_id);
 
 -- name: list_journal_entries
--- A batch of entries after the given number, in order.
+-- List a batch of entries after the given number, in order.
 SELECT * FROM journal WHERE id > :after ORDER BY id LIMIT :limit;
 
 -- name: find_journal_hash$
--- The hash of one entry.
+-- Return the hash of one entry.
 SELECT hash FROM journal WHERE id = :id;
 
 -- name: find_last_restore_hash$
--- The hash of the latest restore's entry. An entry's keys are sorted, so "action" comes first.
+-- Return the hash of the latest restore's entry. An entry's keys are sorted, so "action" comes first.
 SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDER BY id DESC LIMIT 1;
 
 -- name: list_ballot_journal_entries
--- The entries about a ballot, in order.
+-- List the entries about a ballot, in order.
 SELECT id, entry FROM journal WHERE ballot_id = :ballot_id ORDER BY id;
 
 -- name: list_journal_ballot_ids
--- Every ballot that the journal or the table of ballots knows.
+-- List every ballot that the journal or the table of ballots knows.
 -- Full scan: only for `journal verify`.
 SELECT ballot_id FROM journal WHERE ballot_id IS NOT NULL UNION SELECT id FROM ballots ORDER BY 1;

@@ -1,5 +1,5 @@
 -- name: insert_listing$
--- Returns the id.
+-- Insert a listing and return its id.
 INSERT INTO listings (
     organisation_id, person_id, role, name, position, phone, power_number, power_date, power_until, power_scan, listed_by, listed_at
 )
@@ -7,112 +7,114 @@ VALUES (:organisation_id, :person_id, :role, :name, :position, :phone, :number, 
 RETURNING id;
 
 -- name: update_listing_details!
--- Everything but the name and the role.
+-- Overwrite a listing's position, telephone and power of attorney.
 UPDATE listings
 SET position = :position, phone = :phone, power_number = :number, power_date = :issued, power_until = :valid_until, power_scan = :scan
 WHERE id = :id;
 
 -- name: update_listing_name!
--- NULL shows the person's own name.
+-- Set the name that a listing shows. NULL shows the person's own name.
 UPDATE listings SET name = :name WHERE id = :id;
 
 -- name: update_listing_role!
--- Demote the main representative before naming another.
+-- Set a listing's role. Demote the main representative before naming another.
 UPDATE listings SET role = :role WHERE id = :id;
 
 -- name: renew_listing!
--- A contact who gets the vote counts as listed now.
+-- Set who made a listing and when, because a contact who gets the vote counts as listed now.
 UPDATE listings SET listed_by = :listed_by, listed_at = :at WHERE id = :id;
 
 -- name: update_listed_by!
--- Whoever takes an invitation was listed by its maker.
+-- Set who made a listing. Whoever takes an invitation counts as listed by the invitation's maker.
 UPDATE listings SET listed_by = :by WHERE id = :id;
 
 -- name: end_listing!
--- The position stays for the minutes of earlier meetings.
+-- End a listing, and clear its telephone and scan. The position stays for the minutes of earlier meetings.
 UPDATE listings SET ended_at = :at, phone = NULL, power_scan = NULL WHERE id = :id AND ended_at IS NULL;
 
 -- name: find_listing^
--- No row if it has ended.
+-- Find a listing, unless it has ended.
 SELECT * FROM current_listings WHERE id = :id;
 
 -- name: list_listings
--- Of one organisation.
+-- List an organisation's present listings: the main representative, the other representatives, then contacts.
 SELECT * FROM current_listings WHERE organisation_id = :id ORDER BY role <> 'main', role = 'contact', id;
 
 -- name: list_listings_of_person
--- Oldest first.
+-- List a person's present listings, oldest first.
 SELECT * FROM current_listings WHERE person_id = :id ORDER BY id;
 
 -- name: list_all_listings
--- By organisation, then in the order of list_listings.
+-- List all present listings by organisation, then in the order of list_listings.
 -- Full scan: the table of participants, import and export need everybody.
 SELECT * FROM current_listings ORDER BY organisation_id, role <> 'main', role = 'contact', id;
 
 -- name: count_places_of_person$
--- Present listings and terms as an organiser, and places as a guest.
+-- Count a person's present listings and terms as an organiser, and places as a guest.
 SELECT (SELECT COUNT(*) FROM listings WHERE person_id = :id AND ended_at IS NULL)
     + (SELECT COUNT(*) FROM organisers WHERE person_id = :id AND ended_at IS NULL)
     + (SELECT COUNT(*) FROM meeting_guests WHERE person_id = :id);
 
 -- name: has_been_listed$
--- Now or earlier, or as an organiser.
+-- Return whether a person has ever been listed or been an organiser.
 SELECT EXISTS (SELECT 1 FROM listings WHERE person_id = :id UNION ALL SELECT 1 FROM organisers WHERE person_id = :id);
 
 -- name: list_contacted_ids
--- Those people of the organisations in the JSON array :ids who have signed in, were welcomed or have had any message.
+-- List those people of the organisations in the JSON array :ids who have signed in, were welcomed or have had any
+-- message.
 SELECT p.id FROM listings r JOIN people p ON p.id = r.person_id
 WHERE r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND r.ended_at IS NULL
     AND (p.signed_in_at IS NOT NULL OR p.welcomed_at IS NOT NULL OR EXISTS (SELECT 1 FROM outbox d WHERE d.person_id = p.id))
 ORDER BY p.id;
 
 -- name: list_welcomed
--- Those who have had the welcome and have not signed in.
+-- List the people who were sent the welcome and have not signed in.
 -- Full scan: only for staff's list of those who have not joined.
 SELECT id, welcomed_at FROM people WHERE welcomed_at IS NOT NULL AND signed_in_at IS NULL ORDER BY id;
 
 -- name: mark_welcomed!
--- :ids is a JSON array.
+-- Record that the welcome was sent to the people in the JSON array :ids.
 UPDATE people SET welcomed_at = :at WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: move_person_action_items!
--- Only open ones.
+-- Assign the source person's open action items to the target.
 UPDATE action_items SET assignee_id = :target_id WHERE assignee_id = :source_id AND state = 'open';
 
 -- name: move_person_offices!
--- The chair and the secretary of meetings that are not closed.
+-- Make the target the chair or secretary in the source person's place, at meetings that are not closed.
 UPDATE meetings SET
     chair_id = CASE chair_id WHEN :source_id THEN :target_id ELSE chair_id END,
     secretary_id = CASE secretary_id WHEN :source_id THEN :target_id ELSE secretary_id END
 WHERE closed_at IS NULL AND (chair_id = :source_id OR secretary_id = :source_id);
 
 -- name: copy_person_guest_places!
--- At meetings that are not closed. It counts as a new listing.
+-- Make the target a guest wherever the source person is one, at meetings that are not closed. The target counts as
+-- listed now.
 INSERT INTO meeting_guests (meeting_id, person_id, listed_at, is_present)
 SELECT g.meeting_id, :target_id, :now, g.is_present FROM meeting_guests g JOIN meetings m ON m.id = g.meeting_id
 WHERE g.person_id = :source_id AND m.closed_at IS NULL
 ON CONFLICT DO NOTHING;
 
 -- name: delete_moved_guest_places!
--- After copy_person_guest_places.
+-- Delete the source person's places as a guest, after copy_person_guest_places has copied them.
 DELETE FROM meeting_guests WHERE person_id = :source_id
     AND EXISTS (SELECT 1 FROM meetings m WHERE m.id = meeting_guests.meeting_id AND m.closed_at IS NULL);
 
 -- name: insert_invitations!
--- :rows is a JSON array of {id, sha256}, with the ids of listings.
+-- Insert invitations. :rows is a JSON array of {id, sha256}, with the ids of listings.
 INSERT INTO invitations (listing_id, sha256, made_by, expires_at)
 SELECT CAST(value ->> 'id' AS BIGINT), value ->> 'sha256', :made_by, :expires_at FROM json_each(:rows);
 
 -- name: find_invitation^
--- In any state.
+-- Find an invitation in any state by the hash of its code.
 SELECT * FROM invitations WHERE sha256 = :sha256;
 
 -- name: find_taken_invitation^
--- The latest, if its holder took several.
+-- Find the invitation by which a listing came to its holder; the latest, if they took several.
 SELECT * FROM invitations WHERE listing_id = :listing_id AND taken_at IS NOT NULL ORDER BY id DESC LIMIT 1;
 
 -- name: list_people_replaced_by_invitation
--- Those who never signed in, and whose invitations a person has taken.
+-- List the people who never signed in and whose invitations a person has taken.
 SELECT p.*, 0 AS has_signed_in FROM listings own
 JOIN invitations i ON i.listing_id = own.id
 JOIN listings former ON former.id = i.former_listing_id
@@ -120,20 +122,20 @@ JOIN people p ON p.id = former.person_id
 WHERE own.person_id = :id AND p.signed_in_at IS NULL AND p.erased_at IS NULL ORDER BY p.id;
 
 -- name: mark_invitation_taken!
--- It now belongs to the taker's listing.
+-- Mark an invitation as taken, and move it to the taker's listing.
 UPDATE invitations SET former_listing_id = listing_id, listing_id = :listing_id, taker_name = :name, taken_at = :at WHERE id = :id;
 
 -- name: delete_invitations_of_person!
--- The open ones for a person's listings.
+-- Delete the open invitations for a person's listings.
 DELETE FROM invitations WHERE taken_at IS NULL AND listing_id IN (SELECT id FROM listings WHERE person_id = :person_id);
 
 -- name: delete_open_invitations!
--- After a restore, which may have forgotten that one was used.
+-- Delete all open invitations after a restore, because some may have been used since the backup.
 -- Full scan: once after a restore.
 DELETE FROM invitations WHERE taken_at IS NULL;
 
 -- name: insert_activity!
--- People are stored as ids, so that erasing a name erases it here too.
+-- Add an entry to the activity log. People are stored as ids, so that erasing a name erases it here too.
 INSERT INTO activity (at, act, actor_id, organisation_id, other_id, person_id, listing_id, value, is_by_organiser)
 VALUES (
     :at, :act, :actor_id, :organisation_id, :other_id, :person_id, :listing_id, :value,
@@ -141,14 +143,14 @@ VALUES (
 );
 
 -- name: insert_activities!
--- One for each organisation in the JSON array :ids, in which null stands for none.
+-- Add an entry to the activity log for each organisation in the JSON array :ids, in which null stands for none.
 INSERT INTO activity (at, act, actor_id, organisation_id, value, is_by_organiser)
 SELECT :at, :act, :actor_id, CAST(value AS BIGINT), :value,
     (SELECT COUNT(*) FROM organisers WHERE person_id = :actor_id AND ended_at IS NULL)
 FROM json_each(:ids);
 
 -- name: list_activity
--- Newest first.
+-- List the whole activity log with the names that it refers to, newest first.
 -- Full scan: the log is shown and searched whole.
 SELECT a.at, a.act, a.value, a.is_by_organiser, actor.name AS actor, o.short_name AS organisation, other.short_name AS other_organisation,
     COALESCE(r.name, p.name) AS person
@@ -161,6 +163,7 @@ LEFT JOIN listings r ON r.id = a.listing_id
 ORDER BY a.id DESC;
 
 -- name: list_participant_listings
+-- List the present listings of all organisations except former participants, by person.
 -- Full scan: it reads every present listing.
 SELECT * FROM current_listings
 WHERE organisation_id IN (SELECT id FROM organisations WHERE status <> 'former')

@@ -12,7 +12,7 @@ INSERT INTO live_cards (person_id, message_id, callback_data, digest, opened_at)
 VALUES (:person_id, :message_id, :callback_data, :digest, :opened_at);
 
 -- name: mark_live_card_dormant!
--- A dormant card is refreshed only after it is marked as stale.
+-- Make a card dormant, so that it is refreshed only after it is marked as stale.
 UPDATE live_cards SET is_dormant = 1 WHERE person_id = :person_id AND message_id = :message_id;
 
 -- name: mark_live_cards_stale!
@@ -28,7 +28,7 @@ DELETE FROM live_cards WHERE is_dormant = 1 AND opened_at < :before;
 UPDATE live_cards SET has_lost_buttons = 1 WHERE person_id = :person_id AND has_lost_buttons = 0 AND is_dormant = 0;
 
 -- name: list_live_cards_to_refresh
--- Active cards and stale dormant ones, oldest first.
+-- List the active cards and stale dormant ones, oldest first.
 SELECT l.id, CAST(i.address AS BIGINT) AS telegram_id, l.message_id, l.callback_data, l.digest, l.has_lost_buttons, l.is_dormant, l.opened_at
 FROM live_cards l
 JOIN identities i ON i.person_id = l.person_id AND i.channel = 'telegram'
@@ -36,18 +36,18 @@ WHERE l.is_dormant = 0 OR l.digest = ''
 ORDER BY l.id LIMIT :limit;
 
 -- name: is_live_card_unchanged$
--- Whether the row is still as it was read.
+-- Return whether a card's row is still as it was read.
 SELECT EXISTS (
     SELECT 1 FROM live_cards
     WHERE id = :id AND opened_at = :opened_at AND message_id = :message_id AND digest = :digest AND has_lost_buttons = :has_lost_buttons
 );
 
 -- name: update_live_card_digest!
--- Affects no row if the card has changed since it was read.
+-- Store the digest of a card's new content, unless the card has changed since it was read.
 UPDATE live_cards SET digest = :new_digest WHERE id = :id AND opened_at = :opened_at AND digest = :digest;
 
 -- name: delete_live_card!
--- Affects no row if the card has changed since it was read.
+-- Stop tracking a card, unless it has changed since it was read.
 DELETE FROM live_cards WHERE id = :id AND opened_at = :opened_at AND digest = :digest;
 
 -- name: delete_live_cards_for_person!

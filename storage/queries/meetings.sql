@@ -1,79 +1,80 @@
 -- name: insert_meeting$
--- Returns the id; update_meeting stores the rest.
+-- Insert a meeting or an absentee vote and return its id; update_meeting stores the rest.
 INSERT INTO meetings (ref, body_id, is_remote, title, starts_at, ends_at, files)
 VALUES (:ref, :body_id, :is_remote, :title, :starts_at, :ends_at, '') RETURNING id;
 
 -- name: update_meeting!
--- Overwrite every column that can change.
+-- Overwrite every column of a meeting that can change.
 UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, place = :place,
     link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id, current_item_id = :current_item_id,
     called_at = :called_at, closed_at = :closed_at, quorum = :quorum, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_meeting!
--- After its agenda, seats and guests.
+-- Delete a meeting. Its agenda, seats and guests must be deleted first.
 DELETE FROM meetings WHERE id = :id;
 
 -- name: find_meeting^
--- Of either kind.
+-- Find a meeting or an absentee vote.
 SELECT * FROM meetings WHERE id = :id;
 
 -- name: list_meetings
--- Of one kind, the latest start first.
+-- List either the meetings or the absentee votes, the latest start first.
 SELECT * FROM meetings WHERE is_remote = :is_remote ORDER BY starts_at DESC, id DESC;
 
 -- name: has_any_meeting$
--- Of one kind.
+-- Return whether there is any meeting or, with :is_remote, any absentee vote; optionally only a closed one.
 SELECT EXISTS (SELECT 1 FROM meetings WHERE is_remote = :is_remote AND (:must_be_closed = 0 OR closed_at IS NOT NULL));
 
 -- name: list_meeting_ids_of_guest
--- Past ones too.
+-- List the meetings, past ones too, of which a person is a guest.
 SELECT meeting_id FROM meeting_guests WHERE person_id = :person_id ORDER BY 1;
 
 -- name: delete_meeting_guests!
--- All of one meeting.
+-- Remove all guests from a meeting.
 DELETE FROM meeting_guests WHERE meeting_id = :meeting_id;
 
 -- name: insert_agenda_item$
--- Returns the id.
+-- Insert an agenda item and return its id.
 INSERT INTO agenda_items (meeting_id, number, title, speaker, duration_minutes, files, is_late, is_reached, heard, spoke, decided)
 VALUES (:meeting_id, :number, :title, :speaker, :duration_minutes, :files, :is_late, :is_reached, :heard, :spoke, :decided)
 RETURNING id;
 
 -- name: update_agenda_item!
--- Overwrite every column that can change.
+-- Overwrite every column of an agenda item that can change.
 UPDATE agenda_items SET number = :number, title = :title, speaker = :speaker, duration_minutes = :duration_minutes,
     files = :files, is_late = :is_late, is_reached = :is_reached, heard = :heard, spoke = :spoke, decided = :decided
 WHERE id = :id;
 
 -- name: delete_agenda_item!
--- After its ballots.
+-- Delete an agenda item. Its ballots must be deleted first.
 DELETE FROM agenda_items WHERE id = :id;
 
 -- name: delete_agenda!
--- All items of a meeting, after their ballots.
+-- Delete all agenda items of a meeting. Their ballots must be deleted first.
 DELETE FROM agenda_items WHERE meeting_id = :meeting_id;
 
 -- name: find_agenda_item^
--- One item.
+-- Find an agenda item.
 SELECT * FROM agenda_items WHERE id = :id;
 
 -- name: list_agenda_items
--- In the order of the agenda.
+-- List a meeting's items in the order of the agenda.
 SELECT * FROM agenda_items WHERE meeting_id = :meeting_id ORDER BY number, id;
 
 -- name: list_seats
--- The stored rows, by name.
+-- List a meeting's stored seats by name.
 SELECT * FROM seats WHERE meeting_id = :meeting_id ORDER BY name, organisation_id;
 
 -- name: list_seats_among
--- The stored rows of the organisations in the JSON array :ids, by name.
+-- List a meeting's stored seats of the organisations in the JSON array :ids, by name.
 SELECT * FROM seats
 WHERE meeting_id = :meeting_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY name, organisation_id;
 
 -- name: count_voting_seats^
--- Of the body's voting members or, once the meeting is closed, of its stored voting seats. :promises is a JSON array of RSVPs.
+-- Count the RSVPs and attendance of the body's voting members or, once the meeting is closed, of its stored voting
+-- seats. :promises is a JSON array of the RSVPs that mean attending.
 -- Full scan: the general assembly's list is the register.
 SELECT count(*) AS eligible,
     count(*) FILTER (WHERE rsvp IN (SELECT value FROM json_each(:promises))) AS promised,
@@ -89,7 +90,7 @@ FROM (
 ) AS voters;
 
 -- name: upsert_seats!
--- :rows is a JSON array of objects with every column.
+-- Insert or overwrite seats of a meeting. :rows is a JSON array of objects with every column.
 INSERT INTO seats (
     meeting_id, organisation_id, name, votes, rsvp, rsvp_by, is_present, is_online, has_left, is_entered,
     attendee_id, attendee_name, attendee_position
@@ -105,15 +106,15 @@ ON CONFLICT (meeting_id, organisation_id) DO UPDATE SET name = excluded.name, vo
     attendee_name = excluded.attendee_name, attendee_position = excluded.attendee_position;
 
 -- name: delete_seats!
--- All of one meeting.
+-- Delete all seats of a meeting.
 DELETE FROM seats WHERE meeting_id = :meeting_id;
 
 -- name: list_unclosed_meetings
--- Those in a hall or online that are neither closed nor cancelled, the earliest start first.
+-- List the meetings, but not absentee votes, that are neither closed nor cancelled, the earliest start first.
 SELECT * FROM meetings WHERE is_remote = 0 AND closed_at IS NULL AND cancel_reason IS NULL ORDER BY starts_at, id;
 
 -- name: list_body_ids_of_person
--- The bodies with a member for which a person is listed.
+-- List the bodies with a member for which a person is listed.
 SELECT 1 AS body_id FROM listings r JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL AND o.status <> 'former'
 UNION
@@ -122,29 +123,29 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY 1;
 
 -- name: list_meeting_guests
--- In the order in which they became known.
+-- List a meeting's guests in the order in which they became known to the cluster.
 SELECT g.person_id, COALESCE(p.name, '') AS name, g.is_present,
     (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email
 FROM meeting_guests g JOIN people p ON p.id = g.person_id WHERE g.meeting_id = :meeting_id ORDER BY g.person_id;
 
 -- name: delete_other_meeting_guests!
--- Those who are not in the JSON array :ids.
+-- Remove a meeting's guests who are not in the JSON array :ids.
 DELETE FROM meeting_guests
 WHERE meeting_id = :meeting_id AND person_id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: insert_meeting_guests!
--- :ids is a JSON array of people. Those who are guests already stay as they are.
+-- Add the people in the JSON array :ids to a meeting's guests. Those who are guests already stay as they are.
 INSERT INTO meeting_guests (meeting_id, person_id, listed_at)
 SELECT :meeting_id, CAST(value AS BIGINT), :now FROM json_each(:ids) WHERE TRUE
 ON CONFLICT (meeting_id, person_id) DO NOTHING;
 
 -- name: find_guest_without_address$
--- The id of a guest of any meeting who has this name and nothing else.
+-- Return the id of a guest of any meeting who has this name and no address.
 SELECT min(p.id) FROM meeting_guests g JOIN people p ON p.id = g.person_id
 WHERE p.name = :name AND NOT EXISTS (SELECT 1 FROM identities i WHERE i.person_id = p.id);
 
 -- name: list_invited_person_ids
--- A meeting's guests, and its chair and secretary while they belong to the cluster, if they have an address.
+-- List a meeting's guests, and its chair and secretary while they belong to the cluster, if they have an address.
 SELECT DISTINCT i.person_id FROM identities i
 WHERE i.person_id IN (
     SELECT person_id FROM meeting_guests WHERE meeting_id = :meeting_id
@@ -153,7 +154,7 @@ WHERE i.person_id IN (
 ORDER BY i.person_id;
 
 -- name: list_possible_officers
--- Everybody who has a name, with the first participant for which they are listed.
+-- List everybody who has a name, with the first participant for which they are listed.
 -- Full scan: a picker offers all of them.
 SELECT p.id, p.name,
     (

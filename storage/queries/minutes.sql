@@ -1,5 +1,5 @@
 -- name: insert_minutes!
--- An unsigned edition.
+-- Insert an unsigned edition of minutes.
 INSERT INTO minutes (
     meeting_id, edition, body_id, year, number, content, issued_at, issued_by, needs_signature, signer_ids, asked_id, typo,
     plain_text
@@ -9,37 +9,38 @@ INSERT INTO minutes (
 );
 
 -- name: update_minutes_signature!
--- Nothing else of an edition ever changes.
+-- Store an edition's signature and scan. Nothing else of an edition ever changes.
 UPDATE minutes
 SET signed_at = :signed_at, signed_by = :signed_by, signer_name = :signer_name,
     scan = :scan, scanned_by = :scanned_by, scanner_name = :scanner_name
 WHERE meeting_id = :meeting_id AND edition = :edition;
 
 -- name: find_next_minutes_number$
--- Within a body and a year, from 1.
+-- Return the next number for minutes, counting from 1 within a body and a year.
 SELECT COALESCE(MAX(number), 0) + 1 FROM minutes WHERE body_id = :body_id AND year = :year;
 
 -- name: find_latest_minutes^
--- No row before the issue.
+-- Find the latest edition of a meeting's minutes; no row before they are issued.
 SELECT * FROM latest_minutes WHERE meeting_id = :meeting_id;
 
 -- name: find_minutes_content$
--- The JSON of one edition.
+-- Return the JSON of one edition.
 SELECT content FROM minutes WHERE meeting_id = :meeting_id AND edition = :edition;
 
 -- name: list_minutes_editions
--- The latest first.
+-- List the editions of a meeting's minutes without their content, the latest first.
 SELECT meeting_id, edition, body_id, year, number, issued_at, issued_by, needs_signature, signer_ids, asked_id, typo,
     signed_at, signed_by, signer_name, scan, scanned_by, scanner_name
 FROM minutes WHERE meeting_id = :meeting_id ORDER BY edition DESC;
 
 -- name: list_latest_minutes
--- The most recent meeting first.
+-- List the latest edition of all minutes, the most recent meeting first.
 -- Full scan: the list has all minutes.
 SELECT n.* FROM latest_minutes n JOIN meetings m ON m.id = n.meeting_id ORDER BY m.starts_at DESC, m.id DESC;
 
 -- name: list_valid_minutes
--- Each meeting's latest edition that is signed or needs no signature, with its content. The earliest meeting first.
+-- List each meeting's latest edition that is signed or needs no signature, with its content. The earliest meeting
+-- first.
 -- Full scan: the dossier has all minutes.
 SELECT n.* FROM minutes n JOIN meetings m ON m.id = n.meeting_id
 WHERE n.edition = (
@@ -49,7 +50,8 @@ WHERE n.edition = (
 ORDER BY m.ends_at, n.number;
 
 -- name: list_meetings_with_unfinished_minutes
--- Closed ones whose minutes are missing or unsigned, or which have a result that awaits a signature. Oldest first.
+-- List the closed meetings whose minutes are missing or unsigned, or which have a result that awaits a signature,
+-- oldest first.
 -- Full scan: there are a few dozen meetings a year.
 SELECT m.* FROM meetings m
 WHERE m.closed_at IS NOT NULL AND m.cancel_reason IS NULL AND (
@@ -63,7 +65,8 @@ WHERE m.closed_at IS NOT NULL AND m.cancel_reason IS NULL AND (
 ORDER BY m.starts_at, m.id;
 
 -- name: list_minutes_participants
--- A row for each listing of the people in :ids, a JSON array, or one without an organisation. Present listings come first.
+-- Return a row for each listing of the people in the JSON array :ids, present listings first. Somebody who was never
+-- listed gets one row without an organisation.
 SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, r.organisation_id, o.short_name AS organisation, r.position,
     r.power_number, r.power_date, r.power_until
 FROM people p LEFT JOIN listings r ON r.person_id = p.id LEFT JOIN organisations o ON o.id = r.organisation_id

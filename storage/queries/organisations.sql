@@ -1,5 +1,5 @@
 -- name: insert_organisation$
--- Returns the id.
+-- Insert an organisation and return its id.
 INSERT INTO organisations (
     inn, ogrn, kpp, full_name, short_name, folded_name, legal_form, cluster_role,
     specialisation, offers, needs, partner_contact, cluster_share, address, status
@@ -19,50 +19,51 @@ SET inn = :inn, ogrn = :ogrn, kpp = :kpp, full_name = :full_name, short_name = :
 WHERE id = :id;
 
 -- name: update_organisation_status!
--- The reason is replaced too.
+-- Set an organisation's status and the reason for it.
 UPDATE organisations SET status = :status, status_reason = :reason WHERE id = :id;
 
 -- name: delete_organisation!
--- Its INN can be used again.
+-- Mark an organisation as deleted and clear its details, so that its INN can be used again. Its names stay.
 UPDATE organisations
 SET deleted_at = :at, status = 'former', status_reason = NULL, inn = NULL, ogrn = NULL, kpp = NULL,
     specialisation = NULL, offers = NULL, needs = NULL, partner_contact = NULL, cluster_share = NULL, address = NULL
 WHERE id = :id;
 
 -- name: get_organisation^
--- In any state.
+-- Find an organisation in any state.
 SELECT * FROM organisations WHERE id = :id;
 
 -- name: list_organisations_by_ids
--- In any state. :ids is a JSON array.
+-- List the organisations in the JSON array :ids, in any state.
 SELECT * FROM organisations WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) ORDER BY id;
 
 -- name: list_organisations
--- Present and former participants, by name.
+-- List the present and former participants, by name.
 -- Full scan: lists, search and import need every organisation.
 SELECT * FROM organisations WHERE merged_into_id IS NULL AND deleted_at IS NULL ORDER BY folded_name, id;
 
 -- name: list_organisations_for_person
--- Oldest listing first.
+-- List the organisations for which a person is listed, oldest listing first.
 SELECT o.* FROM listings r JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id = :person_id AND r.ended_at IS NULL ORDER BY r.id;
 
 -- name: list_acting_organisation_ids
--- Oldest listing first. :person_ids is a JSON array.
+-- List the participants that the people in the JSON array :person_ids represent, oldest listing first.
 SELECT r.person_id, o.id FROM listings r JOIN organisations o ON o.id = r.organisation_id
 WHERE r.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:person_ids)) AND r.ended_at IS NULL
     AND r.role <> 'contact' AND o.status <> 'former'
 ORDER BY r.id;
 
 -- name: filter_answering_organisations
--- The participants in :ids with a representative who is reachable on one of :channels. Both are JSON arrays.
+-- List the participants in :ids with a representative who is reachable on one of :channels. Both are JSON arrays.
 SELECT DISTINCT o.id FROM organisations o
 JOIN listings r ON r.organisation_id = o.id AND r.ended_at IS NULL AND r.role <> 'contact'
 JOIN reachable_identities d ON d.person_id = r.person_id AND d.channel IN (SELECT value FROM json_each(:channels))
 WHERE o.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status <> 'former' ORDER BY o.id;
 
 -- name: is_organisation_relied_on$
--- Being asked is not enough, except on the roll of a formal ballot or of a meeting that has begun.
+-- Return whether other records rely on an organisation. Having been asked something is not enough, except for being on
+-- the roll of a formal ballot or of a meeting that has begun.
 -- Full scan: once for a card that staff open; each part stops at its first row.
 SELECT EXISTS (
     SELECT 1 FROM ballot_rolls WHERE organisation_id = :id
@@ -77,7 +78,8 @@ SELECT EXISTS (
 );
 
 -- name: find_running_title$
--- Of a meeting or absentee vote with an open ballot, or of a meeting that it attends or that has begun.
+-- Return the title of something that an organisation is in the middle of: a meeting or absentee vote with an open
+-- ballot, a meeting that it attends, or a meeting of its body that has begun.
 -- Full scan: the subquery's few rows, one for each body of the organisation.
 SELECT m.title FROM ballot_rolls r JOIN ballots b ON b.id = r.ballot_id JOIN meetings m ON m.id = b.meeting_id
 WHERE r.organisation_id = :id AND b.closed_at IS NULL AND b.cancel_reason IS NULL
@@ -91,23 +93,23 @@ WHERE m.is_remote = 0 AND m.starts_at <= :now AND m.closed_at IS NULL AND m.canc
 ORDER BY 1 LIMIT 1;
 
 -- name: mark_organisation_merged!
--- It keeps its names for closed rolls, votes and minutes. Its INN can go to the survivor.
--- Those that were merged into it follow, so that merged_into_id is never a chain.
+-- Mark the duplicate as merged into the survivor, and free its INN. It keeps its names for closed rolls, votes and
+-- minutes. Organisations that were merged into it earlier follow, so that merged_into_id is never a chain.
 -- Full scan: once for a merge.
 UPDATE organisations SET merged_into_id = :survivor_id, status = 'former', status_reason = NULL, inn = NULL
 WHERE id = :duplicate_id OR merged_into_id = :duplicate_id;
 
 -- name: move_reports_on_open_action_items!
--- So that the survivor can read and correct them.
+-- Give the duplicate's reports on open action items to the survivor, so that it can read and correct them.
 UPDATE reports SET organisation_id = :survivor_id
 WHERE organisation_id = :duplicate_id AND (SELECT a.state FROM action_items a WHERE a.id = reports.action_item_id) = 'open';
 
 -- name: move_open_action_items!
--- Finished ones keep the name under which they were done.
+-- Give the duplicate's open action items to the survivor. Finished ones keep the name under which they were done.
 UPDATE action_items SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id AND state = 'open';
 
 -- name: move_announcement_recipients!
--- What either could read, the survivor can.
+-- Put the survivor in the duplicate's place in the audiences of announcements, so that it can read what either could.
 -- Full scan: once for a merge.
 UPDATE announcement_organisations SET organisation_id = :survivor_id
 WHERE organisation_id = :duplicate_id AND announcement_id NOT IN (
@@ -115,23 +117,23 @@ WHERE organisation_id = :duplicate_id AND announcement_id NOT IN (
 );
 
 -- name: move_documents!
--- Those that it drafts.
+-- Make the survivor the drafter of the duplicate's documents.
 UPDATE documents SET drafter_id = :survivor_id WHERE drafter_id = :duplicate_id;
 
 -- name: move_open_review_comments!
--- Closed reviews keep both names.
+-- Give the duplicate's comments in open reviews to the survivor. Closed reviews keep both names.
 UPDATE review_comments SET organisation_id = :survivor_id
 WHERE organisation_id = :duplicate_id AND (SELECT r.is_closed FROM document_reviews r WHERE r.id = review_id) = 0;
 
 -- name: delete_responses_answered_by_duplicate!
--- Makes room for the duplicate's answer where the survivor has given none.
+-- Delete the survivor's awaited responses where the duplicate has answered, so that move_responses can move the answer.
 DELETE FROM responses WHERE organisation_id = :survivor_id AND answered_at IS NULL AND EXISTS (
     SELECT 1 FROM responses d WHERE d.subject_type = responses.subject_type AND d.subject_id = responses.subject_id
         AND d.organisation_id = :duplicate_id AND d.answered_at IS NOT NULL
 );
 
 -- name: move_responses!
--- Unless the survivor was asked too.
+-- Give the duplicate's responses to the survivor, unless the survivor was asked too.
 -- Full scan: once for a merge.
 UPDATE responses SET organisation_id = :survivor_id WHERE organisation_id = :duplicate_id AND NOT EXISTS (
     SELECT 1 FROM responses s WHERE s.subject_type = responses.subject_type AND s.subject_id = responses.subject_id
@@ -139,24 +141,24 @@ UPDATE responses SET organisation_id = :survivor_id WHERE organisation_id = :dup
 );
 
 -- name: move_upcoming_rsvps!
--- Unless the survivor has answered itself.
+-- Give the duplicate's seats at meetings that are not closed to the survivor, unless the survivor has its own.
 -- Full scan: once for a merge.
 UPDATE seats SET organisation_id = :survivor_id
 WHERE organisation_id = :duplicate_id AND meeting_id IN (SELECT id FROM meetings WHERE closed_at IS NULL)
     AND meeting_id NOT IN (SELECT s.meeting_id FROM seats s WHERE s.organisation_id = :survivor_id);
 
 -- name: copy_body_memberships!
--- The survivor is a member wherever either was.
+-- Make the survivor a member of each of the duplicate's bodies.
 INSERT INTO body_members (body_id, organisation_id)
 SELECT body_id, :survivor_id FROM body_members WHERE organisation_id = :duplicate_id
 ON CONFLICT DO NOTHING;
 
 -- name: delete_merged_body_memberships!
--- After copy_body_memberships.
+-- Remove the duplicate from its bodies, after copy_body_memberships.
 DELETE FROM body_members WHERE organisation_id = :duplicate_id;
 
 -- name: copy_open_poll_answers!
--- Unless the survivor has answered itself.
+-- Copy the duplicate's answers in open polls to the survivor, unless the survivor has answered itself.
 -- Full scan: once for a merge.
 INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped)
 SELECT a.poll_id, :survivor_id, a.marks, a.dropped FROM poll_answers a JOIN polls p ON p.id = a.poll_id
@@ -165,12 +167,12 @@ ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dro
 WHERE poll_answers.marks = '' AND (excluded.marks <> '' OR poll_answers.dropped IS NULL);
 
 -- name: delete_merged_poll_answers!
--- After copy_open_poll_answers. Closed polls keep both names.
+-- Remove the duplicate from open polls, after copy_open_poll_answers. Closed polls keep both names.
 -- Full scan: once for a merge.
 DELETE FROM poll_answers WHERE organisation_id = :duplicate_id AND poll_id IN (SELECT id FROM polls WHERE closes_at > :now);
 
 -- name: list_unreachable_organisations
--- Participants with nobody who gets messages on one of the JSON array :channels, by name.
+-- List the participants with nobody who gets messages on one of the JSON array :channels, by name.
 -- Full scan: it reads every participant.
 SELECT o.id, o.short_name AS name FROM organisations o
 WHERE o.status <> 'former' AND NOT EXISTS (

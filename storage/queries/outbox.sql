@@ -7,8 +7,8 @@ ON CONFLICT (kind, key, person_id) DO NOTHING
 RETURNING id;
 
 -- name: insert_deliveries!
--- The same for many messages, in order. It returns no ids, because SQLite would first copy every row.
--- :messages is {body: [message]}, so that the text shared by thousands of them is passed once.
+-- Queue many messages in order, skipping duplicates. It returns no ids, because SQLite would first copy every row.
+-- :messages is {body: [message]}, so that a text shared by thousands of messages is passed once.
 -- Full scan: reads its JSON parameter.
 INSERT INTO outbox (person_id, mentions_id, kind, key, body, state, created_at, due_at, not_before, expires_at,
     subject_type, subject_id, replaces_message_id, is_deletion, is_chat_only, priority, needs_access)
@@ -34,10 +34,10 @@ UPDATE outbox SET state = 'expired', finished_at = :now WHERE state = 'ready' AN
 UPDATE outbox SET state = 'expired', reason = 'obsolete', finished_at = :now WHERE id = :id AND state = 'ready';
 
 -- name: list_next_deliveries
--- The messages of one priority that a channel may send now: each person's earliest, skipping the chats in :skip_chats.
--- The channel is the message's own or else Telegram, or the other if that is unreachable or down.
--- A message that only a chat can take, such as an edit, holds up no email.
--- Messages to people without an address go to the first channel, which fails them.
+-- List the messages of one priority that a channel may send now: each person's earliest, skipping the chats in
+-- :skip_chats. A message goes by its preferred channel or else by Telegram, and by the other channel if that one is
+-- unreachable or down. A message that only a chat can take, such as an edit, does not hold up emails. Messages to
+-- people without an address go to the first channel, which fails them.
 SELECT d.*, i.address, p.language, i.unreachable_since,
        (SELECT g.topic_id FROM group_chats g WHERE g.id = d.person_id) AS topic_id,
        (d.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = d.person_id)) AS has_access,
@@ -121,7 +121,7 @@ WHERE person_id = :person_id AND id > :id AND state IN ('ready', 'sending') AND 
   AND priority = (SELECT first.priority FROM outbox AS first WHERE first.id = :id) AND not_before < :not_before;
 
 -- name: list_interrupted_deliveries
--- A channel's messages that are still being sent although their lease has expired.
+-- List a channel's messages that are still being sent although their lease has expired.
 SELECT d.*, i.address, p.language, NULL AS topic_id,
        (SELECT max(a.id) FROM outbox_attempts AS a WHERE a.outbox_id = d.id) AS attempt_id
 FROM outbox AS d
@@ -131,7 +131,7 @@ WHERE d.state = 'sending' AND d.leased_until <= :now AND d.channel = :channel
 ORDER BY d.leased_until;
 
 -- name: count_crashed_attempts$
--- How many attempts to send this message were cut off by a crash.
+-- Count how many attempts to send this message were cut off by a crash.
 SELECT count(*) FROM outbox_attempts WHERE outbox_id = :delivery_id AND outcome = 'crashed';
 
 -- name: fail_queued_deliveries!
@@ -150,11 +150,11 @@ SET state = 'cancelled', finished_at = :now
 WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND state = 'ready';
 
 -- name: is_delivery_due$
--- Returns a row if any message is due and not held.
+-- Return a row if any message is due and not held.
 SELECT 1 FROM outbox WHERE state = 'ready' AND priority IN (0, 1) AND not_before <= :now LIMIT 1;
 
 -- name: find_next_outbox_time$
--- When a message next becomes due or expires, or a lease of the channel ends. Each part reads one index.
+-- Return when a message next becomes due or expires, or a lease of the channel ends. Each part reads one index.
 SELECT min(at) FROM (
     SELECT min(not_before) AS at FROM outbox WHERE state = 'ready' AND priority = 0
     UNION ALL
@@ -166,7 +166,7 @@ SELECT min(at) FROM (
 ) AS times;
 
 -- name: measure_outbox_backlog^
--- Unsent messages that are not held. A retry does not change due_at; quiet hours are already in it.
+-- Summarise the unsent messages that are not held. A retry does not change due_at; quiet hours are already in it.
 -- Full scan: partial index of unsent messages.
 SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
        min(due_at) AS first_due_at,
@@ -174,7 +174,7 @@ SELECT count(CASE WHEN due_at <= :now THEN 1 END) AS due_count,
 FROM outbox WHERE state IN ('ready', 'sending') AND priority <> 2;
 
 -- name: count_given_up_messages^
--- Messages that recently failed for good although their recipients are reachable.
+-- Count the messages that recently failed for good although their recipients are reachable.
 SELECT count(*) AS total, min(finished_at) AS first_at FROM outbox
 WHERE (state = 'quarantined' OR reason = 'payload') AND finished_at > :since;
 

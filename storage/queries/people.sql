@@ -1,5 +1,5 @@
 -- name: find_role_facts^
--- The owner of an address and the facts that determine their roles; no row unless they proved it and consented.
+-- Find the owner of an address and the facts that determine their roles; no row unless they proved it and consented.
 -- CROSS JOIN fixes the join order: start from the person instead of scanning all participants.
 SELECT
     p.id, p.ref, p.name, p.language, p.signed_in_at IS NOT NULL AS has_signed_in, p.is_shared_mailbox,
@@ -20,55 +20,55 @@ WHERE i.channel = :channel AND i.address = :value
     AND i.verified_at IS NOT NULL AND p.signed_in_at IS NOT NULL AND p.is_shared_mailbox = 0;
 
 -- name: get_person^
--- Includes erased people.
+-- Find a person by id, even an erased one.
 SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE id = :id;
 
 -- name: find_person_by_address^
--- Includes group chats, and people who have never signed in.
+-- Find the owner of an address, who may be a group chat or somebody who has never signed in.
 SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM identities i JOIN people p ON p.id = i.person_id
 WHERE i.channel = :channel AND i.address = :value;
 
 -- name: count_known_addresses$
--- How many of the JSON array :addresses belong to somebody.
+-- Count how many of the JSON array :addresses belong to somebody.
 SELECT COUNT(*) FROM identities WHERE channel = :channel AND address IN (SELECT value FROM json_each(:addresses));
 
 -- name: find_person_by_ref^
--- By journal pseudonym; excludes erased people.
+-- Find a person by their pseudonym in the journal, unless they are erased.
 SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE ref = :ref AND erased_at IS NULL;
 
 -- name: list_erased_person_refs
--- The journal pseudonyms of people erased at or after a time.
+-- List the journal pseudonyms of people erased at or after a time.
 SELECT ref FROM people WHERE erased_at >= :since;
 
 -- name: insert_person^
--- Somebody who has just consented, or whom others have entered.
+-- Insert a person who has just consented, or whom others have entered, and return the row.
 INSERT INTO people (ref, name, language, created_at, is_shared_mailbox)
 VALUES (:ref, :name, :language, :created_at, :is_shared_mailbox)
 RETURNING *, 0 AS has_signed_in;
 
 -- name: release_address!
--- Whoever had the address loses it, with the sessions that it opened.
+-- Take an address from whoever has it, and so end the sessions that it opened.
 DELETE FROM identities WHERE channel = :channel AND address = :value;
 
 -- name: mark_signed_in!
--- Keeps the time of the first sign-in.
+-- Record when a person signed in, unless they have done so before.
 UPDATE people SET signed_in_at = :at WHERE id = :id AND signed_in_at IS NULL;
 
 -- name: insert_identity!
--- Inserts nothing if the address is taken or the person already has one on this channel.
+-- Give a person an address, unless it is taken or the person already has one on this channel.
 INSERT INTO identities (person_id, channel, address, verified_at)
 VALUES (:person_id, :channel, :value, :verified_at)
 ON CONFLICT DO NOTHING;
 
 -- name: is_person_reachable$
--- On any of the channels in a JSON array.
+-- Return whether a person is reachable on any channel in the JSON array :channels.
 SELECT EXISTS (
     SELECT 1 FROM reachable_identities
     WHERE person_id = :person_id AND channel IN (SELECT value FROM json_each(:channels))
 );
 
 -- name: list_identities
--- A person's addresses, oldest first.
+-- List a person's addresses, oldest first.
 SELECT channel, address, verified_at, unreachable_since
 FROM identities WHERE person_id = :person_id ORDER BY id;
 
@@ -86,15 +86,15 @@ UPDATE people SET name = :name WHERE id = :id;
 UPDATE people SET language = :language WHERE id = :id;
 
 -- name: mark_identity_unreachable!
--- Keeps the time of the first failure.
+-- Mark a person's address on a channel as unreachable, keeping the time of the first failure.
 UPDATE identities SET unreachable_since = :at
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NULL;
 
 -- name: mark_identity_reachable!
--- Changes nothing if the identity was already reachable, or its owner has stopped the mail.
+-- Mark a person's address on a channel as reachable again, unless its owner has stopped the mail.
 UPDATE identities SET unreachable_since = NULL
 WHERE person_id = :person_id AND channel = :channel AND unreachable_since IS NOT NULL AND is_stopped = 0;
 
 -- name: withdraw_all_consents!
--- The rows remain as evidence that consent was given.
+-- Mark a person's consents as withdrawn. The rows remain as evidence that consent was given.
 UPDATE consents SET withdrawn_at = :at WHERE person_id = :person_id AND withdrawn_at IS NULL;

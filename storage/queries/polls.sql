@@ -1,40 +1,42 @@
 -- name: insert_poll$
--- Returns the id.
+-- Insert a poll and return its id.
 INSERT INTO polls (body_id, question, options, last_key, allows_several, closes_at)
 VALUES (:body_id, :question, :options, :last_key, CAST(:allows_several AS INTEGER), :closes_at) RETURNING id;
 
 -- name: update_poll!
--- Overwrite every column.
+-- Overwrite every column of a poll.
 UPDATE polls SET body_id = :body_id, question = :question, options = :options, last_key = :last_key,
     allows_several = CAST(:allows_several AS INTEGER), closes_at = :closes_at, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_poll!
--- Its answers must be deleted first.
+-- Delete a poll. Its answers must be deleted first.
 DELETE FROM polls WHERE id = :id;
 
 -- name: find_poll^
--- One poll, without its answers.
+-- Find one poll, without its answers.
 SELECT * FROM polls WHERE id = :id;
 
 -- name: list_polls
--- The latest deadline first.
+-- List all polls, the latest deadline first.
 -- Full scan: the list shows every poll; a few dozen a year.
 SELECT * FROM polls ORDER BY closes_at DESC, id DESC;
 
 -- name: list_poll_answers
--- Those of present participants, by name. A closed poll also keeps the answer of one that was merged since.
+-- List a poll's answers of present participants, by name. A closed poll also keeps the answer of an organisation that
+-- has been merged since.
 SELECT a.organisation_id, o.short_name AS name, a.marks, a.dropped
 FROM poll_answers a JOIN organisations o ON o.id = a.organisation_id
 WHERE a.poll_id = :poll_id AND (o.status <> 'former' OR (o.merged_into_id IS NOT NULL AND a.marks <> ''))
 ORDER BY o.folded_name, o.id;
 
 -- name: upsert_poll_answers!
--- :rows is a JSON array of objects with an organisation's id, its marks and its dropped answer.
+-- Insert or overwrite answers to a poll. :rows is a JSON array of objects with an organisation's id, its marks and its
+-- dropped answer.
 INSERT INTO poll_answers (poll_id, organisation_id, marks, dropped)
 SELECT :poll_id, CAST(value ->> 'id' AS BIGINT), value ->> 'marks', value ->> 'dropped' FROM json_each(:rows) WHERE true
 ON CONFLICT (poll_id, organisation_id) DO UPDATE SET marks = excluded.marks, dropped = excluded.dropped;
 
 -- name: delete_poll_answers!
--- All those of one poll.
+-- Delete all answers to a poll.
 DELETE FROM poll_answers WHERE poll_id = :poll_id;

@@ -1,5 +1,5 @@
 -- name: list_known_people
--- Without group chats, erased people and records that were joined to another.
+-- List everybody by name, except group chats, erased people and records that were joined to another.
 -- Full scan: staff's list of everybody.
 SELECT p.id, p.name, p.created_at,
     (SELECT i.address FROM identities i WHERE i.person_id = p.id AND i.channel = 'email') AS email,
@@ -13,7 +13,7 @@ WHERE p.erased_at IS NULL AND p.merged_into_id IS NULL AND NOT EXISTS (SELECT 1 
 ORDER BY p.name IS NULL, p.name, p.id;
 
 -- name: list_joined_people
--- A person, and whoever was joined to them directly or through others.
+-- List a person, and whoever was joined to them directly or through others.
 -- Full scan: only of the few rows found.
 WITH RECURSIVE joined (id) AS (
     SELECT id FROM people WHERE id = :id
@@ -23,21 +23,21 @@ SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM people p
 WHERE p.id IN (SELECT id FROM joined) ORDER BY p.id;
 
 -- name: count_journal_entries_with_ref$
--- As the actor or among the details.
+-- Count the journal entries that name a person, as the actor or among the details.
 -- Full scan: only for /mydata.
 SELECT COUNT(*) FROM journal WHERE entry LIKE :pattern;
 
 -- name: erase_history_of_person!
--- The old and new values of their listings. Who changed which field, and when, remains.
+-- Erase the old and new values from the history of a person's listings. Who changed which field, and when, remains.
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
 WHERE subject_type = 'listing' AND action = 'edited' AND subject_id IN (SELECT id FROM listings WHERE person_id = :id);
 
 -- name: erase_invitation_takers!
--- A taken invitation belongs to the taker's listing.
+-- Erase a person's name from the invitations that they took, which belong to their listings.
 UPDATE invitations SET taker_name = NULL WHERE listing_id IN (SELECT id FROM listings WHERE person_id = :id);
 
 -- name: delete_messages_about_person!
--- Whoever they were for, sent or not.
+-- Delete the outbox messages about a person or their listings, sent or not, whoever they were for.
 DELETE FROM outbox
 WHERE (subject_type = 'person' AND subject_id = :id)
     OR (subject_type = 'listing' AND subject_id IN (SELECT id FROM listings WHERE person_id = :id));

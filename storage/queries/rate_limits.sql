@@ -1,11 +1,11 @@
 -- name: insert_rate_limit_event!
--- Refers to no person, so an erasure leaves it in place.
+-- Count an event against a limit. The row refers to no person, so an erasure leaves it in place.
 INSERT INTO rate_limit_events (kind, address_hash, expires_at) VALUES (:kind, :hash, :until);
 
 -- name: count_rate_limit_events$
--- Those that still count.
+-- Count an address's unexpired events of one kind.
 SELECT COUNT(*) FROM rate_limit_events WHERE kind = :kind AND address_hash = :hash AND expires_at > :now;
 
 -- name: delete_expired_rate_limit_events!
--- Of all kinds.
+-- Delete the expired events of all kinds.
 DELETE FROM rate_limit_events WHERE expires_at <= :now;

@@ -4,35 +4,36 @@ INSERT INTO changes (subject_type, subject_id, action, field, old_value, new_val
 VALUES (:type, :id, :action, :field, :old_value, :new_value, :needs_notice, :author_id, :at);
 
 -- name: list_changes
--- Newest first.
+-- List a record's history, newest first.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
 WHERE c.subject_type = :type AND c.subject_id = :id ORDER BY c.id DESC;
 
 -- name: find_change^
--- The first entry of a record with this action.
+-- Find the first entry of a record with this action.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
 WHERE c.subject_type = :type AND c.subject_id = :id AND c.action = :action ORDER BY c.id LIMIT 1;
 
 -- name: list_changes_to_tell
--- Oldest first.
+-- List the edits of a record that its recipients have yet to hear of, oldest first.
 SELECT c.*, p.name AS author_name FROM changes c LEFT JOIN people p ON p.id = c.author_id
 WHERE c.subject_type = :type AND c.subject_id = :id AND c.needs_notice = 1 ORDER BY c.id;
 
 -- name: mark_changes_told!
--- The message about them has been queued.
+-- Record that the message about a record's edits has been queued.
 UPDATE changes SET needs_notice = 0 WHERE subject_type = :type AND subject_id = :id AND needs_notice = 1;
 
 -- name: erase_change_values!
--- The reason of a cancellation stays.
+-- Erase the old and new values of a record's edits. The reason of a cancellation stays.
 UPDATE changes SET old_value = NULL, new_value = NULL, is_erased = 1
 WHERE subject_type = :type AND subject_id = :id AND action = 'edited';
 
 -- name: delete_cancellation!
--- The journal keeps it.
+-- Delete a cancellation from a record's history. The journal still has it.
 DELETE FROM changes WHERE subject_type = :type AND subject_id = :id AND action = 'cancelled';
 
 -- name: list_addressees
--- Those who are listed for the participants in :organisation_ids, and those in :person_ids. Both are JSON arrays.
+-- List the people who are listed for the participants in :organisation_ids, and those in :person_ids. Both are JSON
+-- arrays.
 SELECT p.id AS person_id, p.language
 FROM people p
 WHERE p.id IN (
@@ -43,7 +44,7 @@ WHERE p.id IN (
 ORDER BY p.id;
 
 -- name: list_copies
--- Not the edits and deletions of other messages.
+-- List the messages about a record that have not been recalled, except edits and deletions of other messages.
 SELECT o.id, o.person_id, p.language, o.kind, o.state, o.body, o.message_id, o.uncertain_attempts, o.due_at,
     EXISTS (SELECT 1 FROM group_chats g WHERE g.id = o.person_id) AS is_group,
     (o.needs_access = 0 OR EXISTS (SELECT 1 FROM insiders WHERE person_id = o.person_id)) AS has_access
@@ -53,38 +54,40 @@ WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL AN
 ORDER BY o.id;
 
 -- name: list_copy_parts
--- The chat messages that went ahead of those about a record.
+-- List the chat messages, such as files, that were sent ahead of the messages about a record.
 SELECT m.outbox_id, m.message_id FROM outbox o JOIN outbox_parts m ON m.outbox_id = o.id
 WHERE o.subject_type = :type AND o.subject_id = :id AND o.recalled_at IS NULL ORDER BY m.message_id;
 
 -- name: update_copy_bodies!
--- :ids is a JSON array.
+-- Set the body of the messages in the JSON array :ids.
 UPDATE outbox SET body = :body WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: mark_copies_outdated!
--- Set the mark on the messages in the JSON array :ids, and clear it on a record's others.
+-- Mark the messages in the JSON array :ids as outdated, and clear that mark on the record's other messages.
 UPDATE outbox SET is_outdated = CASE WHEN id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) THEN 1 ELSE 0 END
 WHERE subject_type = :type AND subject_id = :id
     AND (is_outdated = 1 OR id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)));
 
 -- name: is_copy_outdated$
--- 1 or 0.
+-- Return whether a message is marked as outdated.
 SELECT is_outdated FROM outbox WHERE id = :id;
 
 -- name: mark_copies_recalled!
--- :ids is a JSON array of messages that are not being sent.
+-- Mark the messages in the JSON array :ids as recalled, erase their bodies and cancel the queued ones. None of them may
+-- be in the middle of being sent.
 UPDATE outbox
 SET recalled_at = :now, body = '', finished_at = COALESCE(finished_at, :now),
     state = CASE state WHEN 'ready' THEN 'cancelled' ELSE state END
 WHERE id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: move_recalled_copies!
--- With their deletions.
+-- Reassign the recalled messages about one record, and their deletions, to another record.
 UPDATE outbox SET subject_type = :new_type, subject_id = :new_id
 WHERE subject_type = :type AND subject_id = :id AND (recalled_at IS NOT NULL OR is_deletion = 1);
 
 -- name: cancel_replacements!
--- One that is being sent keeps its text: it may be retried, and whatever follows it comes later.
+-- Cancel and erase the earlier edits of some chat messages. An edit that is being sent keeps its text, because it may
+-- be retried; the newer edit is sent after it anyway.
 UPDATE outbox
 SET body = '', finished_at = COALESCE(finished_at, :now), state = CASE state WHEN 'ready' THEN 'cancelled' ELSE state END
 WHERE subject_type = :type AND subject_id = :id AND kind = 'notice replacement' AND state <> 'sending'
@@ -92,14 +95,15 @@ WHERE subject_type = :type AND subject_id = :id AND kind = 'notice replacement' 
     AND replaces_message_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:message_ids));
 
 -- name: list_recalled_notice_holder_ids
--- Those whom a notice may have reached before it was recalled or replaced.
+-- List the people whom a record's notice may have reached before it was recalled or replaced.
 SELECT DISTINCT person_id FROM outbox
 WHERE subject_type = :type AND subject_id = :id AND kind = 'notice' AND recalled_at >= :since
     AND (state = 'sent' OR uncertain_attempts > 0)
 ORDER BY person_id;
 
 -- name: list_recalled_copy_holders
--- A deletion ends with the message id 0. One that only replaced the text has left any file in the chat.
+-- List the people who had a recalled message about a record, and whether they may still have it. A successful deletion
+-- is stored with the message id 0. If the id is higher, only the text was replaced, and any file is still in the chat.
 -- Full scan: reads its own subquery, which uses an index.
 WITH holders AS (
     SELECT o.person_id,
@@ -128,7 +132,8 @@ LEFT JOIN organisations n ON n.id = r.organisation_id
 ORDER BY n.folded_name NULLS FIRST, p.name NULLS FIRST, p.id;
 
 -- name: list_delivered
--- Whoever wrote or edited a record has seen it, although they were sent no notice.
+-- List whether a record's notice has reached, or is queued for, each participant in the JSON array :ids. Whoever wrote
+-- or edited the record counts as reached, although they were sent no notice.
 SELECT n.id AS organisation_id,
     max(CASE WHEN r.person_id IN (
         SELECT person_id FROM outbox
@@ -145,7 +150,7 @@ WHERE n.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND n.status <
 GROUP BY n.id ORDER BY n.id;
 
 -- name: find_message_subject^
--- The subject of the outbox message that a chat message is, or is a part of.
+-- Find the subject of the outbox message that a chat message is, or is a part of.
 SELECT o.subject_type, o.subject_id FROM outbox o
 WHERE o.person_id = :person_id AND (
     o.message_id = :message_id
@@ -154,40 +159,40 @@ WHERE o.person_id = :person_id AND (
 ORDER BY o.id;
 
 -- name: upsert_responses!
--- :ids is a JSON array of organisations.
+-- Await a response from each organisation in the JSON array :ids. Those that were asked before get the new deadline.
 INSERT INTO responses (subject_type, subject_id, organisation_id, due_at)
 SELECT :type, :id, CAST(value AS BIGINT), :due_at FROM json_each(:ids) WHERE true
 ON CONFLICT (subject_type, subject_id, organisation_id) DO UPDATE SET due_at = excluded.due_at;
 
 -- name: delete_other_missing_responses!
--- Those of organisations that are not in the JSON array :ids.
+-- Stop awaiting the responses of the organisations that are not in the JSON array :ids.
 DELETE FROM responses
 WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL
     AND organisation_id NOT IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: delete_responses!
--- All those to one record.
+-- Delete all responses to a record, given or missing.
 DELETE FROM responses WHERE subject_type = :type AND subject_id = :id;
 
 -- name: list_responses
--- Those of participants to one record, given or missing.
+-- List the participants' responses to a record, given or missing.
 SELECT s.* FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status <> 'former'
 WHERE s.subject_type = :type AND s.subject_id = :id ORDER BY s.organisation_id;
 
 -- name: list_missing_responses
--- Those of the organisations in the JSON array :ids, most urgent first.
+-- List the responses that the organisations in the JSON array :ids owe, most urgent first.
 SELECT * FROM responses
 WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND answered_at IS NULL AND due_at >= :since
 ORDER BY due_at, subject_type, subject_id, organisation_id;
 
 -- name: list_given_responses
--- Those of the organisations in the JSON array :ids, by deadline.
+-- List the responses that the organisations in the JSON array :ids have given, by deadline.
 SELECT * FROM responses
 WHERE organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND answered_at IS NOT NULL AND due_at >= :since
 ORDER BY due_at, subject_type, subject_id, organisation_id;
 
 -- name: list_responses_awaited_from
--- The missing ones of the participants for which a person is listed, most urgent first.
+-- List the responses owed by the participants for which a person is listed, most urgent first.
 SELECT s.* FROM listings r
 JOIN responses s ON s.organisation_id = r.organisation_id AND s.answered_at IS NULL AND s.due_at >= :since
 WHERE r.person_id = :person_id AND r.ended_at IS NULL
@@ -195,46 +200,48 @@ WHERE r.person_id = :person_id AND r.ended_at IS NULL
 ORDER BY s.due_at, s.subject_type, s.subject_id;
 
 -- name: is_response_entered$
--- Whether staff entered the response of an organisation for which a person is listed.
+-- Return whether staff entered the response of an organisation for which a person is listed.
 SELECT EXISTS (
     SELECT 1 FROM listings r JOIN responses s ON s.organisation_id = r.organisation_id
     WHERE r.person_id = :person_id AND r.ended_at IS NULL AND s.subject_type = :type AND s.subject_id = :id AND s.is_entered = 1
 );
 
 -- name: count_overdue_responses
--- For each record, the longest overdue first.
+-- Count the missing responses of each record that was due between :since and :now, the longest overdue first.
 SELECT s.subject_type, s.subject_id, count(*) AS missing
 FROM responses s JOIN organisations o ON o.id = s.organisation_id AND o.status IN ('votes', 'observes')
 WHERE s.answered_at IS NULL AND s.due_at BETWEEN :since AND :now
 GROUP BY s.subject_type, s.subject_id ORDER BY min(s.due_at), s.subject_type, s.subject_id;
 
 -- name: mark_response_given!
--- Affects no row if there is a response, unless it was entered and this one is the organisation's own.
+-- Record a response. No row is affected if there is one already, unless staff entered it and the new one is the
+-- organisation's own.
 UPDATE responses SET answered_at = :now, answered_by = :person_id, is_entered = :is_entered
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id
     AND (answered_at IS NULL OR is_entered > :is_entered);
 
 -- name: renew_own_response!
--- The organisation has changed or repeated its own answer.
+-- Update who answered and when, after an organisation has changed or repeated its own answer.
 UPDATE responses SET answered_at = :now, answered_by = :person_id
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id AND is_entered = 0 AND answered_at IS NOT NULL;
 
 -- name: clear_entered_response!
--- An organisation's own response stays.
+-- Take back a response that staff entered. An organisation's own response stays.
 UPDATE responses SET answered_at = NULL, answered_by = NULL, is_entered = 0
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = :organisation_id AND is_entered = 1;
 
 -- name: clear_responses!
--- Those of the organisations in the JSON array :ids are awaited again.
+-- Await the responses of the organisations in the JSON array :ids again, whoever gave them.
 UPDATE responses SET answered_at = NULL, answered_by = NULL, is_entered = 0
 WHERE subject_type = :type AND subject_id = :id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
 -- name: mark_responses_reminded!
--- Staff have reminded by hand.
+-- Record that staff have reminded, by hand, those whose response to a record is missing.
 UPDATE responses SET reminded_at = :at WHERE subject_type = :type AND subject_id = :id AND answered_at IS NULL;
 
 -- name: list_call_contacts
--- For each organisation in the JSON array :ids, the main representative or else the next person with a telephone.
+-- List whom to call at each organisation in the JSON array :ids: the main representative, or else the next person with
+-- a telephone.
 SELECT o.id AS organisation_id, o.short_name AS organisation, p.name, r.phone,
     (SELECT i.address FROM identities i WHERE i.person_id = r.person_id AND i.channel = 'email') AS email
 FROM organisations o

@@ -1,21 +1,21 @@
 -- name: insert_session!
--- Without an identity if the address is not stored.
+-- Insert a session or a sign-in link. It has no identity if the address is not stored.
 INSERT INTO sessions (token_sha256, identity_id, is_link, expires_at)
 VALUES (:token, (SELECT id FROM identities WHERE channel = :channel AND address = :value), :is_link, :expires_at);
 
 -- name: find_session^
--- An unexpired session or link, with its address if it has one.
+-- Find an unexpired session or link, with its address if it has one.
 SELECT i.channel, i.address FROM sessions s LEFT JOIN identities i ON i.id = s.identity_id
 WHERE s.token_sha256 = :token AND s.is_link = :is_link AND s.expires_at > :now;
 
 -- name: attach_session!
--- After consent, or when the address that it was opened with is replaced.
+-- Let a session act under an address: after consent, or when the address that it was opened with is replaced.
 UPDATE sessions
 SET identity_id = (SELECT id FROM identities WHERE channel = :channel AND address = :value), expires_at = :expires_at
 WHERE token_sha256 = :token;
 
 -- name: detach_session!
--- Keeps it from being deleted with its identity.
+-- Detach a session from its identity, so that it is not deleted together with it.
 UPDATE sessions SET identity_id = NULL WHERE token_sha256 = :token;
 
 -- name: delete_session!
@@ -31,7 +31,7 @@ DELETE FROM sessions WHERE identity_id IN (SELECT id FROM identities WHERE perso
 DELETE FROM sessions;
 
 -- name: is_person_signed_in$
--- Whether a person has any unexpired session or link.
+-- Return whether a person has any unexpired session or link.
 SELECT EXISTS (
     SELECT 1 FROM sessions s JOIN identities i ON i.id = s.identity_id
     WHERE i.person_id = :person_id AND s.expires_at > :now

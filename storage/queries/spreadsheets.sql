@@ -1,46 +1,46 @@
 -- name: insert_import$
--- Returns the id.
+-- Insert a list that waits to be imported, and return its id.
 INSERT INTO imports (sent_by, sent_at, file, messages) VALUES (:by, :at, :file, :messages) RETURNING id;
 
 -- name: get_import^
--- No row once it has been imported, discarded or replaced.
+-- Find an import; no row once it has been imported, discarded or replaced.
 SELECT * FROM imports WHERE id = :id;
 
 -- name: find_import_of_person^
--- There is at most one.
+-- Find a person's import. They have at most one.
 SELECT * FROM imports WHERE sent_by = :person_id;
 
 -- name: list_queued_imports
--- Files that wait to be read, oldest first.
+-- List the imports whose file waits to be read, oldest first.
 -- Full scan: at most one row for each organiser.
 SELECT * FROM imports WHERE parsed IS NULL ORDER BY id;
 
 -- name: update_import!
--- Everything that its sender can change.
+-- Overwrite everything in an import that its sender can change.
 UPDATE imports
 SET messages = :messages, layout = :layout, parsed = :parsed, shared_mailboxes = :shared_mailboxes, revision = :revision
 WHERE id = :id;
 
 -- name: update_parsed_import!
--- Changes no row if another layout has been chosen meanwhile.
+-- Store what was read from an import's file, unless another layout has been chosen meanwhile.
 UPDATE imports SET parsed = :parsed WHERE id = :id AND revision = :revision AND parsed IS NULL;
 
 -- name: delete_import_of_person
--- Returns the file, which is to be deleted too.
+-- Delete a person's import and return its file, which the caller deletes too.
 DELETE FROM imports WHERE sent_by = :person_id RETURNING sent_by, file;
 
 -- name: delete_expired_imports
--- Returns the files, which are to be deleted too.
+-- Delete the imports sent before :before and return their files, which the caller deletes too.
 -- Full scan: at most one row for each organiser.
 DELETE FROM imports WHERE sent_at < :before RETURNING sent_by, file;
 
 -- name: list_merged_organisations
--- A list may still have the name of a duplicate.
+-- List the organisations that were merged into others, since an imported list may still have their names.
 -- Full scan: an import compares its rows with every organisation.
 SELECT * FROM organisations WHERE merged_into_id IS NOT NULL ORDER BY id;
 
 -- name: list_ended_listings
--- With the name and address that each person has now.
+-- List the ended listings, with the name and address that each person has now.
 -- Full scan: an import compares its rows with everybody.
 SELECT r.organisation_id, COALESCE(r.name, p.name) AS name, i.address AS email
 FROM listings r
@@ -49,5 +49,5 @@ LEFT JOIN identities i ON i.person_id = p.id AND i.channel = 'email'
 WHERE r.ended_at IS NOT NULL ORDER BY r.id;
 
 -- name: erase_import_previews!
--- The preview that was sent to somebody has the rows of their list.
+-- Erase the previews that were sent to a person, because they quote the rows of their list.
 UPDATE outbox SET body = '' WHERE person_id = :person_id AND subject_type = 'import' AND finished_at IS NOT NULL;

@@ -1,5 +1,5 @@
 -- name: list_organisers
--- Current organisers, longest-serving first.
+-- List the current organisers, longest-serving first.
 SELECT o.id, p.id AS person_id, p.name, p.language, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM organisers o JOIN people p ON p.id = o.person_id
 LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
@@ -7,7 +7,7 @@ WHERE o.ended_at IS NULL
 ORDER BY o.id LIMIT 100;
 
 -- name: list_former_organisers
--- The last term of each former organiser who is neither erased nor listed, latest first.
+-- List the last term of each former organiser who is neither erased nor listed, latest first.
 SELECT o.id, p.id AS person_id, p.name, p.language, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in
 FROM organisers o JOIN people p ON p.id = o.person_id
 LEFT JOIN identities e ON e.person_id = p.id AND e.channel = 'email'
@@ -17,7 +17,8 @@ WHERE o.ended_at IS NOT NULL AND p.erased_at IS NULL AND p.merged_into_id IS NUL
 ORDER BY o.id DESC LIMIT 100;
 
 -- name: list_organiser_candidates
--- Listed people and former organisers, except current organisers and shared mailboxes.
+-- List who could be made an organiser: listed people and former organisers, except current organisers and shared
+-- mailboxes.
 SELECT p.id AS person_id, p.name, e.address AS email, p.signed_in_at IS NOT NULL AS has_signed_in, (
         SELECT MAX(g.short_name) FROM listings r JOIN organisations g ON g.id = r.organisation_id
         WHERE r.person_id = p.id AND r.ended_at IS NULL
@@ -32,7 +33,7 @@ WHERE p.erased_at IS NULL AND p.merged_into_id IS NULL AND p.is_shared_mailbox =
 ORDER BY p.id LIMIT 10000;
 
 -- name: has_any_organiser_signed_in$
--- Former and erased organisers count too.
+-- Return whether any organiser has ever signed in. Former and erased organisers count too.
 -- Full scan: a cluster has had few organisers.
 SELECT EXISTS (
     SELECT 1 FROM organisers o JOIN people p ON p.id = o.person_id
@@ -40,7 +41,7 @@ SELECT EXISTS (
 );
 
 -- name: may_organiser_return$
--- Whether a person's term has ended, and nobody who has signed in has been an organiser since.
+-- Return whether a person's term has ended, and nobody who has signed in has been an organiser since.
 -- Full scan: a cluster has had few organisers.
 SELECT EXISTS (
     SELECT 1 FROM organisers own
@@ -52,14 +53,14 @@ SELECT EXISTS (
 );
 
 -- name: is_organiser_code_used$
--- Whether somebody became an organiser by the link with this code.
+-- Return whether somebody became an organiser by the link with this code.
 SELECT EXISTS (SELECT 1 FROM organisers WHERE used_code = :code);
 
 -- name: insert_organiser!
--- Changes no row if the person is already an organiser.
+-- Make a person an organiser. No row is affected if they are one already.
 INSERT INTO organisers (person_id, since, used_code) VALUES (:person_id, :since, :code)
 ON CONFLICT DO NOTHING;
 
 -- name: end_organiser!
--- Changes nothing if the person is not an organiser.
+-- End a person's term as an organiser. No row is affected if they are not one.
 UPDATE organisers SET ended_at = :at WHERE person_id = :person_id AND ended_at IS NULL;
