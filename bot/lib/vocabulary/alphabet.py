@@ -45,3 +45,8 @@ NOUN_ENDING_LETTERS = "аеийоыяs"
 
 SAMPLE_WORD = "Проверка"
 """The word "check". The smoke test sends it to see that Cyrillic names and texts arrive intact."""
+
+CYRILLIC_TOP_LEVEL_DOMAIN = "рф"
+"""Russia's top-level domain in Cyrillic letters, short for "Russian Federation"."""
+CYRILLIC_PRODUCT_NAME = "Вече"
+"""The name Veche in Cyrillic letters."""

@@ -108,16 +108,15 @@ class ApiCall(Params):
         text, parsed = parse_formatted_text(
             self.text(name), mode=self.text("parse_mode"), raw_entities=raw_entities
         )
-        return text, [resolved for entity in parsed for resolved in self._resolve_mention(entity)]
-
-    def _resolve_mention(self, entity: Json) -> list[Json]:
-        """Add the User to a text mention. Telegram drops mentions of unknown users."""
-        if entity["type"] != "text_mention":
-            return [entity]
-        user_id = entity.pop("user_id")
-        if user_id != self.telegram.bot_id and user_id not in self.telegram.data.people:
-            return []
-        return [{**entity, "user": self.telegram.user_object(user_id)}]
+        entities = []
+        for entity in parsed:
+            if entity["type"] == "text_mention":
+                user_id = entity.pop("user_id")
+                if user_id != self.telegram.bot_id and user_id not in self.telegram.data.people:
+                    continue  # Telegram drops the mention of an unknown user
+                entity["user"] = self.telegram.user_object(user_id)
+            entities.append(entity)
+        return text, entities
 
 
 def _require_post_rights(chat: Chat) -> Chat:

@@ -51,7 +51,8 @@ def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN40
         raise bad_request("Message can't be edited")
     if chat.kind != "private":
         telegram.rate_limits.consume(chat.id, telegram.now())
-    if part and part != ("text" if message.kind == "text" else "caption"):
+    existing_part = "text" if message.kind == "text" else "caption"
+    if part and part != existing_part:
         raise bad_request(f"There is no {part} in the message to edit")
     if all(getattr(message, name) == value for name, value in changes.items()):
         raise bad_request(NOT_MODIFIED)
@@ -75,7 +76,7 @@ def delete_messages(call: ApiCall) -> bool:
     message_ids = call.json_value(
         "message_ids", error_message="Can't parse message identifiers JSON object"
     )
-    if not isinstance(message_ids, list) or not message_ids or None in map(parse_int, message_ids):
+    if not _is_list_of_ids(message_ids):
         raise bad_request("Message identifiers are not specified")
     if len(message_ids) > MAX_DELETED_MESSAGES:
         raise bad_request("Too many message identifiers specified")
@@ -84,6 +85,12 @@ def delete_messages(call: ApiCall) -> bool:
         if message is not None:
             _delete(call.telegram, message)
     return True
+
+
+def _is_list_of_ids(value: object) -> bool:
+    if not isinstance(value, list) or not value:
+        return False
+    return all(parse_int(item) is not None for item in value)
 
 
 def _delete(telegram: TelegramState, message: Message) -> None:
@@ -101,15 +108,17 @@ def answer_callback_query(call: ApiCall) -> bool:
 
     Its `url` may only start this bot's private chat with a payload.
     """
-    telegram, text, url = call.telegram, call.text("text"), call.text("url")
-    kind, payload = parse_start_link(url, telegram.bot_username) or ("", "")
-    if url and not (kind == "start" and payload):
+    telegram = call.telegram
+    text = call.text("text")
+    url = call.text("url")
+    if url and not _starts_bot_with_payload(url, telegram.bot_username):
         raise bad_request("URL_INVALID")
     if utf16_length(text) > MAX_CALLBACK_ANSWER_CHARS:
         raise bad_request("MESSAGE_TOO_LONG")
     query = telegram.data.presses.get(call.text("callback_query_id"))
-    is_late = query is None or telegram.timestamp() - query.date > CALLBACK_ANSWER_TIMEOUT_SECONDS
-    if query is None or is_late or query.answer is not None:
+    if query is None or query.answer is not None:
+        raise bad_request(QUERY_EXPIRED)
+    if telegram.timestamp() - query.date > CALLBACK_ANSWER_TIMEOUT_SECONDS:
         raise bad_request(QUERY_EXPIRED)
     query.answer = {"text": text, "show_alert": call.flag("show_alert")}
     if url:
@@ -117,6 +126,15 @@ def answer_callback_query(call: ApiCall) -> bool:
     if text:
         alert = {"query_id": query.id, **query.answer, "date": telegram.timestamp()}
         alerts = telegram.get_person(query.person_id).alerts
-        alerts[:] = [*alerts, alert][-MAX_STORED_ALERTS:]
+        alerts.append(alert)
+        del alerts[:-MAX_STORED_ALERTS]
     telegram.notify_change("alert", person_id=query.person_id, chat_id=query.chat_id)
     return True
+
+
+def _starts_bot_with_payload(url: str, bot_username: str) -> bool:
+    link = parse_start_link(url, bot_username)
+    if link is None:
+        return False
+    kind, payload = link
+    return kind == "start" and payload != ""

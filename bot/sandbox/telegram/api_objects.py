@@ -31,21 +31,22 @@ JPEG_FRAME_MARKERS = frozenset(range(0xC0, 0xD0)) - {0xC4, 0xC8, 0xCC}
 
 
 def user_json(person: Person) -> Json:
-    optional = {"last_name": person.last_name, "username": person.username}
-    return {
-        "id": person.id,
-        "is_bot": False,
-        "first_name": person.first_name,
-        **{name: value for name, value in optional.items() if value},
-        "language_code": person.language_code,
-    }
+    user = {"id": person.id, "is_bot": False, "first_name": person.first_name}
+    if person.last_name:
+        user["last_name"] = person.last_name
+    if person.username:
+        user["username"] = person.username
+    user["language_code"] = person.language_code
+    return user
 
 
 def chat_json(chat: Chat, person: Person | None) -> Json:
     """Return a Bot API Chat. `person` is the user of a private chat, otherwise None."""
     if person is None:
-        forum = {"is_forum": True} if chat.is_forum else {}
-        return {"id": chat.id, "type": chat.kind, "title": chat.title, **forum}
+        group = {"id": chat.id, "type": chat.kind, "title": chat.title}
+        if chat.is_forum:
+            group["is_forum"] = True
+        return group
     result = user_json(person)
     for key in ("is_bot", "language_code"):
         del result[key]
@@ -72,7 +73,12 @@ def member_json(user: Json, status: str) -> Json:
 
 def message_json(message: Message, *, chat: Json, sender: Json) -> Json:
     """Return a Bot API Message."""
-    is_text = message.kind == "text"
+    if message.kind == "text":
+        text_field = "text"
+        entities_field = "entities"
+    else:
+        text_field = "caption"
+        entities_field = "caption_entities"
     result: Json = {
         "message_id": message.message_id,
         "from": sender,
@@ -91,9 +97,9 @@ def message_json(message: Message, *, chat: Json, sender: Json) -> Json:
     if message.edited:
         result["edit_date"] = message.edited
     if message.text:
-        result["text" if is_text else "caption"] = message.text
+        result[text_field] = message.text
     if message.entities:
-        result["entities" if is_text else "caption_entities"] = message.entities
+        result[entities_field] = message.entities
     if message.inline_keyboard:
         result["reply_markup"] = {"inline_keyboard": message.inline_keyboard}
     return result
@@ -101,14 +107,14 @@ def message_json(message: Message, *, chat: Json, sender: Json) -> Json:
 
 def callback_query_json(query: CallbackQuery, *, sender: Json, message: Json | None) -> Json:
     """Return a Bot API CallbackQuery; `message=None` means an inline-mode message."""
-    origin = {"message": message} if message else {"inline_message_id": f"AAAA{query.id}"}
-    return {
-        "id": query.id,
-        "from": sender,
-        **origin,
-        "chat_instance": str(query.chat_id * 7_919),
-        "data": query.data,
-    }
+    result: Json = {"id": query.id, "from": sender}
+    if message:
+        result["message"] = message
+    else:
+        result["inline_message_id"] = f"AAAA{query.id}"
+    result["chat_instance"] = str(query.chat_id * 7_919)  # any number that is fixed for the chat
+    result["data"] = query.data
+    return result
 
 
 def file_json(stored: StoredFile) -> Json:
@@ -159,10 +165,23 @@ def image_size(content: bytes) -> tuple[int, int] | None:
         elif content.startswith((b"GIF87a", b"GIF89a")):
             width, height = struct.unpack_from("<HH", content, 6)
         elif content.startswith(b"\xff\xd8\xff"):
-            position = 2
-            while content.startswith(b"\xff", position):
-                if content[position + 1] in JPEG_FRAME_MARKERS:
-                    height, width = struct.unpack_from(">HH", content, position + 5)
-                    break
-                position += 2 + int.from_bytes(content[position + 2 : position + 4])
-    return (width, height) if width and height else None
+            width, height = _jpeg_size(content)
+    if not width or not height:
+        return None
+    return width, height
+
+
+def _jpeg_size(content: bytes) -> tuple[int, int]:
+    """Return (width, height) from the first frame header of a JPEG, or (0, 0) if it has none.
+
+    Each segment begins with 0xFF, a marker and its length in two bytes.
+    """
+    position = 2
+    while content.startswith(b"\xff", position):
+        marker = content[position + 1]
+        if marker in JPEG_FRAME_MARKERS:
+            height, width = struct.unpack_from(">HH", content, position + 5)
+            return width, height
+        segment_length = int.from_bytes(content[position + 2 : position + 4])
+        position += 2 + segment_length
+    return 0, 0

@@ -71,7 +71,8 @@ def set_my_short_description(call: ApiCall) -> bool:
 
 def get_description(call: ApiCall, *, name: str) -> Json:
     """Return the "description" or "short_description" of exactly this language."""
-    return {name: call.telegram.data.descriptions.get(f"{name}|{call.text('language_code')}", "")}
+    key = f"{name}|{call.text('language_code')}"
+    return {name: call.telegram.data.descriptions.get(key, "")}
 
 
 def set_chat_menu_button(call: ApiCall) -> bool:
@@ -108,7 +109,8 @@ def get_chat(call: ApiCall) -> Json:
 
 
 def get_chat_member(call: ApiCall) -> Json:
-    telegram, chat = call.telegram, call.get_active_chat()
+    telegram = call.telegram
+    chat = call.get_active_chat()
     user_id = call.integer("user_id")
     if user_id != telegram.bot_id and user_id not in telegram.data.people:
         raise bad_request("PARTICIPANT_ID_INVALID")
@@ -116,8 +118,10 @@ def get_chat_member(call: ApiCall) -> Json:
         status = chat.bot_status
     elif user_id in chat.admin_ids:
         status = "creator" if user_id == chat.admin_ids[0] else "administrator"
+    elif user_id in chat.member_ids:
+        status = "member"
     else:
-        status = "member" if user_id in chat.member_ids else "left"
+        status = "left"
     return member_json(telegram.user_object(user_id), status)
 
 
@@ -152,5 +156,7 @@ def _commands_key(call: ApiCall) -> str:
     if language and not re.fullmatch(r"[a-z]{2}", language):
         raise bad_request("Invalid language code specified")
     if kind == "chat":
-        kind = f"chat:{ApiCall(call.telegram, scope, {}).get_readable_chat().id}"
+        # The scope names its chat in `chat_id`, as a call does, and fails in the same ways.
+        chat = ApiCall(call.telegram, scope, {}).get_readable_chat()
+        kind = f"chat:{chat.id}"
     return f"{kind}|{language}"

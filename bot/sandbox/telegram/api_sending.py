@@ -13,7 +13,8 @@ from bot.sandbox.telegram.params import require_int
 from bot.sandbox.telegram.reply_markup import parse_markup
 
 CHAT_ACTIONS = frozenset(action.value for action in ChatAction)
-MIN_ALBUM_ITEMS, MAX_ALBUM_ITEMS = 2, 10
+MIN_ALBUM_ITEMS = 2
+MAX_ALBUM_ITEMS = 10
 ALBUM_KINDS = frozenset({"photo", "document"})
 
 MAX_UPLOAD_BYTES = 50 * 1024 * 1024
@@ -96,7 +97,8 @@ def _post(call: ApiCall, chat: Chat, fields: Json, markup: list[list[Json]] | No
     message = telegram.new_message(chat, telegram.bot_id)
     for name, value in fields.items():
         setattr(message, name, value)
-    message.reply_to, message.thread_id = reply_to, thread_id
+    message.reply_to = reply_to
+    message.thread_id = thread_id
     message.inline_keyboard = markup
     telegram.add_message(chat, message)
     telegram.accepted_messages.append(
@@ -109,7 +111,10 @@ def _parse_reply_to(call: ApiCall, chat: Chat) -> int | None:
     reply = call.json_object(
         "reply_parameters", error_message="Can't parse reply parameters JSON object"
     )
-    message_id = require_int(reply, "message_id") if reply else call.integer("reply_to_message_id")
+    if reply:
+        message_id = require_int(reply, "message_id")
+    else:
+        message_id = call.integer("reply_to_message_id")
     if not message_id:
         return None
     if call.telegram.find_message(chat.id, message_id):
@@ -165,7 +170,8 @@ def _resolve_file(call: ApiCall, kind: str, reference: str) -> StoredFile:
 def _check_upload(upload: Upload, kind: str) -> None:
     if not upload.content:
         raise bad_request("File must be non-empty")
-    if len(upload.content) > (MAX_PHOTO_BYTES if kind == "photo" else MAX_UPLOAD_BYTES):
+    max_bytes = MAX_PHOTO_BYTES if kind == "photo" else MAX_UPLOAD_BYTES
+    if len(upload.content) > max_bytes:
         raise bad_request("File is too big")
     if kind == "photo":
         size = image_size(upload.content)

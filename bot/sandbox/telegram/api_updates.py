@@ -28,11 +28,10 @@ def get_updates(call: ApiCall) -> list[Json]:
     call.telegram.drop_expired_updates()
     _acknowledge(call.telegram.data.updates, call.integer("offset"))
     limit = call.integer("limit", MAX_UPDATES_PER_CALL)
-    count = limit if 0 < limit <= MAX_UPDATES_PER_CALL else MAX_UPDATES_PER_CALL
-    return [
-        api_objects.update_json(pending)
-        for pending in islice(call.telegram.data.updates.values(), count)
-    ]
+    if not 0 < limit <= MAX_UPDATES_PER_CALL:
+        limit = MAX_UPDATES_PER_CALL
+    oldest = islice(call.telegram.data.updates.values(), limit)
+    return [api_objects.update_json(pending) for pending in oldest]
 
 
 def set_webhook(call: ApiCall) -> bool:
@@ -65,18 +64,20 @@ def get_webhook_info(call: ApiCall) -> Json:
     call.telegram.drop_expired_updates()
     data = call.telegram.data
     webhook = data.webhook
-    optional = {
-        "max_connections": webhook.url and webhook.max_connections,
-        "last_error_date": webhook.last_error_date,
-        "last_error_message": webhook.last_error_message,
-        "allowed_updates": data.allowed_updates,
-    }
-    return {
+    info: Json = {
         "url": webhook.url,
         "has_custom_certificate": False,
         "pending_update_count": len(data.updates),
-        **{name: value for name, value in optional.items() if value},
     }
+    if webhook.url:
+        info["max_connections"] = webhook.max_connections
+    if webhook.last_error_date:
+        info["last_error_date"] = webhook.last_error_date
+    if webhook.last_error_message:
+        info["last_error_message"] = webhook.last_error_message
+    if data.allowed_updates:
+        info["allowed_updates"] = data.allowed_updates
+    return info
 
 
 def _save_allowed_updates(call: ApiCall) -> None:
@@ -89,9 +90,10 @@ def _save_allowed_updates(call: ApiCall) -> None:
 
 def _acknowledge(updates: dict[int, PendingUpdate], offset: int) -> None:
     """Delete the updates before `offset`; a negative offset counts from the end."""
-    acknowledged = [update_id for update_id in updates if update_id < offset]
     if offset < 0:
         acknowledged = list(updates)[:offset]
+    else:
+        acknowledged = [update_id for update_id in updates if update_id < offset]
     for update_id in acknowledged:
         del updates[update_id]
 

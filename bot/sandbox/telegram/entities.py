@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from itertools import pairwise
+from operator import itemgetter
 
 from babel import Locale
 
+from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
 from bot.sandbox.telegram.links import normalise_link, parse_user_link
 from bot.sandbox.telegram.models import BotApiError, Json, bad_request
 from bot.sandbox.telegram.text import sanitise, utf16_length
@@ -28,7 +30,7 @@ _STYLE_TAGS = {
 _EMOJI_ID_LIMIT = 1 << 63
 _UNIX_TIME_LIMIT = 1 << 31
 _DATE_TIME_FORMAT = re.compile("r|w?[dD]?[tT]?")
-_ORDER = (
+_NESTING_ORDER = (
     ("blockquote", "expandable_blockquote"),
     ("pre",),
     ("code",),
@@ -42,19 +44,20 @@ _ORDER = (
     ("spoiler",),
     ("custom_emoji",),
 )
+"""The order of entities that cover the same text, outermost first. Types in one row rank alike."""
 
 SUPPORTED_TAGS = frozenset({*_STYLE_TAGS, "blockquote", "code", "pre", "a", "tg-emoji", "tg-time"})
-_RANKS = {kind: rank for rank, kinds in enumerate(_ORDER) for kind in kinds}
+_RANKS = {kind: rank for rank, kinds in enumerate(_NESTING_ORDER) for kind in kinds}
 
 SPLITTABLE = ("bold", "italic", "underline", "strikethrough", "spoiler")
+"""The styles, which Telegram cuts into pieces where they overlap another entity."""
 _QUOTES = frozenset({"blockquote", "expandable_blockquote"})
 _CODE_TYPES = frozenset({"pre", "code"})
 
 _COUNTRIES = (str(code).lower() for code in Locale("en").territories if str(code).isalpha())
 _PATH = r"[^\s<>\"«»]*[^\s<>\"«».,;:!?)'\]]"
-_TOP_LEVEL_DOMAINS = "|".join(
-    [*_COUNTRIES, "com", "net", "org", "info", "biz", "app", "dev", "online", "рф"]
-)
+_GENERIC_DOMAINS = ("com", "net", "org", "info", "biz", "app", "dev", "online")
+_TOP_LEVEL_DOMAINS = "|".join([*_COUNTRIES, *_GENERIC_DOMAINS, CYRILLIC_TOP_LEVEL_DOMAIN])
 _PATTERNS = {
     "url": re.compile(
         rf"\bhttps?://{_PATH}"
@@ -69,6 +72,7 @@ _PATTERNS = {
 _EXCLUSIVE_TYPES = frozenset(
     {*_PATTERNS, "code", "pre", "text_link", "text_mention", "custom_emoji", "date_time"}
 )
+"""The types of entity within which Telegram detects no further links, mentions or commands."""
 
 
 @dataclass(frozen=True)
@@ -90,8 +94,13 @@ def parse_error(reason: str) -> BotApiError:
 
 def sort_entities(entities: list[Json]) -> list[Json]:
     """Sort by offset, then longest first, then type; drop the language of inline code."""
-    ranked = sorted(entities, key=_sort_key)
-    return [e if e["type"] != "code" else _without_language(e) for e in ranked]
+    result = []
+    for entity in sorted(entities, key=_sort_key):
+        if entity["type"] == "code":
+            result.append(_without_language(entity))
+        else:
+            result.append(entity)
+    return result
 
 
 def _sort_key(entity: Json) -> tuple[int, int, int, bool]:
@@ -107,11 +116,14 @@ def append_tag_entity(entities: list[Json], tag: Tag, span: Json) -> None:
         kind = "expandable_blockquote" if tag.argument else "blockquote"
         entities.append({"type": kind, **span})
     elif tag.name == "a":
-        entities.extend({**link, **span} for link in _link_entities(tag.argument or tag.inner_text))
+        link = _link_fields(tag.argument or tag.inner_text)
+        if link is not None:
+            entities.append({**link, **span})
     elif tag.name == "tg-emoji":
         entities.append({"type": "custom_emoji", **_parse_emoji_id(tag.argument), **span})
     elif tag.name == "tg-time":
-        unix_time = int(tag.argument) if re.fullmatch("[0-9]{1,10}", tag.argument) else 0
+        is_number = re.fullmatch("[0-9]{1,10}", tag.argument)
+        unix_time = int(tag.argument) if is_number else 0
         entities.append(
             {"type": "date_time", **date_time_fields(unix_time, tag.time_format), **span}
         )
@@ -120,7 +132,7 @@ def append_tag_entity(entities: list[Json], tag: Tag, span: Json) -> None:
 
 
 def date_time_fields(unix_time: int, time_format: str) -> Json:
-    """Return the own fields of a `date_time` entity; raises BotApiError if one is invalid."""
+    """Return the fields that only a `date_time` entity has; raises BotApiError if invalid."""
     if not 0 < unix_time < _UNIX_TIME_LIMIT:
         raise parse_error("Invalid date specified")
     if not _DATE_TIME_FORMAT.fullmatch(time_format):
@@ -128,13 +140,15 @@ def date_time_fields(unix_time: int, time_format: str) -> Json:
     return {"unix_time": unix_time, "date_time_format": time_format}
 
 
-def _link_entities(link: str) -> list[Json]:
-    """Return one entity, or none for a link that Telegram would drop."""
+def _link_fields(link: str) -> Json | None:
+    """Return the type and target of a link's entity, or None if Telegram would drop the link."""
     user_id = parse_user_link(link)
     if user_id is not None:
-        return [{"type": "text_mention", "user_id": user_id}]
+        return {"type": "text_mention", "user_id": user_id}
     url = normalise_link(link)
-    return [] if url is None else [{"type": "text_link", "url": url}]
+    if url is None:
+        return None
+    return {"type": "text_link", "url": url}
 
 
 def _parse_emoji_id(emoji_id: str) -> Json:
@@ -146,17 +160,27 @@ def _parse_emoji_id(emoji_id: str) -> Json:
 
 
 def _append_code_entity(entities: list[Json], tag: Tag, span: Json) -> None:
-    """Merge `pre` and `code` over the same text when one of them has a language."""
-    other = {"code": "pre", "pre": "code"}[tag.name]
-    last = entities[-1] if entities else {}
-    same = all(last.get(name) == value for name, value in {**span, "type": other}.items())
-    language = last.get("language") if other == "code" else tag.argument
-    merged_already = other == "pre" and "language" in last
-    if same and language and not merged_already:
-        entities[-1] = {"type": "pre", "language": language, **span}
-        return
-    with_language = {"language": tag.argument} if tag.argument else {}
-    entities.append({"type": tag.name, **with_language, **span})
+    """Append a `pre` or `code` entity, or merge it with the other kind over the same text.
+
+    They are merged if the `code` has a language: `<pre><code class="language-python">` gives one
+    `pre` entity with that language.
+    """
+    inner = entities[-1] if entities else {}
+    has_same_span = inner.get("offset") == span["offset"] and inner.get("length") == span["length"]
+    merged_language = None
+    if has_same_span and tag.name == "pre" and inner["type"] == "code":
+        merged_language = inner.get("language")
+    elif has_same_span and tag.name == "code" and inner["type"] == "pre":
+        is_merged_already = "language" in inner
+        if not is_merged_already:
+            merged_language = tag.argument
+
+    if merged_language:
+        entities[-1] = {"type": "pre", "language": merged_language, **span}
+    elif tag.argument:
+        entities.append({"type": tag.name, "language": tag.argument, **span})
+    else:
+        entities.append({"type": tag.name, **span})
 
 
 def _without_language(code: Json) -> Json:
@@ -177,14 +201,23 @@ def clean_and_merge(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
 
 def merge_entities(entities: list[Json]) -> list[Json]:
     """Return properly nested entities: join equal styles, split or drop overlaps."""
-    entities = sort_entities([e for e in entities if e["length"] > 0])
-    quotes = _drop_overlapping([e for e in entities if e["type"] in _QUOTES])
-    unsplittable = _drop_overlapping(
-        [e for e in entities if e["type"] not in {*SPLITTABLE, *_QUOTES}]
-    )
-    unsplittable = [e for e in unsplittable if not any(_crosses(e, q) for q in quotes)]
-    others = unsplittable + quotes
-    styles = [e for e in entities if e["type"] in SPLITTABLE]
+    quotes = []
+    styles = []
+    unsplittable = []
+    for entity in sort_entities([entity for entity in entities if entity["length"] > 0]):
+        if entity["type"] in _QUOTES:
+            quotes.append(entity)
+        elif entity["type"] in SPLITTABLE:
+            styles.append(entity)
+        else:
+            unsplittable.append(entity)
+
+    quotes = _drop_overlapping(quotes)
+    others = []
+    for entity in _drop_overlapping(unsplittable):
+        if not any(_crosses(entity, quote) for quote in quotes):
+            others.append(entity)
+    others += quotes
     return sort_entities(_split_styles(styles, others) + others)
 
 
@@ -193,21 +226,38 @@ def _split_styles(styles: list[Json], others: list[Json]) -> list[Json]:
 
     They are also cut at the end of each of `others`, and dropped inside code.
     """
-    ranges: list[tuple[str, int, int]] = []
-    for entity in sorted(styles, key=lambda style: (style["type"], style["offset"])):
-        kind, begin, end = entity["type"], entity["offset"], _end(entity)
-        if ranges and ranges[-1][0] == kind and begin <= ranges[-1][2]:
-            _, begin, previous_end = ranges.pop()
-            end = max(end, previous_end)
-        ranges.append((kind, begin, end))
-    cuts = {begin for _, begin, _ in ranges} | {*(e["offset"] for e in others), *map(_end, others)}
-    code = [e for e in others if e["type"] in _CODE_TYPES]
-    return [
-        {"type": kind, "offset": start, "length": stop - start}
-        for kind, begin, end in ranges
-        for start, stop in pairwise([*sorted(cut for cut in cuts if begin <= cut < end), end])
-        if not any(e["offset"] <= start < _end(e) for e in code)
-    ]
+    ranges = _join_touching_styles(styles)
+    cuts = {style.begin for style in ranges}
+    for entity in others:
+        cuts.add(entity["offset"])
+        cuts.add(_end(entity))
+    code_entities = [entity for entity in others if entity["type"] in _CODE_TYPES]
+
+    pieces = []
+    for style in ranges:
+        starts = sorted(cut for cut in cuts if style.begin <= cut < style.end)
+        for start, stop in pairwise([*starts, style.end]):
+            is_in_code = any(code["offset"] <= start < _end(code) for code in code_entities)
+            if not is_in_code:
+                pieces.append({"type": style.kind, "offset": start, "length": stop - start})
+    return pieces
+
+
+@dataclass
+class _StyleRange:
+    kind: str
+    begin: int
+    end: int
+
+
+def _join_touching_styles(styles: list[Json]) -> list[_StyleRange]:
+    ranges: list[_StyleRange] = []
+    for style in sorted(styles, key=itemgetter("type", "offset")):
+        if ranges and ranges[-1].kind == style["type"] and style["offset"] <= ranges[-1].end:
+            ranges[-1].end = max(ranges[-1].end, _end(style))
+        else:
+            ranges.append(_StyleRange(style["type"], style["offset"], _end(style)))
+    return ranges
 
 
 def _drop_overlapping(entities: list[Json]) -> list[Json]:
@@ -238,23 +288,29 @@ def _sanitise_with_entities(text: str, entities: list[Json]) -> tuple[str, list[
     def new_offset(offset: int) -> int:
         return utf16_length(sanitise(encoded[: 2 * offset].decode("utf-16-le", "replace")))
 
-    spans = [(new_offset(e["offset"]), new_offset(_end(e))) for e in entities]
-    shifted = [
-        {**e, "offset": begin, "length": end - begin}
-        for e, (begin, end) in zip(entities, spans, strict=True)
-    ]
+    shifted = []
+    for entity in entities:
+        begin = new_offset(entity["offset"])
+        end = new_offset(_end(entity))
+        shifted.append({**entity, "offset": begin, "length": end - begin})
     return sanitise(text), shifted
 
 
 def _trim(text: str, entities: list[Json]) -> tuple[str, list[Json]]:
     """Strip trailing whitespace, and leading whitespace up to the first entity."""
     text = text.rstrip(" \n")
-    first = entities[0]["offset"] if entities else len(text)
-    cut = min(len(text) - len(text.lstrip(" \n")), first)
-    end = utf16_length(text)
-    clipped = [{**e, "length": min(e["length"], end - e["offset"])} for e in entities]
-    shifted = [{**e, "offset": e["offset"] - cut} for e in clipped if e["length"] > 0]
-    return text[cut:], shifted
+    stripped_chars = len(text) - len(text.lstrip(" \n"))
+    if entities:
+        stripped_chars = min(stripped_chars, entities[0]["offset"])
+    text_end = utf16_length(text)
+    shifted = []
+    for entity in entities:
+        length = min(entity["length"], text_end - entity["offset"])
+        if length > 0:
+            shifted.append(
+                {**entity, "offset": entity["offset"] - stripped_chars, "length": length}
+            )
+    return text[stripped_chars:], shifted
 
 
 def detect_entities(text: str) -> list[Json]:
@@ -267,8 +323,10 @@ def add_detected_entities(text: str, entities: list[Json]) -> list[Json]:
     result = list(entities)
     for kind, pattern in _PATTERNS.items():
         for match in pattern.finditer(text):
-            offset, length = utf16_length(text[: match.start()]), utf16_length(match.group())
+            offset = utf16_length(text[: match.start()])
+            length = utf16_length(match.group())
             found = {"type": kind, "offset": offset, "length": length}
-            if not any(e["type"] in _EXCLUSIVE_TYPES and _overlaps(e, found) for e in result):
+            exclusive = [entity for entity in result if entity["type"] in _EXCLUSIVE_TYPES]
+            if not any(_overlaps(entity, found) for entity in exclusive):
                 result.append(found)
     return sort_entities(result)

@@ -25,10 +25,12 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "deletewebhook": api_updates.delete_webhook,
     "getwebhookinfo": api_updates.get_webhook_info,
     "sendmessage": api_sending.send_message,
-    **{
-        f"send{kind.replace('_', '')}": partial(api_sending.send_file, kind=kind)
-        for kind in ("photo", "document", "voice", "audio", "video", "video_note")
-    },
+    "sendphoto": partial(api_sending.send_file, kind="photo"),
+    "senddocument": partial(api_sending.send_file, kind="document"),
+    "sendvoice": partial(api_sending.send_file, kind="voice"),
+    "sendaudio": partial(api_sending.send_file, kind="audio"),
+    "sendvideo": partial(api_sending.send_file, kind="video"),
+    "sendvideonote": partial(api_sending.send_file, kind="video_note"),
     "sendmediagroup": api_sending.send_media_group,
     "sendchataction": api_sending.send_chat_action,
     "getfile": api_sending.get_file,
@@ -50,6 +52,7 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "getchat": api_profile.get_chat,
     "getchatmember": api_profile.get_chat_member,
 }
+"""The supported methods by their names in lower case, since the Bot API ignores case."""
 
 ALL_METHOD_NAMES = {
     name.lower(): name for name in dir(Bot) if re.fullmatch(r"[a-z]+([A-Z][a-z]*)+", name)
@@ -83,7 +86,9 @@ class FakeTelegram(UserActions, UserViews):
         except BotApiError as error:
             response = error_response(error)
         self._log_call(method, call, response)
-        return fault.apply_to(response) if fault else response
+        if fault is None:
+            return response
+        return fault.apply_to(response)
 
     def clear(self) -> None:
         """Delete all users, chats, injected faults and logged calls."""
@@ -99,19 +104,21 @@ class FakeTelegram(UserActions, UserViews):
                 )
                 raise BotApiError(501, description)
             raise BotApiError(404, "Not Found")
-        error = fault and fault.api_error()
-        if error:
-            raise error
-        if fault and fault.drops_request:
-            return None
+        if fault is not None:
+            error = fault.api_error()
+            if error is not None:
+                raise error
+            if fault.drops_request:
+                return None
         call.check_encoding()
         return METHODS[method](call)
 
     def _log_call(self, method: str, call: ApiCall, response: ApiResponse) -> None:
-        if method.lower() == "getupdates" and not response.body.get("result", True):
+        has_empty_result = "result" in response.body and not response.body["result"]
+        if method.lower() == "getupdates" and has_empty_result:
             return
-        values = call.values | {name: f"<{f.name}>" for name, f in call.files.items()}
-        redacted = {k: v.replace(self.token, "<token>") for k, v in values.items()}
+        values = call.values | {name: f"<{upload.name}>" for name, upload in call.files.items()}
+        redacted = {name: value.replace(self.token, "<token>") for name, value in values.items()}
         description = response.body.get("description", "")
         number = self.next_id("call")
         self.log.append(

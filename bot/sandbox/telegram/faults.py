@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections import defaultdict, deque
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
@@ -45,13 +46,13 @@ class Fault:
 
     def matches(self, method: str, params: Params) -> bool:
         """Return whether the fault applies to a call. `method` must be lower case."""
-        method_matches = method == self.method.lower() if self.method else method != "getupdates"
+        if self.method:
+            method_matches = method == self.method.lower()
+        else:
+            method_matches = method != "getupdates"
         chat_matches = self.chat_id is None or params.text("chat_id") == str(self.chat_id)
-        return (
-            method_matches
-            and chat_matches
-            and self.text in params.text("text") + params.text("caption")
-        )
+        text_matches = self.text in params.text("text") + params.text("caption")
+        return method_matches and chat_matches and text_matches
 
     def api_error(self) -> BotApiError | None:
         """Return the error that replaces the call's result, or None for a network fault."""
@@ -67,9 +68,10 @@ class Fault:
 
     def apply_to(self, response: ApiResponse) -> ApiResponse:
         """Return a copy of the response marked as delayed, lost or unreachable by this fault."""
+        delay = self.seconds if self.kind == "slow" else 0.0
         return replace(
             response,
-            delay=self.seconds if self.kind == "slow" else 0.0,
+            delay=delay,
             lost=self.drops_request or self.kind == "lost",
             unreachable=self.kind == "unreachable",
         )
@@ -89,11 +91,12 @@ class FaultQueue:
 
     def take(self, method: str, params: Params) -> Fault | None:
         """Return the oldest matching fault, if any, and use up one of its `times`."""
-        fault = next((f for f in self.pending if f.matches(method, params)), None)
-        if fault is not None:
-            fault.times -= 1
-            self.pending = [f for f in self.pending if f.times > 0]
-        return fault
+        for fault in self.pending:
+            if fault.matches(method, params):
+                fault.times -= 1
+                self.pending = [other for other in self.pending if other.times > 0]
+                return fault
+        return None
 
 
 class RateLimits:
@@ -105,27 +108,32 @@ class RateLimits:
 
     def __init__(self) -> None:
         self.enabled = False
-        self._sent: dict[int, deque[datetime]] = defaultdict(deque)
+        self._sent_overall: deque[datetime] = deque()
+        self._sent_by_chat: dict[int, deque[datetime]] = defaultdict(deque)
 
     def consume(self, chat_id: int, now: datetime, *, messages: int = 1) -> None:
         """Count a batch of messages, or raise a 429 BotApiError if a limit is reached."""
         if not self.enabled:
             return
-        sent_overall, sent_to_chat = self._sent[0], self._sent[chat_id]
-        limit, seconds = (20, 60) if chat_id < 0 else (3, 3)
-        _check_window(sent_overall, 30, now=now, seconds=1)
-        _check_window(sent_to_chat, limit, now=now, seconds=seconds)
-        for sent in (sent_overall, sent_to_chat):
+        _check_window(self._sent_overall, limit=30, now=now, seconds=1)
+        sent_to_chat = self._sent_by_chat[chat_id]
+        is_group = chat_id < 0
+        if is_group:
+            _check_window(sent_to_chat, limit=20, now=now, seconds=60)
+        else:
+            _check_window(sent_to_chat, limit=3, now=now, seconds=3)
+        for sent in (self._sent_overall, sent_to_chat):
             sent.extend([now] * messages)
 
 
 def _check_window(sent: deque[datetime], limit: int, *, now: datetime, seconds: int) -> None:
+    """Forget the times that have left the window, and raise a 429 error if it is still full."""
     window = timedelta(seconds=seconds)
     while sent and now - sent[0] >= window:
         sent.popleft()
     if len(sent) >= limit:
         wait = window - (now - sent[0])
-        raise too_many_requests(max(1, -(-wait // timedelta(seconds=1))))
+        raise too_many_requests(max(1, math.ceil(wait.total_seconds())))
 
 
 def too_many_requests(seconds: int) -> BotApiError:

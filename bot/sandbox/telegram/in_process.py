@@ -64,15 +64,10 @@ class InProcessRequest(BaseRequest):
             self._telegram.check_token(token)
         except BotApiError as error:
             return _encode_response(error_response(error))
-        values = request_data.json_parameters if request_data else {}
-        parts = request_data.multipart_data if request_data else {}
-        uploads = {
-            field: Upload(
-                file_name, content if isinstance(content, bytes) else content.read(), mime
-            )
-            for field, (file_name, content, mime) in parts.items()
-        }
-        response = await self._polling.call(name, values, uploads)
+        if request_data is None:
+            request_data = RequestData()
+        values = request_data.json_parameters
+        response = await self._polling.call(name, values, _read_uploads(request_data))
         timeout = read_timeout if isinstance(read_timeout, int | float) else self._read_timeout
         if response.delay:
             await self._sleep(min(response.delay, timeout))
@@ -83,6 +78,14 @@ class InProcessRequest(BaseRequest):
         if response.lost:
             raise NetworkError("Server disconnected")
         return _encode_response(response)
+
+
+def _read_uploads(request_data: RequestData) -> dict[str, Upload]:
+    uploads = {}
+    for field, (file_name, source, mime) in request_data.multipart_data.items():
+        content = source if isinstance(source, bytes) else source.read()
+        uploads[field] = Upload(file_name, content, mime)
+    return uploads
 
 
 def _encode_response(response: ApiResponse) -> tuple[int, bytes]:

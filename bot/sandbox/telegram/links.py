@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from ipaddress import AddressValueError, IPv6Address
+from typing import NamedTuple
 from urllib.parse import parse_qsl
 
 from bot.sandbox.telegram.text import ascii_lower
@@ -25,6 +26,19 @@ _CONTROLS = re.compile(r"[\x00-\x20]")
 _START_PAYLOAD = re.compile(r"[A-Za-z0-9_-]{0,64}")
 
 
+class _UrlParts(NamedTuple):
+    """A valid URL in canonical form."""
+
+    scheme: str
+    user: str
+    """The user name with its "@", or ""."""
+    host: str
+    port: str
+    """The port with its ":", or ""."""
+    rest: str
+    """The path, query and fragment, beginning with "/"."""
+
+
 def parse_start_link(link: str, username: str) -> tuple[str, str] | None:
     """Return ("start", "startgroup" or "startchannel", the payload) of a t.me link to this bot.
 
@@ -35,19 +49,29 @@ def parse_start_link(link: str, username: str) -> tuple[str, str] | None:
     if match is None:
         return None
     parameters = dict(parse_qsl(match[1] or "", keep_blank_values=True))
-    kind = next((name for name in ("startgroup", "startchannel") if name in parameters), "start")
+    if "startgroup" in parameters:
+        kind = "startgroup"
+    elif "startchannel" in parameters:
+        kind = "startchannel"
+    else:
+        kind = "start"
     payload = parameters.get(kind, "")
-    return (kind, payload) if _START_PAYLOAD.fullmatch(payload) else None
+    if not _START_PAYLOAD.fullmatch(payload):
+        return None
+    return kind, payload
 
 
 def parse_user_link(link: str) -> int | None:
     """Return the user id in a `tg://user?id=...` link, or None for any other link."""
     match = _USER_LINK.match(link)
-    parts = match.group(1).split("&") if match else []
-    ids = [part.partition("=")[2] for part in parts if part.partition("=")[0] == "id"]
-    if not ids or not _USER_ID.fullmatch(ids[0]) or int(ids[0]) >= USER_ID_LIMIT:
+    if match is None:
         return None
-    return int(ids[0])
+    for parameter in match.group(1).split("&"):
+        name, _equals, value = parameter.partition("=")
+        if name == "id":
+            is_valid = _USER_ID.fullmatch(value) and int(value) < USER_ID_LIMIT
+            return int(value) if is_valid else None
+    return None
 
 
 def normalise_link(link: str) -> str | None:
@@ -55,48 +79,54 @@ def normalise_link(link: str) -> str | None:
     match = _APP_LINK.match(link)
     if match:
         return _normalise_app_link(match.group(1).lower(), match.group(2))
-    parts = _split_url(link)
-    if parts is None:
+    url = _split_url(link)
+    if url is None:
         return None
-    scheme, user, host, port, rest = parts
-    if "." not in host and not host.startswith("["):
+    is_ipv6 = url.host.startswith("[")
+    if "." not in url.host and not is_ipv6:
         return None
-    return f"{scheme}://{user}{host}{port}{rest}"
+    return f"{url.scheme}://{url.user}{url.host}{url.port}{url.rest}"
 
 
 def _normalise_app_link(scheme: str, link: str) -> str | None:
-    parts = _split_url(link)
-    if parts is None or link.lower().startswith("http://"):
+    """Normalise a `tg:` or `ton:` link, given its scheme and what follows it."""
+    url = _split_url(link)
+    if url is None or link.lower().startswith("http://"):
         return None
-    inner_scheme, user, host, port, rest = parts
-    if inner_scheme == "https" or user or port or not _APP_HOST.fullmatch(host):
+    if url.scheme == "https" or url.user or url.port or not _APP_HOST.fullmatch(url.host):
         return None
-    return f"{scheme}://{host}{rest[1:] if rest.startswith('/?') else rest}"
+    rest = url.rest
+    if rest.startswith("/?"):
+        rest = rest.removeprefix("/")
+    return f"{scheme}://{url.host}{rest}"
 
 
-def _split_url(link: str) -> tuple[str, str, str, str, str] | None:
-    """Return (scheme, "user@", host, ":port", rest), or None if the URL is invalid."""
+def _split_url(link: str) -> _UrlParts | None:
+    """Return the parts of a URL, or None if it is invalid."""
     scheme, link = _split_scheme(link)
     match = _AUTHORITY.fullmatch(link)
     if scheme not in _SCHEMES or match is None:
         return None
     with_port = _PORT.fullmatch(match["authority"])
-    port = _normalise_port(with_port["port"]) if with_port else ""
-    user, at, host = (with_port["before"] if with_port else match["authority"]).rpartition("@")
+    if with_port:
+        user_and_host = with_port["before"]
+        port = _normalise_port(with_port["port"])
+    else:
+        user_and_host = match["authority"]
+        port = ""
+    user, _at, host = user_and_host.rpartition("@")
     if port is None or host in {"", "."} or not _is_valid_host(host) or not _USER.fullmatch(user):
         return None
-    return (
-        scheme,
-        user + at if user else "",
-        ascii_lower(host),
-        port,
-        _normalise_path(match["rest"]),
-    )
+    if user:
+        user += "@"
+    return _UrlParts(scheme, user, ascii_lower(host), port, _normalise_path(match["rest"]))
 
 
 def _split_scheme(link: str) -> tuple[str, str]:
     match = _SCHEME.fullmatch(link)
-    return (ascii_lower(match.group(1)), match.group(2)) if match else ("http", link)
+    if match is None:
+        return "http", link
+    return ascii_lower(match.group(1)), match.group(2)
 
 
 def _normalise_port(digits: str) -> str | None:
@@ -117,6 +147,11 @@ def _is_valid_host(host: str) -> bool:
 
 
 def _normalise_path(rest: str) -> str:
-    trimmed = rest.rstrip(" \t\r\n\0\v")
-    with_slash = trimmed if trimmed.startswith("/") else f"/{trimmed}"
-    return _CONTROLS.sub(lambda match: f"%{ord(match.group()):02X}", with_slash)
+    path = rest.rstrip(" \t\r\n\0\v")
+    if not path.startswith("/"):
+        path = f"/{path}"
+    return _CONTROLS.sub(_percent_encode, path)
+
+
+def _percent_encode(character: re.Match[str]) -> str:
+    return f"%{ord(character.group()):02X}"

@@ -50,7 +50,8 @@ class Membership(TelegramState):
         with_bot: bool = True,
     ) -> Chat:
         """Create a group of these user ids. The first owns it and, if `with_bot`, adds the bot."""
-        chat = self._add_chat("group" if kind == "group" else "supergroup", title, members)
+        chat_kind = "group" if kind == "group" else "supergroup"
+        chat = self._add_chat(chat_kind, title, members)
         chat.is_forum = kind == "forum"
         if with_bot:
             self.set_bot_status(members[0], chat.id, "member")
@@ -66,7 +67,7 @@ class Membership(TelegramState):
         member_ids = [self.get_person(member).id for member in members]
         number = self.next_id("group", start=FIRST_GROUP_ID)
         chat_id = -number if kind == "group" else -number - SUPERGROUP_ID_OFFSET
-        chat = Chat(chat_id, kind, title, member_ids, member_ids[:1], bot_status="left")
+        chat = Chat(chat_id, kind, title, member_ids, admin_ids=member_ids[:1], bot_status="left")
         self.data.chats[chat_id] = chat
         self.notify_change("people", chat_id=chat_id)
         return chat
@@ -79,7 +80,8 @@ class Membership(TelegramState):
         """
         old = self.data.chats[chat_id]
         new = self._add_chat("supergroup", old.title, old.member_ids)
-        new.admin_ids, new.bot_status = list(old.admin_ids), old.bot_status
+        new.admin_ids = list(old.admin_ids)
+        new.bot_status = old.bot_status
         old.migrated_to = new.id
         if by is not None and old.has_bot:
             self._queue_status_update(new, by, "left", new.bot_status)
@@ -89,7 +91,8 @@ class Membership(TelegramState):
 
     def join(self, person_id: int, chat_id: int, *, as_admin: bool = False) -> None:
         """Make the person a member of a group or channel, if they are not one yet."""
-        chat, user = self.data.chats[chat_id], self.user_object(person_id)
+        chat = self.data.chats[chat_id]
+        user = self.user_object(person_id)
         if as_admin and person_id not in chat.admin_ids:
             chat.admin_ids.append(person_id)
         if person_id not in chat.member_ids:
@@ -105,8 +108,9 @@ class Membership(TelegramState):
         """
         chat = self.data.chats[chat_id]
         was_member = chat.has_bot
-        old, chat.bot_status = chat.bot_status, status
-        self._queue_status_update(chat, person_id, old, status)
+        old_status = chat.bot_status
+        chat.bot_status = status
+        self._queue_status_update(chat, person_id, old_status, status)
         if not was_member:
             content = {"new_chat_members": [self.user_object(self.bot_id)]}
             self._send_service_message(chat, person_id, content)
@@ -136,7 +140,8 @@ class Membership(TelegramState):
         chat.topic_ids.remove(thread_id)
         for message_id in chat.message_ids:
             message = self.data.messages[message_id]
-            message.deleted |= message.thread_id == thread_id
+            if message.thread_id == thread_id:
+                message.deleted = True
         self.notify_change("delete", chat_id=chat_id)
 
     def _send_service_message(self, chat: Chat, sender_id: int, content: Json) -> None:
@@ -145,7 +150,7 @@ class Membership(TelegramState):
         self._queue_service_message(chat, message)
 
     def _queue_service_message(self, chat: Chat, message: Message) -> None:
-        """Tell a group's bot, whatever its privacy mode."""
+        """Store a service message, and pass it to a group's bot whatever its privacy mode."""
         self.data.messages[message.message_id] = message
         if chat.has_bot and chat.kind != "channel":
             self.queue_update("message", self.message_object(message), sender_id=message.sender_id)
@@ -163,8 +168,11 @@ class Membership(TelegramState):
         if person.blocked is blocked:
             return
         person.blocked = blocked
-        statuses = ("member", "kicked") if blocked else ("kicked", "member")
-        self._queue_status_update(self.data.chats[person_id], person_id, *statuses)
+        chat = self.data.chats[person_id]
+        if blocked:
+            self._queue_status_update(chat, person_id, "member", "kicked")
+        else:
+            self._queue_status_update(chat, person_id, "kicked", "member")
         self.notify_change("people", person_id=person_id)
 
     def deactivate(self, person_id: int) -> None:

@@ -47,7 +47,7 @@ class Chat:
     admin_ids: list[int] = field(default_factory=list)
     """The people who administer it, its owner first."""
     message_ids: list[int] = field(default_factory=list)
-    """What people see in it; service messages are left out."""
+    """The messages that people see in it; service messages are left out."""
     read: dict[int, int] = field(default_factory=dict)
     """Id of the last message read, by user id."""
     bot_status: str = "member"
@@ -121,7 +121,7 @@ class PendingUpdate:
     body: Json
     date: int
     sender_id: int
-    """One sender's updates reach the webhook in order."""
+    """Who caused it. One sender's updates reach the webhook in order."""
 
 
 @dataclass
@@ -175,9 +175,9 @@ class ApiResponse:
     delay: float = 0.0
     """Seconds to wait before responding."""
     lost: bool = False
-    """The connection breaks before the response arrives."""
+    """Whether the connection breaks before the response arrives."""
     unreachable: bool = False
-    """The connection cannot be established."""
+    """Whether the connection cannot be established."""
 
 
 @dataclass(frozen=True)
@@ -233,5 +233,6 @@ def bad_request(description: str) -> BotApiError:
     Adds "Bad Request: " and lowercases the first letter, unless the text is an ERROR_CODE.
     """
     is_code = len(description) > 1 and (description[1] == "_" or "A" <= description[1] <= "Z")
-    text = description if is_code else description[:1].lower() + description[1:]
-    return BotApiError(400, f"Bad Request: {text}")
+    if not is_code:
+        description = description[:1].lower() + description[1:]
+    return BotApiError(400, f"Bad Request: {description}")

@@ -18,7 +18,7 @@ class Params:
 
     def __init__(self, values: Mapping[str, object], files: Mapping[str, Upload]) -> None:
         """Drop None values and encode other non-strings as JSON."""
-        self.values = {k: _as_text(v) for k, v in values.items() if v is not None}
+        self.values = {name: _as_text(value) for name, value in values.items() if value is not None}
         self.files = files
 
     def check_encoding(self) -> None:
@@ -63,7 +63,9 @@ class Params:
 
 
 def _as_text(value: object) -> str:
-    return value if isinstance(value, str) else json.dumps(value, ensure_ascii=False)
+    if isinstance(value, str):
+        return value
+    return json.dumps(value, ensure_ascii=False)
 
 
 def require_str(source: Json, name: str, *, error_prefix: str = "") -> str:

@@ -55,6 +55,7 @@ class _OpenTag:
     offset: int
     """Start in the output, in UTF-16 code units."""
     text_index: int
+    """The same as an index into `_ParserState.text`."""
     time_format: str
 
 
@@ -70,9 +71,12 @@ class _ParserState:
 
     def peek(self) -> int:
         """Return the current byte, or 0 at the end of input."""
-        return self.source[self.position] if self.position < len(self.source) else 0
+        if self.position >= len(self.source):
+            return 0
+        return self.source[self.position]
 
     def consume(self, pattern: re.Pattern[bytes]) -> str:
+        """Advance past what the pattern matches here, and return it; "" if nothing matches."""
         match = pattern.match(self.source, self.position)
         matched = match.group() if match else b""
         self.position += len(matched)
@@ -107,18 +111,23 @@ def _read_reference(state: _ParserState) -> str:
     if match is None:
         return ""
     number, name = match.groups()
-    character = (
-        _decode_numeric_reference(number.decode()) if number else _NAMED_REFERENCES.get(name, "")
-    )
+    if number:
+        character = _decode_numeric_reference(number.decode())
+    else:
+        character = _NAMED_REFERENCES.get(name, "")
     if character:
         state.position = match.end()
     return character
 
 
 def _decode_numeric_reference(number: str) -> str:
+    """Return the character for "#65" or "#x41", or "" if Telegram would not decode it."""
     if len(number) >= _REFERENCE_LIMIT_CHARS:
         return ""
-    code = int(number[1:]) if number[1] != "x" else int(f"0{number[1:]}", 16)
+    if number.startswith("#x"):
+        code = int(number.removeprefix("#x"), 16)
+    else:
+        code = int(number.removeprefix("#"))
     return chr(code) if 0 < code < _MAX_CODE_POINT else ""
 
 
@@ -142,7 +151,8 @@ def _read_tag(state: _ParserState) -> None:
 
 def _read_attributes(state: _ParserState, tag: str, begin: int) -> tuple[str, str]:
     """Consume the attributes and the closing bracket; return `Tag.argument` and `time_format`."""
-    argument = time_format = ""
+    argument = ""
+    time_format = ""
     while True:
         state.consume(_SPACES)
         if state.peek() == ord(">"):
@@ -153,10 +163,14 @@ def _read_attributes(state: _ParserState, tag: str, begin: int) -> tuple[str, st
             raise parse_error(f'Empty attribute name in the tag "{tag}" at byte offset {begin}')
         state.consume(_SPACES)
         _check_not_at_end(state, tag, begin)
-        value = _read_attribute_value(state, tag, begin) if state.peek() == ord("=") else ""
-        candidate = _tag_argument(tag, name, value)
-        argument = argument if candidate is None else candidate
-        time_format = value if name == "format" else time_format
+        value = ""
+        if state.peek() == ord("="):
+            value = _read_attribute_value(state, tag, begin)
+        new_argument = _tag_argument(tag, name, value)
+        if new_argument is not None:
+            argument = new_argument
+        if name == "format":
+            time_format = value
 
 
 def _check_not_at_end(state: _ParserState, tag: str, begin: int) -> None:
@@ -203,7 +217,9 @@ def _tag_argument(tag: str, name: str, value: str) -> str | None:
         return value.removeprefix("language-")
     if (tag, name) == ("span", "class") and value.startswith("tg-"):
         return value.removeprefix("tg-")
-    return name if (tag, name) == ("blockquote", "expandable") else None
+    if (tag, name) == ("blockquote", "expandable"):
+        return name
+    return None
 
 
 def _read_end_tag(state: _ParserState, begin: int) -> None:
@@ -248,9 +264,15 @@ def parse_formatted_text(text: str, *, mode: str, raw_entities: object) -> tuple
 def _parse_entities(entities: object, text: str) -> list[Json]:
     if not isinstance(entities, list):
         return []
-    parsed = [entity for source in entities for entity in _parse_entity(source)]
+    parsed = []
+    for source in entities:
+        entity = _parse_entity(source)
+        if entity is not None:
+            parsed.append(entity)
     end = utf16_length(text)
-    for offset, length in ((entity["offset"], entity["length"]) for entity in parsed):
+    for entity in parsed:
+        offset = entity["offset"]
+        length = entity["length"]
         if offset < 0 or length < 0:
             raise bad_request(f"Receive an entity with incorrect offset {offset}")
         if offset + length > end:
@@ -259,23 +281,26 @@ def _parse_entities(entities: object, text: str) -> list[Json]:
     return sort_entities(parsed)
 
 
-def _parse_entity(source: object) -> list[Json]:
-    """Return [entity], or [] for the types that Telegram detects itself."""
+def _parse_entity(source: object) -> Json | None:
+    """Parse one MessageEntity; return None for the types that Telegram detects itself."""
     if not isinstance(source, dict):
         raise bad_request(f"{_ERROR_PREFIX}Expected an Object")
     kind = require_str(source, "type", error_prefix=_ERROR_PREFIX)
     entity: Json = {"type": kind}
     for name in ("offset", "length"):
         entity[name] = require_int(source, name, error_prefix=_ERROR_PREFIX)
-    return [] if kind in _AUTODETECTED_TYPES else [entity | _parse_own_fields(kind, source)]
+    if kind in _AUTODETECTED_TYPES:
+        return None
+    return entity | _parse_type_specific_fields(kind, source)
 
 
-def _parse_own_fields(kind: str, source: Json) -> Json:
+def _parse_type_specific_fields(kind: str, source: Json) -> Json:
     if kind == "pre" and source.get("language"):
         return {"language": require_str(source, "language")}
     if kind == "text_link":
         url = require_str(source, "url", error_prefix=_ERROR_PREFIX)
-        if (normalised := normalise_link(url)) is None:
+        normalised = normalise_link(url)
+        if normalised is None:
             raise bad_request(f"Entity URL '{url}' is invalid: Wrong HTTP URL")
         return {"url": normalised}
     if kind == "text_mention":

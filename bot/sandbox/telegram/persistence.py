@@ -69,7 +69,10 @@ class TelegramPersistence:
             self.save()
 
     def _snapshot(self) -> tuple[bytes, dict[str, bytes]]:
-        """Return the state as UTF-8 JSON, never decoded as it takes megabytes, and the files."""
+        """Return the state as UTF-8 JSON, and the contents of the files by their ids.
+
+        The JSON takes megabytes, so it stays bytes and is never decoded to a string.
+        """
         data = self._telegram.data
         contents = {file.file_id: file.content for file in data.files.values()}
         without_contents = {"files": {"__all__": {"content"}}}
@@ -78,8 +81,9 @@ class TelegramPersistence:
     def _write(self, state: bytes, contents: dict[str, bytes]) -> None:
         with closing(self._connect()) as connection, connection:
             saved_ids = {row[0] for row in connection.execute("SELECT file_id FROM files")}
-            new = [item for item in contents.items() if item[0] not in saved_ids]
-            connection.executemany("INSERT INTO files VALUES (?, ?)", new)
+            for file_id, content in contents.items():
+                if file_id not in saved_ids:
+                    connection.execute("INSERT INTO files VALUES (?, ?)", (file_id, content))
             connection.execute(
                 "INSERT OR REPLACE INTO telegram VALUES (1, CAST(? AS TEXT))", (state,)
             )

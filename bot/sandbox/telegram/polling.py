@@ -50,8 +50,10 @@ class LongPolling:
         self._telegram.poll_count += 1
         self._released = False
         self._telegram.wake_update_listeners()
-        poll_number, clock = self._telegram.poll_count, asyncio.get_running_loop().time
-        deadline = clock() + min(max(Params(values, {}).integer("timeout"), 0), MAX_WAIT_SECONDS)
+        poll_number = self._telegram.poll_count
+        clock = asyncio.get_running_loop().time
+        timeout_seconds = max(Params(values, {}).integer("timeout"), 0)
+        deadline = clock() + min(timeout_seconds, MAX_WAIT_SECONDS)
         response = self._telegram.call(method, values)
         while response.body.get("result") == [] and clock() < deadline and not self._released:
             self._wakeup.clear()

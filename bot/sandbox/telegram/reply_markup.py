@@ -39,8 +39,10 @@ def _parse_rows(value: object, field: str) -> list[list[Any]]:
 
 
 def _parse_inline_keyboard(value: object) -> list[list[Json]] | None:
-    rows = [[_parse_inline_button(b) for b in row] for row in _parse_rows(value, "inline_keyboard")]
-    if sum(map(len, rows)) > MAX_INLINE_BUTTONS:
+    rows = []
+    for row in _parse_rows(value, "inline_keyboard"):
+        rows.append([_parse_inline_button(button) for button in row])
+    if sum(len(row) for row in rows) > MAX_INLINE_BUTTONS:
         raise bad_request("REPLY_MARKUP_TOO_LONG")
     return rows or None
 
@@ -87,7 +89,7 @@ def _parse_button_url(button: Json) -> str:
     normalised = normalise_link(url)
     if normalised is None:
         scheme, has_scheme, _ = url.lower().partition("://")
-        unknown = has_scheme and scheme not in {"http", "https", "tg", "ton"}
-        reason = "Unsupported URL protocol" if unknown else "Wrong HTTP URL"
+        is_unknown_scheme = has_scheme and scheme not in {"http", "https", "tg", "ton"}
+        reason = "Unsupported URL protocol" if is_unknown_scheme else "Wrong HTTP URL"
         raise bad_request(f"Inline keyboard button URL '{url}' is invalid: {reason}")
     return normalised

@@ -6,6 +6,7 @@ import mimetypes
 from collections.abc import Callable
 from pathlib import PurePosixPath
 
+from bot.lib.vocabulary.alphabet import CYRILLIC_PRODUCT_NAME
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.faults import RateLimits
 from bot.sandbox.telegram.models import (
@@ -41,7 +42,7 @@ _FILE_ID_PREFIXES_AND_FOLDERS = {
 class TelegramState:
     """The state and operations shared by user actions and Bot API methods."""
 
-    bot_name = "Вече"
+    bot_name = CYRILLIC_PRODUCT_NAME
     bot_username = "veche_sandbox_bot"
 
     def __init__(self, *, now: Now, token: str) -> None:
@@ -53,15 +54,18 @@ class TelegramState:
         self.rate_limits = RateLimits()
         self.accepted_messages: list[AcceptedMessage] = []
         self.revision = 0
+        """A counter of changes, from which `TelegramPersistence` knows when to save."""
         self.change_listeners: list[Callable[[Change], None]] = []
         self.update_listeners: list[Callable[[], None]] = []
         self.poll_count = 0
+        """How many getUpdates calls have begun. A waiting one ends when this grows."""
 
     def clear(self) -> None:
         """Delete users, chats and files, but not id counters or the bot's global settings."""
         old = self.data
+        menus = {key: menu for key, menu in old.commands.items() if not key.startswith("chat:")}
         self.data = TelegramData(
-            commands={k: menu for k, menu in old.commands.items() if not k.startswith("chat:")},
+            commands=menus,
             descriptions=old.descriptions,
             menu_button=old.menu_button,
             webhook=old.webhook,
@@ -99,7 +103,9 @@ class TelegramState:
         Raises:
             KeyError: If the chat does not exist or the person is not in it.
         """
-        chat = self.data.chats[person_id if chat_id is None else chat_id]
+        if chat_id is None:
+            chat_id = person_id
+        chat = self.data.chats[chat_id]
         if person_id != chat.id and person_id not in chat.member_ids:
             raise KeyError(f"{person_id} is not a member of {chat.id}")
         return chat
@@ -123,11 +129,17 @@ class TelegramState:
 
         A message in a topic that replies to nothing is a reply to the topic's creation.
         """
-        replied = self.data.messages.get(message.reply_to or message.thread_id or 0)
+        replied = self._find_replied(message.reply_to or message.thread_id)
         result = self._message_without_reply(message)
         if replied is not None and replied is not message and not replied.deleted:
             result["reply_to_message"] = self._message_without_reply(replied)
         return result
+
+    def _find_replied(self, message_id: int | None) -> Message | None:
+        """Return the message that a reply refers to, even a deleted one; None for no reply."""
+        if message_id is None:
+            return None
+        return self.data.messages.get(message_id)
 
     def _message_without_reply(self, message: Message) -> Json:
         chat = self.chat_object(self.data.chats[message.chat_id])
@@ -136,10 +148,12 @@ class TelegramState:
 
     def reply_thread_id(self, chat: Chat, reply_to: int | None) -> int | None:
         """Return the `thread_id` that a reply inherits; only supergroups have threads."""
-        replied = self.data.messages.get(reply_to or 0)
+        replied = self._find_replied(reply_to)
         if replied is None or chat.kind != "supergroup":
             return None
-        return replied.thread_id if chat.is_forum else replied.thread_id or replied.message_id
+        if chat.is_forum:
+            return replied.thread_id
+        return replied.thread_id or replied.message_id
 
     def new_message(self, chat: Chat, sender_id: int) -> Message:
         """Create an empty message with the next id; `add_message` puts it in the chat."""
@@ -166,7 +180,9 @@ class TelegramState:
         """Store an upload under a new id. `kind` is photo, document, voice or the like."""
         number = self.next_id("file")
         name = PurePosixPath(upload.name.replace("\\", "/")).name or "file"
-        suffix = PurePosixPath(name).suffix.lower()[:16] or (".jpg" if kind == "photo" else "")
+        suffix = PurePosixPath(name).suffix.lower()[:16]
+        if not suffix and kind == "photo":
+            suffix = ".jpg"
         id_prefix, folder = _FILE_ID_PREFIXES_AND_FOLDERS[kind]
         stored = StoredFile(
             file_id=f"{id_prefix}AgIAAxkBAAI{number:07d}s{self.bot_id}QQ",
@@ -208,8 +224,11 @@ class TelegramState:
 
     def queue_update(self, kind: str, body: Json, *, sender_id: int) -> None:
         """Queue an update unless `allowed_updates` excludes it."""
-        allowed = self.data.allowed_updates
-        if kind not in allowed and (allowed or kind in OPT_IN_UPDATE_KINDS):
+        if self.data.allowed_updates:
+            is_allowed = kind in self.data.allowed_updates
+        else:
+            is_allowed = kind not in OPT_IN_UPDATE_KINDS
+        if not is_allowed:
             return
         update_id = self.next_id("update", start=100_000_001)
         self.data.updates[update_id] = PendingUpdate(
@@ -224,10 +243,13 @@ class TelegramState:
 
     def drop_expired_updates(self) -> None:
         """Drop pending callback queries after 150 seconds and other updates after a day."""
-        now, updates = self.timestamp(), self.data.updates
-        for update in [u for u in updates.values() if now - u.date > _ttl_seconds(u)]:
-            del updates[update.update_id]
+        now = self.timestamp()
+        for update in list(self.data.updates.values()):
+            if now - update.date > _ttl_seconds(update):
+                del self.data.updates[update.update_id]
 
 
 def _ttl_seconds(update: PendingUpdate) -> int:
-    return CALLBACK_UPDATE_TTL_SECONDS if update.kind == "callback_query" else UPDATE_TTL_SECONDS
+    if update.kind == "callback_query":
+        return CALLBACK_UPDATE_TTL_SECONDS
+    return UPDATE_TTL_SECONDS

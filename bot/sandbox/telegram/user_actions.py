@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.api_objects import attachment_fields
 from bot.sandbox.telegram.entities import detect_entities
@@ -81,16 +79,18 @@ class UserActions(Membership):
         parts = split_text(sanitise_and_trim(text))
         if not parts:
             raise ValueError("an empty text cannot be sent")
-        send = partial(self._send_message, person_id, chat_id=chat_id, reply_to=reply_to)
-        return [send(part, thread_id=thread_id) for part in parts][-1]
+        for part in parts:
+            message = self._send_message(
+                person_id, part, chat_id=chat_id, reply_to=reply_to, thread_id=thread_id
+            )
+        return message
 
     def forward(self, person_id: int, text: str, *, author: int | str) -> Message:
         """Forward a text to the bot. `author` is a user id, or the name of a hidden user."""
-        origin = (
-            {"type": "user", "sender_user": self.user_object(author)}
-            if isinstance(author, int)
-            else {"type": "hidden_user", "sender_user_name": author}
-        )
+        if isinstance(author, int):
+            origin = {"type": "user", "sender_user": self.user_object(author)}
+        else:
+            origin = {"type": "hidden_user", "sender_user_name": author}
         content = {"forward_origin": origin | {"date": self.timestamp()}}
         return self._send_message(person_id, text, content=content)
 
@@ -115,8 +115,10 @@ class UserActions(Membership):
         queries = self.data.presses
         queries[query_id] = query
         if len(queries) > MAX_STORED_CALLBACK_QUERIES:
-            del queries[next(iter(queries))]
-        sender, message = self.user_object(person_id), self._callback_message(chat, message_id)
+            oldest_id = next(iter(queries))
+            del queries[oldest_id]
+        sender = self.user_object(person_id)
+        message = self._callback_message(chat, message_id)
         body = api_objects.callback_query_json(query, sender=sender, message=message)
         self.queue_update("callback_query", body, sender_id=person_id)
         return query_id
@@ -140,13 +142,19 @@ class UserActions(Membership):
             LookupError: If no button matches.
         """
         message = self.data.messages[message_id]
-        buttons = [b for row in message.inline_keyboard or [] for b in row]
-        exact = [b for b in buttons if b["text"] == label]
-        matches = exact or [b for b in buttons if label in b["text"]]
+        buttons = []
+        for row in message.inline_keyboard or []:
+            buttons += row
+        matches = [button for button in buttons if button["text"] == label]
         if not matches:
-            raise LookupError(f"no button reads {label!r} among {[b['text'] for b in buttons]}")
+            matches = [button for button in buttons if label in button["text"]]
+        if not matches:
+            labels = [button["text"] for button in buttons]
+            raise LookupError(f"no button reads {label!r} among {labels}")
         data = matches[0].get("callback_data")
-        return None if data is None else self.press(person_id, message_id, data, chat_id=chat_id)
+        if data is None:
+            return None
+        return self.press(person_id, message_id, data, chat_id=chat_id)
 
     def edit(
         self, person_id: int, message_id: int, text: str, *, chat_id: int | None = None
@@ -157,14 +165,16 @@ class UserActions(Membership):
         if message is None or message.sender_id != person_id:
             raise ValueError(f"{person_id} has no message {message_id} to edit")
         message.text = sanitise_and_trim(text)
-        message.entities, message.edited = detect_entities(message.text), self.timestamp()
+        message.entities = detect_entities(message.text)
+        message.edited = self.timestamp()
         self.notify_change("edit", chat_id=chat.id)
         self.notify_bot(chat, message, kind="edited_message")
         return message
 
     def share_contact(self, person_id: int, phone: str, *, of: int | None = None) -> Message:
         """Send the bot the user's own contact, or that of user `of`."""
-        owner = self.get_person(person_id if of is None else of)
+        owner_id = person_id if of is None else of
+        owner = self.get_person(owner_id)
         contact = {"phone_number": phone, "first_name": owner.first_name, "user_id": owner.id}
         if owner.last_name:
             contact["last_name"] = owner.last_name
@@ -199,10 +209,14 @@ class UserActions(Membership):
 
     def send_sticker(self, person_id: int) -> Message:
         stored = self.save_file(Upload("sticker.webp", b"RIFF", "image/webp"), "sticker")
-        appearance = {"type": "regular", "width": 512, "height": 512, "emoji": "\N{THUMBS UP SIGN}"}
-        sticker = (
-            api_objects.file_json(stored) | appearance | {"is_animated": False, "is_video": False}
-        )
+        sticker = api_objects.file_json(stored) | {
+            "type": "regular",
+            "width": 512,
+            "height": 512,
+            "emoji": "\N{THUMBS UP SIGN}",
+            "is_animated": False,
+            "is_video": False,
+        }
         return self._send_message(person_id, kind="sticker", content={"sticker": sticker})
 
     def send_voice(
@@ -252,8 +266,11 @@ class UserActions(Membership):
         if is_closed and person_id not in chat.admin_ids:
             raise ValueError("only administrators can write here")
         message = self.new_message(chat, sender_id or person_id)
-        message.text, message.kind, message.content = sanitise_and_trim(text), kind, content or {}
-        message.entities, message.reply_to = detect_entities(message.text), reply_to
+        message.text = sanitise_and_trim(text)
+        message.entities = detect_entities(message.text)
+        message.kind = kind
+        message.content = content or {}
+        message.reply_to = reply_to
         message.thread_id = thread_id
         return self.deliver(chat, message)
 
@@ -278,7 +295,7 @@ class UserActions(Membership):
         Telegram gives a command that names no bot to the one that wrote last; here it is the
         only one.
         """
-        replied = self.data.messages.get(message.reply_to or 0)
+        replied = self._find_replied(message.reply_to)
         if replied is not None and replied.sender_id == self.bot_id:
             return True
         if not message.text.startswith("/"):

@@ -13,7 +13,7 @@ class UserViews(TelegramState):
 
     def dialogs(self, person_id: int) -> list[Json]:
         """List a person's chats, the bot first, with unread counts and last messages."""
-        chats = [c for c in self.data.chats.values() if person_id in c.member_ids]
+        chats = [chat for chat in self.data.chats.values() if person_id in chat.member_ids]
         return [self._dialog_json(chat, person_id) for chat in chats]
 
     def history(self, person_id: int, chat_id: int | None = None) -> list[Json]:
@@ -55,21 +55,33 @@ class UserViews(TelegramState):
             self.notify_change("people", person_id=person_id, chat_id=chat.id)
 
     def _dialog_json(self, chat: Chat, person_id: int) -> Json:
-        visible = [m for m in map(self.data.messages.get, chat.message_ids) if m and not m.deleted]
         last_read_id = chat.read.get(person_id, 0)
-        unread = [m for m in visible if m.message_id > last_read_id and m.sender_id != person_id]
-        last = visible[-1] if visible else None
+        unread_count = 0
+        last_message = None
+        for message_id in chat.message_ids:
+            message = self.data.messages.get(message_id)
+            if message is None or message.deleted:
+                continue
+            last_message = message
+            if message_id > last_read_id and message.sender_id != person_id:
+                unread_count += 1
+        preview = None
+        if last_message is not None:
+            preview = {"text": last_message.text or last_message.kind, "date": last_message.date}
         return {
             "chat_id": chat.id,
             "title": chat.title or self.bot_name,
             "kind": chat.kind,
-            "unread": len(unread),
-            "last": last and {"text": last.text or last.kind, "date": last.date},
+            "unread": unread_count,
+            "last": preview,
         }
 
     def _message_json(self, message: Message) -> Json:
         sender = self.user_object(message.sender_id)
         name = f"{sender['first_name']} {sender.get('last_name', '')}".strip()
+        button_rows = []
+        for row in message.inline_keyboard or []:
+            button_rows.append([_button_json(button) for button in row])
         return {
             "message_id": message.message_id,
             "from": {"id": sender["id"], "name": name, "is_bot": sender["is_bot"]},
@@ -81,7 +93,7 @@ class UserViews(TelegramState):
             "entities": message.entities,
             "reply_to": message.reply_to,
             "thread_id": message.thread_id,
-            "buttons": [[_button_json(b) for b in row] for row in message.inline_keyboard or []],
+            "buttons": button_rows,
             **message.content,
         }
 

@@ -54,14 +54,14 @@ class WebhookSender:
 
     async def _deliver(self, webhook: Webhook, pending: PendingUpdate) -> None:
         """Retry one update until it is accepted, it expires or the webhook changes."""
-        backoff = 0.0
+        backoff_seconds = 0.0
         while self._should_deliver(webhook, pending):
             retry_after = await self._post(webhook, pending)
             if retry_after is None:
                 self._telegram.data.updates.pop(pending.update_id, None)
                 break
-            await asyncio.sleep(min(retry_after, MAX_RETRY_AFTER_SECONDS) or backoff)
-            backoff = min(max(2 * backoff, 1.0), MAX_BACKOFF_SECONDS)
+            await asyncio.sleep(min(retry_after, MAX_RETRY_AFTER_SECONDS) or backoff_seconds)
+            backoff_seconds = min(max(2 * backoff_seconds, 1.0), MAX_BACKOFF_SECONDS)
             self._telegram.drop_expired_updates()
         self._busy_senders.discard(pending.sender_id)
         self._wake.set()
@@ -71,7 +71,7 @@ class WebhookSender:
         return pending.update_id in data.updates and webhook is data.webhook
 
     async def _post(self, webhook: Webhook, pending: PendingUpdate) -> float | None:
-        """Return None on success, else the Retry-After seconds (0 if there are none)."""
+        """Post an update once; return None on success, else the Retry-After seconds or 0."""
         headers = {"Content-Type": "application/json"}
         if webhook.secret:
             headers["X-Telegram-Bot-Api-Secret-Token"] = webhook.secret
@@ -83,9 +83,11 @@ class WebhookSender:
         except httpx.TimeoutException:
             self._record_error(webhook, "Read timeout expired")
             return 0.0
-        except httpx.HTTPError as error:
-            is_refused = isinstance(error, httpx.ConnectError)
-            self._record_error(webhook, "Connection refused" if is_refused else "Connection failed")
+        except httpx.ConnectError:
+            self._record_error(webhook, "Connection refused")
+            return 0.0
+        except httpx.HTTPError:
+            self._record_error(webhook, "Connection failed")
             return 0.0
         if response.is_success:
             self._execute_reply_method(response.content)
