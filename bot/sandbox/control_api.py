@@ -31,6 +31,7 @@ INLINE_IMAGE_TYPES = frozenset({"image/png", "image/jpeg", "image/gif", "image/w
 MAX_UPLOAD_BYTES = 21 * 1024 * 1024
 MAX_BODY_BYTES = 64 * 1024
 MAX_CLOCK_STEP_SECONDS = 366 * 24 * 60 * 60
+DEFAULT_MESSAGE_LIMIT = 100
 ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "start": FakeTelegram.start,
     "link": FakeTelegram.open_link,
@@ -48,7 +49,8 @@ ACTIONS: dict[str, Callable[..., Message | str | None]] = {
 }
 """User actions by URL name. The request's JSON keys become keyword arguments."""
 
-_validated = validate_call(config=ConfigDict(strict=True))
+_with_checked_arguments = validate_call(config=ConfigDict(strict=True))
+"""Wraps a function so that arguments of the wrong type raise ValidationError."""
 
 
 @dataclass
@@ -104,11 +106,11 @@ class ControlApi:
             methods=["POST"],
             max_body_size=MAX_UPLOAD_BYTES,
         )
+        routes = [upload]  # first, or "file" would be taken for an {action}
+        for method, path, endpoint in endpoints:
+            routes.append(Route(path, endpoint, methods=[method]))
         return Starlette(
-            routes=[
-                upload,
-                *(Route(path, endpoint, methods=[method]) for method, path, endpoint in endpoints),
-            ],
+            routes=routes,
             max_body_size=MAX_BODY_BYTES,
             exception_handlers=dict.fromkeys((KeyError, ValueError, HTTPException), _report_error),
         )
@@ -134,10 +136,12 @@ class ControlApi:
 
     async def show_person(self, request: Request) -> Response:
         """Return a person's chat list and the last `?limit` (100) messages of `?chat`."""
-        person_id, chat_id = request.path_params["person"], _int_query_param(request, "chat")
+        person_id = request.path_params["person"]
+        chat_id = _int_query_param(request, "chat")
         chat = self.telegram.get_chat(person_id, chat_id)
         history = self.telegram.history(person_id, chat_id)
-        recent = history[-(_int_query_param(request, "limit") or 100) :]
+        limit = _int_query_param(request, "limit") or DEFAULT_MESSAGE_LIMIT
+        recent = history[-limit:]
         return JSONResponse(
             {
                 "person": self._person_json(person_id),
@@ -153,9 +157,12 @@ class ControlApi:
 
     async def download_transcript(self, request: Request) -> Response:
         """Return a chat as a text file."""
-        person_id, chat_id = request.path_params["person"], _int_query_param(request, "chat")
+        person_id = request.path_params["person"]
+        chat_id = _int_query_param(request, "chat")
         text = format_transcript(self.telegram.history(person_id, chat_id), ZoneInfo(self.zone))
-        disposition = f'attachment; filename="chat-{person_id if chat_id is None else chat_id}.txt"'
+        if chat_id is None:
+            chat_id = person_id  # a private chat has its user's id
+        disposition = f'attachment; filename="chat-{chat_id}.txt"'
         return PlainTextResponse(text, headers={"Content-Disposition": disposition})
 
     async def show_callback_answer(self, request: Request) -> Response:
@@ -164,34 +171,40 @@ class ControlApi:
         return JSONResponse({"answer": answer})
 
     async def add_person(self, request: Request) -> Response:
-        person = _validated(self.telegram.add_person)(**await _read_arguments(request))
+        arguments = await _read_arguments(request)
+        person = _with_checked_arguments(self.telegram.add_person)(**arguments)
         return JSONResponse({"id": person.id}, status_code=201)
 
     async def add_group(self, request: Request) -> Response:
-        group = _validated(self.telegram.add_group)(**await _read_arguments(request))
+        arguments = await _read_arguments(request)
+        group = _with_checked_arguments(self.telegram.add_group)(**arguments)
         return JSONResponse({"id": group.id}, status_code=201)
 
     async def perform_action(self, request: Request) -> Response:
         """Run one of ACTIONS as a person; return its `message_id` or `query_id`, if any."""
-        action, person_id = ACTIONS[request.path_params["action"]], request.path_params["person"]
-        result = _validated(action)(self.telegram, person_id, **await _read_arguments(request))
+        action = ACTIONS[request.path_params["action"]]
+        person_id = request.path_params["person"]
+        arguments = await _read_arguments(request)
+        result = _with_checked_arguments(action)(self.telegram, person_id, **arguments)
         if isinstance(result, Message):
             return JSONResponse({"message_id": result.message_id})
-        return JSONResponse({"query_id": result} if result else {})
+        if result:
+            return JSONResponse({"query_id": result})
+        return JSONResponse({})
 
     async def send_file(self, request: Request) -> Response:
         """Send the uploaded photo or document to the bot as the person in the URL."""
-        self.telegram.get_person(request.path_params["person"])
+        person = self.telegram.get_person(request.path_params["person"])
         async with request.form(max_files=1, max_fields=4) as form:
-            upload, caption = form.get("file"), form.get("caption")
+            upload = form.get("file")
             if not isinstance(upload, UploadFile):
                 raise HTTPException(400, "the form has no file")
             message = self.telegram.send_file(
-                request.path_params["person"],
+                person.id,
                 upload.filename or "file",
                 await upload.read(),
                 mime=upload.content_type or "application/octet-stream",
-                caption=str(caption or ""),
+                caption=str(form.get("caption") or ""),
                 as_photo=form.get("as_photo") == "yes",
             )
         return JSONResponse({"message_id": message.message_id})
@@ -239,14 +252,18 @@ class ControlApi:
 
     async def show_log(self, request: Request) -> Response:
         """Return the logged Bot API calls whose number is greater than `?after`."""
-        after = _int_query_param(request, "after") or 0
-        calls = [asdict(c) | {"time": c.time.isoformat()} for c in self.telegram.log]
-        return JSONResponse({"calls": [call for call in calls if call["number"] > after]})
+        after = _int_query_param(request, "after")
+        calls = []
+        for call in self.telegram.log:
+            if after is None or call.number > after:
+                calls.append(asdict(call) | {"time": call.time.isoformat()})
+        return JSONResponse({"calls": calls})
 
     async def restart_demo(self, request: Request) -> Response:
         """Switch to the demo in the URL's language, or else start the current one over."""
-        language = request.path_params.get("language")
-        await self.restart(Language(language) if language else None)
+        language_code = request.path_params.get("language")
+        language = Language(language_code) if language_code else None
+        await self.restart(language)
         self.telegram.faults.clear()
         self.telegram.log.clear()
         self.telegram.notify_change("reset")
@@ -277,7 +294,9 @@ async def _read_arguments(request: Request) -> Json:
     body = await request.json()
     if not isinstance(body, dict):
         raise HTTPException(400, "the body must be an object")
-    return {"chat_id" if name == "chat" else name: value for name, value in body.items()}
+    if "chat" in body:
+        body["chat_id"] = body.pop("chat")
+    return body
 
 
 def _int_query_param(request: Request, name: str) -> int | None:
@@ -286,15 +305,15 @@ def _int_query_param(request: Request, name: str) -> int | None:
 
 
 def _file_response(stored: StoredFile) -> Response:
-    is_image = stored.kind == "photo" and stored.mime in INLINE_IMAGE_TYPES
-    disposition = "inline" if is_image else "attachment"
-    return Response(
-        stored.content,
-        media_type=stored.mime if is_image else "application/octet-stream",
-        headers={
-            "Content-Disposition": f"{disposition}; filename*=UTF-8''{quote(stored.name, safe='')}"
-        },
-    )
+    if stored.kind == "photo" and stored.mime in INLINE_IMAGE_TYPES:
+        disposition = "inline"
+        media_type = stored.mime
+    else:
+        disposition = "attachment"
+        media_type = "application/octet-stream"
+    file_name = quote(stored.name, safe="")
+    headers = {"Content-Disposition": f"{disposition}; filename*=UTF-8''{file_name}"}
+    return Response(stored.content, media_type=media_type, headers=headers)
 
 
 async def _report_error(_request: Request, error: Exception) -> Response:
@@ -302,5 +321,6 @@ async def _report_error(_request: Request, error: Exception) -> Response:
         return JSONResponse({"error": error.detail}, error.status_code)
     if isinstance(error, KeyError):
         return JSONResponse({"error": "there is no such person, chat or action"}, 404)
-    message = error.errors()[0]["msg"] if isinstance(error, ValidationError) else str(error)
-    return JSONResponse({"error": message}, 400)
+    if isinstance(error, ValidationError):
+        return JSONResponse({"error": error.errors()[0]["msg"]}, 400)
+    return JSONResponse({"error": str(error)}, 400)

@@ -36,9 +36,10 @@ class EventStreams:
 
     async def open_stream(self, _request: Request) -> StreamingResponse:
         """Start a stream in which each event is a JSON list of `Change` objects."""
+        status_code = 200 if self._is_open else 503
         return StreamingResponse(
             self._events(),
-            status_code=200 if self._is_open else 503,
+            status_code=status_code,
             media_type="text/event-stream",
             headers={"Cache-Control": "no-store"},
         )
@@ -57,10 +58,13 @@ class EventStreams:
             yield "retry: 1000\n\n"
             while self._is_open:
                 await wait_for_event(wakeup, self._heartbeat_seconds)
-                changes = list(map(asdict, unsent))
+                changes = [asdict(change) for change in unsent]
                 unsent.clear()
                 wakeup.clear()
-                yield f"data: {json.dumps(changes)}\n\n" if changes else ": still here\n\n"
+                if changes:
+                    yield f"data: {json.dumps(changes)}\n\n"
+                else:
+                    yield ": still here\n\n"  # a comment, which keeps the connection open
         finally:
             self._telegram.change_listeners.remove(add)
             self._wakeups.discard(wakeup)

@@ -53,7 +53,9 @@ from storage.store import Store
 
 BOT_ID = 4200000000
 FAKE_MAILBOX_URL = SecretStr("imap://sandbox")
-"""Never contacted. Setting it makes emails invite replies, which the fake inbox takes."""
+"""A mailbox that is never contacted. With one set, emails invite replies to the fake inbox."""
+READY_FILE = "ready"
+"""Written into a demo's folder when seeding has finished; holds "empty" if there is no cluster."""
 
 
 def run_sandbox(settings: Settings, *, empty: bool, fresh: bool) -> int:
@@ -94,25 +96,28 @@ class Sandbox:
 
     def _select_demo(self, language: Language) -> None:
         """Use the settings, data folder and clock of this language. The bot must be stopped."""
-        content, base = load_content(language), self._base_settings
-        names = {
-            name: value
-            for name, value in content.settings.items()
-            if getattr(base, name) == Settings.model_fields[name].default
-        }
-        self._settings = demo_settings(base, language).model_copy(update=names)
+        content = load_content(language)
+        base = self._base_settings
+        overrides = {}
+        for name, value in content.settings.items():
+            is_left_at_default = getattr(base, name) == Settings.model_fields[name].default
+            if is_left_at_default:
+                overrides[name] = value
+        self._settings = demo_settings(base, language).model_copy(update=overrides)
         self._data_dir = self._settings.data_dir
         self._persistence = TelegramPersistence(self._data_dir / "telegram.db", self._telegram)
         self._clock.offset = self._load_clock_offset()
         self._telegram.bot_name = content.bot_name
-        self._demo.language = self._mailboxes.language = language
+        self._mailboxes.language = language
+        self._demo.language = language
         self._demo.notes = demo.account_descriptions(language)
         (base.data_dir / DEMO_LANGUAGE_FILE).write_text(language, encoding="utf-8")
 
     async def serve(self) -> int:
         """Start the server, load or seed the demo, and run until SIGTERM or SIGINT."""
         stop = create_stop_event()
-        streams, bot_api = EventStreams(self._telegram), BotApi(self._telegram)
+        streams = EventStreams(self._telegram)
+        bot_api = BotApi(self._telegram)
         router = HostRouter(
             self._build_chat_app(streams, bot_api),
             self._mailboxes,
@@ -158,8 +163,8 @@ class Sandbox:
         return [STARTING]
 
     def _has_readable_demo(self) -> bool:
-        """Return False if seeding was not finished, or was done with another schema."""
-        is_seeded = (self._data_dir / "ready").exists()
+        """Return whether seeding was finished, and with a schema that this version can open."""
+        is_seeded = (self._data_dir / READY_FILE).exists()
         return is_seeded and not has_unsupported_schema(self._settings.database_path)
 
     async def _start_bot(self) -> None:
@@ -177,7 +182,8 @@ class Sandbox:
         )
         self._bot_task = asyncio.create_task(self._run_bot(self._app))
         self._autosave_task = asyncio.create_task(self._persistence.autosave())
-        self._demo.guide = list_hints(is_empty=(self._data_dir / "ready").read_bytes() == b"empty")
+        is_empty = (self._data_dir / READY_FILE).read_bytes() == b"empty"
+        self._demo.guide = list_hints(is_empty=is_empty)
         self._demo.is_ready = True
         self._telegram.notify_change("people")
 
@@ -188,7 +194,8 @@ class Sandbox:
 
     async def _stop_bot(self) -> None:
         if self._app and self._bot_task:
-            self._demo.is_ready, self._web_routes = False, ()
+            self._demo.is_ready = False
+            self._web_routes = ()
             self._telegram.notify_change("people")
             self._stop.set()
             await self._bot_task
@@ -204,7 +211,7 @@ class Sandbox:
             if language:
                 self._select_demo(language)
             else:
-                (self._data_dir / "ready").unlink(missing_ok=True)
+                (self._data_dir / READY_FILE).unlink(missing_ok=True)
             self._mailboxes.clear()
             await self._start_bot()
 
@@ -215,9 +222,11 @@ class Sandbox:
         self._telegram.clear()
         self._clock.offset = timedelta()
         instant = InstantClock(self._clock.now)
+        # Scripted users would hit the flood limit, so its clock gains a minute at every reading.
+        throttle_seconds = count(step=60)
         app = await self._build_app(
             rate_limiter=RateLimiter(1000, clock=instant.clock, sleep=instant.sleep),
-            throttle_clock=count(step=60).__next__,  # scripted users are faster than people
+            throttle_clock=lambda: next(throttle_seconds),
         )
         app.telegram_sender.charts.paused_until = math.inf  # drawing would slow the first start
         await app.database.disable_fsync()
@@ -230,13 +239,21 @@ class Sandbox:
         await app.close()
         _fsync(self._data_dir / "veche.db")
         self._persistence.save()
-        (self._data_dir / "ready").write_bytes(b"empty" if self._is_empty else b"")
+        marker = b"empty" if self._is_empty else b""
+        (self._data_dir / READY_FILE).write_bytes(marker)
 
     def _save_cluster_settings(self, store: Store) -> None:
-        """Even the empty demo is open, so that the page's hints work in any order."""
-        is_required = load_content(self._demo.language).requires_identifiers
-        settings = replace(store.cluster_settings.get(), requires_identifiers=is_required)
-        store.cluster_settings.save(replace(settings, has_had_organiser=True))
+        """Save the demo's settings, and let everybody sign in.
+
+        A real cluster is closed until an organiser has signed in. Even the empty demo is open, so
+        that the page's hints work in any order.
+        """
+        settings = replace(
+            store.cluster_settings.get(),
+            requires_identifiers=load_content(self._demo.language).requires_identifiers,
+            has_had_organiser=True,
+        )
+        store.cluster_settings.save(settings)
 
     async def _build_app(
         self,
@@ -246,7 +263,8 @@ class Sandbox:
         request = InProcessRequest(self._telegram)
         client = create_client(self._token, api_url="http://sandbox", request=request)
         database = await startup.open_configured_database(self._settings)
-        metrics = None if rate_limiter else self._metrics
+        is_seeding = rate_limiter is not None
+        metrics = None if is_seeding else self._metrics
         app = build_app(
             self._settings,
             client,
@@ -258,22 +276,22 @@ class Sandbox:
             mailer=self._mailboxes,
         )
         now = self._clock.now()
-        await database.transaction(
-            lambda store: startup.ensure_organisers(
-                Context(now, store, app.context), self._settings.organisers
-            )
-        )
+
+        def add_organisers(store: Store) -> None:
+            startup.ensure_organisers(Context(now, store, app.context), self._settings.organisers)
+
+        await database.transaction(add_organisers)
         return app
 
     def _load_clock_offset(self) -> timedelta:
         with suppress(OSError, ValueError):
-            return timedelta(seconds=float((self._data_dir / "clock").read_text(encoding="utf-8")))
+            seconds = float((self._data_dir / "clock").read_text(encoding="utf-8"))
+            return timedelta(seconds=seconds)
         return timedelta()
 
     def _save_clock_offset(self) -> None:
-        (self._data_dir / "clock").write_text(
-            str(self._clock.offset.total_seconds()), encoding="utf-8"
-        )
+        seconds = self._clock.offset.total_seconds()
+        (self._data_dir / "clock").write_text(str(seconds), encoding="utf-8")
 
 
 def _fsync(path: Path) -> None:

@@ -89,8 +89,12 @@ class OriginCheckMiddleware:
             await self.app(scope, receive, send)
             return
         error = _request_error(scope)
-        app = JSONResponse({"error": error[1]}, status_code=error[0]) if error else self.app
-        await app(scope, receive, _with_security_headers(send))
+        if error is None:
+            await self.app(scope, receive, _with_security_headers(send))
+            return
+        status, message = error
+        response = JSONResponse({"error": message}, status_code=status)
+        await response(scope, receive, _with_security_headers(send))
 
 
 def _with_security_headers(send: Send) -> Send:
@@ -112,10 +116,12 @@ def _request_error(scope: Scope) -> tuple[int, str] | None:
         return 421, "the sandbox answers on the loopback address only"
     is_post = scope["method"] not in {"GET", "HEAD"}
     is_control = is_post and scope["path"].startswith(CONTROL_API_PREFIX)
-    if not (is_control or scope["path"].startswith(BOT_API_PREFIXES)):  # these act even on GET
+    is_bot_api = scope["path"].startswith(BOT_API_PREFIXES)  # its methods act even on GET
+    if not (is_control or is_bot_api):
         return None
     # Clients other than browsers send neither header.
-    origin, fetch_site = headers.get("origin"), headers.get("sec-fetch-site", "same-origin")
+    origin = headers.get("origin")
+    fetch_site = headers.get("sec-fetch-site", "same-origin")
     if origin not in {f"http://{hosts[0]}", None} or fetch_site not in {"same-origin", "none"}:
         return 403, "only the sandbox's own page may do this"
     content_type = headers.get("content-type", "").partition(";")[0].strip().lower()

@@ -9,16 +9,23 @@ from bot.sandbox.telegram.models import Json
 
 def format_transcript(history: list[Json], zone: tzinfo) -> str:
     """Format the result of `FakeTelegram.history` with times, senders and buttons."""
-    return "\n".join(line for message in history for line in _message_lines(message, zone)) + "\n"
+    lines = []
+    for message in history:
+        lines += _message_lines(message, zone)
+    return "\n".join(lines) + "\n"
 
 
 def _message_lines(message: Json, zone: tzinfo) -> list[str]:
     sent_at = datetime.fromtimestamp(message["date"], zone).strftime("%Y-%m-%d %H:%M")
     flags = [flag for flag in ("edited", "deleted") if message[flag]]
-    body = " ".join(filter(None, [_attachment_label(message), message["text"]]))
+    body_parts = [_attachment_label(message), message["text"]]
+    body = " ".join(part for part in body_parts if part)
     sender = ", ".join([message["from"]["name"], *flags])
-    rows = ["    " + " ".join(f"[{b['text']}]" for b in row) for row in message["buttons"]]
-    return [f"{sent_at}  {sender}: {body}", *rows]
+    lines = [f"{sent_at}  {sender}: {body}"]
+    for row in message["buttons"]:
+        labels = " ".join(f"[{button['text']}]" for button in row)
+        lines.append(f"    {labels}")
+    return lines
 
 
 def _attachment_label(message: Json) -> str:
@@ -26,4 +33,6 @@ def _attachment_label(message: Json) -> str:
         return f"<document {message['document']['file_name']}>"
     if "contact" in message:
         return f"<contact {message['contact']['phone_number']}>"
-    return "" if message["kind"] == "text" else f"<{message['kind']}>"
+    if message["kind"] == "text":
+        return ""
+    return f"<{message['kind']}>"

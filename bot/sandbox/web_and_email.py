@@ -54,10 +54,11 @@ class FakeMailboxes:
         Links to `public_url` are rewritten to `host`. Emails to anyone outside `demo_addresses`
         appear in every inbox, so a user can try signing in with their own address.
         """
-        emails = [
-            email for to, sent in self._emails.items() if to not in demo_addresses for email in sent
-        ]
-        emails = [*emails, *self._emails[address]]
+        emails = []
+        for recipient, received in self._emails.items():
+            if recipient not in demo_addresses:
+                emails += received
+        emails += self._emails[address]
         labels = load_content(self.language).mailbox
         sections = [
             _render_email(email, public_url, host, labels["reply"]) for email in reversed(emails)
@@ -78,22 +79,21 @@ class FakeMailboxes:
 
 def _render_email(email: OutgoingEmail, public_url: str, host: str, reply_label: str) -> str:
     text = email.text.replace(public_url, f"http://{host}")
-    body = _LINK.sub(
-        lambda link: f'<a href="{link[0]}">{link[0]}</a>', sanitise_html(html.escape(text))
-    )
-    files = ", ".join(html.escape(file.name) for file in email.attachments)
-    can_reply = email.message_id or email.in_reply_to
-    return (
-        f'<section class="card"><h2>{html.escape(email.subject)}</h2>'
-        f'<div class="content">{body}</div>{f"<p>📎 {files}</p>" if files else ""}'
-        f"{_render_reply_form(email, reply_label) if can_reply else ''}</section>"
-    )
+    body = _LINK.sub(r'<a href="\g<0>">\g<0></a>', sanitise_html(html.escape(text)))
+    parts = [f"<h2>{html.escape(email.subject)}</h2>", f'<div class="content">{body}</div>']
+    file_names = ", ".join(html.escape(file.name) for file in email.attachments)
+    if file_names:
+        parts.append(f"<p>📎 {file_names}</p>")
+    if email.message_id or email.in_reply_to:
+        parts.append(_render_reply_form(email, reply_label))
+    return f'<section class="card">{"".join(parts)}</section>'
 
 
 def _render_reply_form(email: OutgoingEmail, label: str) -> str:
-    name, subject = html.escape(email.message_id), html.escape(email.subject)
+    message_id = html.escape(email.message_id)
+    subject = html.escape(email.subject)
     return (
-        f'<form method="post"><input type="hidden" name="message_id" value="{name}">'
+        f'<form method="post"><input type="hidden" name="message_id" value="{message_id}">'
         f'<input type="hidden" name="subject" value="{subject}">'
         f'<textarea name="text" rows="2" required aria-label="{label}"></textarea>'
         f'<button class="primary">{label}</button></form>'
@@ -102,11 +102,13 @@ def _render_reply_form(email: OutgoingEmail, label: str) -> str:
 
 async def _parse_reply_form(request: Request, address: str) -> IncomingEmail:
     form = await request.form()
-    subject, text = (str(form.get(name, "")) for name in ("subject", "text"))
-    references = (str(form.get("message_id", "")),)
-    name = f"<{secrets.token_hex(8)}@sandbox>"
     return IncomingEmail(
-        address, name, subject.removeprefix("Re: "), text, references, is_verified=True
+        address=address,
+        message_id=f"<{secrets.token_hex(8)}@sandbox>",
+        subject=str(form.get("subject", "")).removeprefix("Re: "),
+        text=str(form.get("text", "")),
+        referenced_ids=(str(form.get("message_id", "")),),
+        is_verified=True,
     )
 
 
@@ -137,9 +139,12 @@ class HostRouter:
         self._on_email = on_email
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        host = Headers(scope=scope).get("host", "") if scope["type"] == "http" else ""
-        match = PERSON_HOST.fullmatch(host)
-        app = self._build_person_app(int(match[1]), host) if match else self._chat_app
+        app = self._chat_app
+        if scope["type"] == "http":
+            host = Headers(scope=scope).get("host", "")
+            match = PERSON_HOST.fullmatch(host)
+            if match:
+                app = self._build_person_app(int(match[1]), host)
         await app(scope, receive, send)
 
     def _build_person_app(self, person_id: int, host: str) -> ASGIApp:

@@ -19,11 +19,13 @@ from bot.sandbox.demo.driver import ChatDriver
 SINCE_FIRST_ASSEMBLY = timedelta(days=18)
 SINCE_PREPARATION = timedelta(days=4)
 LEGAL_FORM_DURATION = timedelta(days=24)
-"""From the first assembly, as in the road map template."""
+"""The time from the first assembly to the choice of a legal form, as in the road map template."""
 
 
 @dataclass(frozen=True)
 class DemoDates:
+    """The days on which the demo's meetings are held and its ballot ends."""
+
     first_assembly: date
     working_group: date
     council: date
@@ -57,10 +59,13 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
     `owner_names` are the organisations for the template's roles. One extra milestone is overdue
     when seeding ends.
     """
-    ids = {each.name: each.id for each in request.store.organisations.list_all()}
-    roles = zip(TemplateRole, owner_names, strict=True)
-    answers = {f"template_{role}": str(ids[name]) for role, name in roles}
-    roadmap.apply_template(request, answers | {ASSEMBLY_DATE: dates.first_assembly.isoformat()})
+    organisations = request.store.organisations.list_all()
+    ids_by_name = {organisation.name: organisation.id for organisation in organisations}
+    answers = {}
+    for role, name in zip(TemplateRole, owner_names, strict=True):
+        answers[f"template_{role}"] = str(ids_by_name[name])
+    answers[ASSEMBLY_DATE] = dates.first_assembly.isoformat()
+    roadmap.apply_template(request, answers)
     for item in request.store.action_items.list_milestones():
         if item.is_backdated:
             lifecycle.close(request, item, day=item.due)
@@ -70,7 +75,7 @@ def seed_roadmap(request: Request, owner_names: Sequence[str], dates: DemoDates)
         result=result,
         due=dates.preparation,
         phase=Phase.STRATEGY,
-        organisation_id=ids[owner_names[0]],
+        organisation_id=ids_by_name[owner_names[0]],
     )
     roadmap.create(request, extra)
 

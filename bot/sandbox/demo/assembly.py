@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
+from itertools import cycle, islice
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda.rules import attendance_checksum
@@ -21,69 +22,88 @@ from bot.sandbox.clock import SandboxClock
 from bot.sandbox.demo.activities import DemoDates
 from bot.sandbox.demo.content import DemoContent, DemoItem, DemoMeeting, load_content
 from bot.sandbox.demo.driver import ChatDriver, button_label
+from storage.store import Store
 
 
-def _ids(*numbers: int) -> tuple[str, ...]:
+def _participant_ids(*numbers: int) -> tuple[str, ...]:
+    """Return the ids that participants.json has for these numbers, such as "org-07" for 7."""
     return tuple(f"org-{number:02}" for number in numbers)
 
 
-VOTERS = _ids(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13, 14, 15, 17, 19, 22)
-"""Those who came to the first assembly. The first of them answer everything else."""
-OBSERVERS = _ids(23, 24)
-WORKING_GROUP = _ids(22, 1, 4, 14, 19)
-COUNCIL = _ids(2, 1, 6, 13, 15)
-"""The first on each of these lists takes the chair."""
-CANDIDATES = COUNCIL + _ids(4, 10)
+VOTERS = _participant_ids(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 13, 14, 15, 17, 19, 22)
+"""The voting participants who came to the first assembly.
+
+Each list of votes or answers below is dealt out to them in this order, as far as it goes.
+"""
+OBSERVERS = _participant_ids(23, 24)
+WORKING_GROUP = _participant_ids(22, 1, 4, 14, 19)
+"""The members of the working group. The first one's representative takes the chair."""
+COUNCIL = _participant_ids(2, 1, 6, 13, 15)
+"""The participants who win the council's election. The first one's representative chairs it."""
+CANDIDATES = COUNCIL + _participant_ids(4, 10)
 COUNCIL_MARKS = ((0, 1, 2, 3, 4), (0, 1, 2, 3, 5), (0, 1, 3, 4, 6), (0, 1, 2, 4), (1, 2, 3, 4, 5))
-"""Positions in `CANDIDATES`. The voters take these sets in turn."""
+"""The ballot papers of that election, as positions in `CANDIDATES`. Voters take them in turn."""
 MOTION_VOTES = (FOR,) * 12 + (ABSTAIN,)
 RANKINGS = ("ABC",) * 6 + ("BCA",) * 3 + ("CAB",) * 2 + ("DAB", "BDA")
-LEGAL_FORM_VOTES = ("association",) * 5 + ("ano",) * 3 + ("ooo", "existing_organisation")
-RSVPS = ("coming",) * 9 + ("online",) * 3 + ("not_coming",) * 2
+LEGAL_FORM_VOTES = {
+    "guide-option-association": 5,
+    "guide-option-ano": 3,
+    "guide-option-ooo": 1,
+    "guide-option-existing_organisation": 1,
+}
+"""How many voters choose each legal form, by the locale key of its button."""
+RSVPS = {"rsvp-coming": 9, "rsvp-online": 3, "rsvp-not_coming": 2}
+"""How many give each answer to the second assembly's notice, by the locale key of its button."""
 POLL_ANSWERS = ((0, 1), (1,), (1, 2), (0, 1), (1,), (2,)) + ((1,),) * 6
 """For each user, the positions of the dates that suit them."""
 MEETING_LINK = "https://meet.example.org/assembly"
 XLSX_MIME = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-START, DEADLINE = time(10), time(18)
+MEETING_START = time(10)
+DEADLINE = time(18)
 
 
 @dataclass(frozen=True)
 class AssemblyScript:
-    """What the secretary and the representatives do. Its methods are called in their order."""
+    """Plays the secretary and the representatives. Call the public methods from top to bottom."""
 
     driver: ChatDriver
     clock: SandboxClock
     dates: DemoDates
     secretary: int
     """An organiser's Telegram id."""
-    members: Mapping[str, tuple[int, str]]
-    """{participant id: (its representative's Telegram id, its short name)}."""
+    telegram_ids: Mapping[str, int]
+    """The representatives' Telegram ids by participant id."""
+    short_names: Mapping[str, str]
+    """The organisations' short names by participant id."""
     representatives: Mapping[str, str]
-    """Names by participant id."""
+    """The representatives' names by participant id."""
 
     async def seed_past_meetings(self) -> None:
         """Hold a meeting of each body and an absentee vote, and move the clock past them."""
-        content, dates = self._content, self.dates
+        content = self._content
+        dates = self.dates
         await self._add_body(content.council, ())
-        assembly_id = await self._call(content.first_assembly, dates.first_assembly, VOTERS[0])
-        await self.wait_until(dates.first_assembly, START)
-        await self._hold(assembly_id, content.first_assembly, VOTERS + OBSERVERS)
+        assembly_id = await self._call_meeting(
+            content.first_assembly, dates.first_assembly, VOTERS[0]
+        )
+        await self.wait_until(dates.first_assembly, MEETING_START)
+        await self._hold_meeting(assembly_id, content.first_assembly, VOTERS + OBSERVERS)
 
         await self._add_body(content.working_group, WORKING_GROUP)
-        group_id = await self._call(
+        group_id = await self._call_meeting(
             content.working_group_meeting,
             dates.working_group,
             WORKING_GROUP[0],
             content.working_group,
         )
-        council_id = await self._call(
+        council_id = await self._call_meeting(
             content.council_meeting, dates.council, COUNCIL[0], content.council
         )
         await self._send_absentee_vote()
-        await self.wait_until(dates.working_group, START)
-        await self._hold(group_id, content.working_group_meeting, WORKING_GROUP)
-        await self.wait_until(dates.council, START)
-        await self._hold(council_id, content.council_meeting, COUNCIL)
+        await self.wait_until(dates.working_group, MEETING_START)
+        await self._hold_meeting(group_id, content.working_group_meeting, WORKING_GROUP)
+        await self.wait_until(dates.council, MEETING_START)
+        await self._hold_meeting(council_id, content.council_meeting, COUNCIL)
         await self.wait_until(dates.council, DEADLINE.replace(minute=1))
 
     async def wait_until(self, day: date, at: time) -> None:
@@ -93,19 +113,19 @@ class AssemblyScript:
         await self.driver.settle()
 
     async def call_second_assembly(self) -> None:
-        """Call it with a programme and a draft decision; most participants reply."""
-        content, driver = self._content, self.driver
+        """Call the second assembly with a programme and a draft decision, and collect RSVPs."""
+        content = self._content
         rows = tuple(tuple(line.split(" — ")) for line in content.agenda)
-        title, now = content.programme_title, self.clock.now()
+        title = content.programme_title
+        now = self.clock.now()
         programme = render_xlsx(Table(title, content.programme_header, rows, created_at=now))
         where = f"{content.meeting_place}, {MEETING_LINK}"
         day = self.dates.second_assembly
         await self._fill_meeting_form(content.meeting_title, day, where, content.agenda, VOTERS[0])
         await self._press("label-meeting_files")
-        await driver.sends_file(self.secretary, f"{title}.xlsx", programme, mime=XLSX_MIME)
+        await self.driver.sends_file(self.secretary, f"{title}.xlsx", programme, mime=XLSX_MIME)
         await self._press("form-send-meeting")
-        replies = [button_label(driver, f"rsvp-{answer}") for answer in RSVPS]
-        await driver.all_press(dict(zip(self._users(VOTERS), replies, strict=False)))
+        await self._press_as_voters(RSVPS)
         items = await self._list_items(await self._find_latest_meeting_id())
         await self._open(callbacks.NewMotion(items[2].id))
         await self._say(content.agenda_motion)
@@ -115,31 +135,45 @@ class AssemblyScript:
         await self._open(callbacks.NewLegalFormBallot())
         await self._set_deadline(self.dates.ballot_end)
         await self._press("form-send-proposal")
-        labels = [button_label(self.driver, f"guide-option-{key}") for key in LEGAL_FORM_VOTES]
-        await self.driver.all_press(dict(zip(self._users(VOTERS), labels, strict=False)))
+        await self._press_as_voters(LEGAL_FORM_VOTES)
 
     async def send_date_poll(self) -> None:
         """Send a poll on three working days; the second would reach a quorum."""
-        driver, after = self.driver, self.dates.second_assembly
-        days = [driver.app.context.calendar.add_working_days(after, days) for days in (3, 4, 5)]
+        driver = self.driver
+        calendar = driver.app.context.calendar
+        assembly_day = self.dates.second_assembly
+        days = [calendar.add_working_days(assembly_day, offset) for offset in (3, 4, 5)]
         options = [f"{day:%d.%m.%Y} 11:00" for day in days]
         await self._say("\n".join([f"/poll {self._content.date_poll}", *options]))
-        await self._set_deadline(after, "label-poll_until")
+        await self._set_deadline(assembly_day, "label-poll_until")
         await self._press("form-send-poll")
-        for user_id, positions in zip(self._users(VOTERS), POLL_ANSWERS, strict=False):
+        for user_id, positions in zip(self._user_ids(VOTERS), POLL_ANSWERS, strict=False):
             labels = driver.labels(user_id)
             await driver.presses(user_id, *(labels[position] for position in positions))
+
+    async def _press_as_voters(self, counts_by_key: Mapping[str, int]) -> None:
+        """Have the first voters press the buttons with these locale keys, so many for each."""
+        labels = []
+        for key, count in counts_by_key.items():
+            labels += [button_label(self.driver, key)] * count
+        await self.driver.all_press(dict(zip(self._user_ids(VOTERS), labels, strict=False)))
 
     # Bodies and their meetings
 
     async def _add_body(self, name: str, member_ids: Sequence[str]) -> None:
         await self._open(callbacks.NewBody())
         await self._say(name, *self._names(member_ids))
-        await self._press("form-complete" if member_ids else "pick-none", "label-body_notice_days")
+        if member_ids:
+            await self._press("form-complete")
+        else:
+            await self._press("pick-none")
+        await self._press("label-body_notice_days")
         await self._say("5")
         await self._press("form-send-body")
 
-    async def _call(self, meeting: DemoMeeting, day: date, chair: str, body: str = "") -> int:
+    async def _call_meeting(
+        self, meeting: DemoMeeting, day: date, chair: str, body: str = ""
+    ) -> int:
         """Call a meeting of the body with this name, or of the assembly; return its id."""
         agenda = [f"{item.title} — {item.speaker} — {item.minutes}" for item in meeting.items]
         await self._fill_meeting_form(meeting.title, day, meeting.place, agenda, chair)
@@ -153,11 +187,13 @@ class AssemblyScript:
         self, title: str, day: date, where: str, agenda: Sequence[str], chair: str
     ) -> None:
         await self._open(callbacks.NewMeeting())
-        await self._say(title, f"{day:%d.%m.%Y} {START:%H:%M}", where, "\n".join(agenda))
+        await self._say(title, f"{day:%d.%m.%Y} {MEETING_START:%H:%M}", where, "\n".join(agenda))
         await self._press("label-meeting_chair")
         await self._say(self.representatives[chair])
 
-    async def _hold(self, meeting_id: int, meeting: DemoMeeting, present: Sequence[str]) -> None:
+    async def _hold_meeting(
+        self, meeting_id: int, meeting: DemoMeeting, present: Sequence[str]
+    ) -> None:
         """Go through the agenda and issue the minutes. The first of those present signs them."""
         await self._open(callbacks.TickAttendance(meeting_id))
         await self._say("\n".join(self._names(present)))
@@ -171,13 +207,18 @@ class AssemblyScript:
             self.clock.advance(timedelta(minutes=script.minutes))
         await self._open(callbacks.IssueMinutes(meeting_id))
         await self._press("form-send-minutes_issue")
-        await self.driver.presses_keys(self._users(present)[0], "minutes-sign")
+        await self.driver.presses_keys(self._user_ids(present)[0], "minutes-sign")
 
     async def _take_item(self, item: AgendaItem, script: DemoItem) -> None:
-        notes = {"heard": script.heard, "spoke": "\n".join(script.spoke), "decided": script.decided}
-        for section, text in notes.items():
+        """Type an item's notes, and hold its vote and give its action items if it has any."""
+        notes = {
+            "label-item_heard": script.heard,
+            "label-item_spoke": "\n".join(script.spoke),
+            "label-item_decided": script.decided,
+        }
+        for label_key, text in notes.items():
             if text:
-                await self._say(f"{button_label(self.driver, f'label-item_{section}')}: {text}")
+                await self._say(f"{button_label(self.driver, label_key)}: {text}")
         if script.motion:
             await self._count_hands(item, script)
         if script.election:
@@ -197,13 +238,13 @@ class AssemblyScript:
         ballot = (await self._list_ballots(item.meeting_id))[-1]
         for mark, ids in ((AGAINST, script.against), (ABSTAIN, script.abstaining)):
             for voter in await self._find_organisation_ids(ids):
-                await self._open(callbacks.EnterHand(ballot.id, voter, 1, mark))
+                await self._open(callbacks.EnterHand(ballot.id, voter, is_ticked=1, mark=mark))
         box = await self.driver.app.database.read(lambda store: store.votes.load_box(ballot))
         await self._open(callbacks.EnterOtherHands(ballot.id, attendance_checksum(box.voters), FOR))
         if script.dissent:
-            user_id = self._users(script.against)[0]
+            user_id = self._user_ids(script.against)[0]
             await self.driver.says(user_id, "/menu")
-            await self.driver.all_trigger({user_id: callbacks.AddDissent(ballot.id, 0)})
+            await self.driver.all_trigger({user_id: callbacks.AddDissent(ballot.id, acting_for=0)})
             await self.driver.says(user_id, script.dissent)
 
     async def _elect_council(self, item: AgendaItem, question: str) -> None:
@@ -217,9 +258,12 @@ class AssemblyScript:
         await self._press("label-ballot_procedure", "ballot-procedure-secret")
         await self._press("form-send-ballot", "hall-vote")
         ballot = (await self._list_ballots(item.meeting_id))[-1]
-        keys = [str(each) for each in await self._find_organisation_ids(CANDIDATES)]
-        choices = [choice_from_keys(ballot, (keys[i] for i in marks)) for marks in COUNCIL_MARKS]
-        await self._cast_votes(ballot, (choices[i % len(choices)] for i in range(len(VOTERS))))
+        candidate_ids = await self._find_organisation_ids(CANDIDATES)
+        choices = []
+        for positions in COUNCIL_MARKS:
+            option_keys = [str(candidate_ids[position]) for position in positions]
+            choices.append(choice_from_keys(ballot, option_keys))
+        await self._cast_votes(ballot, islice(cycle(choices), len(VOTERS)))
         await self._open(callbacks.CloseInHall(ballot.id))
 
     # Absentee votes
@@ -247,8 +291,10 @@ class AssemblyScript:
 
     async def _cast_votes(self, ballot: Ballot, choices: Iterable[str]) -> None:
         """Confirm the votes without ticking each option first, which would slow the first start."""
-        votes = [callbacks.CastVote(ballot.id, 0, 0, choice) for choice in choices]
-        await self.driver.all_trigger(dict(zip(self._users(VOTERS), votes, strict=False)))
+        votes = {}
+        for user_id, choice in zip(self._user_ids(VOTERS), choices, strict=False):
+            votes[user_id] = callbacks.CastVote(ballot.id, acting_for=0, version=0, choice=choice)
+        await self.driver.all_trigger(votes)
 
     # The secretary's chat, and what it refers to
 
@@ -265,11 +311,11 @@ class AssemblyScript:
     async def _press(self, *keys: str) -> None:
         await self.driver.presses_keys(self.secretary, *keys)
 
-    def _users(self, participant_ids: Iterable[str]) -> list[int]:
-        return [self.members[each][0] for each in participant_ids]
+    def _user_ids(self, participant_ids: Iterable[str]) -> list[int]:
+        return [self.telegram_ids[participant_id] for participant_id in participant_ids]
 
     def _names(self, participant_ids: Iterable[str]) -> list[str]:
-        return [self.members[each][1] for each in participant_ids]
+        return [self.short_names[participant_id] for participant_id in participant_ids]
 
     async def _find_organisation_ids(self, participant_ids: Iterable[str]) -> list[int]:
         members = await self.driver.app.database.read(
@@ -279,13 +325,14 @@ class AssemblyScript:
         return [ids[name] for name in self._names(participant_ids)]
 
     async def _find_latest_meeting_id(self) -> int:
-        meetings = await self.driver.app.database.read(
-            lambda store: (
-                *store.meetings.list_all(is_remote=False),
-                *store.meetings.list_all(is_remote=True),
-            )
-        )
-        return max(meeting.id for meeting in meetings)
+        """Return the id of the meeting or absentee vote that was created last."""
+
+        def find(store: Store) -> int:
+            meetings = store.meetings.list_all(is_remote=False)
+            absentee_votes = store.meetings.list_all(is_remote=True)
+            return max(meeting.id for meeting in meetings + absentee_votes)
+
+        return await self.driver.app.database.read(find)
 
     async def _list_items(self, meeting_id: int) -> list[AgendaItem]:
         return await self.driver.app.database.read(lambda store: store.agenda.list_for(meeting_id))

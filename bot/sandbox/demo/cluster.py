@@ -11,6 +11,7 @@ from typing import Literal
 
 from bot.features.assembly.models import ASSEMBLY_ID
 from bot.features.groups.services import make_code
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.people.listings.services import add_listing, list_person
 from bot.features.people.models import (
     ListingDetails,
@@ -20,7 +21,7 @@ from bot.features.people.models import (
     PowerOfAttorney,
 )
 from bot.features.people.organisations.services import add_organisation
-from bot.framework.i18n import Language
+from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.lib.address import email_address, telegram_address
 from bot.lib.parsing.phone_and_email import parse_phone
 from bot.sandbox.clock import SandboxClock
@@ -34,19 +35,23 @@ from bot.sandbox.telegram.fake import FakeTelegram
 from storage.store import Store
 
 ORGANISERS = (1001, 1002)
-NEWCOMER, ENGLISH_NEWCOMER = 3001, 3002
+"""The organisers' Telegram ids. The other people below are named by their Telegram ids too."""
+NEWCOMER = 3001
+ENGLISH_NEWCOMER = 3002
 OUTSIDER = 3004
-"""Is in the cluster's group, but has nothing to do with the cluster."""
+"""Somebody who is in the cluster's group, but has nothing to do with the cluster."""
 REPRESENTATIVE_ID_BASE = 2000
+"""Added to a participant's number to give the Telegram id of its representative."""
 MILESTONE_OWNERS = ("org-01", "org-23", "org-25")
 EMAIL_ONLY_PARTICIPANT = "org-26"
-"""Its representative is listed by email and has never signed in."""
-CONTACT, CONTACT_ORGANISATION = 3003, "org-02"
+"""The participant whose representative is listed by email and has never signed in."""
+CONTACT = 3003
+CONTACT_ORGANISATION = "org-02"
 BEFORE_FIRST_ASSEMBLY = timedelta(days=15)
-"""When the participants are listed and invited to it."""
+"""How long before the first assembly the participants are listed and invited to it."""
 POWER_OF_ATTORNEY_DURATION = timedelta(days=200)
 GROUP_MESSAGES = 4
-"""What the bot sends to the newly connected group: its answer and three cards."""
+"""How many messages the bot sends to the newly connected group: its answer and three cards."""
 
 
 @dataclass(frozen=True)
@@ -74,7 +79,7 @@ class DemoParticipant:
     """A participant, an applicant, or somebody who has left an application unfinished."""
     voting: bool
     power_number: str = ""
-    """Of the power of attorney; empty, like its ISO dates, for the head of the organisation."""
+    """The power of attorney's number. It and its ISO dates are empty for an organisation's head."""
     power_date: str = ""
     power_until: str = ""
 
@@ -90,10 +95,12 @@ class DemoParticipant:
 
     @property
     def details(self) -> OrganisationDetails:
-        values = {
-            field.name: getattr(self, field.name, None) for field in fields(OrganisationDetails)
-        }
-        return OrganisationDetails(**{key: value for key, value in values.items() if value})
+        values = {}
+        for field in fields(OrganisationDetails):
+            value = getattr(self, field.name, None)
+            if value:
+                values[field.name] = value
+        return OrganisationDetails(**values)
 
 
 def load_participants(language: Language = Language.RU) -> list[DemoParticipant]:
@@ -111,9 +118,12 @@ def representative_emails() -> dict[int, str]:
 
 def create_accounts(driver: ChatDriver) -> None:
     """Create the demo's Telegram accounts and group chat; nobody starts the bot yet."""
-    content, participants = load_content(driver.language), load_participants(driver.language)
-    for user_id, account in (content.accounts | {p.person: p for p in participants}).items():
-        first, last = account.name.split()
+    content = load_content(driver.language)
+    names = {user_id: account.name for user_id, account in content.accounts.items()}
+    for participant in load_participants(driver.language):
+        names[participant.person] = participant.name
+    for user_id, name in names.items():
+        first, last = name.split()
         language = Language.EN if user_id == ENGLISH_NEWCOMER else driver.language
         driver.telegram.add_person(first, last_name=last, language_code=language, person_id=user_id)
     everybody = list(driver.telegram.data.people)
@@ -122,7 +132,8 @@ def create_accounts(driver: ChatDriver) -> None:
 
 def find_group(telegram: FakeTelegram) -> int:
     """Return the chat id of the demo's group, which the first organiser owns."""
-    return next(chat.id for chat in telegram.data.chats.values() if chat.kind != "private")
+    groups = [chat for chat in telegram.data.chats.values() if chat.kind != "private"]
+    return groups[0].id
 
 
 async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
@@ -130,24 +141,36 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
 
     The clock is set back first and restored at the end.
     """
-    offset, now = clock.offset, clock.now().astimezone(driver.app.context.zone)
+    original_offset = clock.offset
+    now = clock.now().astimezone(driver.app.context.zone)
     dates = activities.plan_dates(now.date(), driver.app.context.calendar)
-    participants = load_participants(driver.language)
-    listed = [p for p in participants if p.status == "listed"]
-    in_telegram = [p for p in listed if p.id != EMAIL_ONLY_PARTICIPANT]
-    others = [p for p in participants if p.status != "listed"]
+    everybody = load_participants(driver.language)
+    listed = [participant for participant in everybody if participant.status == "listed"]
+    applicants = [participant for participant in everybody if participant.status != "listed"]
+    in_telegram = [member for member in listed if member.id != EMAIL_ONLY_PARTICIPANT]
+
     listing_day = dates.first_assembly - BEFORE_FIRST_ASSEMBLY
     clock.offset -= now - datetime.combine(listing_day, time(10), now.tzinfo)
     driver.app.context.availability.up_since = clock.now()  # or the past would count as an outage
-    for user_id in (*ORGANISERS, *(p.person for p in in_telegram), CONTACT):
+    member_user_ids = [member.person for member in in_telegram] + [CONTACT]
+    for user_id in (*ORGANISERS, *member_user_ids):
         await start_and_consent(driver, user_id)
     await driver.app.database.transaction(partial(_list_participants, driver, listed))
-    await driver.all_say(dict.fromkeys((*(p.person for p in in_telegram), CONTACT), "/menu"))
-    members = {p.id: (p.person, p.short_name) for p in in_telegram}
-    names = {p.id: p.name for p in in_telegram}
-    assembly = AssemblyScript(driver, clock, dates, ORGANISERS[0], members, names)
+    await driver.all_say(dict.fromkeys(member_user_ids, "/menu"))
+
+    assembly = AssemblyScript(
+        driver,
+        clock,
+        dates,
+        secretary=ORGANISERS[0],
+        telegram_ids={member.id: member.person for member in in_telegram},
+        short_names={member.id: member.short_name for member in in_telegram},
+        representatives={member.id: member.name for member in in_telegram},
+    )
     await assembly.seed_past_meetings()
+
     await assembly.wait_until(dates.preparation, time(10))
+    members = {member.id: (member.person, member.short_name) for member in in_telegram}
     await seed_links(driver, members)
     await seed_projects(driver, ORGANISERS[0], members, year=now.year)
     await _seed_activities(driver, in_telegram, clock, dates)
@@ -155,26 +178,35 @@ async def seed_cluster(driver: ChatDriver, clock: SandboxClock) -> None:
     await assembly.open_legal_form_ballot()
     await assembly.send_date_poll()
     await _connect_group(driver, clock, in_telegram[0].person)
-    clock.offset = offset - timedelta(days=1)
+
+    clock.offset = original_offset - timedelta(days=1)
+    await _seed_last_day(driver, clock, applicants)
+    clock.offset = original_offset
+    await driver.settle()  # or what fell due this morning would be reported as late
+
+
+async def _seed_last_day(
+    driver: ChatDriver, clock: SandboxClock, applicants: list[DemoParticipant]
+) -> None:
+    """Deliver what is due and mark all chats as read; then let the applicants apply."""
     await driver.settle()
     clock.advance(timedelta(minutes=1))
     await driver.settle()
     for user_id in driver.telegram.data.people:
         driver.telegram.mark_read(user_id)
         driver.telegram.mark_read(user_id, find_group(driver.telegram))
-    for participant in others:
-        await start_and_consent(driver, participant.person)
-        user_id, submit = participant.person, participant.status == "applied"
-        await apply_for(driver, participant, user_id=user_id, submit=submit)
+    for applicant in applicants:
+        user_id = applicant.person
+        await start_and_consent(driver, user_id)
+        await apply_for(driver, applicant, user_id=user_id, submit=applicant.status == "applied")
         driver.telegram.mark_read(user_id)
         clock.advance(timedelta(hours=5))
-    clock.offset = offset
-    await driver.settle()  # or what fell due this morning would be reported as late
 
 
 def _list_participants(driver: ChatDriver, listed: list[DemoParticipant], store: Store) -> None:
     """Add the participants as the first organiser. Most people have both Telegram and email."""
-    request, now = driver.request_of(store, ORGANISERS[0]), driver.telegram.now()
+    request = driver.request_of(store, ORGANISERS[0])
+    now = driver.telegram.now()
     for participant in listed:
         status = OrganisationStatus.VOTES if participant.voting else OrganisationStatus.OBSERVES
         organisation_id = add_organisation(request, participant.details, status)
@@ -203,15 +235,16 @@ async def _seed_activities(
     clock: SandboxClock,
     dates: activities.DemoDates,
 ) -> None:
+    """Seed the road map, the strategy's review, an announcement and a reply to it."""
     organiser_id = ORGANISERS[1]
     today = clock.now().astimezone(driver.app.context.zone)
     user_ids = [participant.person for participant in in_telegram]
-    owners = [p.short_name for p in in_telegram if p.id in MILESTONE_OWNERS]
-    await driver.app.database.transaction(
-        lambda store: activities.seed_roadmap(
-            driver.request_of(store, ORGANISERS[0]), owners, dates
-        )
-    )
+    owners = [member.short_name for member in in_telegram if member.id in MILESTONE_OWNERS]
+
+    def seed_roadmap(store: Store) -> None:
+        activities.seed_roadmap(driver.request_of(store, ORGANISERS[0]), owners, dates)
+
+    await driver.app.database.transaction(seed_roadmap)
     await seed_strategy(driver, organiser_id, user_ids[1:], today=today.date())
     await activities.seed_announcement(driver, organiser_id)
     await driver.settle()
@@ -220,7 +253,8 @@ async def _seed_activities(
 
 async def _connect_group(driver: ChatDriver, clock: SandboxClock, member_id: int) -> None:
     """Connect the group after a member's question there; the bot posts the current cards."""
-    telegram, chat_id = driver.telegram, find_group(driver.telegram)
+    telegram = driver.telegram
+    chat_id = find_group(telegram)
     question, answer = load_content(driver.language).group_talk
     telegram.say(member_id, question, chat_id=chat_id)
     telegram.say(ORGANISERS[0], answer, chat_id=chat_id)
@@ -240,10 +274,12 @@ async def start_and_consent(
     """Send /start, then choose the language and give consent if the bot offers to."""
     language = language or driver.language
     await driver.starts(user_id)
-    if button_label(driver, f"language-{language}") in driver.labels(user_id):
-        await driver.presses_keys(user_id, f"language-{language}")
-    if button_label(driver, "consent-agree", language) in driver.labels(user_id):
-        await driver.presses(user_id, button_label(driver, "consent-agree", language))
+    language_label = button_label(driver, LANGUAGE_LABELS[language].key)
+    if language_label in driver.labels(user_id):
+        await driver.presses(user_id, language_label)
+    consent_label = button_label(driver, "consent-agree", language)
+    if consent_label in driver.labels(user_id):
+        await driver.presses(user_id, consent_label)
 
 
 async def apply_for(
@@ -255,7 +291,7 @@ async def apply_for(
     """
     await driver.presses_keys(user_id, "menu-apply")
     await driver.says(user_id, requisites_text(participant, driver.language))
-    await driver.presses_keys(user_id, f"cluster-role-{participant.cluster_role}")
+    await driver.presses_keys(user_id, CLUSTER_ROLE_LABELS[participant.cluster_role].key)
     if submit:
         await driver.says(user_id, f"{participant.name}, {participant.position}")
         await driver.says(user_id, participant.phone)
@@ -265,12 +301,18 @@ async def apply_for(
 def requisites_text(participant: DemoParticipant, language: Language = Language.RU) -> str:
     """Return the organisation's legal details as "label: value" lines."""
     labels = load_content(language).requisite_labels
-    lines = {label: getattr(participant, field) for field, label in labels.items()}
-    return "\n".join(f"{label}: {value}" for label, value in lines.items() if value)
+    lines = []
+    for field, label in labels.items():
+        value = getattr(participant, field)
+        if value:
+            lines.append(f"{label}: {value}")
+    return "\n".join(lines)
 
 
 def account_descriptions(language: Language) -> dict[int, str]:
     """Return a one-line description of each demo account by user id."""
     accounts = load_content(language).accounts
     descriptions = {user_id: account.description for user_id, account in accounts.items()}
-    return descriptions | {p.person: p.short_name for p in load_participants(language)}
+    for participant in load_participants(language):
+        descriptions[participant.person] = participant.short_name
+    return descriptions

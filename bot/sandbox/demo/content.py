@@ -38,11 +38,11 @@ class DemoItem(BaseModel):
     election: str = ""
     """The wording of the council's election."""
     motion: str = ""
-    """Is decided by a show of hands."""
+    """The wording of a motion that is decided by a show of hands."""
     against: list[str] = []
     abstaining: list[str] = []
     dissent: str = ""
-    """Of the first organisation that was against."""
+    """The dissent of the first organisation that was against."""
     actions: dict[str, str] = {}
     """The texts of action items by assignee."""
 

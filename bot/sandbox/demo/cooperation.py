@@ -28,11 +28,11 @@ DATA_YEAR = 2016
 MILESTONE_INTERVAL = timedelta(weeks=13)
 
 Members = Mapping[str, tuple[int, str]]
-"""Id in participants.json -> (its representative's Telegram id, its short name)."""
+"""The (representative's Telegram id, short name) of demo_link participant, by its id."""
 
 
 class DemoLink(BaseModel):
-    """The sides are ids from participants.json."""
+    """An entry of links.json. Its supplier and customer are ids from participants.json."""
 
     supplier: str
     customer: str
@@ -44,15 +44,18 @@ class DemoLink(BaseModel):
 class DemoLinks(BaseModel):
     links: list[DemoLink]
     shares: dict[str, int]
-    """Per cent, by participant id."""
+    """The `cluster_share` that participants declare, in per cent, by participant id."""
 
 
 def load_links() -> DemoLinks:
     return DemoLinks.model_validate_json(Path(__file__).with_name("links.json").read_bytes())
 
 
-def _act_as(driver: ChatDriver, store: Store, user_id: int) -> tuple[Request, int]:
-    """Return a request of a representative, and the id of their organisation."""
+def _act_as(
+    driver: ChatDriver, store: Store, members: Members, participant_id: str
+) -> tuple[Request, int]:
+    """Return a request of a participant's representative, and the id of their organisation."""
+    user_id, _short_name = members[participant_id]
     request = driver.request_of(store, user_id)
     return request, request.list_acting_ids()[0]
 
@@ -62,25 +65,26 @@ async def seed_links(driver: ChatDriver, members: Members) -> None:
     data = load_links()
 
     def seed(store: Store) -> None:
-        for each in data.links:
-            supplier, supplier_id = _act_as(driver, store, members[each.supplier][0])
-            customer, customer_id = _act_as(driver, store, members[each.customer][0])
+        for demo_link in data.links:
+            supplier, supplier_id = _act_as(driver, store, members, demo_link.supplier)
+            customer, customer_id = _act_as(driver, store, members, demo_link.customer)
             stated = Link(
                 supplier_id=supplier_id,
                 customer_id=customer_id,
-                kind=each.kind,
-                subject=each.subject[driver.language],
-                is_active=each.is_active,
+                kind=demo_link.kind,
+                subject=demo_link.subject[driver.language],
+                is_active=demo_link.is_active,
             )
             link = LINK.get(supplier, services.add_link(supplier, stated))
             created(supplier, LINK, link.id)
             acting_for = ActingFor(customer_id, link.customer_name, is_entered=False)
             services.answer_link(customer, link, acting_for, LinkState.CONFIRMED)
         for participant_id, share in data.shares.items():
-            request, organisation_id = _act_as(driver, store, members[participant_id][0])
+            request, organisation_id = _act_as(driver, store, members, participant_id)
             old = store.organisations.get(organisation_id)
-            people = store.listings.list_for(organisation_id)
-            contact = ", ".join(filter(None, (people[0].name, people[0].email)))
+            representative = store.listings.list_for(organisation_id)[0]
+            contact_parts = [representative.name, representative.email]
+            contact = ", ".join(part for part in contact_parts if part)
             details = replace(old.details, cluster_share=str(share), partner_contact=contact)
             update_details(request, old, details)
 
@@ -94,32 +98,39 @@ async def seed_projects(
     """Have the leads create the projects, dated around `year`, and the organiser add milestones."""
     rows = json.loads(Path(__file__).with_name("projects.json").read_text(encoding="utf-8"))
 
-    def moved(iso_date: str) -> date:
+    def shift_date(iso_date: str) -> date:
         day = date.fromisoformat(iso_date)
         return day.replace(year=day.year + year - DATA_YEAR)
 
     def seed(store: Store) -> None:
         for row in rows:
             texts = row["texts"][driver.language]
-            user_ids, names = zip(*(members[each] for each in row["participants"]), strict=True)
-            (lead, lead_id), *others = (_act_as(driver, store, each) for each in user_ids)
+            lead, lead_id = _act_as(driver, store, members, row["participants"][0])
+            ticked = {}
+            for participant_id in row["participants"][1:]:
+                _request, organisation_id = _act_as(driver, store, members, participant_id)
+                ticked[organisation_id] = ""  # only the ids are stored, not the names
+            role_lines = []
+            for participant_id, role in zip(row["participants"], texts["roles"], strict=True):
+                _user_id, short_name = members[participant_id]
+                role_lines.append(f"{short_name} — {role}")
             project = Project(
                 title=texts["title"],
                 goal=texts["goal"],
                 lead_id=lead_id,
-                ticked={organisation_id: "" for _, organisation_id in others},
-                roles="\n".join(map(" — ".join, zip(names, texts["roles"], strict=True))),
+                ticked=ticked,
+                roles="\n".join(role_lines),
                 stage=Stage(row["stage"]),
                 budget=texts["budget"],
-                starts_on=moved(row["start"]),
-                ends_on=moved(row["end"]),
+                starts_on=shift_date(row["start"]),
+                ends_on=shift_date(row["end"]),
                 result=texts["result"],
                 needs="\n".join(texts["needs"]) or None,
             )
             project_id = lead.store.projects.add(project)
             created(lead, PROJECT, project_id)
             for number, text in enumerate(texts.get("milestones", ()), 1):
-                due = max(lead.today, moved(row["start"])) + number * MILESTONE_INTERVAL
+                due = max(lead.today, shift_date(row["start"])) + number * MILESTONE_INTERVAL
                 milestone = ActionItem(
                     text=text, due=due, organisation_id=lead_id, project_id=project_id
                 )

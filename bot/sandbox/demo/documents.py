@@ -43,5 +43,6 @@ def _build_document(driver: ChatDriver, strategy: DemoStrategy, today: date) -> 
         blocks += [paragraph(heading, style=Style.SECTION), paragraph(text)]
     header, *rows = strategy.targets
     blocks.append(table([Column(name, 1) for name in header], rows))
-    author, language = driver.app.context.cluster_name, button_label(driver, "doc-language")
+    author = driver.app.context.cluster_name
+    language = button_label(driver, "doc-language")
     return Document(tuple(blocks), strategy.title, author, language, today)

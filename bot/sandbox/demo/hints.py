@@ -49,14 +49,19 @@ def open_hint(telegram: FakeTelegram, hint: Hint) -> int:
         return hint.person
     person = telegram.get_person(hint.person)
     if person.id == NEWCOMER and person.started:
-        number = sum(other.name.startswith(person.name) for other in telegram.data.people.values())
+        everybody = telegram.data.people.values()
+        namesakes = [other for other in everybody if other.name.startswith(person.name)]
         person = telegram.add_person(
-            person.name, last_name=str(number + 1), language_code=person.language_code
+            person.name, last_name=str(len(namesakes) + 1), language_code=person.language_code
         )
-    consent = f"{GiveConsent.TAG}:{person.language_code}:"  # only shows the menu if repeated
-    needs_consent = not person.started or not hint.button
+    presses = []
+    if not person.started or not hint.button:
+        # For somebody who has consented already, this button only shows the menu.
+        presses.append(f"{GiveConsent.TAG}:{person.language_code}:")
+    if hint.button:
+        presses.append(hint.button)
     telegram.open_chat(person.id)
-    for data in filter(None, (consent if needs_consent else None, hint.button)):
+    for data in presses:
         # The bot cannot edit a message that does not exist, so it sends a new one.
         telegram.press(person.id, telegram.next_id("message"), data)
     return person.id
