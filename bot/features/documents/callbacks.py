@@ -71,6 +71,8 @@ class NewComment(Callback, tag="comn"):
 
 
 class AnswerComment(Callback, tag="coma"):
+    """Answer with a conclusion that needs no explanation."""
+
     comment_id: int
     version: int
     """The comment's revision when it was shown."""

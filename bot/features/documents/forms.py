@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Form, ParseContext, Tell, Widget
+from bot.framework.forms.engine import Answers, Form, ParseContext, Tell, Widget
 from bot.lib.parsing.text import line_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
@@ -16,10 +16,16 @@ MAX_COMMENT_CHARS = 3800
 MAX_EXPLANATION_CHARS = 1000
 MAX_REVIEW_DURATION = timedelta(days=184)
 
-TITLE, FIRST_FILE, DRAFTER = "document_title", "document_file", "document_drafter"
-FILE, NOTE, SEND = "version_file", "version_note", "version_send"
-DUE, REVIEW_NOTE = "review_due", "review_note"
-TEXT, FILES = "comment_text", "comment_files"
+TITLE = "document_title"
+FIRST_FILE = "document_file"
+DRAFTER = "document_drafter"
+FILE = "version_file"
+NOTE = "version_note"
+SEND = "version_send"
+DUE = "review_due"
+REVIEW_NOTE = "review_note"
+TEXT = "comment_text"
+FILES = "comment_files"
 EXPLANATION = "comment_explanation"
 
 DOCUMENT_FORM = Form(
@@ -30,7 +36,7 @@ DOCUMENT_FORM = Form(
         questions.pick_organisation(DRAFTER, optional=True, tell=Tell.NEVER),
     ),
 )
-"""Its file becomes version 1. It may be left for the drafter to upload."""
+"""The form of a document. Its file becomes version 1, and may be left for the drafter to upload."""
 
 _parse_note = paragraph_parser(MAX_NOTE_CHARS)
 
@@ -46,7 +52,8 @@ VERSION_FORM = Form(
 
 def _parse_due(text: str, context: ParseContext) -> str:
     due = questions.parse_future_date_answer(text, context)
-    if date.fromisoformat(due) > (latest := context.today + MAX_REVIEW_DURATION):
+    latest = context.today + MAX_REVIEW_DURATION
+    if date.fromisoformat(due) > latest:
         raise Refusal("review-too-long", latest=latest)
     return due
 
@@ -78,3 +85,9 @@ EXPLANATION_FORM = Form(
         ),
     ),
 )
+
+
+def read_drafter_id(answers: Answers) -> int | None:
+    """Return the organisation that drafts a document, or None if the staff do."""
+    answer = answers.get(DRAFTER)
+    return int(answer) if answer else None

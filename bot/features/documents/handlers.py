@@ -10,7 +10,13 @@ from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.callbacks import ShowBallot, ShowBallotSubject
 from bot.features.assembly.models import Ballot, BallotSubjectKind
 from bot.features.documents import callbacks, forms, policies, services, views
-from bot.features.documents.models import Document, DocumentVersion, VersionStatus
+from bot.features.documents.models import (
+    Document,
+    DocumentVersion,
+    Review,
+    VersionChanges,
+    VersionStatus,
+)
 from bot.features.documents.review import handlers as review_handlers
 from bot.features.documents.review import services as reviews
 from bot.features.documents.word.rules import Readability
@@ -36,22 +42,52 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.records.files import file_table
 from bot.framework.records.models import Audience
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 UPLOADED = MessageKind("version uploaded")
-_UNREADABLE = set(Readability) - {Readability.READ, Readability.OTHER_FORMAT}
+_UNREADABLE_WARNINGS = {
+    Readability.ENCRYPTED: Text("version-unreadable-encrypted"),
+    Readability.DAMAGED: Text("version-unreadable-damaged"),
+    Readability.TOO_LARGE: Text("version-unreadable-too_large"),
+    Readability.MISSING: Text("version-unreadable-missing"),
+}
 
 
 def _list_editable(request: Request, version: DocumentVersion) -> Collection[str]:
-    keys = (
-        [forms.NOTE]
-        if services.is_version_relied_on(request, version)
-        else [forms.NOTE, forms.FILE]
-    )
-    return [*keys, forms.SEND] if request.actor.is_organiser else keys
+    keys = [forms.NOTE]
+    if not services.is_version_relied_on(request, version):
+        keys.append(forms.FILE)
+    if request.actor.is_organiser:
+        keys.append(forms.SEND)
+    return keys
+
+
+def _document_to_answers(document: Document) -> Answers:
+    return {forms.TITLE: document.title, forms.DRAFTER: str(document.drafter_id or "")}
+
+
+def _version_to_answers(version: DocumentVersion) -> Answers:
+    send = YES if version.is_sent else NO
+    return {forms.FILE: version.file, forms.NOTE: version.note, forms.SEND: send}
+
+
+def _document_audience(_context: Context, document: Document) -> Audience:
+    if document.drafter_id is None:
+        return Audience([])
+    return Audience([document.drafter_id])
+
+
+def _find_review_of_document(context: Context, document: Document) -> Review | None:
+    return reviews.find_latest(context, document.id)
+
+
+def _find_review_of_version(context: Context, version: DocumentVersion) -> Review | None:
+    """Return the version's own review or, failing that, the latest review of its document."""
+    review = reviews.find_for_version(context, version)
+    return review or reviews.find_latest(context, version.document_id)
 
 
 DOCUMENT = RecordType[Document](
@@ -64,10 +100,7 @@ DOCUMENT = RecordType[Document](
     editing=Editing(
         permission=Permission.MANAGE,
         form=forms.DOCUMENT_FORM,
-        to_answers=lambda document: {
-            forms.TITLE: document.title,
-            forms.DRAFTER: str(document.drafter_id or ""),
-        },
+        to_answers=_document_to_answers,
         save=services.save_document,
     ),
     removal=Removal(
@@ -77,12 +110,10 @@ DOCUMENT = RecordType[Document](
         is_permanent=services.is_document_permanent,
     ),
     messages=Messages(
-        audience=lambda _context, document: Audience([*filter(None, [document.drafter_id])]),
+        audience=_document_audience,
         notice=views.drafter_notice,
     ),
-    responding=Responding(
-        filing=reviews.filing(lambda context, document: reviews.find_latest(context, document.id))
-    ),
+    responding=Responding(filing=reviews.filing(_find_review_of_document)),
 )
 
 VERSION = RecordType[DocumentVersion](
@@ -96,11 +127,7 @@ VERSION = RecordType[DocumentVersion](
     editing=Editing(
         permission=Permission.REPRESENT,
         form=forms.VERSION_FORM,
-        to_answers=lambda version: {
-            forms.FILE: version.file,
-            forms.NOTE: version.note,
-            forms.SEND: YES if version.is_sent else NO,
-        },
+        to_answers=_version_to_answers,
         editable=_list_editable,
         save=services.save_version,
     ),
@@ -111,14 +138,7 @@ VERSION = RecordType[DocumentVersion](
         is_permanent=services.is_version_permanent,
     ),
     messages=Messages(audience=services.version_audience, notice=views.version_notice),
-    responding=Responding(
-        filing=reviews.filing(
-            lambda context, version: (
-                reviews.find(context, version.review_id or 0)
-                or reviews.find_latest(context, version.document_id)
-            )
-        )
-    ),
+    responding=Responding(filing=reviews.filing(_find_review_of_version)),
     files=lambda version: version.file.split(),
     downloads={"changes": services.changes_file},
 )
@@ -130,68 +150,72 @@ routes = Routes(Permission.READ, section=callbacks.ShowDocuments)
     callbacks.ShowDocuments, path="/documents", menu=("menu-documents", 7), command="documents"
 )
 def show_documents(request: Request) -> Screen:
+    """List the documents of which the user may read a version, and those that they draft."""
     is_staff = request.actor.is_organiser
-    own_ids = request.list_acting_ids()
-    versions = defaultdict(list)
+    acting_ids = request.list_acting_ids()
+    readable_versions = defaultdict(list)
     for version in request.store.documents.list_all_versions():
-        if version.is_public or is_staff or version.drafter_id in own_ids:
-            versions[version.document_id].append(version)
-    visible = [
-        document
-        for document in request.store.documents.list_all()
-        if versions[document.id] or is_staff or document.drafter_id in own_ids
-    ]
+        if version.is_public or is_staff or version.drafter_id in acting_ids:
+            readable_versions[version.document_id].append(version)
+    documents = []
+    for document in request.store.documents.list_all():
+        if readable_versions[document.id] or is_staff or document.drafter_id in acting_ids:
+            documents.append(document)
 
     def to_row(document: Document) -> Row:
-        cells = views.document_status(document, versions[document.id]), views.drafter_name(document)
+        status = views.document_status(document, readable_versions[document.id])
+        cells = (status, views.drafter_name(document))
         return Row(document.title, cells, callbacks.ShowDocument(document.id))
 
-    columns = (f"label-{forms.TITLE}", "document-status", f"label-{forms.DRAFTER}")
-    new = Button(Text("document-new"), callbacks.NewDocument()).as_primary()
-    return screen(
-        Heading(Text("menu-documents")),
-        Table(visible, to_row, columns) if visible else Text("documents-none"),
-        buttons=[new if is_staff else None, menu_button()],
-        source=callbacks.ShowDocuments(),
-    )
+    blocks: list[Block] = [Heading(Text("menu-documents"))]
+    if documents:
+        columns = ("label-document_title", "document-status", "label-document_drafter")
+        blocks.append(Table(documents, to_row, columns))
+    else:
+        blocks.append(Text("documents-none"))
+    buttons = []
+    if is_staff:
+        buttons.append(Button(Text("document-new"), callbacks.NewDocument()).as_primary())
+    buttons.append(menu_button())
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowDocuments())
 
 
 @routes.page(callbacks.ShowDocument, path="/documents/{}", allows_email_link=True)
 def show_document(request: Request, document: Document) -> Screen:
-    """The file on the card is the text in force or, failing that, the latest."""
+    """Show a document with its versions, and the file in force or, failing that, the latest."""
     is_drafter = policies.is_drafter(request, document.drafter_id)
-    versions = [
-        version
-        for version in request.store.documents.list_versions(document.id)
-        if version.is_public or is_drafter
-    ]
+    all_versions = request.store.documents.list_versions(document.id)
+    versions = [version for version in all_versions if version.is_public or is_drafter]
     uncancelled = [version for version in versions if not version.cancel_reason]
-    current = [
-        version for version in uncancelled if version.status is VersionStatus.IN_FORCE
-    ] or uncancelled
-    review = reviews.find_latest(request, document.id)
-    upload = Button(Text("version-new"), callbacks.NewVersion(document.id))
-    steps = _next_steps(request, uncancelled[0]) if uncancelled else []
+
     facts = {
         "document-status": views.document_status(document, versions),
-        f"label-{forms.DRAFTER}": views.drafter_name(document),
+        "label-document_drafter": views.drafter_name(document),
     }
-    columns = ("record-name-document_version", "document-status", f"label-{forms.NOTE}")
-    return card(
-        request,
-        document,
-        views.cancellation(document.cancel_reason),
-        Facts(facts),
-        file_table(request, current[0]) if current else None,
-        Table(versions, views.version_row, columns, min_chat_rows=2),
-        buttons=[
-            _review_button(review.id) if review else None,
-            *steps[:1],
-            upload if is_drafter and not document.cancel_reason else None,
-            *steps[1:],
-        ],
-        has_progress=False,
-    )
+    blocks: list[Block | None] = [views.cancellation(document.cancel_reason), Facts(facts)]
+    if uncancelled:
+        blocks.append(file_table(request, _choose_current(uncancelled)))
+    columns = ("record-name-document_version", "document-status", "label-version_note")
+    blocks.append(Table(versions, views.version_row, columns, min_chat_rows=2))
+
+    buttons = []
+    review = reviews.find_latest(request, document.id)
+    if review is not None:
+        buttons.append(_review_button(review.id))
+    steps = _next_steps(request, uncancelled[0]) if uncancelled else []
+    buttons += steps[:1]  # the likeliest step comes before "New version", and the others after it
+    if is_drafter and not document.cancel_reason:
+        buttons.append(Button(Text("version-new"), callbacks.NewVersion(document.id)))
+    buttons += steps[1:]
+    return card(request, document, *blocks, buttons=buttons, has_progress=False)
+
+
+def _choose_current(versions: list[DocumentVersion]) -> DocumentVersion:
+    """Return the version in force or, failing that, the first, which is the newest."""
+    for version in versions:
+        if version.status is VersionStatus.IN_FORCE:
+            return version
+    return versions[0]
 
 
 def _review_button(review_id: int) -> Button:
@@ -202,20 +226,21 @@ def _next_steps(request: Request, version: DocumentVersion) -> list[Button]:
     """Return what staff can do next with a version."""
     if not request.actor.is_organiser or version.cancel_reason:
         return []
-    is_free = services.find_obstacle(request, version) is None
-    steps = {
-        "review-new": is_free and not version.review_id and callbacks.NewReview(version.id),
-        "version-to-ballot": is_free and callbacks.PutVersionToBallot(version.id),
-        "version-publish": not version.is_sent and callbacks.PublishVersion(version.id),
-    }
-    return [Button(Text(label), callback) for label, callback in steps.items() if callback]
+    buttons = []
+    if services.find_obstacle(request, version) is None:
+        if version.review_id is None:
+            buttons.append(Button(Text("review-new"), callbacks.NewReview(version.id)))
+        buttons.append(Button(Text("version-to-ballot"), callbacks.PutVersionToBallot(version.id)))
+    if not version.is_sent:
+        buttons.append(Button(Text("version-publish"), callbacks.PublishVersion(version.id)))
+    return buttons
 
 
 @routes.form(
     callbacks.NewDocument, forms.DOCUMENT_FORM, permission=Permission.MANAGE, refresh=show_documents
 )
 def submit_document(request: Request, answers: Answers) -> Screen:
-    drafter_id = int(answers.get(forms.DRAFTER) or 0) or None
+    drafter_id = forms.read_drafter_id(answers)
     document_id = request.store.documents.add(answers[forms.TITLE], drafter_id)
     if file := answers[forms.FIRST_FILE]:
         version_id = request.store.documents.add_version(
@@ -228,43 +253,51 @@ def submit_document(request: Request, answers: Answers) -> Screen:
 @routes.page(callbacks.ShowVersion, path="/documents/versions/{}", allows_email_link=True)
 def show_version(request: Request, document_version: DocumentVersion) -> Screen:
     version = document_version
-    changes = services.find_changes(request, document_version)
+    changes = services.find_changes(request, version)
     is_drafter = policies.is_drafter(request, version.drafter_id)
     is_unread = version.readability is None and version.edition > 1 and not version.cancel_reason
-    refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id)).as_primary()
-    has_problem = is_drafter and version.readability in _UNREADABLE
-    all_changes = Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
-    decision = Button(Text("version-ballot"), ShowBallot(version.adopted_by_id or 0))
+
     facts = {
         "document-status": views.status_badge(version.status),
-        f"label-{forms.DRAFTER}": views.drafter_name(version),
+        "label-document_drafter": views.drafter_name(version),
         "version-uploaded": version.uploaded_at,
-        f"label-{forms.NOTE}": version.note or None,
+        "label-version_note": version.note or None,
     }
-    return card(
-        request,
-        version,
-        views.cancellation(version.cancel_reason),
-        Facts(facts),
-        Text("version-is-draft") if version.status is VersionStatus.DRAFT else None,
-        Text("version-being-compared") if is_unread else None,
-        Text(f"version-unreadable-{version.readability}") if has_problem else None,
-        *(views.describe_changes(*changes) if changes else ()),
-        buttons=[
-            refresh if is_unread else None,
-            all_changes if changes and changes[0].paragraphs else None,
-            _review_button(version.review_id) if version.review_id else None,
-            decision if version.adopted_by_id else None,
-            *_next_steps(request, version),
-        ],
-        is_being_read=is_unread,
-    )
+    blocks: list[Block | None] = [views.cancellation(version.cancel_reason), Facts(facts)]
+    buttons = []
+    if version.status is VersionStatus.DRAFT:
+        blocks.append(Text("version-is-draft"))
+    if is_unread:
+        blocks.append(Text("version-being-compared"))
+        refresh = Button(Text("version-changes"), callbacks.ShowVersion(version.id))
+        buttons.append(refresh.as_primary())
+    if is_drafter and version.readability in _UNREADABLE_WARNINGS:
+        blocks.append(_UNREADABLE_WARNINGS[version.readability])
+    if changes is not None:
+        blocks += views.describe_changes(changes)
+        buttons += _all_changes_buttons(version, changes)
+    if version.review_id is not None:
+        buttons.append(_review_button(version.review_id))
+    if version.adopted_by_id is not None:
+        buttons.append(Button(Text("version-ballot"), ShowBallot(version.adopted_by_id)))
+    buttons += _next_steps(request, version)
+    return card(request, version, *blocks, buttons=buttons, is_being_read=is_unread)
+
+
+def _all_changes_buttons(version: DocumentVersion, changes: VersionChanges) -> list[Button]:
+    """Return the button that downloads all the changes, unless the text is the same."""
+    if not changes.comparison.paragraphs:
+        return []
+    return [Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))]
 
 
 def prepare_upload(request: Request, document: Document) -> Answers:
+    """Refuse a cancelled document, and hide the question about sending from all but staff."""
     if document.cancel_reason:
         raise Refusal("record-is-cancelled")
-    return {} if request.actor.is_organiser else {HIDDEN_KEY: forms.SEND}
+    if request.actor.is_organiser:
+        return {}
+    return {HIDDEN_KEY: forms.SEND}
 
 
 def describe_upload(request: Request, document: Document, answers: Answers) -> Text:
@@ -318,7 +351,9 @@ def confirm_publishing(request: Request, document_version: DocumentVersion) -> C
     if version.cancel_reason:
         raise Refusal("record-is-cancelled")
     question = _describe_publishing(request, views.version_title(version), version.file)
-    return None if version.is_sent else Confirmation([question], Text("version-publish-yes"))
+    if version.is_sent:
+        return None
+    return Confirmation([question], Text("version-publish-yes"))
 
 
 @routes.button(
@@ -340,11 +375,12 @@ def publish_version(request: Request, document_version: DocumentVersion) -> Scre
 def put_to_ballot(request: Request, document_version: DocumentVersion) -> Screen:
     """Open the form of a ballot on this exact version, with the milestone that asks for it."""
     code = find_document_code(document_version.title)
+    milestone_id = request.store.action_items.find_id_by_code(code) if code else None
     ballot = Ballot(
         question=services.ballot_question(request, document_version),
         subject_kind=BallotSubjectKind.DOCUMENT,
         subject_id=document_version.id,
-        milestone_id=request.store.action_items.find_id_by_code(code) if code else None,
+        milestone_id=milestone_id,
     )
     return propose(request, ballot)
 
@@ -356,18 +392,21 @@ def show_ballot_version(request: Request, ballot: Ballot) -> Screen:
     if not policies.may_read_version(request, version):
         key = "record-file-is-deleted" if version.cancel_reason else "version-shown-at-opening"
         return screen(Text(key), buttons=[back])
-    changes = services.find_changes(request, version)
-    all_changes = Button(Text("version-all-changes"), GetGeneratedFile.of(version, "changes"))
-    return screen(
+    blocks: list[Block | None] = [
         Heading(views.version_title(version)),
         file_table(request, version),
-        *(views.describe_changes(*changes) if changes else ()),
-        buttons=[all_changes if changes and changes[0].paragraphs else None, back],
-        source=ShowBallotSubject(ballot.id),
-    )
+    ]
+    buttons = []
+    changes = services.find_changes(request, version)
+    if changes is not None:
+        blocks += views.describe_changes(changes)
+        buttons += _all_changes_buttons(version, changes)
+    buttons.append(back)
+    return screen(*blocks, buttons=buttons, source=ShowBallotSubject(ballot.id))
 
 
 def prepare_review(request: Request, document_version: DocumentVersion) -> Answers:
+    """Refuse a version that cannot be reviewed now, and suggest a deadline."""
     if obstacle := services.find_obstacle(request, document_version):
         raise obstacle
     if document_version.review_id:
@@ -379,15 +418,14 @@ def prepare_review(request: Request, document_version: DocumentVersion) -> Answe
 
 def describe_review(request: Request, document_version: DocumentVersion) -> Text:
     version = document_version
-    ids = reviews.list_asked_ids(request, version.drafter_id)
+    asked_ids = reviews.list_asked_ids(request, version.drafter_id)
     title = views.version_title(version)
     name = services.file_name(request, version.file)
-    lines = [Text.of("review-preview", title=title, name=name, count=len(ids))]
-    if any(
-        each.is_in_review for each in request.store.documents.list_versions(version.document_id)
-    ):
+    lines = [Text.of("review-preview", title=title, name=name, count=len(asked_ids))]
+    versions = request.store.documents.list_versions(version.document_id)
+    if any(other.is_in_review for other in versions):
         lines.append(Text("review-will-close-earlier"))
-    return Text.of("lines", lines=(*lines, *unreachable_lines(request, ids)))
+    return Text.of("lines", lines=(*lines, *unreachable_lines(request, asked_ids)))
 
 
 @routes.form(
@@ -400,7 +438,8 @@ def describe_review(request: Request, document_version: DocumentVersion) -> Text
 )
 def submit_review(request: Request, document_version: DocumentVersion, answers: Answers) -> Screen:
     prepare_review(request, document_version)
-    return created(request, review_handlers.REVIEW, reviews.add(request, document_version, answers))
+    review_id = reviews.add(request, document_version, answers)
+    return created(request, review_handlers.REVIEW, review_id)
 
 
 _ADOPTION = BallotSubject(

@@ -6,21 +6,28 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from bot.features.documents.word.rules import Readability
+from bot.features.documents.word.rules import Comparison, Readability
 
 
 @dataclass(frozen=True)
 class Document:
+    """A text that the cluster drafts and adopts, such as its charter. Each file is a version."""
+
     id: int
     title: str
     drafter_id: int | None
     """The organisation that uploads versions and answers comments; None for the staff."""
     drafter: str | None
+    """The drafter's name."""
     cancel_reason: str | None
 
 
 class VersionStatus(StrEnum):
-    """The most advanced first. A document has the most advanced status of its versions."""
+    """How far a version has got.
+
+    The members are in order, the most advanced first. A document has the most advanced status of
+    its versions.
+    """
 
     IN_FORCE = "in_force"
     ON_BALLOT = "on_ballot"
@@ -43,7 +50,7 @@ class DocumentVersion:
     edition: int
     """The version's number, from 1."""
     file: str
-    """The reference; "" once it is cancelled."""
+    """The reference of its file; "" once the version is cancelled."""
     note: str
     uploaded_at: datetime
     is_sent: bool
@@ -51,9 +58,9 @@ class DocumentVersion:
     is_public: bool
     """Whether members may read it: it was sent, is reviewed, or a ballot on it has opened."""
     readability: Readability | None
-    """None while it waits to be read."""
+    """How far its file could be read; None while it waits for the upload worker."""
     compared_id: int | None
-    """The version that its stored changes are from."""
+    """The earlier version with which it was compared."""
     review_id: int | None
     """Its review, unless that is cancelled."""
     is_in_review: bool
@@ -73,15 +80,30 @@ class DocumentVersion:
 
     @property
     def status(self) -> VersionStatus:
-        conditions = {
-            VersionStatus.CANCELLED: self.cancel_reason,
-            VersionStatus.DRAFT: not self.is_public,
-            VersionStatus.SUPERSEDED: self.is_outdated,
-            VersionStatus.IN_FORCE: self.adopted_by_id,
-            VersionStatus.ON_BALLOT: self.is_on_ballot,
-            VersionStatus.IN_REVIEW: self.is_in_review,
-        }
-        return next((each for each in conditions if conditions[each]), VersionStatus.PUBLISHED)
+        if self.cancel_reason:
+            status = VersionStatus.CANCELLED
+        elif not self.is_public:
+            status = VersionStatus.DRAFT
+        elif self.is_outdated:
+            status = VersionStatus.SUPERSEDED
+        elif self.adopted_by_id:
+            status = VersionStatus.IN_FORCE
+        elif self.is_on_ballot:
+            status = VersionStatus.ON_BALLOT
+        elif self.is_in_review:
+            status = VersionStatus.IN_REVIEW
+        else:
+            status = VersionStatus.PUBLISHED
+        return status
+
+
+@dataclass(frozen=True)
+class VersionChanges:
+    """How a version differs from an earlier one."""
+
+    comparison: Comparison
+    previous_edition: int
+    """The number of the earlier version."""
 
 
 @dataclass(frozen=True)
@@ -90,7 +112,7 @@ class AdoptedDocument:
 
     title: str
     file: str
-    """The reference."""
+    """The reference of the adopted file."""
     decision_number: int
     decided_on: date
     is_in_force: bool
@@ -116,6 +138,7 @@ class Review:
     due: date
     """The last local day for comments."""
     asked_ids: tuple[int, ...]
+    """The organisations that were asked for comments."""
     commenter_ids: tuple[int, ...]
     """The organisations that have comments."""
     is_closed: bool
@@ -127,6 +150,8 @@ class Review:
 
 
 class Conclusion(StrEnum):
+    """The drafter's answer to a comment."""
+
     ACCEPTED = "accepted"
     NOTED = "noted"
     PARTLY = "partly"
@@ -146,9 +171,9 @@ class Comment:
     organisation_id: int
     organisation: str = ""
     html: str
-    """Sanitised Telegram HTML. For a change it is the new wording."""
+    """The text, as sanitised Telegram HTML. For a change it is the new wording."""
     files: str = ""
-    """References, separated by spaces."""
+    """The references of its files, separated by spaces."""
     is_entered: bool
     """Whether staff entered it for the organisation."""
     is_read: bool = True
@@ -160,11 +185,13 @@ class Comment:
     section: str = ""
     """The heading above it in the reviewed version; "" for a general comment."""
     section_index: int | None = None
+    """The position of that heading among all the headings, from 0."""
     quotation: str = ""
     """The passage commented on or, for a change, the old wording."""
     is_change: bool = False
+    """Whether it is an edit of the reviewed text, rather than a comment on it."""
     is_only_source: bool = False
-    """It has no text, and the remarks found in its files stand for it."""
+    """Whether it needs no answer: it has no text, and the remarks in its files stand for it."""
     conclusion: Conclusion | None = None
     """The drafter's answer."""
     explanation: str = ""

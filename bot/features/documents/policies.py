@@ -12,7 +12,10 @@ from bot.framework.request import Request
 
 
 def is_drafter(request: Request, drafter_id: int | None) -> bool:
-    """Staff, and those who act for the drafter, see drafts, upload versions and answer comments."""
+    """Return whether the user may see drafts, upload versions and answer comments.
+
+    Staff may, and so may those who act for the organisation `drafter_id`.
+    """
     if request.actor.link_subject:  # the email may have been forwarded
         return False
     return request.actor.is_organiser or request.may_act_for(drafter_id)
@@ -20,7 +23,13 @@ def is_drafter(request: Request, drafter_id: int | None) -> bool:
 
 def _may_read_document(request: Request, document: Document) -> bool:
     versions = request.store.documents.list_versions(document.id)
-    return any(each.is_public for each in versions) or is_drafter(request, document.drafter_id)
+    return any(version.is_public for version in versions) or is_drafter(
+        request, document.drafter_id
+    )
+
+
+def _is_drafter_of(request: Request, document: Document) -> bool:
+    return is_drafter(request, document.drafter_id)
 
 
 def may_read_version(request: Request, version: DocumentVersion) -> bool:
@@ -33,29 +42,30 @@ def _may_edit_version(request: Request, version: DocumentVersion) -> bool:
 
 
 def _may_read_comment(request: Request, comment: Comment) -> bool:
-    """Those of a cancelled review quote a file that was recalled."""
+    """Hide the comments of a cancelled review from members: they quote a recalled file."""
     review = request.store.reviews.find(comment.review_id)
-    return request.actor.is_organiser or bool(review and not review.cancel_reason)
+    is_review_valid = review is not None and not review.cancel_reason
+    return request.actor.is_organiser or is_review_valid
 
 
 def _may_edit_comment(request: Request, comment: Comment) -> bool:
-    """An organisation changes its own until it is answered or the review is closed."""
+    """Let an organisation change its comment until that is answered or the review is closed."""
     if request.actor.is_organiser:
         return True
-    repository = request.store.reviews
-    review = repository.find(comment.review_id)
-    is_answered = any(each.conclusion for each in (comment, *repository.list_remarks(comment.id)))
-    is_open = bool(review and review.is_open)
-    return is_open and not is_answered and request.may_act_for(comment.organisation_id)
+    review = request.store.reviews.find(comment.review_id)
+    if review is None or not review.is_open:
+        return False
+    remarks = request.store.reviews.list_remarks(comment.id)
+    if comment.conclusion or any(remark.conclusion for remark in remarks):
+        return False
+    return request.may_act_for(comment.organisation_id)
 
 
 DOCUMENT_POLICY = Policy(
     any_object={Permission.MANAGE},
     only_if={
         Permission.READ: Condition(_may_read_document, "document-missing"),
-        Permission.REPRESENT: Condition(
-            lambda request, document: is_drafter(request, document.drafter_id), "document-not-yours"
-        ),
+        Permission.REPRESENT: Condition(_is_drafter_of, "document-not-yours"),
     },
 )
 VERSION_POLICY = Policy(

@@ -1,6 +1,8 @@
-"""What the upload worker does with versions and comments: it reads them outside transactions.
+"""The steps of the upload worker for versions and comments.
 
-A record may be edited or deleted meanwhile, so a result is saved only if it still fits.
+For each of the two there are three steps: list what is unread, read its files outside any
+transaction, and save the result. A record may be edited or deleted while its files are being read,
+so the result is saved only if the record is still waiting with the same files.
 """
 
 from __future__ import annotations
@@ -20,6 +22,7 @@ from bot.features.documents.word.process import (
 from bot.features.documents.word.rules import (
     Comparison,
     Readability,
+    Remark,
     RemarkKind,
     ReturnedFile,
     WordContent,
@@ -31,7 +34,7 @@ if TYPE_CHECKING:
     from storage.store import Store
 
 ReadFile = Callable[[str], Awaitable[bytes]]
-"""Returns the bytes for a file reference, or raises DeliveryError."""
+"""A function that returns the bytes for a file reference, or raises DeliveryError."""
 
 
 @dataclass(frozen=True)
@@ -42,6 +45,7 @@ class UnreadVersion:
     earlier_id: int | None
     """The version to compare it with."""
     earlier_file: str
+    """The reference of that version's file; "" if there is nothing to compare with."""
 
 
 @dataclass(frozen=True)
@@ -66,22 +70,31 @@ def choose_earlier(
 
     `versions` are those of its document, newest first.
     """
-    usable = (each for each in versions if each.file and each.readability != Readability.MISSING)
-    earlier = [each for each in usable if each.edition < version.edition]
-    return next(iter([each for each in earlier if each.is_public] or earlier), None)
+    earlier_versions = []
+    for other in versions:
+        has_file = other.file and other.readability != Readability.MISSING
+        if has_file and other.edition < version.edition:
+            earlier_versions.append(other)
+    for other in earlier_versions:
+        if other.is_public:
+            return other
+    return earlier_versions[0] if earlier_versions else None
 
 
 def list_unread_versions(store: Store) -> list[UnreadVersion]:
-    repository, unread = store.documents, []
-    for version in repository.list_unread_versions():
-        earlier = choose_earlier(version, repository.list_versions(version.document_id))
-        earlier_id, earlier_file = (earlier.id, earlier.file) if earlier else (None, "")
+    unread = []
+    for version in store.documents.list_unread_versions():
+        earlier = choose_earlier(version, store.documents.list_versions(version.document_id))
         name = store.files.get_name(version.file)
-        unread.append(UnreadVersion(version.id, version.file, name, earlier_id, earlier_file))
+        if earlier is None:
+            unread.append(UnreadVersion(version.id, version.file, name, None, ""))
+        else:
+            unread.append(UnreadVersion(version.id, version.file, name, earlier.id, earlier.file))
     return unread
 
 
 async def read_version(read_file: ReadFile, version: UnreadVersion) -> VersionReading:
+    """Extract the text of a version, and compare it with the earlier version if there is one."""
     file = await read_file(version.file)
     earlier = await read_file(version.earlier_file) if version.earlier_file else b""
     content = await read_word_file(file, version.name)
@@ -98,16 +111,18 @@ def save_version_reading(context: Context, version: UnreadVersion, reading: Vers
 
 
 def list_unread_comments(store: Store) -> list[UnreadComment]:
-    repository, unread = store.reviews, []
-    for comment in repository.list_unread_comments():
-        review = repository.find(comment.review_id)
+    unread = []
+    for comment in store.reviews.list_unread_comments():
+        review = store.reviews.find(comment.review_id)
+        sent_file = review.file if review else ""
         files = store.files.list_by_reference(comment.files.split())
         word_files = [file for file in files if file.name.lower().endswith(".docx")]
-        unread.append(UnreadComment(comment.id, word_files, review.file if review else ""))
+        unread.append(UnreadComment(comment.id, word_files, sent_file))
     return unread
 
 
 async def read_comment(read_file: ReadFile, comment: UnreadComment) -> Sequence[ReturnedFile]:
+    """Find the remarks in each Word file of a comment."""
     if not (comment.files and comment.sent_file):
         return ()
     sent = await read_file(comment.sent_file)
@@ -121,31 +136,40 @@ def save_remarks(context: Context, unread: UnreadComment, files: Sequence[Return
     source = repository.find_comment(unread.id)
     if source is None or unread not in list_unread_comments(context.store):
         return
-    comments = repository.list_comments(source.review_id)
-    own = [
-        each
-        for each in comments
-        if each.organisation_id == source.organisation_id and each != source
-    ]
-    known = {(each.section_index, each.quotation, each.html) for each in own}
-    remarks = [
-        Comment(
-            review_id=source.review_id,
-            organisation_id=source.organisation_id,
-            html=html.escape(remark.text, quote=False),
-            is_entered=source.is_entered,
-            source_id=source.id,
-            section=remark.section,
-            section_index=remark.section_index,
-            quotation=remark.quotation,
-            is_change=remark.kind is RemarkKind.CHANGE,
-        )
-        for file in files
-        for remark in file.remarks
-    ]
-    new = [each for each in remarks if (each.section_index, each.quotation, each.html) not in known]
-    room = max(MAX_COMMENTS - len(own), 0)
-    for remark in new[:room]:
-        repository.add_comment(remark)
-    is_cut = len(new) > room or any(file.is_cut for file in files)
+
+    earlier_comments = []
+    for comment in repository.list_comments(source.review_id):
+        if comment.organisation_id == source.organisation_id and comment != source:
+            earlier_comments.append(comment)
+    known_keys = {_duplicate_key(comment) for comment in earlier_comments}
+
+    new_comments = []
+    for file in files:
+        for remark in file.remarks:
+            comment = _remark_to_comment(remark, source)
+            if _duplicate_key(comment) not in known_keys:
+                new_comments.append(comment)
+
+    free_places = max(MAX_COMMENTS - len(earlier_comments), 0)
+    for comment in new_comments[:free_places]:
+        repository.add_comment(comment)
+    is_cut = len(new_comments) > free_places or any(file.is_cut for file in files)
     repository.update_comment(replace(source, is_read=True, is_cut=is_cut))
+
+
+def _duplicate_key(comment: Comment) -> tuple[int | None, str, str]:
+    return comment.section_index, comment.quotation, comment.html
+
+
+def _remark_to_comment(remark: Remark, source: Comment) -> Comment:
+    return Comment(
+        review_id=source.review_id,
+        organisation_id=source.organisation_id,
+        html=html.escape(remark.text, quote=False),
+        is_entered=source.is_entered,
+        source_id=source.id,
+        section=remark.section,
+        section_index=remark.section_index,
+        quotation=remark.quotation,
+        is_change=remark.kind is RemarkKind.CHANGE,
+    )

@@ -7,11 +7,10 @@ from functools import partial
 
 from bot.features.assembly.models import Ballot, Outcome, Verdict
 from bot.features.documents import forms, views
-from bot.features.documents.models import Document, DocumentVersion
+from bot.features.documents.models import Document, DocumentVersion, VersionChanges
 from bot.features.documents.policies import may_read_version
 from bot.features.documents.review import services as reviews
 from bot.features.documents.word.changes import render_changes
-from bot.features.documents.word.rules import Comparison
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import YES
 from bot.framework.records import access, copies, editing
@@ -24,16 +23,23 @@ from bot.lib.refusal import Refusal
 
 def get_version(context: Context, version_id: int | None) -> DocumentVersion:
     """Return a version without authorising; raise Refusal if it was deleted."""
-    version: DocumentVersion = access.load(context, Subject("document_version", version_id or 0))
+    if version_id is None:
+        raise Refusal("button-expired")
+    version: DocumentVersion = access.load(context, Subject("document_version", version_id))
     return version
 
 
 def file_name(context: Context, reference: str) -> str:
+    """Return the name of a stored file, or "" if there is no such file."""
     return "".join(file.name for file in context.store.files.list_by_reference([reference]))
 
 
 def _remove_part(request: Request, part: Record, whole: Record, reason: str | None) -> None:
-    """Delete a version or review, or cancel it if relied on; the whole lists who may have it."""
+    """Remove a version together with its document, or a review together with its version.
+
+    The part is cancelled if there is a reason and somebody has relied on it, and otherwise deleted.
+    Its recalled messages move to `whole`, so that one list shows who may still have a copy.
+    """
     if reason and type_of(request, part).removal.is_relied_on(request, part):
         editing.cancel_record(request, part, reason)
     else:
@@ -45,10 +51,9 @@ def _remove_part(request: Request, part: Record, whole: Record, reason: str | No
 
 
 def save_document(request: Request, document: Document, answers: Answers) -> None:
-    drafter_id = int(answers[forms.DRAFTER] or 0) or None
-    request.store.documents.update(
-        replace(document, title=answers[forms.TITLE], drafter_id=drafter_id)
-    )
+    drafter_id = forms.read_drafter_id(answers)
+    edited = replace(document, title=answers[forms.TITLE], drafter_id=drafter_id)
+    request.store.documents.update(edited)
     for version in request.store.documents.list_versions(document.id):
         copies.update_copies(request, version)
         _update_review_copies(request, version)
@@ -79,19 +84,30 @@ def remove_document(request: Request, document: Document, reason: str | None = N
 
 
 def version_audience(context: Context, version: DocumentVersion) -> Audience:
-    return copies.all_participants(context, version) if version.is_sent else Audience()
+    if version.is_sent:
+        return copies.all_participants(context, version)
+    return Audience()
 
 
 def save_version(request: Request, old: DocumentVersion, answers: Answers) -> None:
-    file, is_sent = answers[forms.FILE], answers[forms.SEND] == YES
-    update_version(request, old, replace(old, file=file, note=answers[forms.NOTE], is_sent=is_sent))
+    new = replace(
+        old, file=answers[forms.FILE], note=answers[forms.NOTE], is_sent=answers[forms.SEND] == YES
+    )
+    update_version(request, old, new)
 
 
 def update_version(context: Context, old: DocumentVersion, new: DocumentVersion) -> None:
+    """Store a version, and have the comparisons that the change affects made again."""
     context.store.documents.update_version(new)
-    if (new.file, new.is_sent) != (old.file, old.is_sent):
-        context.store.documents.mark_unread(old.document_id, old.edition + (new.file == old.file))
-        _update_review_copies(context, old)
+    if new.file != old.file:
+        first_affected_edition = old.edition
+    elif new.is_sent != old.is_sent:
+        # Later versions are compared with the last one that members have seen.
+        first_affected_edition = old.edition + 1
+    else:
+        return
+    context.store.documents.mark_unread(old.document_id, first_affected_edition)
+    _update_review_copies(context, old)
 
 
 def _update_review_copies(context: Context, version: DocumentVersion) -> None:
@@ -100,22 +116,23 @@ def _update_review_copies(context: Context, version: DocumentVersion) -> None:
 
 
 def is_version_relied_on(context: Context, version: DocumentVersion) -> bool:
-    """Whether it was voted on or answered in a review, so that its file cannot be replaced."""
-    repository = context.store.reviews
-    if version.cancel_reason or version.has_ballot or repository.list_cancelled_ids(version.id):
+    """Return whether it was voted on or answered in a review, so that its file must stay."""
+    if version.cancel_reason or version.has_ballot:
         return True
-    review = repository.find(version.review_id or 0)
+    if context.store.reviews.list_cancelled_ids(version.id):
+        return True
+    review = reviews.find_for_version(context, version)
     return review is not None and reviews.is_answered(context, review)
 
 
 def is_version_permanent(_context: Context, version: DocumentVersion) -> bool:
-    """An adopted text stays; so does one on a ballot, until that is cancelled or fails."""
+    """Return whether it cannot be removed: it is adopted, or on a ballot that may adopt it."""
     return bool(version.adopted_by_id or version.is_on_ballot)
 
 
 def remove_version(request: Request, version: DocumentVersion, reason: str | None = None) -> None:
     """Delete a version or, given a reason, cancel it. Its file and its review go either way."""
-    if review := reviews.find(request, version.review_id or 0):
+    if review := reviews.find_for_version(request, version):
         _remove_part(request, review, version, reason)
     request.store.documents.mark_unread(version.document_id, version.edition)
     if reason:
@@ -127,26 +144,39 @@ def remove_version(request: Request, version: DocumentVersion, reason: str | Non
             _update_review_copies(request, later)
 
 
-def find_changes(request: Request, version: DocumentVersion) -> tuple[Comparison, int] | None:
-    """Return a version's changes and the number of the earlier one, if the user may read that."""
-    earlier = request.store.documents.find_version(version.compared_id or 0)
+def find_changes(request: Request, version: DocumentVersion) -> VersionChanges | None:
+    """Return what changed since the earlier version, provided that the user may read that one."""
+    if version.compared_id is None:
+        return None
+    earlier = request.store.documents.find_version(version.compared_id)
     if earlier is None or not may_read_version(request, earlier):
         return None
     comparison = request.store.documents.find_comparison(version.id)
-    return (comparison, earlier.edition) if comparison else None
+    if comparison is None:
+        return None
+    return VersionChanges(comparison, earlier.edition)
 
 
 def changes_file(request: Request, version: DocumentVersion) -> LazyFile:
+    """Return the Word file that shows all the changes; raise Refusal if there is no comparison."""
     changes = find_changes(request, version)
     if changes is None:
         raise Refusal("version-not-compared")
-    comparison, previous = changes
     translate = request.app.renderer.translator.for_language(request.language)
     title = translate(
-        "version-changes-title", title=version.title, edition=version.edition, previous=previous
+        "version-changes-title",
+        title=version.title,
+        edition=version.edition,
+        previous=changes.previous_edition,
     )
-    author, today = request.app.cluster_name, request.today
-    render = partial(render_changes, title, comparison, translate, author=author, created_on=today)
+    render = partial(
+        render_changes,
+        title,
+        changes.comparison,
+        translate,
+        author=request.app.cluster_name,
+        created_on=request.today,
+    )
     return LazyFile(translate("version-changes-file", edition=version.edition), render)
 
 
@@ -155,11 +185,13 @@ def changes_file(request: Request, version: DocumentVersion) -> LazyFile:
 
 def find_obstacle(context: Context, version: DocumentVersion) -> Refusal | None:
     """Return why a version can be neither reviewed nor put to a ballot now, if anything."""
+    if version.cancel_reason:
+        return Refusal("record-is-cancelled")
     if not version.is_undecided:
-        return Refusal("record-is-cancelled" if version.cancel_reason else "version-is-decided")
-    for each in context.store.documents.list_versions(version.document_id):
-        if each.is_on_ballot:
-            return Refusal("version-is-on-ballot", title=views.version_title(each))
+        return Refusal("version-is-decided")
+    for other in context.store.documents.list_versions(version.document_id):
+        if other.is_on_ballot:
+            return Refusal("version-is-on-ballot", title=views.version_title(other))
     return None
 
 
@@ -183,29 +215,45 @@ def check_ballot_may_open(context: Context, ballot: Ballot) -> None:
 
 
 def list_ballot_notes(request: Request, ballot: Ballot) -> list[Text]:
-    """Say what is unfinished, and what the ballot will do."""
+    """Return the notes in a ballot's preview: what is unfinished, and what the ballot will do."""
     version = get_version(request, ballot.subject_id)
     versions = request.store.documents.list_versions(version.document_id)
-    comments = request.store.reviews.list_comments(version.review_id or 0)
-    notes = [] if version.is_public else [Text("version-not-seen")]
-    if unanswered := sum(not comment.conclusion for comment in comments):
-        notes.append(Text.of("version-has-unanswered", count=unanswered))
-    if any(each.is_in_review for each in versions):
+    notes = []
+    if not version.is_public:
+        notes.append(Text("version-not-seen"))
+    if version.review_id is not None:
+        unanswered_count = reviews.count_unanswered(request, version.review_id)
+        if unanswered_count:
+            notes.append(Text.of("version-has-unanswered", count=unanswered_count))
+    if any(other.is_in_review for other in versions):
         notes.append(Text("version-will-close-review"))
-    in_force = [each for each in versions if each.adopted_by_id and not each.is_outdated]
-    return notes + [Text.of("version-will-replace", edition=each.edition) for each in in_force]
+    for other in versions:
+        if other.adopted_by_id and not other.is_outdated:
+            notes.append(Text.of("version-will-replace", edition=other.edition))
+    return notes
 
 
 def on_ballot_opened(context: Context, ballot: Ballot) -> None:
+    """Close the document's review, and have the later versions compared again."""
     version = get_version(context, ballot.subject_id)
     reviews.close_all(context, version.document_id)
     context.store.documents.mark_unread(version.document_id, version.edition + 1)
 
 
 def on_final_result(context: Context, ballot: Ballot, outcome: Outcome) -> None:
-    """The decision itself puts the version in force; the journal gets the hash of its file."""
-    if outcome.verdict is Verdict.ADOPTED:
-        version = get_version(context, ballot.subject_id)
-        file = context.store.files.find(version.file, channel="")
-        ids = {"document": version.document_id, "version": version.id, "ballot": ballot.id}
-        context.audit("document adopted", **ids, sha256=file.sha256 if file else None)
+    """Journal the hash of an adopted file.
+
+    Nothing else is stored: a version is in force because a decision on it exists.
+    """
+    if outcome.verdict is not Verdict.ADOPTED:
+        return
+    version = get_version(context, ballot.subject_id)
+    file = context.store.files.find(version.file, channel="")
+    sha256 = file.sha256 if file else None
+    context.audit(
+        "document adopted",
+        document=version.document_id,
+        version=version.id,
+        ballot=ballot.id,
+        sha256=sha256,
+    )

@@ -5,11 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from bot.features.documents import callbacks
-from bot.features.documents.models import Document, DocumentVersion, Review, VersionStatus
-from bot.features.documents.word.rules import ChangedParagraph, Comparison, shorten
+from bot.features.documents.models import (
+    Document,
+    DocumentVersion,
+    Review,
+    VersionChanges,
+    VersionStatus,
+)
+from bot.features.documents.word.rules import ChangedParagraph, PartKind, shorten
 from bot.framework.i18n import escape_user_text
 from bot.framework.request import Context
 from bot.framework.screen import (
+    Block,
     Button,
     Facts,
     Heading,
@@ -28,13 +35,24 @@ MAX_CHANGE_CHARS = 400
 CONTEXT_WORDS = 4
 """Unchanged words shown on each side of a change."""
 
+_STATUS_LABELS = {
+    VersionStatus.IN_FORCE: Text("version-status-in_force"),
+    VersionStatus.ON_BALLOT: Text("version-status-on_ballot"),
+    VersionStatus.IN_REVIEW: Text("version-status-in_review"),
+    VersionStatus.SUPERSEDED: Text("version-status-superseded"),
+    VersionStatus.PUBLISHED: Text("version-status-published"),
+    VersionStatus.DRAFT: Text("version-status-draft"),
+    VersionStatus.CANCELLED: Text("version-status-cancelled"),
+}
+
 _TONES: dict[VersionStatus, StatusTone] = {
     VersionStatus.IN_FORCE: "good",
     VersionStatus.ON_BALLOT: "active",
     VersionStatus.IN_REVIEW: "active",
     VersionStatus.CANCELLED: "bad",
 }
-_CHANGE_TAGS = {"removed": "s", "added": "b"}
+_CHANGE_TAGS = {PartKind.REMOVED: "s", PartKind.ADDED: "b"}
+"""The HTML tags that strike removed words through and make added ones bold."""
 
 
 def version_title(version: DocumentVersion | Review) -> Text:
@@ -46,14 +64,18 @@ def drafter_name(record: Document | DocumentVersion | Review) -> Value:
 
 
 def status_badge(status: VersionStatus) -> Status:
-    return Status(Text(f"version-status-{status}"), _TONES.get(status, "neutral"))
+    return Status(_STATUS_LABELS[status], _TONES.get(status, "neutral"))
 
 
 def document_status(document: Document, versions: Iterable[DocumentVersion]) -> Status:
     """Return the most advanced status among these versions of a document."""
+    if document.cancel_reason:
+        return status_badge(VersionStatus.CANCELLED)
     statuses = {version.status for version in versions}
-    status = next((each for each in VersionStatus if each in statuses), VersionStatus.DRAFT)
-    return status_badge(VersionStatus.CANCELLED if document.cancel_reason else status)
+    for status in VersionStatus:
+        if status in statuses:
+            return status_badge(status)
+    return status_badge(VersionStatus.DRAFT)
 
 
 def cancellation(reason: str | None) -> Text | None:
@@ -86,52 +108,66 @@ def sender_facts(record: DocumentVersion | Review) -> Facts:
 
 
 def version_notice(_context: Context, version: DocumentVersion) -> Screen:
-    return screen(
-        Heading(version_title(version)),
-        Text.of("as-is", text=version.note) if version.note else None,
-        sender_facts(version),
-        buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))],
-    )
+    blocks: list[Block] = [Heading(version_title(version))]
+    if version.note:
+        blocks.append(Text.of("as-is", text=version.note))
+    blocks.append(sender_facts(version))
+    return screen(*blocks, buttons=[Button(Text("record-open"), callbacks.ShowVersion(version.id))])
 
 
-def describe_changes(comparison: Comparison, previous_edition: int) -> list[Text]:
+def describe_changes(changes: VersionChanges) -> list[Text]:
     """Count the changes, and show the first ones."""
+    comparison = changes.comparison
     if not comparison.paragraphs:
-        return [Text.of("version-same-text", previous=previous_edition)]
+        return [Text.of("version-same-text", previous=changes.previous_edition)]
     total = len(comparison.paragraphs) + comparison.omitted_paragraphs
     counts = Text.of(
         "version-change-counts",
-        previous=previous_edition,
+        previous=changes.previous_edition,
         added=comparison.words_added,
         removed=comparison.words_removed,
         paragraphs=total,
     )
-    shown = comparison.paragraphs[:MAX_CHANGES_ON_CARD]
-    more = [Text.of("version-more-changes", count=total - len(shown))] if total > len(shown) else []
-    return [counts, *map(_change_text, shown), *more]
+    texts = [counts]
+    shown_paragraphs = comparison.paragraphs[:MAX_CHANGES_ON_CARD]
+    for paragraph in shown_paragraphs:
+        texts.append(_change_text(paragraph))
+    if total > len(shown_paragraphs):
+        texts.append(Text.of("version-more-changes", count=total - len(shown_paragraphs)))
+    return texts
 
 
 def _change_text(paragraph: ChangedParagraph) -> Text:
     """Show removed words struck through and added ones in bold, with a few words around them."""
-    pieces, room = [], MAX_CHANGE_CHARS
+    pieces = []
+    chars_left = MAX_CHANGE_CHARS
     for index, (kind, text) in enumerate(paragraph.parts):
         tag = _CHANGE_TAGS.get(kind)
-        is_last = index == len(paragraph.parts) - 1
-        shown = text if tag else _shorten_context(text, is_first=index == 0, is_last=is_last)
-        piece = escape_user_text(shown if len(shown) <= room else f"{shown[:room]}…")
-        pieces.append(f"<{tag}>{piece}</{tag}>" if tag else piece)
-        room -= len(shown)
-        if room <= 0:
+        shown = text
+        if tag is None:
+            is_last = index == len(paragraph.parts) - 1
+            shown = _shorten_context(text, is_first=index == 0, is_last=is_last)
+        if len(shown) <= chars_left:
+            piece = escape_user_text(shown)
+        else:
+            piece = escape_user_text(f"{shown[:chars_left]}…")
+        if tag is not None:
+            piece = f"<{tag}>{piece}</{tag}>"
+        pieces.append(piece)
+        chars_left -= len(shown)
+        if chars_left <= 0:
             break
-    return Text.of(
-        "version-change" if paragraph.section else "as-is",
-        section=shorten(paragraph.section, MAX_CHANGE_CHARS // 4),
-        text=Markup("".join(pieces).replace("</s><b>", "</s> <b>")),
-    )
+    # Without the space, 100 replaced by 50 would read as 10050.
+    markup = Markup("".join(pieces).replace("</s><b>", "</s> <b>"))
+    key = "version-change" if paragraph.section else "as-is"
+    return Text.of(key, section=shorten(paragraph.section, MAX_CHANGE_CHARS // 4), text=markup)
 
 
 def _shorten_context(text: str, *, is_first: bool, is_last: bool) -> str:
+    """Put an ellipsis in place of the unchanged words that are not next to a change."""
     words = text.split(" ")
     start = [] if is_first else words[: CONTEXT_WORDS + 1]
     end = [] if is_last else words[-CONTEXT_WORDS - 1 :]
-    return " ".join([*start, "…", *end]) if len(words) > len(start) + len(end) + 1 else text
+    if len(words) <= len(start) + len(end) + 1:
+        return text
+    return " ".join([*start, "…", *end])

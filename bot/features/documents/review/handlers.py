@@ -25,7 +25,7 @@ from bot.framework.records.declaration import (
 from bot.framework.records.editing import created
 from bot.framework.request import Context, JobContext, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, LazyFile, Progress, Screen, Text
+from bot.framework.screen import Block, Button, Facts, LazyFile, Progress, Screen, Text
 from bot.lib.refusal import Refusal
 
 
@@ -33,8 +33,27 @@ def _table_file(request: Request, review: Review) -> LazyFile:
     if review.cancel_reason and not request.actor.is_organiser:
         raise Refusal("record-is-cancelled")
     agreeing, silent = services.split_responses(request, review)
-    others = {"review-table-no-comments": agreeing, "review-table-silent": silent}
-    return views.table_file(request, review, request.store.reviews.list_comments(review.id), others)
+    names_by_label = {"review-table-no-comments": agreeing, "review-table-silent": silent}
+    comments = request.store.reviews.list_comments(review.id)
+    return views.table_file(request, review, comments, names_by_label)
+
+
+def _list_editable_in_review(request: Request, review: Review) -> Collection[str]:
+    """Offer the deadline only if the review may be open, since a new deadline reopens it."""
+    if services.may_reopen(request, review):
+        return [forms.DUE, forms.REVIEW_NOTE]
+    return [forms.REVIEW_NOTE]
+
+
+def _list_editable_in_comment(_request: Request, comment: Comment) -> Collection[str]:
+    """Offer no files for a remark, which was itself found in a file."""
+    if comment.source_id is not None:
+        return [forms.TEXT]
+    return [forms.TEXT, forms.FILES]
+
+
+def _list_review_files(review: Review) -> list[str]:
+    return [] if review.cancel_reason else review.file.split()
 
 
 REVIEW = RecordType[Review](
@@ -52,11 +71,7 @@ REVIEW = RecordType[Review](
             forms.DUE: review.due.isoformat(),
             forms.REVIEW_NOTE: review.note,
         },
-        editable=lambda request, review: (
-            [forms.DUE, forms.REVIEW_NOTE]
-            if services.may_reopen(request, review)
-            else [forms.REVIEW_NOTE]
-        ),
+        editable=_list_editable_in_review,
         save=services.save_edit,
     ),
     removal=Removal(
@@ -68,7 +83,7 @@ REVIEW = RecordType[Review](
     responding=Responding(
         entry_button=views.entry_button, filing=services.filing(lambda _context, review: review)
     ),
-    files=lambda review: [] if review.cancel_reason else review.file.split(),
+    files=_list_review_files,
     downloads={"table": _table_file},
 )
 
@@ -84,9 +99,7 @@ COMMENT = RecordType[Comment](
         permission=Permission.REPRESENT,
         form=forms.COMMENT_FORM,
         to_answers=lambda comment: {forms.TEXT: comment.html, forms.FILES: comment.files},
-        editable=lambda _request, comment: (
-            [forms.TEXT] if comment.source_id else [forms.TEXT, forms.FILES]
-        ),
+        editable=_list_editable_in_comment,
         save=services.save_comment,
     ),
     removal=Removal(delete=services.delete_comment),
@@ -96,8 +109,10 @@ COMMENT = RecordType[Comment](
 
 def list_answering_ids(context: Context, review: Review) -> Collection[int]:
     """Return the organisations that may respond; refuse once the review is over."""
-    if not review.is_open:
-        raise Refusal("record-is-cancelled" if review.cancel_reason else "review-is-closed")
+    if review.cancel_reason:
+        raise Refusal("record-is-cancelled")
+    if review.is_closed:
+        raise Refusal("review-is-closed")
     return services.list_asked_ids(context, review.drafter_id)
 
 
@@ -116,48 +131,48 @@ def show_review(request: Request, review: Review) -> Screen:
     agreeing, silent = services.split_responses(request, review)
     done = len(agreeing) + len(review.commenter_ids)
     total = done + len(silent)
-    progress = Text.of("review-progress", done=done, total=total, none=len(agreeing))
+
     facts = {
-        f"label-{forms.DUE}": review.due,
-        f"label-{forms.DRAFTER}": drafter_name(review),
-        f"label-{forms.REVIEW_NOTE}": review.note or None,
+        "label-review_due": review.due,
+        "label-document_drafter": drafter_name(review),
+        "label-review_note": review.note or None,
     }
-    answer = None
-    if unanswered and _may_answer(request, review):
-        answer = Button(Text("review-answer"), callbacks.ShowComment(unanswered[0].id)).as_primary()
-    close = Button(Text("review-close"), callbacks.CloseReview(review.id))
-    return card(
-        request,
-        review,
-        cancellation(review.cancel_reason),
-        Text("review-is-over") if review.is_closed else None,
+    progress = Text.of("review-progress", done=done, total=total, none=len(agreeing))
+    blocks: list[Block | None] = [cancellation(review.cancel_reason)]
+    if review.is_closed:
+        blocks.append(Text("review-is-over"))
+    blocks += [
         Facts(facts),
         Progress(progress, done, total),
         Text.of("review-counts", total=len(comments), unanswered=len(unanswered)),
         views.comments_table(comments),
-        buttons=[
-            answer,
-            *(
-                _response_buttons(request, review, has_silent=bool(silent))
-                if review.is_open
-                else ()
-            ),
-            Button(Text("review-table"), GetGeneratedFile.of(review, "table")),
-            close if is_staff and review.is_open else None,
-        ],
-        has_progress=review.is_open,
-    )
+    ]
+
+    buttons = []
+    if unanswered and _may_answer(request, review):
+        answer = Button(Text("review-answer"), callbacks.ShowComment(unanswered[0].id))
+        buttons.append(answer.as_primary())
+    if review.is_open:
+        buttons += _response_buttons(request, review, has_silent=bool(silent))
+    buttons.append(Button(Text("review-table"), GetGeneratedFile.of(review, "table")))
+    if is_staff and review.is_open:
+        buttons.append(Button(Text("review-close"), callbacks.CloseReview(review.id)))
+    return card(request, review, *blocks, buttons=buttons, has_progress=review.is_open)
 
 
 def _response_buttons(request: Request, review: Review, *, has_silent: bool) -> Sequence[Button]:
-    """Staff enter "no comments" for others in the call list."""
-    own_ids = {*request.list_acting_ids()} - {review.drafter_id}
+    """Return the buttons with which the user comments, or says that there are no comments.
+
+    Staff get only the first of these: they enter "no comments" for others in the call list.
+    """
+    reviewer_ids = set(request.list_acting_ids()) - {review.drafter_id}
     write = views.write_button(review)
-    if not own_ids:
+    if not reviewer_ids:
         return [write] if request.actor.is_organiser else []
-    is_awaited = has_silent and responses.is_awaited_from(request, request.actor.id, review)
-    buttons = [write, views.no_comments_button(review)] if is_awaited else [write]
-    return [button.as_option() for button in buttons]
+    buttons = [write.as_option()]
+    if has_silent and responses.is_awaited_from(request, request.actor.id, review):
+        buttons.append(views.no_comments_button(review).as_option())
+    return buttons
 
 
 def _may_answer(request: Request, review: Review) -> bool:
@@ -173,12 +188,18 @@ def close_review(request: Request, review: Review) -> Screen:
 
 @routes.job(services.DEADLINE_JOB)
 def notify_drafter(job: JobContext) -> None:
-    """Staff, who have the same task, get no message."""
+    """Tell the drafting organisation, at the deadline, how many comments await its answer.
+
+    If staff draft the document, they get no message: the same is among their tasks.
+    """
     review = services.find(job, int(job.key))
-    comments = job.store.reviews.list_comments(int(job.key))
-    unanswered = sum(not comment.conclusion for comment in comments)
-    if review and review.drafter_id and unanswered:
-        text = Text.of("review-deadline-passed", title=version_title(review), count=unanswered)
+    if review is None or review.drafter_id is None:
+        return
+    unanswered_count = services.count_unanswered(job, review.id)
+    if unanswered_count:
+        text = Text.of(
+            "review-deadline-passed", title=version_title(review), count=unanswered_count
+        )
         services.notify_organisation(
             job, review, review.drafter_id, text, key=f"due:{review.due}", at=job.now
         )
@@ -189,8 +210,10 @@ def notify_drafter(job: JobContext) -> None:
 )
 def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor) -> Screen:
     services.confirm_no_comments(request, review, acting_for)
-    show = responses.call_list_screen if acting_for.is_entered else show_review
-    return show(request, review).prepend(Text.of("review-noted", name=acting_for.name))
+    receipt = Text.of("review-noted", name=acting_for.name)
+    if acting_for.is_entered:
+        return responses.call_list_screen(request, review).prepend(receipt)
+    return show_review(request, review).prepend(receipt)
 
 
 @routes.button(
@@ -207,36 +230,32 @@ def undo_no_comments(request: Request, review: Review, acting_for: ActingFor) ->
 def show_comment(request: Request, comment: Comment) -> Screen:
     review = services.get(request, comment.review_id)
     remarks = request.store.reviews.list_remarks(comment.id)
-    may_answer = _may_answer(request, review) and not comment.is_only_source
-    source = Button(Text("comment-source"), callbacks.ShowComment(comment.source_id or 0))
-    has_no_remarks = comment.files and comment.is_read and not remarks
-    notes = {
-        "comment-is-entered": comment.is_entered,
-        "comment-being-read": not comment.is_read,
-        "comment-no-remarks": has_no_remarks,
-        "comment-is-cut": comment.is_cut,
+
+    facts = {
+        "comment-organisation": comment.organisation,
+        "comment-section": comment.section or None,
     }
-    refresh = Button(Text("comment-refresh"), callbacks.ShowComment(comment.id)).as_primary()
+    blocks: list[Block] = [Facts(facts), views.wording(comment)]
+    if not comment.is_only_source:
+        blocks.append(Facts({"comment-answer": views.answer_text(comment)}))
+    blocks += views.comment_notes(comment, remarks)
+    blocks.append(views.comments_table(remarks))
+
+    buttons = []
+    if _may_answer(request, review) and not comment.is_only_source:
+        buttons += views.answer_buttons(comment)
+    if not comment.is_read:
+        refresh = Button(Text("comment-refresh"), callbacks.ShowComment(comment.id))
+        buttons.append(refresh.as_primary())
+    if comment.source_id is not None:
+        buttons.append(Button(Text("comment-source"), callbacks.ShowComment(comment.source_id)))
+    heading = Text.of("comment-title", title=version_title(review))
     return card(
         request,
         comment,
-        Facts(
-            {
-                "comment-organisation": comment.organisation,
-                "comment-section": comment.section or None,
-            }
-        ),
-        views.wording(comment),
-        None if comment.is_only_source else Facts({"comment-answer": views.answer_text(comment)}),
-        *(Text(key) for key, applies in notes.items() if applies),
-        Text.of("comment-remarks-found", count=len(remarks)) if remarks else None,
-        views.comments_table(remarks),
-        heading=Text.of("comment-title", title=version_title(review)),
-        buttons=[
-            *(views.answer_buttons(comment) if may_answer else ()),
-            None if comment.is_read else refresh,
-            source if comment.source_id else None,
-        ],
+        *blocks,
+        heading=heading,
+        buttons=buttons,
         is_being_read=not comment.is_read,
     )
 
@@ -256,7 +275,8 @@ def describe_comment(_request: Request, review: Review, acting_for: ActingFor) -
 def submit_comment(
     request: Request, review: Review, acting_for: ActingFor, answers: Answers
 ) -> Screen:
-    html, files = answers[forms.TEXT], answers[forms.FILES]
+    html = answers[forms.TEXT]
+    files = answers[forms.FILES]
     if not (html or files):
         raise QuestionNeededError(Refusal("comment-is-empty"), {forms.TEXT: None})
     comment_id = services.add_comment(request, review, acting_for, html, files)
@@ -277,14 +297,21 @@ def _answer(request: Request, comment: Comment, conclusion: Conclusion, explanat
     if conclusion.needs_explanation and not explanation:
         raise Refusal("button-expired")
     services.answer(request, comment, conclusion, explanation)
-    comments = request.store.reviews.list_comments(comment.review_id)
-    position = next((n for n, each in enumerate(comments) if each.id == comment.id), 0)
-    left = [each for each in (*comments[position:], *comments[:position]) if not each.conclusion]
+    unanswered = _list_unanswered_after(request, comment)
     label = views.conclusion_label(conclusion)
-    receipt = Text.of("comment-answer-saved", conclusion=label, count=len(left))
-    if left:
-        return show_comment(request, left[0]).prepend(receipt)
+    receipt = Text.of("comment-answer-saved", conclusion=label, count=len(unanswered))
+    if unanswered:
+        return show_comment(request, unanswered[0]).prepend(receipt)
     return show_review(request, services.get(request, comment.review_id)).prepend(receipt)
+
+
+def _list_unanswered_after(request: Request, current: Comment) -> list[Comment]:
+    """Return the review's unanswered comments: those after `current`, then those before it."""
+    comments = request.store.reviews.list_comments(current.review_id)
+    ids = [comment.id for comment in comments]
+    position = ids.index(current.id) if current.id in ids else 0
+    rotated = comments[position:] + comments[:position]
+    return [comment for comment in rotated if not comment.conclusion]
 
 
 @routes.button(callbacks.AnswerComment, refresh=show_comment)
@@ -307,16 +334,16 @@ def submit_explanation(
 
 def list_tasks(request: Request) -> list[Task]:
     """Ask the drafter, or else the staff, to answer comments until the version is decided."""
-    drafter_ids = {*request.list_acting_ids(), *([None] if request.actor.is_organiser else [])}
-    return [
-        Task(
-            None,
-            Text.of("review-answer-task", title=version_title(version)),
-            Button(Text("record-open"), callbacks.ShowReview(version.review_id or 0)),
-        )
-        for version in request.store.documents.list_with_unanswered_comments()
-        if version.drafter_id in drafter_ids
-    ]
+    drafter_ids: set[int | None] = set(request.list_acting_ids())
+    if request.actor.is_organiser:
+        drafter_ids.add(None)  # staff draft the documents that have no drafter
+    tasks = []
+    for version in request.store.documents.list_with_unanswered_comments():
+        if version.review_id is not None and version.drafter_id in drafter_ids:
+            text = Text.of("review-answer-task", title=version_title(version))
+            button = Button(Text("record-open"), callbacks.ShowReview(version.review_id))
+            tasks.append(Task(None, text, button))
+    return tasks
 
 
 FEATURE = routes.feature(REVIEW, COMMENT, hooks=Feature(tasks=(list_tasks,)))

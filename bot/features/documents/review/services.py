@@ -25,19 +25,24 @@ DEFAULT_WORKING_DAYS = 10
 DEADLINE_TIME = time(23, 59)
 DEADLINE_JOB = "notify of review deadline"
 MAX_COMMENTS = 300
-"""From one organisation in one review."""
+"""The most comments from one organisation in one review."""
 MAX_DAILY_UPLOADS = 20
-"""From one member, because a single worker reads everybody's files."""
+"""The most uploads by one member in a day. A single worker reads everybody's files."""
 ANSWER_NOTICE_DELAY = timedelta(hours=1)
-"""Lets the drafter finish a series of answers."""
-AS_COMMENT, AS_NO_COMMENTS = 1, 2
+"""How long the notice of an answer waits, so that the drafter can finish a series of answers."""
 
-NEWS = MessageKind(
-    "review news",
-    before_send=lambda context, _person_id, subject: not access.is_cancelled(context, subject),
-)
+# The options under which staff can file a reply from the inbox.
+AS_COMMENT = 1
+AS_NO_COMMENTS = 2
 
 R = TypeVar("R")
+
+
+def _is_not_cancelled(context: Context, _person_id: int, subject: Subject) -> bool:
+    return not access.is_cancelled(context, subject)
+
+
+NEWS = MessageKind("review news", before_send=_is_not_cancelled)
 
 
 def find(context: Context, review_id: int) -> Review | None:
@@ -49,21 +54,33 @@ def get(context: Context, review_id: int) -> Review:
     return review
 
 
+def find_for_version(context: Context, version: DocumentVersion) -> Review | None:
+    """Return the review of a version, unless it has none or that is cancelled."""
+    if version.review_id is None:
+        return None
+    return find(context, version.review_id)
+
+
 def find_latest(context: Context, document_id: int) -> Review | None:
     """Return a document's open review or, failing that, its newest one."""
     versions = context.store.documents.list_versions(document_id)
-    open_ones = [version for version in versions if version.is_in_review]
-    return find(context, max((each.review_id or 0 for each in open_ones or versions), default=0))
+    in_review = [version for version in versions if version.is_in_review]
+    candidates = in_review or versions
+    review_ids = [version.review_id for version in candidates if version.review_id is not None]
+    if not review_ids:
+        return None
+    return find(context, max(review_ids))
 
 
 def is_undecided(context: Context, review: Review) -> bool:
+    """Return whether the review is not cancelled, and its version can still be adopted."""
     version = context.store.documents.find_version(review.version_id)
-    return bool(version and version.is_undecided and not review.cancel_reason)
+    return version is not None and version.is_undecided and not review.cancel_reason
 
 
 def may_reopen(context: Context, review: Review) -> bool:
     versions = context.store.documents.list_versions(review.document_id)
-    return is_undecided(context, review) and not any(each.is_on_ballot for each in versions)
+    return is_undecided(context, review) and not any(version.is_on_ballot for version in versions)
 
 
 def notify_organisation(
@@ -82,6 +99,7 @@ def notify_organisation(
 
 
 def count_upload(request: Request) -> None:
+    """Count an upload against the user's daily limit; raise Refusal if that is reached."""
     request.use_daily_quota("document upload", str(request.actor.id), MAX_DAILY_UPLOADS)
 
 
@@ -89,7 +107,11 @@ def count_upload(request: Request) -> None:
 
 
 def list_asked_ids(context: Context, drafter_id: int | None) -> tuple[int, ...]:
-    return tuple(id_ for id_ in list_participants(context) if id_ != drafter_id)
+    """Return the organisations that a review asks: all participants except the drafter."""
+    participant_ids = list_participants(context)
+    return tuple(
+        participant_id for participant_id in participant_ids if participant_id != drafter_id
+    )
 
 
 def default_due(context: Context) -> date:
@@ -101,19 +123,32 @@ def due_at(context: Context, review: Review) -> datetime:
 
 
 def audience(context: Context, review: Review) -> Audience:
-    """Those who are asked. Their contacts, and the drafter's people, are only informed."""
-    by_organisation = context.store.listings.list_by_organisation()
-    listings = [each for id_ in review.asked_ids for each in by_organisation.get(id_, ())]
-    acting_ids = {listing.person_id for listing in listings if not listing.is_contact}
-    drafters = context.store.copies.list_addressees(Audience([review.drafter_id or 0]))
+    """Return who gets the notice of a review.
+
+    The representatives of the asked organisations get it with the buttons. Their contacts and the
+    drafter's people are only informed.
+    """
+    listings_by_organisation = context.store.listings.list_by_organisation()
+    listed_ids = set()
+    representative_ids = set()
+    for organisation_id in review.asked_ids:
+        for listing in listings_by_organisation.get(organisation_id, ()):
+            listed_ids.add(listing.person_id)
+            if not listing.is_contact:
+                representative_ids.add(listing.person_id)
+    drafter_person_ids = []
+    if review.drafter_id is not None:
+        addressees = context.store.copies.list_addressees(Audience([review.drafter_id]))
+        drafter_person_ids = [addressee.person_id for addressee in addressees]
     return Audience(
         review.asked_ids,
-        person_ids=[each.person_id for each in drafters],
-        informed_ids={listing.person_id for listing in listings} - acting_ids,
+        person_ids=drafter_person_ids,
+        informed_ids=listed_ids - representative_ids,
     )
 
 
 def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
+    """Open a review of a version, close any other of its document, and return the new id."""
     due = date.fromisoformat(answers[forms.DUE])
     review_id = request.store.reviews.add(version.id, answers[forms.REVIEW_NOTE], due)
     _open(request, get(request, review_id))
@@ -122,7 +157,7 @@ def add(request: Request, version: DocumentVersion, answers: Answers) -> int:
 
 
 def save_edit(request: Request, old: Review, answers: Answers) -> None:
-    """A new deadline opens a closed review again, and asks those who have joined since."""
+    """Save an edit. A new deadline reopens the review, and asks those who have joined since."""
     new = replace(old, note=answers[forms.REVIEW_NOTE], due=date.fromisoformat(answers[forms.DUE]))
     if new.due == old.due:
         request.store.reviews.update(new)
@@ -146,15 +181,17 @@ def close(context: Context, review: Review) -> None:
     copies.update_copies(context, review)
 
 
-def close_all(context: Context, document_id: int, *, except_id: int = 0) -> None:
+def close_all(context: Context, document_id: int, *, except_id: int | None = None) -> None:
     for version in context.store.documents.list_versions(document_id):
         if version.review_id and version.is_in_review and version.review_id != except_id:
             close(context, get(context, version.review_id))
 
 
 def is_answered(context: Context, review: Review) -> bool:
-    answered = (response.answered_at for response in responses.list_for(context, review))
-    return bool(review.commenter_ids) or any(answered)
+    """Return whether any organisation has commented, or said that it has no comments."""
+    if review.commenter_ids:
+        return True
+    return any(response.answered_at for response in responses.list_for(context, review))
 
 
 def remove(request: Request, review: Review, reason: str | None = None) -> None:
@@ -167,27 +204,37 @@ def remove(request: Request, review: Review, reason: str | None = None) -> None:
 
 
 def find_response(context: Context, review: Review, organisation_id: int) -> Response | None:
-    all_responses = responses.list_for(context, review)
-    return next((each for each in all_responses if each.organisation_id == organisation_id), None)
+    for response in responses.list_for(context, review):
+        if response.organisation_id == organisation_id:
+            return response
+    return None
 
 
 def split_responses(context: Context, review: Review) -> tuple[list[str], list[str]]:
     """Return the names of the participants that have no comments, and of the silent ones."""
-    given = {
-        each.organisation_id for each in responses.list_for(context, review) if each.answered_at
-    }
-    names = list_participants(context)
-    others = {id_: name for id_, name in names.items() if id_ not in review.commenter_ids}
-    return (
-        [name for id_, name in others.items() if id_ in given],
-        [name for id_, name in others.items() if id_ in review.asked_ids and id_ not in given],
-    )
+    all_responses = responses.list_for(context, review)
+    answered_ids = {response.organisation_id for response in all_responses if response.answered_at}
+    agreeing = []
+    silent = []
+    for organisation_id, name in list_participants(context).items():
+        if organisation_id in review.commenter_ids:
+            continue
+        if organisation_id in answered_ids:
+            agreeing.append(name)
+        elif organisation_id in review.asked_ids:
+            silent.append(name)
+    return agreeing, silent
 
 
 def _mark_answered(request: Request, review: Review, acting_for: ActingFor, answer: Text) -> bool:
-    """The organisation may have joined since, or the review may be closed."""
-    ids, subject = [acting_for.organisation_id], Subject.of(review)
-    request.store.responses.add_all(subject, ids, due_at(request, review))
+    """Record an organisation's response, and return False if it was on record already.
+
+    The row for the response is added if it is missing: the organisation may have joined since the
+    review opened, or the review may be closed.
+    """
+    request.store.responses.add_all(
+        Subject.of(review), [acting_for.organisation_id], due_at(request, review)
+    )
     return responses.mark_answered(request, review, acting_for, answer)
 
 
@@ -200,13 +247,18 @@ def confirm_no_comments(request: Request, review: Review, acting_for: ActingFor)
 # Comments
 
 
+def count_unanswered(context: Context, review_id: int) -> int:
+    comments = context.store.reviews.list_comments(review_id)
+    return sum(not comment.conclusion for comment in comments)
+
+
 def add_comment(
     request: Request, review: Review, acting_for: ActingFor, html: str, files: str
 ) -> int:
     """Store a comment as the organisation's response. A worker then reads its files."""
     organisation_id = acting_for.organisation_id
     existing = request.store.reviews.list_comments(review.id)
-    if sum(each.organisation_id == organisation_id for each in existing) >= MAX_COMMENTS:
+    if sum(comment.organisation_id == organisation_id for comment in existing) >= MAX_COMMENTS:
         raise Refusal("comment-too-many", limit=MAX_COMMENTS)
     if files:
         count_upload(request)
@@ -229,7 +281,11 @@ def add_comment(
 
 
 def save_comment(request: Request, old: Comment, answers: Answers) -> None:
-    """With other files, the unanswered remarks of the old ones go and the new ones are read."""
+    """Save an edited comment.
+
+    If its files have changed, the unanswered remarks that were found in the old files are deleted,
+    and the new files are left for the upload worker to read.
+    """
     new = replace(old, html=answers[forms.TEXT], files=answers[forms.FILES])
     if not (new.html or new.files or new.quotation):
         raise Refusal("comment-is-empty")
@@ -243,11 +299,16 @@ def save_comment(request: Request, old: Comment, answers: Answers) -> None:
 
 
 def delete_comment(request: Request, comment: Comment) -> None:
-    """Delete it with the remarks of its files. Without comments, an answer is awaited again."""
+    """Delete a comment together with the remarks found in its files.
+
+    If it was the organisation's last comment, its response is awaited again. The organisation is
+    told if staff deleted something that it had sent.
+    """
     for remark in request.store.reviews.list_remarks(comment.id):
         editing.delete_record(request, remark)
     request.store.reviews.delete_comment(comment.id)
-    review, organisation_id = get(request, comment.review_id), comment.organisation_id
+    review = get(request, comment.review_id)
+    organisation_id = comment.organisation_id
     if organisation_id not in review.commenter_ids:
         request.store.responses.clear(Subject.of(review), [organisation_id])
         if not review.is_open:
@@ -265,11 +326,12 @@ def answer(request: Request, comment: Comment, conclusion: Conclusion, explanati
     answered = replace(comment, conclusion=conclusion, explanation=explanation, revision=revision)
     request.store.reviews.update_comment(answered)
     request.audit("comment answered", comment=comment.id, conclusion=conclusion)
-    review, at = get(request, comment.review_id), request.now + ANSWER_NOTICE_DELAY
-    day = request.app.calendar.next_sending_time(at).astimezone(request.app.zone).date()
+    review = get(request, comment.review_id)
+    notify_at = request.now + ANSWER_NOTICE_DELAY
+    day = request.app.calendar.next_sending_time(notify_at).astimezone(request.app.zone).date()
     text = Text.of("comment-was-answered", title=version_title(review))
     notify_organisation(
-        request, review, comment.organisation_id, text, key=f"answered:{day}", at=at
+        request, review, comment.organisation_id, text, key=f"answered:{day}", at=notify_at
     )
 
 
@@ -282,7 +344,7 @@ def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:
             return {}
         return {AS_COMMENT: Text("record-name-comment"), AS_NO_COMMENTS: Text("review-no-comments")}
 
-    def file(
+    def file_reply(
         request: Request, record: R, acting_for: ActingFor, reply: Reply, number: int
     ) -> Subject | None:
         review = find_review(request, record)
@@ -291,17 +353,25 @@ def filing(find_review: Callable[[Context, R], Review | None]) -> Filing[R]:
         if number == AS_NO_COMMENTS:
             confirm_no_comments(request, review, acting_for)
             return None
-        response = find_response(request, review, acting_for.organisation_id)
-        own_at = response.answered_at if response and not response.is_entered else None
-        has_comments = acting_for.organisation_id in review.commenter_ids
-        if own_at and own_at > reply.sent_at and not has_comments:
-            raise Refusal("filing-answered-since")
-        comment_id = add_comment(request, review, acting_for, reply.html, " ".join(reply.files))
-        editing.created(request, request.app.features.record_types["comment"], comment_id)
-        return Subject("comment", comment_id)
+        return _file_as_comment(request, review, acting_for, reply)
 
     def list_chosen(context: Context, record: R, organisation_id: int) -> list[int]:
         review = find_review(context, record)
-        return [AS_COMMENT] if review and organisation_id in review.commenter_ids else []
+        if review is not None and organisation_id in review.commenter_ids:
+            return [AS_COMMENT]
+        return []
 
-    return Filing(options, file, list_chosen, find_request=find_review)
+    return Filing(options, file_reply, list_chosen, find_request=find_review)
+
+
+def _file_as_comment(
+    request: Request, review: Review, acting_for: ActingFor, reply: Reply
+) -> Subject:
+    """Copy a reply into a comment, unless the organisation itself has since said "no comments"."""
+    response = find_response(request, review, acting_for.organisation_id)
+    has_answered_since = response is not None and response.is_own_after(reply.sent_at)
+    if has_answered_since and acting_for.organisation_id not in review.commenter_ids:
+        raise Refusal("filing-answered-since")
+    comment_id = add_comment(request, review, acting_for, reply.html, " ".join(reply.files))
+    editing.created(request, request.app.features.record_types["comment"], comment_id)
+    return Subject("comment", comment_id)

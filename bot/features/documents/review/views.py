@@ -9,9 +9,11 @@ from bot.features.documents import callbacks
 from bot.features.documents.models import Comment, Conclusion, Review
 from bot.features.documents.views import sender_facts, version_title
 from bot.features.documents.word.rules import shorten
+from bot.framework.callbacks import Callback
 from bot.framework.records.models import Response
 from bot.framework.request import Context, Request
 from bot.framework.screen import (
+    Block,
     Button,
     Heading,
     LazyFile,
@@ -25,10 +27,19 @@ from bot.framework.screen import (
     screen,
 )
 from bot.lib.parsing.rich_text import html_to_text_with_urls
-from bot.lib.reports.docx_model import Block, Strong, Style, paragraph
+from bot.lib.reports import docx_model
+from bot.lib.reports.docx_model import Strong, Style, paragraph
 from bot.lib.reports.layout import render_document, translated_table
 
 EXCERPT_CHARS = 100
+
+_CONCLUSION_LABELS = {
+    None: Text("comment-conclusion-none"),
+    Conclusion.ACCEPTED: Text("comment-conclusion-accepted"),
+    Conclusion.NOTED: Text("comment-conclusion-noted"),
+    Conclusion.PARTLY: Text("comment-conclusion-partly"),
+    Conclusion.REJECTED: Text("comment-conclusion-rejected"),
+}
 
 _TONES: dict[Conclusion | None, StatusTone] = {
     None: "warning",
@@ -49,19 +60,20 @@ def title(review: Review) -> Text:
 
 
 def notice(_context: Context, review: Review) -> Screen:
-    changes = Button(Text("version-changes"), callbacks.ShowVersion(review.version_id))
-    answers = [write_button(review).as_option(), no_comments_button(review).as_option()]
-    return screen(
-        Heading(title(review)),
-        Text.of("as-is", text=review.note) if review.note else None,
-        Text.of("review-request", due=review.due),
-        sender_facts(review),
-        buttons=[
-            *(answers if review.is_open else ()),
-            changes if review.has_earlier else None,
-            Button(Text("record-open"), callbacks.ShowReview(review.id)),
-        ],
-    )
+    blocks: list[Block] = [Heading(title(review))]
+    if review.note:
+        blocks.append(Text.of("as-is", text=review.note))
+    blocks.append(Text.of("review-request", due=review.due))
+    blocks.append(sender_facts(review))
+
+    buttons = []
+    if review.is_open:
+        buttons.append(write_button(review).as_option())
+        buttons.append(no_comments_button(review).as_option())
+    if review.has_earlier:
+        buttons.append(Button(Text("version-changes"), callbacks.ShowVersion(review.version_id)))
+    buttons.append(Button(Text("record-open"), callbacks.ShowReview(review.id)))
+    return screen(*blocks, buttons=buttons)
 
 
 def write_button(review: Review) -> Button:
@@ -83,25 +95,35 @@ def entry_button(review: Review, response: Response) -> Button | None:
     return Button(Text("review-undo"), undo)
 
 
-def _word(comment: Comment, quotation: str, text: str | Markup) -> Text:
+def _describe(comment: Comment, quotation: str, text: str | Markup) -> Text:
+    """Put a comment into words, such as "Replace … with …", given its quotation and its text."""
     if comment.is_change:
-        form = "replace" if quotation and comment.html else "insert" if comment.html else "delete"
+        if quotation and comment.html:
+            key = "comment-text-replace"
+        elif comment.html:
+            key = "comment-text-insert"
+        else:
+            key = "comment-text-delete"
+    elif quotation:
+        key = "comment-text-quoted"
+    elif comment.html:
+        key = "comment-text-plain"
     else:
-        form = "quoted" if quotation else "plain" if comment.html else "file"
-    return Text.of(f"comment-text-{form}", quotation=quotation, text=text)
+        key = "comment-text-file"
+    return Text.of(key, quotation=quotation, text=text)
 
 
 def wording(comment: Comment) -> Text:
-    return _word(comment, comment.quotation, Markup(comment.html))
+    return _describe(comment, comment.quotation, Markup(comment.html))
 
 
 def excerpt(comment: Comment) -> Text:
     text = shorten(html_to_text_with_urls(comment.html), EXCERPT_CHARS)
-    return _word(comment, shorten(comment.quotation, EXCERPT_CHARS), text)
+    return _describe(comment, shorten(comment.quotation, EXCERPT_CHARS), text)
 
 
 def conclusion_label(conclusion: Conclusion | None) -> Text:
-    return Text(f"comment-conclusion-{conclusion or 'none'}")
+    return _CONCLUSION_LABELS[conclusion]
 
 
 def answer_text(comment: Comment) -> Text:
@@ -113,11 +135,31 @@ def answer_text(comment: Comment) -> Text:
 
 def answer_buttons(comment: Comment) -> list[Button]:
     buttons = []
-    for each in Conclusion:
-        press = callbacks.ExplainAnswer if each.needs_explanation else callbacks.AnswerComment
-        button = Button(conclusion_label(each), press(comment.id, comment.revision, each))
-        buttons.append(button.as_option(is_chosen=each is comment.conclusion))
+    for conclusion in Conclusion:
+        callback: Callback
+        if conclusion.needs_explanation:
+            callback = callbacks.ExplainAnswer(comment.id, comment.revision, conclusion)
+        else:
+            callback = callbacks.AnswerComment(comment.id, comment.revision, conclusion)
+        button = Button(conclusion_label(conclusion), callback)
+        buttons.append(button.as_option(is_chosen=conclusion is comment.conclusion))
     return buttons
+
+
+def comment_notes(comment: Comment, remarks: Sequence[Comment]) -> list[Text]:
+    """Say whether staff entered a comment, and what was found in its files."""
+    notes = []
+    if comment.is_entered:
+        notes.append(Text("comment-is-entered"))
+    if not comment.is_read:
+        notes.append(Text("comment-being-read"))
+    elif comment.files and not remarks:
+        notes.append(Text("comment-no-remarks"))
+    if comment.is_cut:
+        notes.append(Text("comment-is-cut"))
+    if remarks:
+        notes.append(Text.of("comment-remarks-found", count=len(remarks)))
+    return notes
 
 
 def comments_table(comments: Sequence[Comment]) -> Table[Comment]:
@@ -143,35 +185,40 @@ def table_file(
     Args:
         others: The names of the organisations without comments, by the locale key of their label.
     """
-    translator, cluster, today = (
-        request.app.renderer.translator,
-        request.app.cluster_name,
-        request.today,
-    )
+    translator = request.app.renderer.translator
+    cluster = request.app.cluster_name
+    today = request.today
     translate = translator.for_language(request.language)
-    plain = partial(translator.to_plain_text, language=request.language)
-    references = [reference for comment in comments for reference in comment.files.split()]
-    names = {
-        each.reference: each.name for each in request.store.files.list_by_reference(references)
-    }
+    to_plain_text = partial(translator.to_plain_text, language=request.language)
+    references = []
+    for comment in comments:
+        references += comment.files.split()
+    files = request.store.files.list_by_reference(references)
+    file_names = {file.reference: file.name for file in files}
 
     def to_cells(number: int, comment: Comment) -> tuple[str, ...]:
-        text = plain(_word(comment, comment.quotation, html_to_text_with_urls(comment.html)))
-        files = [names.get(reference, "") for reference in comment.files.split()]
-        lines = [text, *(plain(Text.of("review-table-attached", name=name)) for name in files)]
+        text = to_plain_text(
+            _describe(comment, comment.quotation, html_to_text_with_urls(comment.html))
+        )
+        lines = [text]
+        for reference in comment.files.split():
+            name = file_names.get(reference, "")
+            lines.append(to_plain_text(Text.of("review-table-attached", name=name)))
         section = comment.section or translate("comment-general")
-        answer = plain(answer_text(comment))
+        answer = to_plain_text(answer_text(comment))
         return str(number), section, comment.organisation, "\n".join(lines), answer
 
     def render() -> bytes:
         rows = [to_cells(number, comment) for number, comment in enumerate(comments, 1)]
-        table = translated_table(_COLUMN_WIDTHS, rows, translate)
-        blocks: list[Block] = [
-            paragraph(plain(version_title(review)), style=Style.SUBTITLE),
+        blocks: list[docx_model.Block] = [
+            paragraph(to_plain_text(version_title(review)), style=Style.SUBTITLE),
             paragraph(translate("review-table-dates", due=review.due, today=today)),
             paragraph(style=Style.GAP),
-            table if rows else paragraph(translate("review-table-empty")),
         ]
+        if rows:
+            blocks.append(translated_table(_COLUMN_WIDTHS, rows, translate))
+        else:
+            blocks.append(paragraph(translate("review-table-empty")))
         for key, organisations in others.items():
             if organisations:
                 label = Strong(translate(key, count=len(organisations)))

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import date
-from itertools import groupby, pairwise
+from itertools import groupby
+from operator import attrgetter
 
-from bot.features.documents.word.rules import Comparison
+from bot.features.documents.word.rules import Comparison, Part, PartKind
 from bot.lib.reports.docx_model import Added, Removed, Span, heading, paragraph
 from bot.lib.reports.layout import render_document
 from bot.lib.reports.models import Translate
@@ -31,10 +32,11 @@ def render_changes(
     else:
         blocks.append(paragraph(translate("doc-changes-none")))
     blocks.append(paragraph(translate("doc-changes-scope")))
-    for section, changed in groupby(comparison.paragraphs, key=lambda each: each.section):
+    for section, changes in groupby(comparison.paragraphs, key=attrgetter("section")):
         if section:
             blocks.append(heading(section))
-        blocks += [paragraph(*_spans(each.parts)) for each in changed]
+        for change in changes:
+            blocks.append(paragraph(*_spans(change.parts)))
     if comparison.omitted_paragraphs:
         omitted = translate("doc-changes-omitted", count=comparison.omitted_paragraphs)
         blocks.append(paragraph(omitted))
@@ -43,11 +45,15 @@ def render_changes(
     )
 
 
-def _spans(parts: tuple[tuple[str, str], ...]) -> Iterator[Span]:
-    for (previous_kind, _), (kind, text) in pairwise((("same", ""), *parts)):
-        if previous_kind == "removed" and kind == "added":
-            yield " "  # or 100 replaced by 50 would read as 10050
-        if kind == "same":
+def _spans(parts: tuple[Part, ...]) -> Iterator[Span]:
+    previous_kind = PartKind.SAME
+    for kind, text in parts:
+        if kind == PartKind.SAME:
             yield text
+        elif kind == PartKind.REMOVED:
+            yield Removed(text)
         else:
-            yield Added(text) if kind == "added" else Removed(text)
+            if previous_kind == PartKind.REMOVED:
+                yield " "  # or 100 replaced by 50 would read as 10050
+            yield Added(text)
+        previous_kind = kind

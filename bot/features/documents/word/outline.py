@@ -14,24 +14,40 @@ from itertools import pairwise
 
 from bot.features.documents.word.paragraphs import CELL_SEPARATOR, Line, Look
 from bot.features.documents.word.rules import MAX_TITLE_CHARS, shorten
+from bot.lib.vocabulary import documents as vocabulary
 
 MIN_CHAPTERS = 2
 MIN_UNNUMBERED_HEADINGS = 3
 MAX_NUMBER_STEP = 3
-"""Authors skip and repeat chapter numbers by mistake."""
+"""The largest step between two chapter numbers. Authors skip numbers by mistake."""
 MIN_SENTENCE_CHARS = 60
 
+# The series of numbers that have no word, such as "chapter", before them.
+_ARABIC = "arabic"
+_ROMAN = "roman"
+
+_ROMAN_VALUES = {"I": 1, "V": 5, "X": 10, "L": 50, **vocabulary.ROMAN_DIGIT_LOOKALIKES}
+_ROMAN_DIGITS = "".join(_ROMAN_VALUES)
+
 _NUMBER = re.compile(
-    r"(?:(?P<word>(?i:часть|раздел|глава|статья|part|section|chapter|article|§)) ?(?:№ ?)?)?"
-    r"(?P<number>\d{1,3}(?!\d|[.,]\d)|[IVXLІХ]+\b)(?P<stop> ?[.):–—-]*) ?"
+    rf"(?:(?P<word>(?i:{vocabulary.DIVISION_WORD_PATTERN})) ?(?:№ ?)?)?"
+    rf"(?P<number>\d{{1,3}}(?!\d|[.,]\d)|[{_ROMAN_DIGITS}]+\b)"
+    r"(?P<stop> ?[.):–—-]*) ?"
 )
-_ROMAN_VALUES = {"I": 1, "І": 1, "V": 5, "X": 10, "Х": 10, "L": 50}  # with Cyrillic lookalikes
+"""The number at the start of a heading: "Chapter 2. ", "IV) " or "3 ", but not "3.1"."""
 _ANNEX = re.compile(
-    r"(?i:приложение|annex|appendix)(?: ?(?:№|No?\.?)? ?(?:\d+|[IVX]+|[A-ZА-Я])\b|$|(?= [кК] ))"
-    r"(?! (?!к |to )[a-zа-я])"
+    rf"(?i:{vocabulary.ANNEX_WORD_PATTERN})"
+    # Then comes a number or a letter, or nothing, or "to the charter".
+    rf"(?: ?(?:№|No?\.?)? ?(?:\d+|[IVX]+|{vocabulary.ANNEX_LETTER_PATTERN})\b"
+    rf"|$|(?= [{vocabulary.ANNEX_TO}{vocabulary.ANNEX_TO.upper()}] ))"
+    # Any other word in lower case makes it a sentence about the annex.
+    rf"(?! (?!{vocabulary.ANNEX_TO} |to ){vocabulary.LOWER_CASE_LETTER_PATTERN})"
 )
-_CONTENTS_TITLE = re.compile(r"(?:содержание|оглавление|(?:table of )?contents):?", re.IGNORECASE)
-_PAGE_NUMBER = re.compile(r"(?:[._…] ?[._…]|…| стр\.) ?\d{1,3}$")
+_CONTENTS_TITLE = re.compile(rf"(?:{vocabulary.CONTENTS_TITLE_PATTERN}):?", re.IGNORECASE)
+_PAGE_NUMBER = re.compile(
+    rf"(?:[._…] ?[._…]|…| {vocabulary.PAGE_ABBREVIATION_PATTERN}) ?\d{{1,3}}$"
+)
+"""The end of an entry in a typed table of contents, as in "General provisions ..... 3"."""
 
 
 @dataclass(frozen=True)
@@ -40,17 +56,22 @@ class _Candidate:
 
     index: int
     series: str
-    """The word before the number, such as "статья"; without one, "roman" or "arabic"."""
+    """The word before the number, such as "article"; without one, _ROMAN or _ARABIC."""
     number: int
     look: Look
     is_after_title: bool
+    """Whether the previous line stands out and has no number, as the title of a new part does."""
     is_in_table: bool
     is_listed: bool = False
     """Whether the previous or the next number is on the adjacent line, as in a list."""
 
     @property
     def weight(self) -> float:
-        return (1 + sum(self.look)) / (10 if self.is_listed or self.is_in_table else 1)
+        """How much it looks like a heading: more for each kind of emphasis, less in a list."""
+        weight = 1 + sum(self.look)
+        if self.is_listed or self.is_in_table:
+            return weight / 10
+        return weight
 
 
 def find_headings(lines: list[Line]) -> dict[int, str]:
@@ -59,50 +80,73 @@ def find_headings(lines: list[Line]) -> dict[int, str]:
     styled = _styled_headings(lines, indexes)
     candidates = _list_candidates(lines, indexes)
     annexes = _find_annexes(lines, indexes, candidates)
-    end = min(annexes, default=len(lines))
-    chapters = _find_chapters([each for each in candidates if each.index < end])
+    main_text_end = min(annexes, default=len(lines))
+    chapters = _find_chapters(
+        [candidate for candidate in candidates if candidate.index < main_text_end]
+    )
     headings: Collection[int]
-    if not chapters or _is_within_styled_section(chapters, styled, len(lines)):
-        headings = styled if len(styled) > 1 else _unnumbered_headings(lines, indexes) or styled
-    else:
+    if chapters and not _is_within_styled_section(chapters, styled, len(lines)):
         headings = {*annexes, *_combine(lines, chapters, styled)}
+    elif len(styled) > 1:
+        headings = styled
+    else:
+        headings = _unnumbered_headings(lines, indexes) or styled
     return {index: _title(lines, index, headings) for index in sorted(headings)}
 
 
 def plain_title(title: str) -> str:
     """Return a title without letter case and its number, which an inserted section would shift."""
     number = _NUMBER.match(title) or re.match(r"[\d.]+ ", title)
-    return (title[number.end() if number else 0 :] or title).casefold()
+    words = title[number.end() :] if number else title
+    return (words or title).casefold()
 
 
 def _possible_headings(lines: list[Line]) -> list[int]:
     """Return the indexes of all lines but notes and a typed table of contents."""
-    contents = range(0)
-    for index, line in enumerate(lines[:-1]):
-        if _CONTENTS_TITLE.fullmatch(line.text):  # it ends where its first entry is repeated
-            titles = [plain_title(each.text).strip(" ._…|0123456789") for each in lines[index:]]
-            repeats = (at for at, title in enumerate(titles[2:], 2) if title == titles[1])
-            contents = range(index, index + next(repeats, 0))
-            break
-    return [
-        index
-        for index, line in enumerate(lines)
-        if not (line.is_aside or index in contents or _PAGE_NUMBER.search(line.text))
-    ]
+    contents = _find_typed_contents(lines)
+    indexes = []
+    for index, line in enumerate(lines):
+        if not (line.is_aside or index in contents or _PAGE_NUMBER.search(line.text)):
+            indexes.append(index)
+    return indexes
+
+
+def _find_typed_contents(lines: list[Line]) -> range:
+    """Return the lines of a table of contents that was typed by hand, if there is one.
+
+    It begins with a title such as "Contents", and ends where its first entry is repeated.
+    """
+    for start, line in enumerate(lines[:-1]):
+        if not _CONTENTS_TITLE.fullmatch(line.text):
+            continue
+        first_entry = _without_numbers(lines[start + 1])
+        for end in range(start + 2, len(lines)):
+            if _without_numbers(lines[end]) == first_entry:
+                return range(start, end)
+        break
+    return range(0)
+
+
+def _without_numbers(line: Line) -> str:
+    """Return a title without its own number and its page number."""
+    return plain_title(line.text).strip(" ._…|0123456789")
 
 
 def _styled_headings(lines: list[Line], indexes: list[int]) -> dict[int, int]:
     """Return the levels by line, without those levels whose style is used for ordinary clauses."""
-    by_level = defaultdict(list)
+    indexes_by_level = defaultdict(list)
     for index in indexes:
-        by_level[lines[index].level].append(index)
-    return {
-        index: level
-        for level, group in by_level.items()
-        if level and 2 * sum(_is_sentence(lines[index].text) for index in group) <= len(group)
-        for index in group
-        if len(lines[index].text) <= 2 * MAX_TITLE_CHARS
-    }
+        if lines[index].level:
+            indexes_by_level[lines[index].level].append(index)
+    levels = {}
+    for level, group in indexes_by_level.items():
+        sentence_count = sum(_is_sentence(lines[index].text) for index in group)
+        if sentence_count > len(group) / 2:
+            continue
+        for index in group:
+            if len(lines[index].text) <= 2 * MAX_TITLE_CHARS:
+                levels[index] = level
+    return levels
 
 
 def _is_sentence(text: str) -> bool:
@@ -115,47 +159,70 @@ def _stands_out(line: Line) -> bool:
 
 
 def _list_candidates(lines: list[Line], indexes: list[int]) -> list[_Candidate]:
-    candidates = list(filter(None, (_read_candidate(lines, index) for index in indexes)))
-    roman, arabic = (
-        [each.number for each in candidates if each.series == series]
-        for series in ("roman", "arabic")
-    )
-    if not (1 in roman and 1 in arabic and len(roman) > 1):  # one series: "I.", "2.", "3."
-        candidates = [
-            replace(each, series="arabic") if each.series == "roman" else each
-            for each in candidates
-        ]
-    places = {(each.series, each.index, each.number) for each in candidates}
-    return [
-        replace(each, is_listed=True)
-        if any((each.series, each.index + step, each.number + step) in places for step in (-1, 1))
-        else each
-        for each in candidates
-    ]
+    candidates = []
+    for index in indexes:
+        candidate = _read_candidate(lines, index)
+        if candidate is not None:
+            candidates.append(candidate)
+    return _mark_listed(_merge_mixed_series(candidates))
+
+
+def _merge_mixed_series(candidates: list[_Candidate]) -> list[_Candidate]:
+    """Treat "I.", "2.", "3." as one series, unless Roman and Arabic numbers each have their own."""
+    roman = [candidate.number for candidate in candidates if candidate.series == _ROMAN]
+    arabic = [candidate.number for candidate in candidates if candidate.series == _ARABIC]
+    if 1 in roman and 1 in arabic and len(roman) > 1:
+        return candidates
+    merged = []
+    for candidate in candidates:
+        if candidate.series == _ROMAN:
+            merged.append(replace(candidate, series=_ARABIC))
+        else:
+            merged.append(candidate)
+    return merged
+
+
+def _mark_listed(candidates: list[_Candidate]) -> list[_Candidate]:
+    """Return the candidates with `is_listed` filled in."""
+    places = {(candidate.series, candidate.index, candidate.number) for candidate in candidates}
+    marked = []
+    for candidate in candidates:
+        previous_item = (candidate.series, candidate.index - 1, candidate.number - 1)
+        next_item = (candidate.series, candidate.index + 1, candidate.number + 1)
+        is_listed = previous_item in places or next_item in places
+        marked.append(replace(candidate, is_listed=is_listed))
+    return marked
 
 
 def _read_candidate(lines: list[Line], index: int) -> _Candidate | None:
+    """Return a line as a candidate if it begins with a number and may be a heading."""
     line = lines[index]
     match = _NUMBER.match(line.numbered_text)
     if not match or CELL_SEPARATOR in line.text or line.text.endswith((";", ",")):
         return None
-    title, number = line.numbered_text[match.end() :], _parse_number(match["number"])
-    is_short, has_stop = len(title) <= MAX_TITLE_CHARS, bool(match["stop"].strip())
+    title = line.numbered_text[match.end() :]
+    number = _parse_number(match["number"])
+    is_short = len(title) <= MAX_TITLE_CHARS
+    has_stop = bool(match["stop"].strip())
     if title[:1].islower() and not (has_stop and _stands_out(line)):
-        return None  # «Статья 5 применяется…», «25 участников»
+        return None  # a sentence, such as "Article 5 applies…" or "25 participants"
+
     if match["word"]:
-        series, is_heading = match["word"].casefold(), is_short or has_stop
+        series = match["word"].casefold()
+        is_heading = is_short or has_stop
     else:
-        series = "arabic" if match["number"].isdigit() else "roman"
-        following = lines[index + 1].numbered_text if index + 1 < len(lines) else ""
-        has_clauses = following.startswith(f"{number}.1") and not _is_sentence(title)
-        has_words = any(map(str.isalpha, title)) or (has_stop and following[:1].isupper())
+        series = _ARABIC if match["number"].isdigit() else _ROMAN
+        next_text = lines[index + 1].numbered_text if index + 1 < len(lines) else ""
+        has_clauses = next_text.startswith(f"{number}.1") and not _is_sentence(title)
+        has_words = any(map(str.isalpha, title)) or (has_stop and next_text[:1].isupper())
         is_heading = is_short and has_words and (_stands_out(line) or has_clauses)
+    if not is_heading:
+        return None
+
     is_after_title = (
         index > 0 and _stands_out(lines[index - 1]) and not _is_numbered(lines[index - 1])
     )
-    candidate = _Candidate(index, series, number, line.look, is_after_title, line.is_in_table)
-    return candidate if is_heading else None
+    return _Candidate(index, series, number, line.look, is_after_title, line.is_in_table)
 
 
 def _is_numbered(line: Line) -> bool:
@@ -163,27 +230,32 @@ def _is_numbered(line: Line) -> bool:
 
 
 def _parse_number(text: str) -> int:
+    """Return the value of an Arabic or a Roman number."""
     if text.isdigit():
         return int(text)
-    values = [*(_ROMAN_VALUES[letter] for letter in text), 0]
-    return sum(-value if value < following else value for value, following in pairwise(values))
+    values = [_ROMAN_VALUES[letter] for letter in text]
+    total = 0
+    for value, next_value in pairwise([*values, 0]):
+        if value < next_value:  # as the I of IV
+            total -= value
+        else:
+            total += value
+    return total
 
 
 def _find_annexes(lines: list[Line], indexes: list[int], candidates: list[_Candidate]) -> list[int]:
     """Return the lines that begin annexes: not a list of them, nor a mention in a chapter."""
-    named = {
-        index
-        for index in indexes
-        if _ANNEX.match(lines[index].numbered_text) and not _is_sentence(lines[index].text)
-    }
+    named = set()
+    for index in indexes:
+        if _ANNEX.match(lines[index].numbered_text) and not _is_sentence(lines[index].text):
+            named.add(index)
     annexes = []
     for index in sorted(named):
-        earlier = [each for each in candidates if each.index < index]
-        is_numbering_continued = any(
-            each.number > 1 for each in candidates[len(earlier) : len(earlier) + 1]
-        )
+        earlier_count = sum(candidate.index < index for candidate in candidates)
+        has_later = earlier_count < len(candidates)
+        is_numbering_continued = has_later and candidates[earlier_count].number > 1
         is_listed = index + 1 in named or (index - 1 in named and not _stands_out(lines[index]))
-        if len(earlier) >= MIN_CHAPTERS and not (is_numbering_continued or is_listed):
+        if earlier_count >= MIN_CHAPTERS and not (is_numbering_continued or is_listed):
             annexes.append(index)
     return annexes
 
@@ -197,76 +269,100 @@ def _find_chapters(candidates: list[_Candidate]) -> set[int]:
     chains = [chain for chain in chains if len(chain) >= MIN_CHAPTERS]
     if not chains:
         return set()
-    best = max(chains, key=lambda chain: sum(each.weight for each in chain))
+    best = max(chains, key=_total_weight)
     enclosing = [chain for chain in chains if chain[0].index <= best[0].index < chain[-1].index]
     top = min(enclosing, key=lambda chain: chain[0].index)
-    subdivisions = [
-        each
-        for each in candidates
-        if each.series not in {top[0].series, "arabic", "roman"}
-        and each.index > top[0].index
-        and not each.is_listed
-    ]
-    return {each.index for each in (*top, *best, *subdivisions)}
+
+    indexes = {candidate.index for candidate in top + best}
+    for candidate in candidates:
+        is_named_subdivision = candidate.series not in {top[0].series, _ARABIC, _ROMAN}
+        if is_named_subdivision and candidate.index > top[0].index and not candidate.is_listed:
+            indexes.add(candidate.index)
+    return indexes
+
+
+def _total_weight(chain: list[_Candidate]) -> float:
+    return sum(candidate.weight for candidate in chain)
 
 
 def _best_chain(candidates: list[_Candidate]) -> list[_Candidate]:
-    """Return the subsequence with rising numbers that looks most like a series of chapters."""
+    """Return the subsequence with rising numbers that looks most like a series of chapters.
+
+    This is dynamic programming. For each candidate, `scores` has the score of the best chain that
+    ends in it, and `previous` has the chapter before it in that chain. Of the chains that end in
+    the same number and look, only the best is worth continuing: `best_ends` keeps those.
+    """
     scores: dict[_Candidate, float] = {}
     previous: dict[_Candidate, _Candidate | None] = {}
     best_ends: dict[tuple[int, Look], _Candidate] = {}
-    for last, candidate in zip((None, *candidates), candidates, strict=False):
-        scores[candidate], previous[candidate] = candidate.weight, None
+    last = None
+    for candidate in candidates:
+        scores[candidate] = candidate.weight
+        previous[candidate] = None
         for end in best_ends.values():
-            fit = _fit(end, candidate)
             if last and last is not end and _is_next_item(last, candidate, chapter=end):
                 continue
-            if fit and (score := scores[end] + fit * candidate.weight) > scores[candidate]:
-                scores[candidate], previous[candidate] = score, end
+            fit = _fit(end, candidate)
+            score = scores[end] + fit * candidate.weight
+            if fit and score > scores[candidate]:
+                scores[candidate] = score
+                previous[candidate] = end
         rival = best_ends.get((candidate.number, candidate.look), candidate)
         if scores[candidate] >= scores[rival]:
             best_ends[candidate.number, candidate.look] = candidate
-    chain = [max(reversed(candidates), key=scores.__getitem__)]
+        last = candidate
+
+    chain = [max(reversed(candidates), key=lambda candidate: scores[candidate])]
     while earlier := previous[chain[-1]]:
         chain.append(earlier)
     return chain[::-1]
 
 
 def _is_next_item(last: _Candidate, candidate: _Candidate, *, chapter: _Candidate) -> bool:
-    """Whether a line continues a list inside the chapter rather than begins the next one."""
-    is_next = (last.number + 1, last.look) == (candidate.number, candidate.look)
+    """Return whether a line continues a list inside the chapter, rather than begins a chapter."""
+    is_next = candidate.number == last.number + 1 and candidate.look == last.look
     return is_next and (candidate.is_listed or candidate.look != chapter.look)
 
 
 def _fit(before: _Candidate, after: _Candidate) -> float:
     """Return how well one chapter follows another, from 0 (it cannot) to 2."""
-    step, is_alike = after.number - before.number, before.look == after.look
+    step = after.number - before.number
+    is_alike = before.look == after.look
     if 0 < step <= MAX_NUMBER_STEP:
-        return (2 if is_alike else 1) / step
+        likeness = 2 if is_alike else 1
+        return likeness / step
     is_restart = after.number == 1 and after.is_after_title
     is_list = before.is_listed or after.is_listed or before.is_in_table != after.is_in_table
-    return 0.5 if is_alike and not is_list and (step == 0 or is_restart) else 0
+    if is_alike and not is_list and (step == 0 or is_restart):
+        return 0.5
+    return 0
 
 
-def _is_within_styled_section(chapters: set[int], styled: dict[int, int], size: int) -> bool:
-    """Whether the numbered lines are only a detail of a document that has proper headings."""
-    start = min(chapters)
-    end = min((index for index in styled if index > max(chapters)), default=size)
-    return len(styled) > 1 and not styled.keys() & chapters and 2 * (end - start) <= size
+def _is_within_styled_section(chapters: set[int], styled: dict[int, int], line_count: int) -> bool:
+    """Return whether the numbered lines are only a detail of a document with proper headings."""
+    if len(styled) <= 1 or not chapters.isdisjoint(styled):
+        return False
+    last_chapter = max(chapters)
+    later_headings = [index for index in styled if index > last_chapter]
+    end = min(later_headings, default=line_count)
+    return end - min(chapters) <= line_count / 2
 
 
 def _combine(lines: list[Line], chapters: set[int], styled: dict[int, int]) -> set[int]:
     """Add to the chapters the other styled headings, except the lines of a title page."""
     first = min(chapters)
     top_level = styled[first] if chapters.issubset(styled) else 1
-    return chapters | {
-        index
-        for index, level in styled.items()
-        if index >= first
-        or level < top_level
-        or lines[index + 1].level > level
-        or not _stands_out(lines[index + 1])
-    }
+    headings = set(chapters)
+    for index, level in styled.items():
+        is_on_title_page = (
+            index < first
+            and level >= top_level
+            and lines[index + 1].level <= level
+            and _stands_out(lines[index + 1])
+        )
+        if not is_on_title_page:
+            headings.add(index)
+    return headings
 
 
 def _unnumbered_headings(lines: list[Line], indexes: list[int]) -> list[int]:
@@ -286,10 +382,20 @@ def _title(lines: list[Line], index: int, headings: Collection[int]) -> str:
     """Return the heading's text with the next line, if that continues it."""
     line = lines[index]
     title = line.numbered_text
-    for following in lines[index + 1 : index + 2]:
-        if index + 1 in headings or _is_numbered(following) or not any(following.look):
-            continue
-        is_wrapped = following.look.is_capitals or following.text[0].islower()
-        if _NUMBER.fullmatch(title) or (is_wrapped and following.look == line.look):
-            title = f"{title} {following.text}"
+    next_index = index + 1
+    if (
+        next_index < len(lines)
+        and next_index not in headings
+        and _continues_title(line, lines[next_index])
+    ):
+        title = f"{title} {lines[next_index].text}"
     return shorten(title, MAX_TITLE_CHARS)
+
+
+def _continues_title(heading: Line, next_line: Line) -> bool:
+    if _is_numbered(next_line) or not any(next_line.look):
+        return False
+    if _NUMBER.fullmatch(heading.numbered_text):  # "Chapter 2" alone, with its title below
+        return True
+    is_wrapped = next_line.look.is_capitals or next_line.text[0].islower()
+    return is_wrapped and next_line.look == heading.look

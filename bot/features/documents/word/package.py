@@ -14,9 +14,10 @@ from bot.features.documents.word.rules import Readability
 
 MAX_UNPACKED_BYTES = 256 * 1024**2
 MAX_XML_BYTES = 48 * 1024**2
-"""For all parts that are parsed. A hundred pages saved by Word take 1 to 5 MB."""
+"""The limit on all parsed parts together. A hundred pages saved by Word take 1 to 5 MB."""
 
 W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
+"""The namespace of Word's elements and attributes, as lxml writes it before their names."""
 
 Element: TypeAlias = Any
 """An lxml element; the library is published without types."""
@@ -30,6 +31,8 @@ _XML_LIMIT_ERRORS = {etree.ErrorTypes.ERR_NO_MEMORY, etree.ErrorTypes.ERR_RESOUR
 
 
 class UnreadableError(Exception):
+    """The file is not a DOCX that can be read; `readability` says why."""
+
     def __init__(self, readability: Readability) -> None:
         super().__init__(readability)
         self.readability = readability
@@ -48,8 +51,10 @@ class Package:
         self._xml_bytes = 0
         main_paths = self._related_paths("", "officeDocument")
         if not main_paths:
-            is_damaged = name.lower().endswith(".docx") and "mimetype" not in self._entries
-            raise UnreadableError(Readability.DAMAGED if is_damaged else Readability.OTHER_FORMAT)
+            is_open_document = "mimetype" in self._entries
+            if name.lower().endswith(".docx") and not is_open_document:
+                raise UnreadableError(Readability.DAMAGED)
+            raise UnreadableError(Readability.OTHER_FORMAT)
         self._main_path = main_paths[0]
         if self._main_path.startswith(("xl/", "ppt/")):
             raise UnreadableError(Readability.OTHER_FORMAT)
@@ -63,17 +68,23 @@ class Package:
 
     def items(self, kind: str, tag: str) -> list[Element]:
         """Return the top-level elements with the given tag in the parts of one kind."""
-        return [item for part in self.parts(kind) for item in part.iterfind(tag)]
+        items: list[Element] = []
+        for part in self.parts(kind):
+            items += part.iterfind(tag)
+        return items
 
     def _related_paths(self, source: str, kind: str) -> list[str]:
+        """Return the paths, without repeats, of the parts that `source` relates to as `kind`."""
         folder, file_name = posixpath.split(source)
-        path = posixpath.join(folder, "_rels", f"{file_name}.rels")
-        targets = (
-            posixpath.normpath(posixpath.join(folder, relation.get("Target", ""))).lstrip("/")
-            for relation in (self._parse(path) if path in self._entries else ())
-            if relation.get("Type", "").endswith(f"/{kind}")
-        )
-        return list(dict.fromkeys(target.lower() for target in targets))
+        relations_path = posixpath.join(folder, "_rels", f"{file_name}.rels")
+        if relations_path not in self._entries:
+            return []
+        paths = []
+        for relation in self._parse(relations_path):
+            if relation.get("Type", "").endswith(f"/{kind}"):
+                target = posixpath.join(folder, relation.get("Target", ""))
+                paths.append(posixpath.normpath(target).lstrip("/").lower())
+        return list(dict.fromkeys(paths))
 
     def _parse(self, path: str) -> Element:
         entry = self._entries.get(path)
@@ -120,7 +131,10 @@ def _open_archive(content: bytes) -> ZipFile:
 
 
 def _classify_other_file(content: bytes, name: str) -> Readability:
-    """Trust the content; the name matters only if it promises a signature that is not there."""
+    """Say why a file that is no ZIP archive cannot be read.
+
+    The content decides. The name matters only if it promises a signature that is not there.
+    """
     is_ole = content.startswith(_OLE_MAGIC)
     if is_ole and "EncryptedPackage".encode("utf-16-le") in content:
         return Readability.ENCRYPTED

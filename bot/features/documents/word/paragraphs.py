@@ -5,7 +5,6 @@ from __future__ import annotations
 import unicodedata
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace
-from itertools import groupby
 from typing import NamedTuple
 
 from bot.features.documents.word.package import Element, Package, W
@@ -38,13 +37,13 @@ class Line:
 
     text: str
     position: int
-    """The index of its first piece in `Text.pieces`."""
+    """The index of its first piece in `TextReader.pieces`."""
     number: str
     """The automatic number, such as "2.1.", or ""."""
     level: int
     """The heading level of its style; 0 for body text."""
     look: Look
-    """All false if the line is too long for a heading."""
+    """Its formatting; all false if the line is too long for a heading."""
     is_aside: bool
     """Whether it is in a text box or note."""
     is_in_table: bool
@@ -55,9 +54,11 @@ class Line:
 
 
 class Piece(NamedTuple):
+    """The text of one XML element, such as a `w:t` or a tab."""
+
     text: str
     position: int
-    """Its index in `Text.pieces`."""
+    """Its index in `TextReader.pieces`."""
     run: Element
     is_deleted: bool
     is_aside: bool
@@ -67,20 +68,23 @@ class Piece(NamedTuple):
 class _Paragraph:
     element: Element
     is_mark_deleted: bool
-    """Without its mark, a paragraph continues in the next one."""
+    """Whether its paragraph mark is deleted, so that it continues in the next paragraph."""
     is_aside: bool
     is_contents: bool
     """Whether it belongs to a table of contents, which the editor generates."""
     pieces: list[Piece] = field(default_factory=list)
-    """Without the deleted ones."""
+    """Its text, without the deleted pieces."""
 
     def row(self) -> Element | None:
         """Return the table row, if the paragraph is the only one in its cell."""
         cell = self.element.getparent()
         if cell.tag != f"{W}tc":
             return None
-        neighbours = (self.element.itersiblings(f"{W}p", preceding=back) for back in (True, False))
-        return cell.getparent() if all(next(each, None) is None for each in neighbours) else None
+        previous_paragraph = next(self.element.itersiblings(f"{W}p", preceding=True), None)
+        next_paragraph = next(self.element.itersiblings(f"{W}p"), None)
+        if previous_paragraph is None and next_paragraph is None:
+            return cell.getparent()
+        return None
 
 
 @dataclass
@@ -90,10 +94,10 @@ class _Field:
     instruction: str = ""
     has_result: bool = False
     paragraphs: set[_Paragraph] = field(default_factory=set)
-    """Those that hold text of the result."""
+    """The paragraphs that hold text of the result."""
 
 
-class Text:
+class TextReader:
     """Reads paragraphs in order; a text box or note follows the paragraph that refers to it."""
 
     def __init__(self, package: Package) -> None:
@@ -101,15 +105,16 @@ class Text:
         self.pieces: list[Piece] = []
         """All that has been read, deleted text included, with a space after each paragraph."""
         self.anchors: dict[tuple[str, str], int] = {}
-        """(tag, comment id) -> index of the next piece."""
+        """Where comments start and end: (tag, comment id) -> index of the next piece."""
         self._paragraphs: list[_Paragraph] = []
         self._styles = Styles(package)
-        self._notes = {
-            (f"{kind}Reference", note.get(f"{W}id")): note
-            for kind in ("footnote", "endnote")
-            for note in package.items(f"{kind}s", W + kind)
-        }
+        self._notes: dict[tuple[str, str], Element] = {}
+        """The notes not yet read, by the tag and the id of the element that refers to them."""
+        for kind in ("footnote", "endnote"):
+            for note in package.items(f"{kind}s", W + kind):
+                self._notes[f"{kind}Reference", note.get(f"{W}id")] = note
         self._asides: list[tuple[Element, bool]] = []
+        """The notes and text boxes to read after this paragraph, and whether each is deleted."""
         self._open_fields: list[_Field] = []
 
     def read_body(self) -> list[Line]:
@@ -132,35 +137,45 @@ class Text:
     def read_comment(self, comment: Element) -> str:
         """Return the text of a `w:comment`, with a line for each paragraph."""
         texts = (wording(paragraph.pieces) for paragraph in self._read(comment))
-        return "\n".join(filter(None, texts))
+        return "\n".join(text for text in texts if text)
 
     def _split(self, paragraph: _Paragraph, numbering: Numbering) -> Iterator[Line]:
         """Yield a paragraph's lines. Text pasted from a website has breaks for paragraph marks."""
-        properties, is_aside = paragraph.element.find(f"{W}pPr"), paragraph.is_aside
-        number = "" if is_aside else numbering.next_number(properties)
-        level = 0 if is_aside else self._styles.heading_level(properties)
-        is_whole = level or paragraph.row() is not None
+        properties = paragraph.element.find(f"{W}pPr")
+        is_aside = paragraph.is_aside
+        number = ""
+        level = 0
+        if not is_aside:
+            number = numbering.next_number(properties)
+            level = self._styles.heading_level(properties)
         is_in_table = paragraph.element.getparent().tag == f"{W}tc"
-        for _, group in groupby(paragraph.pieces, lambda piece: is_whole or piece.text != "\n"):
-            pieces = list(group)
-            if text := wording(pieces):
-                look = self._look(pieces, properties) if len(text) <= MAX_TITLE_CHARS else Look()
-                yield Line(text, pieces[0].position, number, level, look, is_aside, is_in_table)
-                number = ""
+        if level or paragraph.row() is not None:
+            groups = [paragraph.pieces]  # a heading or a cell stays on one line
+        else:
+            groups = _split_at_breaks(paragraph.pieces)
+        for pieces in groups:
+            text = wording(pieces)
+            if not text:
+                continue
+            look = self._look(pieces, properties) if len(text) <= MAX_TITLE_CHARS else Look()
+            yield Line(text, pieces[0].position, number, level, look, is_aside, is_in_table)
+            number = ""  # only the first line has the paragraph's number
 
     def _look(self, pieces: list[Piece], properties: Element) -> Look:
         words = [piece for piece in pieces if any(map(str.isalpha, piece.text))]
 
-        def is_on(tag: str) -> bool:
+        def is_mostly(tag: str) -> bool:
             marked = (piece for piece in words if self._styles.is_on(tag, piece.run, properties))
             return 2 * len(wording(marked)) > len(wording(words))
 
-        is_capitals = wording(words).isupper() or is_on("caps")
-        return Look(is_on("b"), self._styles.is_centred(properties), is_capitals)
+        is_capitals = wording(words).isupper() or is_mostly("caps")
+        return Look(is_mostly("b"), self._styles.is_centred(properties), is_capitals)
 
     def _read(self, story: Element, *, is_deleted: bool = False) -> list[_Paragraph]:
         """Return the paragraphs of the body, a comment, a note or a text box."""
-        start, outer_fields, self._open_fields = len(self._paragraphs), self._open_fields, []
+        start = len(self._paragraphs)
+        outer_fields = self._open_fields
+        self._open_fields = []
         self._walk(story, None, is_deleted=is_deleted, is_aside=story.tag != f"{W}body")
         self._open_fields = outer_fields
         return self._paragraphs[start:]
@@ -168,6 +183,7 @@ class Text:
     def _walk(
         self, parent: Element, paragraph: _Paragraph | None, *, is_deleted: bool, is_aside: bool
     ) -> None:
+        """Read the children of an element. `paragraph` is the one that they are in, if any."""
         for element in parent:
             tag = element.tag
             if tag in _SKIPPED:
@@ -195,7 +211,8 @@ class Text:
         self.pieces.append(Piece(" ", len(self.pieces), element, is_mark_deleted, is_aside))
         for open_field in self._open_fields:  # a field that is never closed must not hide the rest
             open_field.has_result = True
-        asides, self._asides = self._asides, []
+        asides = self._asides
+        self._asides = []
         for story, is_story_deleted in asides:
             self._read(story, is_deleted=is_story_deleted)
 
@@ -206,19 +223,27 @@ class Text:
         if name.startswith("comment"):
             self.anchors.setdefault((name, element.get(f"{W}id")), len(self.pieces))
         elif name in {"footnoteReference", "endnoteReference"}:
-            if (note := self._notes.pop((name, element.get(f"{W}id")), None)) is not None:
+            note = self._notes.pop((name, element.get(f"{W}id")), None)
+            if note is not None:
                 self._asides.append((note, is_deleted))
         elif name in {"fldChar", "instrText", "delInstrText"}:
             self._follow_field(element)
-        elif paragraph and (text := _leaf_text(name, element)):
-            if all(each.has_result for each in self._open_fields):
-                run = element.getparent()
-                piece = Piece(text, len(self.pieces), run, is_deleted, paragraph.is_aside)
-                self.pieces.append(piece)
-                if not is_deleted:
-                    paragraph.pieces.append(piece)
-            for open_field in self._open_fields:
-                open_field.paragraphs.add(paragraph)
+        elif paragraph is not None:
+            text = _leaf_text(name, element)
+            if text:
+                self._add_piece(text, element.getparent(), paragraph, is_deleted=is_deleted)
+
+    def _add_piece(
+        self, text: str, run: Element, paragraph: _Paragraph, *, is_deleted: bool
+    ) -> None:
+        """Add text to a paragraph, unless it is part of a field's instruction."""
+        if all(open_field.has_result for open_field in self._open_fields):
+            piece = Piece(text, len(self.pieces), run, is_deleted, paragraph.is_aside)
+            self.pieces.append(piece)
+            if not is_deleted:
+                paragraph.pieces.append(piece)
+        for open_field in self._open_fields:
+            open_field.paragraphs.add(paragraph)
 
     def _follow_field(self, element: Element) -> None:
         kind = element.get(f"{W}fldCharType")
@@ -230,8 +255,10 @@ class Text:
             self._open_fields[-1].has_result = True
         elif kind == "end":
             closed = self._open_fields.pop()
-            for paragraph in closed.paragraphs:
-                paragraph.is_contents |= closed.instruction.upper().split()[:1] == ["TOC"]
+            is_contents = closed.instruction.upper().split()[:1] == ["TOC"]
+            if is_contents:
+                for paragraph in closed.paragraphs:
+                    paragraph.is_contents = True
         else:
             self._open_fields[-1].instruction += element.text or ""
 
@@ -240,6 +267,16 @@ def wording(pieces: Iterable[Piece]) -> str:
     """Return the text on one line, spelled the same whichever program saved it."""
     text = "".join(piece.text for piece in pieces).translate(_EQUIVALENTS)
     return " ".join(unicodedata.normalize("NFC", text).split())
+
+
+def _split_at_breaks(pieces: list[Piece]) -> list[list[Piece]]:
+    groups: list[list[Piece]] = [[]]
+    for piece in pieces:
+        if piece.text == "\n":
+            groups.append([])
+        else:
+            groups[-1].append(piece)
+    return groups
 
 
 def _leaf_text(name: str, element: Element) -> str:
@@ -251,7 +288,7 @@ def _leaf_text(name: str, element: Element) -> str:
 
 
 def _has_deletion(properties: Element | None) -> bool:
-    """Whether these properties of a paragraph mark, row or cell say that it is deleted."""
+    """Return whether these properties of a paragraph mark, row or cell say that it is deleted."""
     return properties is not None and any(child.tag in _DELETIONS for child in properties)
 
 

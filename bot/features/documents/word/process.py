@@ -38,7 +38,9 @@ async def compare_word_files(old: bytes, new: bytes) -> Comparison | None:
     except ProcessFailedError as error:
         log.warning("word comparison failed", reason=str(error))
         return None
-    return TypeAdapter(Comparison).validate_python(output) if output else None
+    if not output:
+        return None
+    return TypeAdapter(Comparison).validate_python(output)
 
 
 async def _read(result_type: type[R], function: Callable[..., R], *arguments: bytes | str) -> R:

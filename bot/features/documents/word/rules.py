@@ -11,10 +11,10 @@ from enum import StrEnum
 
 MAX_TITLE_CHARS = 200
 MAX_TEXT_CHARS = 400_000
-"""About 200 pages. For the text of a file, and for a comparison."""
+"""The limit on the text of a file, and on a comparison. It is about 200 pages."""
 MAX_REMARKS = 300
 MAX_REMARK_CHARS = 3_000
-"""For each of a remark's two texts."""
+"""The limit on a remark's quotation, and also on its text."""
 MAX_TOTAL_REMARK_CHARS = 150_000
 
 
@@ -25,7 +25,7 @@ class Readability(StrEnum):
     OTHER_FORMAT = "other_format"
     """An intact file that is not DOCX, such as a PDF. It is kept and takes general comments."""
     ENCRYPTED = "encrypted"
-    """Kept, like OTHER_FORMAT."""
+    """A file with a password. It is kept, like one of another format."""
     DAMAGED = "damaged"
     TOO_LARGE = "too_large"
     MISSING = "missing"
@@ -38,7 +38,7 @@ class WordContent:
 
     readability: Readability
     text: str = ""
-    """With tracked changes accepted; a line for each paragraph or table row. May be cut."""
+    """The text with tracked changes accepted, a line for each paragraph or row. May be cut."""
 
 
 class RemarkKind(StrEnum):
@@ -67,9 +67,21 @@ class ReturnedFile:
 
     readability: Readability
     remarks: tuple[Remark, ...] = ()
-    """In document order."""
+    """The remarks, in the order of the document."""
     is_cut: bool = False
     """Whether remarks were shortened or left out, so that only the file has all of them."""
+
+
+class PartKind(StrEnum):
+    """What happened to a run of words between two versions."""
+
+    SAME = "same"
+    REMOVED = "removed"
+    ADDED = "added"
+
+
+Part = tuple[PartKind, str]
+"""A run of words in a changed paragraph, and what happened to it."""
 
 
 @dataclass(frozen=True)
@@ -78,8 +90,8 @@ class ChangedParagraph:
 
     section: str
     """The title of the nearest heading above it; "" if there is none."""
-    parts: tuple[tuple[str, str], ...]
-    """("same" | "removed" | "added", text), in reading order."""
+    parts: tuple[Part, ...]
+    """The words of both versions, in reading order."""
 
 
 @dataclass(frozen=True)
@@ -98,13 +110,15 @@ class Comparison:
     @classmethod
     def from_json(cls, text: str) -> Comparison:
         fields = json.loads(text)
-        paragraphs = tuple(
-            ChangedParagraph(each["section"], tuple(map(tuple, each["parts"])))
-            for each in fields.pop("paragraphs")
-        )
-        return cls(paragraphs, **fields)
+        paragraphs = []
+        for paragraph in fields.pop("paragraphs"):
+            parts = tuple((PartKind(kind), words) for kind, words in paragraph["parts"])
+            paragraphs.append(ChangedParagraph(paragraph["section"], parts))
+        return cls(tuple(paragraphs), **fields)
 
 
 def shorten(text: str, max_chars: int) -> str:
     """Return the text, cut with an ellipsis if it is too long."""
-    return text if len(text) <= max_chars else text[: max_chars - 1].rstrip() + "…"
+    if len(text) <= max_chars:
+        return text
+    return text[: max_chars - 1].rstrip() + "…"

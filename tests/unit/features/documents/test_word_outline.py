@@ -11,7 +11,7 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 
 from bot.features.documents.word.outline import find_headings
 from bot.features.documents.word.package import Package
-from bot.features.documents.word.paragraphs import Text
+from bot.features.documents.word.paragraphs import TextReader
 from bot.features.documents.word.reader import read_returned
 
 TEXT = "Ассоциация действует на основании закона, настоящего устава и решений общего собрания."
@@ -50,7 +50,7 @@ def document(*lines: str) -> bytes:
 
 
 def outline(*lines: str) -> list[str]:
-    body = Text(Package(document(*lines), "a.docx")).read_body()
+    body = TextReader(Package(document(*lines), "a.docx")).read_body()
     return list(find_headings(body).values())
 
 

@@ -15,7 +15,7 @@ from hypothesis import strategies as st
 
 from bot.features.documents.word import package, rules
 from bot.features.documents.word.outline import find_headings
-from bot.features.documents.word.paragraphs import Line, Text
+from bot.features.documents.word.paragraphs import Line, TextReader
 from bot.features.documents.word.reader import read_returned, read_word
 from bot.features.documents.word.rules import Readability, RemarkKind, ReturnedFile, WordContent
 from tests.support.samples import word
@@ -108,7 +108,7 @@ def comment(number: int, *lines: str) -> str:
 
 
 def lines_of(content: bytes) -> list[Line]:
-    return Text(package.Package(content, "a.docx")).read_body()
+    return TextReader(package.Package(content, "a.docx")).read_body()
 
 
 def titles(body: str, **parts: str) -> list[str]:
