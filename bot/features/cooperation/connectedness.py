@@ -13,7 +13,7 @@ from bot.framework.screen import Facts, Text, Value
 from bot.lib.chart import Arc, Chart, Node, Tone
 
 MAX_NODES = 30
-"""More would be unreadable on a phone."""
+"""The most organisations on a map. More would be unreadable on a phone."""
 
 
 def load(context: Context) -> Connectedness:
@@ -44,14 +44,16 @@ def figures_facts(figures: Connectedness) -> Facts:
 
 def share_facts(figures: Connectedness) -> Facts:
     """Return how many industrial participants reach the benchmark. Only for staff."""
-    shares = Text.of(
-        "connectedness-shares-value",
-        benchmark=rules.SHARE_BENCHMARK_PERCENT,
-        reached=len(figures.at_share_benchmark),
-        below=len(figures.below_share_benchmark),
-        unknown=len(figures.without_share),
-    )
-    return Facts({"connectedness-shares": shares if figures.industrial else None})
+    shares = None
+    if figures.industrial:
+        shares = Text.of(
+            "connectedness-shares-value",
+            benchmark=rules.SHARE_BENCHMARK_PERCENT,
+            reached=len(figures.at_share_benchmark),
+            below=len(figures.below_share_benchmark),
+            unknown=len(figures.without_share),
+        )
+    return Facts({"connectedness-shares": shares})
 
 
 def cluster_map(figures: Connectedness, own_ids: Collection[int] = ()) -> Chart[Value] | None:
@@ -60,19 +62,27 @@ def cluster_map(figures: Connectedness, own_ids: Collection[int] = ()) -> Chart[
     A cluster of more than MAX_NODES is drawn around one of `own_ids` that has links, or else around
     the organisation with the most links.
     """
-    link_counts = Counter(side_id for link in figures.links for side_id in link.side_ids)
+    link_counts: Counter[int] = Counter()
+    for link in figures.links:
+        link_counts.update(link.side_ids)
     if not link_counts:
         return None
-    names = {p.id: p.name for p in figures.participants if p.votes or p.id in link_counts}
+    names = {}
+    for participant in figures.participants:
+        if participant.votes or participant.id in link_counts:
+            names[participant.id] = participant.name
+
     if len(names) > MAX_NODES:
-        centre_id = max(link_counts, key=lambda id_: (id_ in own_ids, link_counts[id_]))
+        linked_own_ids = [side_id for side_id in link_counts if side_id in own_ids]
+        centre_id = max(linked_own_ids or link_counts, key=lambda side_id: link_counts[side_id])
         links = [link for link in figures.links if centre_id in link.side_ids]
         return map_around(centre_id, names[centre_id], links)
-    tones: dict[int, Tone] = {each.id: "bad" for each in figures.unlinked}
-    nodes: dict[int, Node[Value]] = {
-        id_: Node(names[id_], tones.get(id_, "muted"))
-        for id_ in order_for_map(find_neighbours(names, figures.links))
-    }
+
+    unlinked_ids = {participant.id for participant in figures.unlinked}
+    nodes: dict[int, Node[Value]] = {}
+    for organisation_id in order_for_map(find_neighbours(names, figures.links)):
+        tone: Tone = "bad" if organisation_id in unlinked_ids else "muted"
+        nodes[organisation_id] = Node(names[organisation_id], tone)
     return _draw(Text("connectedness-map"), nodes, figures.links)
 
 
@@ -82,29 +92,35 @@ def map_around(centre_id: int, name: str, links: Sequence[Link]) -> Chart[Value]
     `links` are its confirmed links. If there are too many partners, the title says so.
     """
     suppliers = {link.supplier_id: link.supplier_name for link in links}
-    partners = suppliers | {link.customer_id: link.customer_name for link in links}
+    customers = {link.customer_id: link.customer_name for link in links}
+    partners = suppliers | customers
     del partners[centre_id]
-    shown = list(partners)[: MAX_NODES - 1]
-    order = [id_ for id_ in shown if id_ in suppliers]
-    order += [centre_id, *(id_ for id_ in shown if id_ not in suppliers)]
-    nodes: dict[int, Node[Value]] = {
-        id_: Node(name, "accent") if id_ == centre_id else Node(partners[id_], "muted")
-        for id_ in order
-    }
-    key = "links-of" if len(shown) == len(partners) else "connectedness-map-part"
-    return _draw(
-        Text.of(key, organisation=name, shown=len(shown), total=len(partners)), nodes, links
-    )
+    shown_ids = list(partners)[: MAX_NODES - 1]
+
+    nodes: dict[int, Node[Value]] = {}
+    for partner_id in shown_ids:
+        if partner_id in suppliers:
+            nodes[partner_id] = Node(partners[partner_id], "muted")
+    nodes[centre_id] = Node(name, "accent")
+    for partner_id in shown_ids:
+        if partner_id not in suppliers:
+            nodes[partner_id] = Node(partners[partner_id], "muted")
+
+    key = "links-of" if len(shown_ids) == len(partners) else "connectedness-map-part"
+    title = Text.of(key, organisation=name, shown=len(shown_ids), total=len(partners))
+    return _draw(title, nodes, links)
 
 
 def _draw(title: Text, nodes: Mapping[int, Node[Value]], links: Sequence[Link]) -> Chart[Value]:
-    line = {id_: index for index, id_ in enumerate(nodes)}
+    line_by_id = {id_: line for line, id_ in enumerate(nodes)}
     active_pairs = {link.side_ids for link in links if link.is_active}
-    arcs = {
-        Arc(line[link.supplier_id], line[link.customer_id], link.side_ids not in active_pairs)
-        for link in links
-        if link.supplier_id in line and link.customer_id in line
-    }
+    arcs = set()
+    for link in links:
+        if link.supplier_id in line_by_id and link.customer_id in line_by_id:
+            is_only_planned = link.side_ids not in active_pairs
+            arcs.add(
+                Arc(line_by_id[link.supplier_id], line_by_id[link.customer_id], is_only_planned)
+            )
     legend = [Text("connectedness-legend")]
     if any(node.tone == "bad" for node in nodes.values()):
         legend.append(Text("connectedness-legend-unlinked"))

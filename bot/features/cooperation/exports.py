@@ -8,7 +8,8 @@ from datetime import date
 from functools import partial
 
 from bot.features.cooperation import connectedness, services, views
-from bot.features.cooperation.models import Project
+from bot.features.cooperation.labels import LINK_KIND_LABELS
+from bot.features.cooperation.models import Link, Project
 from bot.features.people.models import Organisation
 from bot.features.roadmap.models import ActionItem
 from bot.features.roadmap.views import assignee_on_paper, progress_on_paper
@@ -21,13 +22,18 @@ from bot.lib.reports.models import Translate
 from bot.lib.reports.spreadsheet_writer import Cell, Table
 
 MAX_GRID_SIZE = 40
-"""With more organisations a grid would be nearly empty, so the matrix lists its filled cells."""
+"""The most participants in a matrix that is laid out as a grid. A larger one is nearly empty."""
 
-_SIDE_COLUMNS = ("label-link_supplier", "label-link_customer")
+_PAIR_COLUMNS = ("label-link_supplier", "label-link_customer", "connectedness-matrix-count")
 _LINK_COLUMNS = (
-    *_SIDE_COLUMNS,
-    *("label-link_kind", "label-link_subject", "label-link_status", "label-link_contract"),
-    *("links-export-share", "link-confirmation"),
+    "label-link_supplier",
+    "label-link_customer",
+    "label-link_kind",
+    "label-link_subject",
+    "label-link_status",
+    "label-link_contract",
+    "links-export-share",
+    "link-confirmation",
 )
 _PARTICIPANT_COLUMNS = {
     "directory-organisation": 40,
@@ -50,62 +56,88 @@ def matrix_table(context: Context, language: Language) -> Table:
     It has no contracts or shares, so every member may have it.
     """
     translate = context.app.renderer.translator.for_language(language)
-    figures, title = connectedness.load(context), translate("connectedness-matrix-title")
-    active = Counter(link.side_ids for link in figures.links if link.is_active)
-    planned = Counter(link.side_ids for link in figures.links if not link.is_active)
-    cells = {pair: str(count) for pair, count in active.items()}
-    for pair, count in planned.items():
-        cells[pair] = f"{cells.get(pair, '')} ({count})".strip()
-    names = {each.id: each.name for each in figures.participants}
+    title = translate("connectedness-matrix-title")
+    figures = connectedness.load(context)
+    cells = _matrix_cells(figures.links)
+    names = {participant.id: participant.name for participant in figures.participants}
+
     rows: list[tuple[Cell, ...]] = []
     if len(names) <= MAX_GRID_SIZE:
         header = (translate("connectedness-matrix-corner"), *names.values())
         for supplier_id, name in names.items():
-            rows.append((name, *(cells.get((supplier_id, customer_id)) for customer_id in names)))
+            counts = [cells.get((supplier_id, customer_id)) for customer_id in names]
+            rows.append((name, *counts))
         return Table(title, header, tuple(rows), context.local_now, is_grid=True)
-    header = tuple(map(translate, (*_SIDE_COLUMNS, "connectedness-matrix-count")))
-    linked_ids = {side_id for pair in cells for side_id in pair}
-    rows += sorted((names[one], names[other], text) for (one, other), text in cells.items())
-    rows += [(name, None, "0") for id_, name in names.items() if id_ not in linked_ids]
+
+    pair_rows = []
+    linked_ids = set()
+    for (supplier_id, customer_id), text in cells.items():
+        pair_rows.append((names[supplier_id], names[customer_id], text))
+        linked_ids |= {supplier_id, customer_id}
+    rows += sorted(pair_rows)
+    for participant_id, name in names.items():
+        if participant_id not in linked_ids:
+            rows.append((name, None, "0"))
+    header = tuple(translate(key) for key in _PAIR_COLUMNS)
     return Table(title, header, tuple(rows), context.local_now)
+
+
+def _matrix_cells(links: Sequence[Link]) -> dict[tuple[int, int], str]:
+    """Return the text of each filled cell, by the ids of its supplier and its customer."""
+    active = Counter(link.side_ids for link in links if link.is_active)
+    planned = Counter(link.side_ids for link in links if not link.is_active)
+    cells = {pair: str(count) for pair, count in active.items()}
+    for pair, count in planned.items():
+        if pair in cells:
+            cells[pair] += f" ({count})"
+        else:
+            cells[pair] = f"({count})"
+    return cells
 
 
 def links_table(context: Context, language: Language) -> Table:
     """Return a row per link that has not ended, with contracts and shares: only for staff."""
     translate = context.app.renderer.translator.for_language(language)
-    shares = {each.id: each.details.cluster_share for each in services.list_participants(context)}
-    rows = tuple(
-        (
+    participants = services.list_participants(context)
+    shares = {participant.id: participant.details.cluster_share for participant in participants}
+    rows = []
+    for link in context.store.links.list_current():
+        row = (
             link.supplier_name,
             link.customer_name,
-            translate(f"link-kind-{link.kind}"),
+            translate(LINK_KIND_LABELS[link.kind].key),
             link.subject,
             translate("as-is", text=views.link_status(link)),
             link.contract,
             shares[link.supplier_id],
             translate("as-is", text=views.confirmation_text(link)),
         )
-        for link in context.store.links.list_current()
-    )
-    header = tuple(map(translate, _LINK_COLUMNS))
-    return Table(translate("table-links"), header, rows, context.local_now)
+        rows.append(row)
+    header = tuple(translate(key) for key in _LINK_COLUMNS)
+    return Table(translate("table-links"), header, tuple(rows), context.local_now)
 
 
 def passport_files(
     context: Context, projects: Sequence[Project], language: Language
 ) -> list[LazyFile]:
     """Read the projects now and return their passports, named by id, to render later."""
-    translate, today = context.app.renderer.translator.for_language(language), context.today
-    organisations = context.store.organisations.get_many(
-        id_ for project in projects for id_ in (project.lead_id, *project.participants)
-    )
-    milestones = context.store.action_items.list_milestones()
-    title, cluster, files = translate("project-passport"), context.app.cluster_name, []
+    translate = context.app.renderer.translator.for_language(language)
+    today = context.today
+    member_ids = []
     for project in projects:
-        own_milestones = [each for each in milestones if each.project_id == project.id]
+        member_ids += [project.lead_id, *project.participants]
+    organisations = context.store.organisations.get_many(member_ids)
+    milestones = context.store.action_items.list_milestones()
+    title = translate("project-passport")
+    cluster = context.app.cluster_name
+    files = []
+    for project in projects:
+        project_milestones = [
+            milestone for milestone in milestones if milestone.project_id == project.id
+        ]
         blocks = [
             *_describe_project(project, organisations, translate),
-            *_milestone_section(own_milestones, today, translate),
+            *_milestone_section(project_milestones, today, translate),
             paragraph("", style=Style.GAP),
             paragraph(translate("project-passport-note", day=today)),
         ]
@@ -120,26 +152,33 @@ def _describe_project(
     project: Project, organisations: Mapping[int, Organisation], translate: Translate
 ) -> list[Block]:
     facts = {"label-project_title": project.title, **views.project_facts(project)}
-    blocks: list[Block] = [
-        fact(translate(key), translate("as-is", text=value))
-        for key, value in facts.items()
-        if value is not None
-    ]
-    members = [organisations[id_].details for id_ in (project.lead_id, *project.participants)]
-    rows = [(each.short_name, each.inn or "", each.specialisation or "") for each in members]
+    blocks: list[Block] = []
+    for key, value in facts.items():
+        if value is not None:
+            blocks.append(fact(translate(key), translate("as-is", text=value)))
+
+    rows = []
+    for organisation_id in (project.lead_id, *project.participants):
+        details = organisations[organisation_id].details
+        rows.append((details.short_name, details.inn or "", details.specialisation or ""))
     blocks += table_section("label-project_participants", _PARTICIPANT_COLUMNS, rows, translate)
+
     for key, lines in views.project_texts(project).items():
         blocks.append(heading(translate(key)))
-        blocks += map(paragraph, lines)
+        blocks += [paragraph(line) for line in lines]
     return blocks
 
 
 def _milestone_section(
     milestones: Sequence[ActionItem], today: date, translate: Translate
 ) -> list[Block]:
-    values = (
-        (each.text, assignee_on_paper(each), each.due, progress_on_paper(each, today))
-        for each in milestones
-    )
-    rows = [[translate("as-is", text=value) for value in row] for row in values]
+    rows = []
+    for milestone in milestones:
+        values = (
+            milestone.text,
+            assignee_on_paper(milestone),
+            milestone.due,
+            progress_on_paper(milestone, today),
+        )
+        rows.append([translate("as-is", text=value) for value in values])
     return table_section("project-milestones", _MILESTONE_COLUMNS, rows, translate)

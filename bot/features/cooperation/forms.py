@@ -9,26 +9,41 @@ from datetime import date
 from bot.features.cooperation.models import Link, LinkKind, Project, Stage
 from bot.features.people.organisations.rules import MAX_NEEDS_CHARS
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Question, QuestionNeededError, Tell, Widget
+from bot.framework.forms.engine import (
+    Answers,
+    Form,
+    ParseContext,
+    Question,
+    QuestionNeededError,
+    Tell,
+    Widget,
+)
 from bot.framework.forms.questions import picked_ids, to_picked
 from bot.framework.request import Context
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.text import line_parser, name_parser, paragraph_parser
 from bot.lib.refusal import Refusal
 
-SUPPLIER, CUSTOMER = "link_supplier", "link_customer"
-ACTIVE, PLANNED = "active", "planned"
-LEAD, PARTICIPANTS = "project_lead", "project_participants"
-END, PRIORITY = "project_until", "project_priority"
+SUPPLIER = "link_supplier"
+CUSTOMER = "link_customer"
+ACTIVE = "active"
+PLANNED = "planned"
+LEAD = "project_lead"
+PARTICIPANTS = "project_participants"
+END = "project_until"
+PRIORITY = "project_priority"
 
 
 def _list_own_first(context: Context) -> dict[int, str]:
+    """Return the participants' names by id, first those for which the user acts."""
     own_ids = context.store.organisations.list_acting_ids(context.actor_id)
     names = questions.list_participants(context)
-    return dict(sorted(names.items(), key=lambda item: item[0] not in own_ids))
+    own_names = {id_: name for id_, name in names.items() if id_ in own_ids}
+    return own_names | names
 
 
 def _list_possible_leads(context: Context) -> dict[int, str]:
+    """Offer staff every participant, and a member only those for which they act."""
     names = _list_own_first(context)
     if context.actor_id in context.store.organisers.list_ids():
         return names
@@ -36,10 +51,18 @@ def _list_possible_leads(context: Context) -> dict[int, str]:
     return {id_: name for id_, name in names.items() if id_ in own_ids}
 
 
+def _parse_date(text: str, context: ParseContext) -> str:
+    return parse_document_date(text, context.today).isoformat()
+
+
+def _read_optional_date(answer: str) -> date | None:
+    return date.fromisoformat(answer) if answer else None
+
+
 def _optional_date(key: str) -> Question:
     return Question(
         key,
-        lambda text, context: parse_document_date(text, context.today).isoformat(),
+        _parse_date,
         display=date.fromisoformat,
         optional=True,
         widget=Widget.DATE,
@@ -89,12 +112,13 @@ PROJECT_FORM = Form(
 
 
 def link_to_answers(link: Link) -> Answers:
+    status = ACTIVE if link.is_active else PLANNED
     return {
         SUPPLIER: str(link.supplier_id),
         CUSTOMER: str(link.customer_id),
         "link_subject": link.subject,
         "link_kind": link.kind,
-        "link_status": ACTIVE if link.is_active else PLANNED,
+        "link_status": status,
         "link_contract": link.contract or "",
     }
 
@@ -134,12 +158,12 @@ def project_to_answers(project: Project) -> Answers:
 
 def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
     """Return a project without names; ask for its end again if that is before its start."""
-    starts_on, ends_on = (
-        date.fromisoformat(answers[key]) if answers[key] else None for key in ("project_start", END)
-    )
+    starts_on = _read_optional_date(answers["project_start"])
+    ends_on = _read_optional_date(answers[END])
     if starts_on and ends_on and ends_on < starts_on:
         reason = Refusal("project-ends-too-early", start=starts_on, end=ends_on)
         raise QuestionNeededError(reason, {END: None})
+    priority = int(answers[PRIORITY]) if answers.get(PRIORITY) else None
     return Project(
         id=project_id,
         title=answers["project_title"],
@@ -153,5 +177,5 @@ def project_from_answers(answers: Answers, project_id: int = 0) -> Project:
         ends_on=ends_on,
         result=answers["project_result"] or None,
         needs=answers["project_needs"] or None,
-        priority=int(answers[PRIORITY]) if answers.get(PRIORITY) else None,
+        priority=priority,
     )

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Collection
 from dataclasses import replace
 
@@ -44,13 +43,29 @@ from bot.framework.records.editing import created
 from bot.framework.records.models import Audience, Response
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, LazyFile, Row, Screen, Table, Text, screen
+from bot.framework.screen import (
+    Block,
+    Button,
+    Facts,
+    Heading,
+    LazyFile,
+    Row,
+    Screen,
+    Table,
+    Text,
+    screen,
+)
 
 MAX_LIKELY_PARTNERS = 3
 
 
 def _entry_button(link: Link, _response: Response) -> Button:
     return Button(Text("record-open"), callbacks.ShowLink(link.id))
+
+
+def _is_link_relied_on(_context: Context, link: Link) -> bool:
+    """Return whether a side has confirmed it, so that it can only be ended and not deleted."""
+    return link.is_confirmed and not link.is_entered
 
 
 LINK = RecordType[Link](
@@ -68,7 +83,7 @@ LINK = RecordType[Link](
     ),
     removal=Removal(
         delete=lambda request, link: request.store.links.delete(link.id),
-        is_relied_on=lambda _context, link: link.is_confirmed and not link.is_entered,
+        is_relied_on=_is_link_relied_on,
         cancel=services.end_link,
         cancel_wording="link",
     ),
@@ -82,8 +97,11 @@ LINK = RecordType[Link](
 
 
 def _list_editable(request: Request, project: Project) -> Collection[str]:
-    staff_keys = () if request.actor.is_organiser else (forms.LEAD, forms.PRIORITY)
-    return [key for key in forms.project_to_answers(project) if key not in staff_keys]
+    keys = list(forms.project_to_answers(project))
+    if not request.actor.is_organiser:
+        keys.remove(forms.LEAD)
+        keys.remove(forms.PRIORITY)
+    return keys
 
 
 def _passport(request: Request, project: Project) -> LazyFile:
@@ -120,7 +138,10 @@ routes = Routes(Permission.READ, section=callbacks.ShowCooperation)
 
 
 def _may_create(request: Request, *, min_participants: int) -> bool:
-    """Contacts are only informed, and an empty cluster has nobody to choose."""
+    """Return whether the user may add a link or a project, and has enough participants to pick.
+
+    A contact may not: contacts are only informed.
+    """
     may_act = request.actor.is_organiser or bool(request.list_acting_ids())
     return may_act and len(services.list_participants(request)) >= min_participants
 
@@ -141,19 +162,19 @@ def show_cooperation(request: Request) -> Screen:
         Row(Text("needs"), [needs], callbacks.ShowNeeds()),
         Row(Text("projects"), [projects], callbacks.ShowProjects()),
     ]
-    own = request.list_own_organisations()
-    own_key = "links-own" if len(own) == 1 else "links-of"
+    own_organisations = request.list_own_organisations()
+    buttons = []
+    if _may_create(request, min_participants=2):
+        buttons.append(views.NEW_LINK)
+    label_key = "links-own" if len(own_organisations) == 1 else "links-of"
+    for organisation in own_organisations:
+        label = Text.of(label_key, organisation=organisation.name)
+        buttons.append(Button(label, callbacks.ShowLinks(organisation.id)))
+    buttons.append(menu_button())
     return screen(
         Heading(Text("menu-cooperation")),
         Table(sections, lambda row: row),
-        buttons=[
-            views.NEW_LINK if _may_create(request, min_participants=2) else None,
-            *(
-                Button(Text.of(own_key, organisation=o.name), callbacks.ShowLinks(o.id))
-                for o in own
-            ),
-            menu_button(),
-        ],
+        buttons=buttons,
         source=callbacks.ShowCooperation(),
     )
 
@@ -163,43 +184,32 @@ def show_cooperation(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowConnectedness, path="/connectedness")
 def show_connectedness(request: Request) -> Screen:
-    """The lists, which open each organisation's links, are the text version of the map."""
-    links, is_staff = request.store.links.list_current(), request.actor.is_organiser
+    """Show the cluster's figures and its map, and then the same as lists of participants."""
+    is_staff = request.actor.is_organiser
+    links = request.store.links.list_current()
     figures = rules.measure(services.list_participants(request), links)
-    active = [link for link in figures.links if link.is_active]
-    given = Counter(link.supplier_id for link in active)
-    received = Counter(link.customer_id for link in active)
-    linked = [each for each in figures.participants if given[each.id] or received[each.id]]
     unconfirmed = [link for link in links if is_staff and not link.is_confirmed]
 
-    def to_row(each: Organisation) -> Row:
-        counts = Text.of("connectedness-counts", given=given[each.id], received=received[each.id])
-        has_links = given[each.id] or received[each.id]
-        return Row(each.name, [counts] if has_links else [], callbacks.ShowLinks(each.id))
-
-    def to_link_row(link: Link) -> Row:
-        return Row(views.link_title(link), [views.link_status(link)], callbacks.ShowLink(link.id))
-
-    unlinked_caption = Text.of("connectedness-unlinked", count=len(figures.unlinked))
-    unconfirmed_caption = Text.of("connectedness-unconfirmed", count=len(unconfirmed))
-    matrix = Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix())
-    survey = Button(Text("link-survey"), callbacks.StartLinkSurvey())
-    return screen(
+    blocks: list[Block | None] = [
         Heading(Text("connectedness-title")),
         connectedness.figures_facts(figures),
-        connectedness.share_facts(figures) if is_staff else None,
+    ]
+    if is_staff:
+        blocks.append(connectedness.share_facts(figures))
+    blocks += [
         Text("connectedness-basis"),
         connectedness.cluster_map(figures, request.list_acting_ids()),
-        Table(unconfirmed, to_link_row, caption=unconfirmed_caption),
-        Table(figures.unlinked, to_row, caption=unlinked_caption),
-        Table(linked, to_row, caption=Text.of("connectedness-linked", count=len(linked))),
-        buttons=[
-            matrix if figures.links else None,
-            survey if is_staff and len(figures.participants) > 1 else None,
-            views.TO_COOPERATION,
-        ],
-        source=callbacks.ShowConnectedness(),
-    )
+        views.unconfirmed_links_table(unconfirmed),
+        *views.participant_tables(figures),
+    ]
+
+    buttons = []
+    if figures.links:
+        buttons.append(Button(Text("connectedness-matrix"), callbacks.DownloadLinkMatrix()))
+    if is_staff and len(figures.participants) > 1:
+        buttons.append(Button(Text("link-survey"), callbacks.StartLinkSurvey()))
+    buttons.append(views.TO_COOPERATION)
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowConnectedness())
 
 
 @routes.page(callbacks.DownloadLinkMatrix)
@@ -209,8 +219,10 @@ def download_matrix(request: Request) -> Screen:
 
 @routes.button(callbacks.StartLinkSurvey, permission=Permission.MANAGE, refresh=show_connectedness)
 def start_link_survey(request: Request) -> Screen:
+    """Open the form of an action item that asks every participant to state its links."""
     translate = request.app.in_default_language
-    text, result = translate(Text("link-survey-text")), translate(Text("link-survey-result"))
+    text = translate(Text("link-survey-text"))
+    result = translate(Text("link-survey-result"))
     answers = item_forms.answers_for_everybody(text, result, services.SURVEY_CODE)
     return open_form_with_defaults(request, item_forms.ITEM_FORM, answers=answers)
 
@@ -220,36 +232,34 @@ def start_link_survey(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowLinks, path="/participants/{}/links")
 def show_links(request: Request, organisation: Organisation) -> Screen:
-    """Links that are not confirmed are listed only for their sides and for staff."""
-    own_ids = {each.id for each in request.list_own_organisations()}
-    links = [
-        link
-        for link in request.store.links.list_current()
-        if organisation.id in link.side_ids
-        and (link.is_confirmed or request.actor.is_organiser or own_ids & {*link.side_ids})
-    ]
+    """Show an organisation's links. Only their sides and staff see those not confirmed."""
+    own_ids = {own.id for own in request.list_own_organisations()}
+    links = []
+    for link in request.store.links.list_current():
+        sees_unconfirmed = request.actor.is_organiser or not own_ids.isdisjoint(link.side_ids)
+        if organisation.id in link.side_ids and (link.is_confirmed or sees_unconfirmed):
+            links.append(link)
     confirmed = [link for link in links if link.is_confirmed]
-    groups = {
-        "links-customers": [link for link in links if link.supplier_id == organisation.id],
-        "links-suppliers": [link for link in links if link.customer_id == organisation.id],
-    }
-    return screen(
-        Heading(Text.of("links-of", organisation=organisation.name)),
-        connectedness.map_around(organisation.id, organisation.name, confirmed)
-        if confirmed
-        else None,
-        *(
-            Table(group, lambda link: views.link_row(link, organisation.id), caption=Text(key))
-            for key, group in groups.items()
-        ),
-        None if links else Text("links-none"),
-        buttons=[
-            views.NEW_LINK if _may_create(request, min_participants=2) else None,
-            Button(Text("links-open-card"), ShowOrganisation(organisation.id)),
-            views.TO_COOPERATION,
-        ],
-        source=callbacks.ShowLinks(organisation.id),
-    )
+    to_customers = [link for link in links if link.supplier_id == organisation.id]
+    from_suppliers = [link for link in links if link.customer_id == organisation.id]
+
+    def to_row(link: Link) -> Row:
+        return views.link_row(link, organisation.id)
+
+    blocks: list[Block] = [Heading(Text.of("links-of", organisation=organisation.name))]
+    if confirmed:
+        blocks.append(connectedness.map_around(organisation.id, organisation.name, confirmed))
+    blocks.append(Table(to_customers, to_row, caption=Text("links-customers")))
+    blocks.append(Table(from_suppliers, to_row, caption=Text("links-suppliers")))
+    if not links:
+        blocks.append(Text("links-none"))
+
+    buttons = []
+    if _may_create(request, min_participants=2):
+        buttons.append(views.NEW_LINK)
+    buttons.append(Button(Text("links-open-card"), ShowOrganisation(organisation.id)))
+    buttons.append(views.TO_COOPERATION)
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowLinks(organisation.id))
 
 
 def add_links_button(_request: Request, organisation_id: int) -> Screen:
@@ -258,17 +268,19 @@ def add_links_button(_request: Request, organisation_id: int) -> Screen:
 
 @routes.page(callbacks.ShowLink, path="/links/{}", allows_email_link=True)
 def show_link(request: Request, link: Link) -> Screen:
-    """An emailed link may have been forwarded, so it does not show the contract."""
-    is_asked = not {*link.answering_ids}.isdisjoint(request.list_acting_ids())
+    """Show a link. The contract is hidden from a visitor by email, which may be forwarded."""
+    is_asked = not set(link.answering_ids).isdisjoint(request.list_acting_ids())
     may_enter = request.actor.is_organiser and rules.may_enter_answer(link)
-    may_answer = (is_asked or may_enter) and link.state is not LinkState.ENDED
+    buttons = []
+    if (is_asked or may_enter) and link.state is not LinkState.ENDED:
+        buttons = views.answer_buttons(link)
     with_contract = is_insider(request, link) and request.actor.link_subject is None
     return card(
         request,
         link,
         views.link_facts(link, with_contract=with_contract),
         heading=LINK.label,
-        buttons=views.answer_buttons(link) if may_answer else (),
+        buttons=buttons,
         has_progress=link.state is LinkState.PROPOSED,
     )
 
@@ -277,11 +289,11 @@ def show_link(request: Request, link: Link) -> Screen:
 def submit_link(request: Request, answers: Answers) -> Screen:
     link = forms.link_from_answers(answers)
     services.answer_survey(request, link)
-    same = rules.find_duplicate(link, request.store.links.list_current())
-    if same and is_insider(request, same):
-        return show_link(request, same).prepend(Text("link-exists"))
-    shown = created(request, LINK, services.add_link(request, link))
-    return shown.append_buttons(Button(Text("link-new-another"), callbacks.NewLink()))
+    duplicate = rules.find_duplicate(link, request.store.links.list_current())
+    if duplicate and is_insider(request, duplicate):
+        return show_link(request, duplicate).prepend(Text("link-exists"))
+    link_card = created(request, LINK, services.add_link(request, link))
+    return link_card.append_buttons(Button(Text("link-new-another"), callbacks.NewLink()))
 
 
 _ANSWERING = Acting(among=services.list_answering_ids)
@@ -291,7 +303,8 @@ _ANSWERING = Acting(among=services.list_answering_ids)
     callbacks.ConfirmLink, permission=Permission.REPRESENT, refresh=show_link, acting=_ANSWERING
 )
 def confirm_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
-    return show_link(request, services.answer_link(request, link, acting_for, LinkState.CONFIRMED))
+    confirmed = services.answer_link(request, link, acting_for, LinkState.CONFIRMED)
+    return show_link(request, confirmed)
 
 
 @routes.button(
@@ -307,29 +320,35 @@ def dispute_link(request: Request, link: Link, acting_for: ActingFor) -> Screen:
 
 @routes.page(callbacks.ShowNeeds, path="/needs")
 def show_needs(request: Request) -> Screen:
-    """The user's own needs come first, then those that their organisation may meet."""
-    participants, own = services.list_participants(request), request.list_own_organisations()
-    own_ids, acting_ids = {each.id for each in own}, request.list_acting_ids()
-    needs = sorted(
-        services.list_needs(request),
-        key=lambda need: (need.owner_id not in own_ids, not find_suppliers(need.text, own)),
-    )
+    """List all needs: the user's own first, then those that their organisation may meet."""
+    participants = services.list_participants(request)
+    own_organisations = request.list_own_organisations()
+    own_ids = {organisation.id for organisation in own_organisations}
+    acting_ids = request.list_acting_ids()
+
+    def sort_key(need: Need) -> tuple[bool, bool]:
+        is_own = need.owner_id in own_ids
+        may_meet = bool(find_suppliers(need.text, own_organisations))
+        return not is_own, not may_meet
 
     def to_row(need: Need) -> Row:
-        others = [each for each in participants if each.id != need.owner_id]
+        others = [participant for participant in participants if participant.id != need.owner_id]
         return views.need_row(need, find_suppliers(need.text, others)[:MAX_LIKELY_PARTNERS])
 
+    needs = sorted(services.list_needs(request), key=sort_key)
+    hint = Text("needs-hint") if needs else Text("needs-none")
+    buttons = []
     edit_key = "needs-edit" if len(acting_ids) == 1 else "needs-edit-of"
-    edit_buttons = [
-        Button(Text.of(edit_key, name=each.name), EditRecord.at(each, "organisation_needs"))
-        for each in own
-        if each.id in acting_ids
-    ]
+    for organisation in own_organisations:
+        if organisation.id in acting_ids:
+            label = Text.of(edit_key, name=organisation.name)
+            buttons.append(Button(label, EditRecord.at(organisation, "organisation_needs")))
+    buttons.append(views.TO_COOPERATION)
     return screen(
         Heading(Text("needs")),
-        Text("needs-hint" if needs else "needs-none"),
+        hint,
         Table(needs, to_row, ("need-column", "need-owner", "need-partners")),
-        buttons=[*edit_buttons, views.TO_COOPERATION],
+        buttons=buttons,
         source=callbacks.ShowNeeds(),
     )
 
@@ -347,41 +366,48 @@ def show_projects(request: Request) -> Screen:
         "label-project_lead",
         "label-project_participants",
     )
-    new = Button(Text("project-new"), callbacks.NewProject()).as_primary()
-    return screen(
+    blocks: list[Block] = [
         Heading(Text("projects")),
         Table(projects, views.project_row, columns, main_columns=4),
-        None if projects else Text("projects-none"),
-        buttons=[new if _may_create(request, min_participants=1) else None, views.TO_COOPERATION],
-        source=callbacks.ShowProjects(),
-    )
+    ]
+    if not projects:
+        blocks.append(Text("projects-none"))
+    buttons = []
+    if _may_create(request, min_participants=1):
+        buttons.append(Button(Text("project-new"), callbacks.NewProject()).as_primary())
+    buttons.append(views.TO_COOPERATION)
+    return screen(*blocks, buttons=buttons, source=callbacks.ShowProjects())
 
 
 @routes.page(callbacks.ShowProject, path="/projects/{}", allows_email_link=True)
 def show_project(request: Request, project: Project) -> Screen:
-    lists = {"label-project_participants": [*project.participants.values()]}
-    lists |= views.project_texts(project)
-    takes_part = not project.participants.keys().isdisjoint(request.list_acting_ids())
-    leave = Button(Text("project-leave"), callbacks.LeaveProject(project.id, 0))
+    blocks: list[Block] = [Facts(views.project_facts(project))]
+    if project.participants:
+        names = list(project.participants.values())
+        blocks.append(views.captioned_list("label-project_participants", names))
+    for caption_key, lines in views.project_texts(project).items():
+        if lines:
+            blocks.append(views.captioned_list(caption_key, lines))
     milestones = item_table(request.store.action_items.list_for_project(project.id), request.today)
-    add = Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
-    return card(
-        request,
-        project,
-        Facts(views.project_facts(project)),
-        *(views.captioned_list(key, lines) for key, lines in lists.items() if lines),
-        replace(milestones, caption=Text("project-milestones")),
-        buttons=[
-            Button(Text("project-passport"), GetGeneratedFile.of(project, "passport")),
-            add if request.actor.is_organiser and project.is_open else None,
-            leave.as_destructive() if takes_part else None,
-        ],
-        has_progress=False,
-    )
+    blocks.append(replace(milestones, caption=Text("project-milestones")))
+
+    buttons = [Button(Text("project-passport"), GetGeneratedFile.of(project, "passport"))]
+    if request.actor.is_organiser and project.is_open:
+        buttons.append(
+            Button(Text("project-add-milestone"), callbacks.NewProjectMilestone(project.id))
+        )
+    takes_part = not project.participants.keys().isdisjoint(request.list_acting_ids())
+    if takes_part:
+        leave = Button(Text("project-leave"), callbacks.LeaveProject(project.id, 0))
+        buttons.append(leave.as_destructive())
+    return card(request, project, *blocks, buttons=buttons, has_progress=False)
 
 
 def hide_priority(request: Request) -> Answers:
-    return {} if request.actor.is_organiser else {HIDDEN_KEY: forms.PRIORITY}
+    """Hide the question about a project's priority from all but staff."""
+    if request.actor.is_organiser:
+        return {}
+    return {HIDDEN_KEY: forms.PRIORITY}
 
 
 @routes.form(callbacks.NewProject, forms.PROJECT_FORM, refresh=show_projects, initial=hide_priority)
@@ -390,7 +416,7 @@ def submit_project(request: Request, answers: Answers) -> Screen:
 
 
 def assign_to_lead(request: Request, project: Project) -> Answers:
-    """A lead that has left the cluster is no default."""
+    """Suggest the project's lead as the owner of a milestone, unless it has left the cluster."""
     if not request.store.organisations.get(project.lead_id).is_participant:
         return {}
     return {item_forms.ASSIGNEE: "organisation", item_forms.ORGANISATION: str(project.lead_id)}
@@ -424,8 +450,9 @@ def list_participant_ids(_context: Context, project: Project) -> Collection[int]
     acting=Acting(among=list_participant_ids),
 )
 def leave_project(request: Request, project: Project, acting_for: ActingFor) -> Screen:
-    left = Text.of("project-left-notice", name=acting_for.name, title=project.title)
-    return show_project(request, services.leave_project(request, project, acting_for)).prepend(left)
+    changed = services.leave_project(request, project, acting_for)
+    receipt = Text.of("project-left-notice", name=acting_for.name, title=project.title)
+    return show_project(request, changed).prepend(receipt)
 
 
 FEATURE = routes.feature(

@@ -12,6 +12,7 @@ class LinkKind(StrEnum):
     SUPPLY = "supply"
     SERVICE = "service"
     RND = "rnd"
+    """Research and development."""
     CLINICAL = "clinical"
     TRAINING = "training"
     SALES = "sales"
@@ -21,8 +22,9 @@ class LinkKind(StrEnum):
 
 class LinkState(StrEnum):
     PROPOSED = "proposed"
+    """One side has stated it, and the other has yet to answer."""
     CONFIRMED = "confirmed"
-    """The only state in which a link counts, and in which other participants see it."""
+    """It counts, and other participants see it. No other state does either."""
     DISPUTED = "disputed"
     """A side has said that it is wrong."""
     ENDED = "ended"
@@ -39,10 +41,11 @@ class Link:
     customer_name: str = ""
     kind: LinkKind
     subject: str
+    """What is supplied."""
     is_active: bool
-    """False for a planned link."""
+    """Whether it already works; False for a planned link."""
     contract: str | None = None
-    """Its number and date, as typed. Only for the two sides and staff."""
+    """The contract's number and date, as typed. Only the two sides and staff see it."""
     state: LinkState = LinkState.PROPOSED
     asked_id: int | None = None
     """The side that is to answer or has answered; None if staff stated it and nobody objects."""
@@ -56,7 +59,9 @@ class Link:
     @property
     def answering_ids(self) -> tuple[int, ...]:
         """The sides that may say whether it is right."""
-        return (self.asked_id,) if self.asked_id else self.side_ids
+        if self.asked_id is None:
+            return self.side_ids
+        return (self.asked_id,)
 
     @property
     def asked_name(self) -> str:
@@ -68,6 +73,8 @@ class Link:
 
 
 class Stage(StrEnum):
+    """How far a joint project has got."""
+
     IDEA = "idea"
     DEVELOPMENT = "development"
     PILOT = "pilot"
@@ -85,25 +92,30 @@ class Project:
     lead_id: int
     lead_name: str = ""
     ticked: Mapping[int, str] = field(default_factory=dict)
-    """Id -> name of the present participants that were ticked, by name. The lead may be one."""
+    """The present participants that were ticked in the form: id -> name, ordered by name.
+
+    The lead may be one of them.
+    """
     roles: str | None = None
     """Who does what, as free text."""
     stage: Stage = Stage.IDEA
     budget: str | None = None
-    """As typed, with its currency."""
+    """The budget as typed, with its currency."""
     starts_on: date | None = None
     ends_on: date | None = None
     result: str | None = None
     """The expected result."""
     needs: str | None = None
-    """One on each line."""
+    """What the project still needs, one thing on each line."""
     priority: int | None = None
-    """Set by staff; 1 is the highest, and projects may share one."""
+    """Its rank, which staff set. 1 is the highest, and projects may share one."""
 
     @property
     def participants(self) -> dict[int, str]:
-        """Id -> name of those that take part beside the lead."""
-        return {id_: name for id_, name in self.ticked.items() if id_ != self.lead_id}
+        """The organisations that take part beside the lead: id -> name."""
+        participants = dict(self.ticked)
+        participants.pop(self.lead_id, None)
+        return participants
 
     @property
     def member_ids(self) -> set[int]:

@@ -10,8 +10,8 @@ from bot.framework.request import Request
 
 def is_insider(request: Request, link: Link) -> bool:
     """Return whether the user is staff, or is listed for a side, even if only as a contact."""
-    own = request.list_own_organisations()
-    return request.actor.is_organiser or any(each.id in link.side_ids for each in own)
+    own_ids = {organisation.id for organisation in request.list_own_organisations()}
+    return request.actor.is_organiser or not own_ids.isdisjoint(link.side_ids)
 
 
 def _may_read_link(request: Request, link: Link) -> bool:
@@ -19,7 +19,9 @@ def _may_read_link(request: Request, link: Link) -> bool:
 
 
 def _may_change_link(request: Request, link: Link) -> bool:
-    return request.actor.is_organiser or not {*link.side_ids}.isdisjoint(request.list_acting_ids())
+    if request.actor.is_organiser:
+        return True
+    return not set(link.side_ids).isdisjoint(request.list_acting_ids())
 
 
 def _may_change_project(request: Request, project: Project) -> bool:

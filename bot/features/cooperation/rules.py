@@ -18,7 +18,7 @@ Source: Russian Government decree 779 of 31.07.2015, in its first wording.
 """
 
 Neighbours = Mapping[int, set[int]]
-"""Organisation id -> the ids of its partners, in either direction."""
+"""The partners of each organisation, whether suppliers or customers: id -> ids."""
 
 
 def state_link(link: Link, own_ids: Collection[int], *, is_staff: bool) -> Link:
@@ -46,8 +46,9 @@ def edit_link(old: Link, new: Link, own_ids: Collection[int], *, is_staff: bool)
     It is stated anew if it has another side, or if a side corrects it before both agree. Any other
     edit keeps the answer: the other side is told, and can still say that the link is wrong.
     """
-    is_side = not {*old.side_ids}.isdisjoint(own_ids)
-    if {*new.side_ids} != {*old.side_ids} or (is_side and not old.is_confirmed):
+    has_other_sides = set(new.side_ids) != set(old.side_ids)
+    is_edited_by_side = any(side_id in own_ids for side_id in old.side_ids)
+    if has_other_sides or (is_edited_by_side and not old.is_confirmed):
         return state_link(new, own_ids, is_staff=is_staff)
     return replace(new, state=old.state, asked_id=old.asked_id, is_entered=old.is_entered)
 
@@ -59,11 +60,14 @@ def may_enter_answer(link: Link) -> bool:
 
 def find_duplicate(link: Link, others: Iterable[Link]) -> Link | None:
     """Return another link with the same sides, kind and subject, ignoring case and punctuation."""
+    for other in others:
+        if other.id != link.id and _duplicate_key(other) == _duplicate_key(link):
+            return other
+    return None
 
-    def identity(each: Link) -> tuple[object, ...]:
-        return each.side_ids, each.kind, fold_words(each.subject)
 
-    return next((o for o in others if o.id != link.id and identity(o) == identity(link)), None)
+def _duplicate_key(link: Link) -> tuple[object, ...]:
+    return link.side_ids, link.kind, fold_words(link.subject)
 
 
 @dataclass(frozen=True)
@@ -71,10 +75,11 @@ class Connectedness:
     """The figures of a cluster. "Eligible" participants are those with a vote."""
 
     participants: Sequence[Organisation]
-    """Observers included, by name."""
+    """All participants, observers included, ordered by name."""
     links: Sequence[Link]
     """Confirmed links, active and planned."""
     active_count: int
+    """How many of those links are active."""
     eligible_count: int
     pair_count: int
     """Pairs of eligible participants with an active link in either direction."""
@@ -89,38 +94,62 @@ class Connectedness:
     at_share_benchmark: Sequence[Organisation]
     """Industrial participants whose declared share is at least SHARE_BENCHMARK_PERCENT."""
     below_share_benchmark: Sequence[Organisation]
+    """Industrial participants whose declared share is lower."""
     without_share: Sequence[Organisation]
+    """Industrial participants that have declared no share."""
 
     @property
     def density_percent(self) -> float:
         """Linked pairs as a share of all pairs of eligible participants, to one decimal."""
         possible_pairs = self.eligible_count * (self.eligible_count - 1) // 2
-        return round(100 * self.pair_count / possible_pairs, 1) if possible_pairs else 0.0
+        if possible_pairs == 0:
+            return 0.0
+        return round(100 * self.pair_count / possible_pairs, 1)
 
 
 def measure(participants: Sequence[Organisation], links: Sequence[Link]) -> Connectedness:
     """Compute the figures, in linear time. Links that are not confirmed do not count."""
     confirmed = [link for link in links if link.is_confirmed]
     active = [link for link in confirmed if link.is_active]
-    eligible = [each for each in participants if each.votes]
-    neighbours = find_neighbours([each.id for each in eligible], active)
-    linked_ids = {side_id for link in active for side_id in link.side_ids}
+    eligible = [participant for participant in participants if participant.votes]
+    neighbours = find_neighbours([participant.id for participant in eligible], active)
     group_sizes = [len(group) for group in list_groups(neighbours) if len(group) > 1]
-    industrial = [each for each in eligible if each.details.cluster_role in INDUSTRIAL_ROLES]
-    shares = [(each, int(share)) for each in industrial if (share := each.details.cluster_share)]
+    linked_ids: set[int] = set()
+    for link in active:
+        linked_ids.update(link.side_ids)
+
+    industrial = [
+        participant
+        for participant in eligible
+        if participant.details.cluster_role in INDUSTRIAL_ROLES
+    ]
+    at_share_benchmark = []
+    below_share_benchmark = []
+    without_share = []
+    for participant in industrial:
+        share = participant.details.cluster_share
+        if not share:
+            without_share.append(participant)
+        elif int(share) >= SHARE_BENCHMARK_PERCENT:
+            at_share_benchmark.append(participant)
+        else:
+            below_share_benchmark.append(participant)
+
     return Connectedness(
         participants=participants,
         links=confirmed,
         active_count=len(active),
         eligible_count=len(eligible),
-        pair_count=sum(map(len, neighbours.values())) // 2,
+        pair_count=sum(len(partner_ids) for partner_ids in neighbours.values()) // 2,
         largest_group_size=max(group_sizes, default=0),
-        unlinked=[each for each in eligible if each.id not in linked_ids],
+        unlinked=[participant for participant in eligible if participant.id not in linked_ids],
         industrial=industrial,
-        without_role=[each for each in eligible if not each.details.cluster_role],
-        at_share_benchmark=[each for each, share in shares if share >= SHARE_BENCHMARK_PERCENT],
-        below_share_benchmark=[each for each, share in shares if share < SHARE_BENCHMARK_PERCENT],
-        without_share=[each for each in industrial if not each.details.cluster_share],
+        without_role=[
+            participant for participant in eligible if not participant.details.cluster_role
+        ],
+        at_share_benchmark=at_share_benchmark,
+        below_share_benchmark=below_share_benchmark,
+        without_share=without_share,
     )
 
 
@@ -136,14 +165,17 @@ def find_neighbours(ids: Iterable[int], links: Iterable[Link]) -> Neighbours:
 
 def list_groups(neighbours: Neighbours) -> list[list[int]]:
     """Return the connected components, each in depth-first order."""
-    groups, seen = [], set[int]()
+    groups = []
+    seen_ids = set()
     for first_id in neighbours:
-        group, stack = [], [first_id]
+        group = []
+        stack = [first_id]
         while stack:
-            if (id_ := stack.pop()) not in seen:
-                seen.add(id_)
-                group.append(id_)
-                stack += neighbours[id_]
+            current_id = stack.pop()
+            if current_id not in seen_ids:
+                seen_ids.add(current_id)
+                group.append(current_id)
+                stack += neighbours[current_id]
         if group:
             groups.append(group)
     return groups
@@ -156,16 +188,27 @@ def order_for_map(neighbours: Neighbours) -> list[int]:
     """
     order = []
     for group in sorted(list_groups(neighbours), key=len):
-        best = group
-        for moved_id in group * 2:
-            others = [id_ for id_ in best if id_ != moved_id]
-            options = ([*others[:at], moved_id, *others[at:]] for at in range(len(group)))
-            best = min(options, key=lambda option: total_arc_length(option, neighbours))
-        order += best
+        group_order = group
+        for _ in range(2):  # a second pass improves on the first
+            for moved_id in group:
+                group_order = _move_to_best_place(group_order, moved_id, neighbours)
+        order += group_order
     return order
+
+
+def _move_to_best_place(order: list[int], moved_id: int, neighbours: Neighbours) -> list[int]:
+    others = [other_id for other_id in order if other_id != moved_id]
+    options = []
+    for position in range(len(order)):
+        options.append([*others[:position], moved_id, *others[position:]])
+    return min(options, key=lambda option: total_arc_length(option, neighbours))
 
 
 def total_arc_length(order: Sequence[int], neighbours: Neighbours) -> int:
     """Return the sum, in lines, of the distances between partners."""
-    line = {id_: index for index, id_ in enumerate(order)}
-    return sum(abs(line[one] - line[other]) for one in order for other in neighbours[one]) // 2
+    line_by_id = {id_: line for line, id_ in enumerate(order)}
+    total = 0
+    for organisation_id in order:
+        for partner_id in neighbours[organisation_id]:
+            total += abs(line_by_id[organisation_id] - line_by_id[partner_id])
+    return total // 2  # each arc was counted from both ends

@@ -33,13 +33,15 @@ PARTICIPANT_LEFT = MessageKind("project participant left")
 
 
 def list_participants(context: Context) -> list[Organisation]:
-    return [each for each in context.store.organisations.list_all() if each.is_participant]
+    organisations = context.store.organisations.list_all()
+    return [organisation for organisation in organisations if organisation.is_participant]
 
 
 # Links
 
 
 def add_link(request: Request, link: Link) -> int:
+    """Store a link as the user states it, ask the other side to confirm it, and return its id."""
     link = rules.state_link(link, request.list_acting_ids(), is_staff=request.actor.is_organiser)
     link_id = request.store.links.add(link)
     _ask_for_confirmation(request, replace(link, id=link_id))
@@ -48,16 +50,21 @@ def add_link(request: Request, link: Link) -> int:
 
 def answer_survey(request: Request, link: Link) -> None:
     """Count a stated link as the answer of its author's side to any open survey."""
-    own_ids = {*request.list_acting_ids()} & {*link.side_ids}
-    surveys = [each for each in request.store.action_items.list_open() if each.code == SURVEY_CODE]
-    for own in request.store.organisations.get_many(own_ids).values():
+    own_side_ids = set(request.list_acting_ids()) & set(link.side_ids)
+    surveys = [item for item in request.store.action_items.list_open() if item.code == SURVEY_CODE]
+    for side in request.store.organisations.get_many(own_side_ids).values():
         for survey in surveys:
-            mark_reported(request, survey, ActingFor(own.id, own.name, is_entered=False))
+            mark_reported(request, survey, ActingFor(side.id, side.name, is_entered=False))
 
 
 def save_link(request: Request, old: Link, answers: Answers) -> None:
-    """A side that must confirm it anew gets the notice again, as a new side does from the edit."""
-    new, own_ids = forms.link_from_answers(answers, old.id), request.list_acting_ids()
+    """Save an edited link, and ask for confirmation again if the edit calls for it.
+
+    A side that was on the link before is sent the notice again here. A new side gets it from the
+    framework, like any recipient that an edit adds.
+    """
+    new = forms.link_from_answers(answers, old.id)
+    own_ids = request.list_acting_ids()
     new = rules.edit_link(old, new, own_ids, is_staff=request.actor.is_organiser)
     request.store.links.update(new)
     if (new.state, new.asked_id) != (old.state, old.asked_id):
@@ -89,17 +96,22 @@ def answer_link(request: Request, link: Link, acting_for: ActingFor, state: Link
     """
     if acting_for.is_entered and not rules.may_enter_answer(link):
         raise Refusal("link-answered-itself")
-    own_id = acting_for.organisation_id
-    answered = replace(link, state=state, asked_id=own_id, is_entered=acting_for.is_entered)
-    if answered == link or (state is link.state and link.asked_id is None):
+    organisation_id = acting_for.organisation_id
+    answered = replace(
+        link, state=state, asked_id=organisation_id, is_entered=acting_for.is_entered
+    )
+    confirms_staff_entry = state is link.state and link.asked_id is None
+    if answered == link or confirms_staff_entry:
         return link
     _use_link_quota(request, link)
     request.store.links.update(answered)
-    request.audit(f"link {state}", link=link.id, organisation=own_id)
+    request.audit(f"link {state}", link=link.id, organisation=organisation_id)
     responses.mark_answered(request, link, acting_for)
     copies.update_copies(request, answered)
     if state is not link.state:
-        colleague_ids = [each.person_id for each in request.store.listings.list_for(own_id)]
+        colleague_ids = [
+            listing.person_id for listing in request.store.listings.list_for(organisation_id)
+        ]
         copies.send_notice(request, answered, except_ids=colleague_ids)
     return answered
 
@@ -112,19 +124,16 @@ def list_answering_ids(_context: Context, link: Link) -> tuple[int, ...]:
 
 
 def link_audience(context: Context, link: Link) -> Audience:
-    """Both sides get the notice, and only those who may answer get its buttons."""
-    people = [each for side in link.side_ids for each in context.store.listings.list_for(side)]
-    return Audience(
-        link.answering_ids,
-        person_ids=[
-            each.person_id for each in people if each.organisation_id not in link.answering_ids
-        ],
-        informed_ids=[
-            each.person_id
-            for each in people
-            if each.is_contact and each.organisation_id in link.answering_ids
-        ],
-    )
+    """Return who gets a link's notice: both sides, with buttons only for those who may answer."""
+    other_side_person_ids = []
+    contact_ids = []
+    for side_id in link.side_ids:
+        for listing in context.store.listings.list_for(side_id):
+            if side_id not in link.answering_ids:
+                other_side_person_ids.append(listing.person_id)
+            elif listing.is_contact:
+                contact_ids.append(listing.person_id)
+    return Audience(link.answering_ids, person_ids=other_side_person_ids, informed_ids=contact_ids)
 
 
 def end_link(request: Request, link: Link, _reason: str) -> None:
@@ -132,11 +141,13 @@ def end_link(request: Request, link: Link, _reason: str) -> None:
 
 
 def end_doubled_links(context: Context, organisation_id: int) -> None:
-    """Of the links that a merge has made equal, keep one: confirmed and active, if any is."""
-    own = [link for link in context.store.links.list_current() if organisation_id in link.side_ids]
-    own.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
-    for index, link in enumerate(own):
-        if rules.find_duplicate(link, own[:index]):
+    """End the links that a merge has made duplicates, keeping a confirmed, active one if any."""
+    links = [
+        link for link in context.store.links.list_current() if organisation_id in link.side_ids
+    ]
+    links.sort(key=lambda link: (not link.is_confirmed, not link.is_active, link.is_entered))
+    for index, link in enumerate(links):
+        if rules.find_duplicate(link, links[:index]):
             context.store.links.update(replace(link, state=LinkState.ENDED))
             responses.stop_asking(context, link)
 
@@ -147,8 +158,9 @@ def end_doubled_links(context: Context, organisation_id: int) -> None:
 def add_project(request: Request, answers: Answers) -> int:
     request.use_daily_quota("project", str(request.actor.id), PROJECT_QUOTA)
     project = forms.project_from_answers(answers)
-    is_staff = request.actor.is_organiser
-    return request.store.projects.add(project if is_staff else replace(project, priority=None))
+    if not request.actor.is_organiser:
+        project = replace(project, priority=None)
+    return request.store.projects.add(project)
 
 
 def save_project(request: Request, old: Project, answers: Answers) -> None:
@@ -159,17 +171,23 @@ def save_project(request: Request, old: Project, answers: Answers) -> None:
 
 
 def _update_project(request: Request, old: Project, new: Project) -> None:
-    """The milestones of those who leave go to staff, and come back with them."""
+    """Store a project, and hand the open milestones of those who leave it to staff.
+
+    An organisation that rejoins gets its milestones back.
+    """
     request.store.projects.update(new)
+    joined_or_left_ids = old.member_ids ^ new.member_ids
     for item in request.store.action_items.list_for_project(old.id):
-        if item.is_open and item.organisation_id in old.member_ids ^ new.member_ids:
+        if item.is_open and item.organisation_id in joined_or_left_ids:
             has_left = item.organisation_id not in new.member_ids
             lifecycle.save(request, replace(item, has_owner_left_project=has_left))
 
 
 def leave_project(request: Request, project: Project, acting_for: ActingFor) -> Project:
     """Take a participant off a project, tell the lead, and return the project as stored."""
-    staying = {k: v for k, v in project.ticked.items() if k != acting_for.organisation_id}
+    staying = {
+        id_: name for id_, name in project.ticked.items() if id_ != acting_for.organisation_id
+    }
     changed = replace(project, ticked=staying)
     _update_project(request, project, changed)
     request.store.changes.add(
@@ -181,13 +199,15 @@ def leave_project(request: Request, project: Project, acting_for: ActingFor) -> 
         old_value=", ".join(project.ticked.values()),
         new_value=", ".join(staying.values()),
     )
-    key = request.audit("project left", project=project.id, organisation=acting_for.organisation_id)
+    entry_hash = request.audit(
+        "project left", project=project.id, organisation=acting_for.organisation_id
+    )
     copies.update_copies(request, changed)
     request.notify_all(
         request.store.copies.list_addressees(Audience([project.lead_id])),
         views.leaving_notice(project, acting_for.name),
         kind=PARTICIPANT_LEFT,
-        key=key,
+        key=entry_hash,
         about=project,
         exclude_id=request.actor.id,
         not_before=request.app.calendar.next_sending_time(request.now),
@@ -198,15 +218,13 @@ def leave_project(request: Request, project: Project, acting_for: ActingFor) -> 
 def list_needs(context: Context) -> list[Need]:
     """Return the needs on the participants' cards, then those of the open projects they lead."""
     participants = list_participants(context)
-    participant_ids = {each.id for each in participants}
-    of_cards = [
-        Need(text, each.id, each.name)
-        for each in participants
-        for text in split_needs(each.details.needs)
-    ]
-    return of_cards + [
-        Need(text, project.lead_id, project.lead_name, project)
-        for project in context.store.projects.list_all()
-        if project.is_open and project.lead_id in participant_ids
-        for text in split_needs(project.needs)
-    ]
+    needs = []
+    for participant in participants:
+        for text in split_needs(participant.details.needs):
+            needs.append(Need(text, participant.id, participant.name))
+    participant_ids = {participant.id for participant in participants}
+    for project in context.store.projects.list_all():
+        if project.is_open and project.lead_id in participant_ids:
+            for text in split_needs(project.needs):
+                needs.append(Need(text, project.lead_id, project.lead_name, project))
+    return needs

@@ -2,14 +2,18 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 
 from bot.features.cooperation import callbacks
+from bot.features.cooperation.labels import LINK_KIND_LABELS, STAGE_LABELS
 from bot.features.cooperation.models import Link, LinkState, Need, Project
+from bot.features.cooperation.rules import Connectedness
 from bot.features.people.callbacks import ShowOrganisation
 from bot.features.people.models import Organisation
 from bot.framework.request import Context
 from bot.framework.screen import (
+    Block,
     Button,
     Facts,
     Heading,
@@ -17,6 +21,7 @@ from bot.framework.screen import (
     Screen,
     Status,
     StatusTone,
+    Table,
     Text,
     Value,
     screen,
@@ -25,12 +30,27 @@ from bot.framework.screen import (
 TO_COOPERATION = Button(Text("menu-cooperation"), callbacks.ShowCooperation()).as_back()
 NEW_LINK = Button(Text("link-new"), callbacks.NewLink()).as_primary()
 
-_TONES: dict[str, StatusTone] = {
-    "active": "good",
-    "planned": "active",
+_STATE_LABELS = {
+    LinkState.PROPOSED: Text("link-status-proposed"),
+    LinkState.DISPUTED: Text("link-status-disputed"),
+    LinkState.ENDED: Text("link-status-ended"),
+}
+"""The states of a link that does not count. A confirmed link reads "active" or "planned"."""
+_STATE_TONES: dict[LinkState, StatusTone] = {
     LinkState.PROPOSED: "warning",
     LinkState.DISPUTED: "bad",
     LinkState.ENDED: "neutral",
+}
+_ANSWER_TEXT_KEYS = {
+    LinkState.PROPOSED: "link-answer-proposed",
+    LinkState.CONFIRMED: "link-answer-confirmed",
+    LinkState.DISPUTED: "link-answer-disputed",
+}
+_NOTICE_TEXT_KEYS = {
+    LinkState.PROPOSED: "link-notice-proposed",
+    LinkState.CONFIRMED: "link-notice-confirmed",
+    LinkState.DISPUTED: "link-notice-disputed",
+    LinkState.ENDED: "link-notice-ended",
 }
 
 # Links
@@ -42,13 +62,15 @@ def link_title(link: Link) -> Text:
     )
 
 
-def _active_or_planned(link: Link) -> str:
-    return "active" if link.is_active else "planned"
+def _active_or_planned(link: Link) -> Text:
+    return Text("link-status-active") if link.is_active else Text("link-status-planned")
 
 
 def link_status(link: Link) -> Status:
-    name = _active_or_planned(link) if link.is_confirmed else link.state
-    return Status(Text(f"link-status-{name}"), _TONES[name])
+    if not link.is_confirmed:
+        return Status(_STATE_LABELS[link.state], _STATE_TONES[link.state])
+    tone: StatusTone = "good" if link.is_active else "active"
+    return Status(_active_or_planned(link), tone)
 
 
 def confirmation_text(link: Link) -> Text:
@@ -57,30 +79,37 @@ def confirmation_text(link: Link) -> Text:
         return Text("link-status-ended")
     if link.asked_id is None:
         return Text("link-entered")
-    answer = Text.of(f"link-answer-{link.state}", name=link.asked_name)
-    return Text.of("link-answer-entered", answer=answer) if link.is_entered else answer
+    answer = Text.of(_ANSWER_TEXT_KEYS[link.state], name=link.asked_name)
+    if link.is_entered:
+        return Text.of("link-answer-entered", answer=answer)
+    return answer
 
 
 def link_facts(link: Link, *, with_contract: bool) -> Facts:
-    is_ended = link.state is LinkState.ENDED
-    status = Text(f"link-status-{'ended' if is_ended else _active_or_planned(link)}")
-    if not (is_ended or link.is_confirmed):
-        status = Text.of("link-stated-as", state=Text(f"link-status-{link.state}"), status=status)
+    confirmation = None
+    if link.state is LinkState.ENDED:
+        status = _STATE_LABELS[link.state]
+    else:
+        confirmation = confirmation_text(link)
+        status = _active_or_planned(link)
+        if not link.is_confirmed:
+            status = Text.of("link-stated-as", state=_STATE_LABELS[link.state], status=status)
+    contract = link.contract if with_contract else None
     return Facts(
         {
             "label-link_supplier": link.supplier_name,
             "label-link_customer": link.customer_name,
             "label-link_subject": link.subject,
-            "label-link_kind": Text(f"link-kind-{link.kind}"),
+            "label-link_kind": LINK_KIND_LABELS[link.kind],
             "label-link_status": status,
-            "label-link_contract": link.contract if with_contract else None,
-            "link-confirmation": None if is_ended else confirmation_text(link),
+            "label-link_contract": contract,
+            "link-confirmation": confirmation,
         }
     )
 
 
 def answer_buttons(link: Link) -> list[Button]:
-    """What staff stated needs no confirmation, and can only be disputed."""
+    """Return the buttons that confirm and dispute a link. One from staff can only be disputed."""
     confirm = Button(Text("link-confirm"), callbacks.ConfirmLink(link.id, 0))
     dispute = Button(Text("link-dispute"), callbacks.DisputeLink(link.id, 0))
     if link.asked_id is None:
@@ -92,13 +121,15 @@ def answer_buttons(link: Link) -> list[Button]:
 
 
 def link_notice(_context: Context, link: Link) -> Screen:
-    heading = "link-notice-entered" if link.asked_id is None else f"link-notice-{link.state}"
-    return screen(
-        Heading(Text.of(heading, subject=link.subject)),
+    heading_key = "link-notice-entered" if link.asked_id is None else _NOTICE_TEXT_KEYS[link.state]
+    blocks: list[Block] = [
+        Heading(Text.of(heading_key, subject=link.subject)),
         link_facts(link, with_contract=False),
-        Text("link-will-be-public") if link.state is LinkState.PROPOSED else None,
-        buttons=[*answer_buttons(link), Button(Text("record-open"), callbacks.ShowLink(link.id))],
-    )
+    ]
+    if link.state is LinkState.PROPOSED:
+        blocks.append(Text("link-will-be-public"))
+    buttons = [*answer_buttons(link), Button(Text("record-open"), callbacks.ShowLink(link.id))]
+    return screen(*blocks, buttons=buttons)
 
 
 def link_ended_notice(link: Link) -> Screen:
@@ -115,14 +146,55 @@ def link_row(link: Link, organisation_id: int) -> Row:
     return Row(partner, [link.subject, link_status(link)], callbacks.ShowLink(link.id))
 
 
+# Connectedness
+
+
+def unconfirmed_links_table(links: Sequence[Link]) -> Table[Link]:
+    def to_row(link: Link) -> Row:
+        return Row(link_title(link), [link_status(link)], callbacks.ShowLink(link.id))
+
+    return Table(links, to_row, caption=Text.of("connectedness-unconfirmed", count=len(links)))
+
+
+def participant_tables(figures: Connectedness) -> list[Table[Organisation]]:
+    """List the participants without active links, and then those with them.
+
+    This is the text version of the map. Each row opens that organisation's links.
+    """
+    active = [link for link in figures.links if link.is_active]
+    given = Counter(link.supplier_id for link in active)
+    received = Counter(link.customer_id for link in active)
+    linked_ids = given.keys() | received.keys()
+    linked = [participant for participant in figures.participants if participant.id in linked_ids]
+
+    def to_row(participant: Organisation) -> Row:
+        cells = []
+        if participant.id in linked_ids:
+            cells.append(
+                Text.of(
+                    "connectedness-counts",
+                    given=given[participant.id],
+                    received=received[participant.id],
+                )
+            )
+        return Row(participant.name, cells, callbacks.ShowLinks(participant.id))
+
+    unlinked_caption = Text.of("connectedness-unlinked", count=len(figures.unlinked))
+    linked_caption = Text.of("connectedness-linked", count=len(linked))
+    return [
+        Table(figures.unlinked, to_row, caption=unlinked_caption),
+        Table(linked, to_row, caption=linked_caption),
+    ]
+
+
 # Needs
 
 
 def need_row(need: Need, partners: Sequence[Organisation]) -> Row:
-    """The row opens the card or the project that has the need."""
+    """Return a row that names who may meet a need, and opens the card or project that has it."""
     lines = tuple(
-        Text.of("need-partner", name=each.name, contact=each.details.partner_contact)
-        for each in partners
+        Text.of("need-partner", name=partner.name, contact=partner.details.partner_contact)
+        for partner in partners
     )
     helpers = Text.of("need-may-help", lines=lines) if lines else None
     if need.project is None:
@@ -136,13 +208,10 @@ def need_row(need: Need, partners: Sequence[Organisation]) -> Row:
 
 def project_row(project: Project) -> Row:
     priority = Text.of("project-place", place=project.priority) if project.priority else None
-    stage = Status(_stage_text(project), "active" if project.is_open else "neutral")
-    cells = (priority, stage, project.lead_name, len(project.participants) + 1)
+    tone: StatusTone = "active" if project.is_open else "neutral"
+    member_count = len(project.participants) + 1  # with the lead
+    cells = (priority, Status(STAGE_LABELS[project.stage], tone), project.lead_name, member_count)
     return Row(project.title, cells, callbacks.ShowProject(project.id))
-
-
-def _stage_text(project: Project) -> Text:
-    return Text(f"project-stage-{project.stage}")
 
 
 def project_facts(project: Project) -> dict[str, Value]:
@@ -150,7 +219,7 @@ def project_facts(project: Project) -> dict[str, Value]:
     return {
         "label-project_goal": project.goal,
         "label-project_lead": project.lead_name,
-        "label-project_stage": _stage_text(project),
+        "label-project_stage": STAGE_LABELS[project.stage],
         "label-project_priority": project.priority,
         "label-project_budget": project.budget,
         "label-project_start": project.starts_on,
@@ -161,11 +230,16 @@ def project_facts(project: Project) -> dict[str, Value]:
 
 def project_texts(project: Project) -> dict[str, list[str]]:
     """Return {label key: lines} of the roles and the open needs, where there are any."""
-    texts = {
-        "label-project_roles": project.roles,
-        "label-project_needs": project.needs if project.is_open else None,
-    }
-    return {key: [*filter(None, text.splitlines())] for key, text in texts.items() if text}
+    texts = {}
+    if project.roles:
+        texts["label-project_roles"] = _split_lines(project.roles)
+    if project.needs and project.is_open:
+        texts["label-project_needs"] = _split_lines(project.needs)
+    return texts
+
+
+def _split_lines(text: str) -> list[str]:
+    return [line for line in text.splitlines() if line]
 
 
 def captioned_list(caption_key: str, lines: Sequence[str]) -> Text:
