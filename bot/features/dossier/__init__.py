@@ -1,0 +1,11 @@
+"""The dossier and the annual report: a ZIP file that staff can hand to an authority.
+
+The archive holds a summary in Word and its annexes: minutes, adopted documents, the matrix of links
+and the passports of projects. A report is the same dossier limited to a period. Neither is stored.
+
+It is made in two steps, because rendering takes seconds and must not hold a transaction:
+
+1. `contents` reads all that is needed from the database, within the request.
+2. `archive` renders and packs the files afterwards. It uses `summary` for the layout of the
+   summary, and that uses `timeline` for the charts of the road map.
+"""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import date
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
@@ -25,23 +26,27 @@ def pack(contents: Contents) -> Archive:
     Raises:
         RenderError: If a Word file or a chart cannot be rendered now.
     """
-    buffer, annexes, translate = BytesIO(), contents.annexes, contents.translate
+    buffer = BytesIO()
+    folder = contents.translate("dossier-annexes")
+    number_width = len(str(len(contents.annexes)))
     missing: list[Annex] = []
     with ZipFile(buffer, "w") as archive:
-
-        def add(path: str, content: bytes) -> None:
-            info = ZipInfo(path, contents.today.timetuple()[:6])
-            info.external_attr = 0o644 << 16
-            archive.writestr(info, content, ZIP_DEFLATED)
-
-        for number, annex in enumerate(annexes, 1):
-            title = f"{number:0{len(str(len(annexes)))}}. {annex.title}"
+        for number, annex in enumerate(contents.annexes, 1):
+            title = f"{number:0{number_width}}. {annex.title}"
             for file in annex.files:
-                name = file_name(title, file.name, file.note)
-                if (content := file.read()) is not None:
-                    add(f"{translate('dossier-annexes')}/{name}", content)
+                content = file.read()
+                if content is not None:
+                    name = file_name(title, file.name, file.note)
+                    _add_file(archive, f"{folder}/{name}", content, contents.today)
                 elif annex not in missing:
                     missing.append(annex)
-        add(file_name(contents.name, ".docx"), Summary(contents, missing).render())
+        summary = Summary(contents, missing).render()
+        _add_file(archive, file_name(contents.name, ".docx"), summary, contents.today)
         file_count = len(archive.namelist())
     return Archive(buffer.getvalue(), file_count, [annex.title for annex in missing])
+
+
+def _add_file(archive: ZipFile, path: str, content: bytes, day: date) -> None:
+    info = ZipInfo(path, (day.year, day.month, day.day, 0, 0, 0))
+    info.external_attr = 0o644 << 16  # the Unix permissions, rw-r--r--
+    archive.writestr(info, content, ZIP_DEFLATED)

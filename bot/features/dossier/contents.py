@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
@@ -27,9 +27,9 @@ class AnnexFile:
     name: str
     """Its original name, of which only the extension is used."""
     read: Callable[[], bytes | None]
-    """Renders or reads it without using the store; returns None if a stored file is lost."""
+    """Renders or reads the file without using the store; returns None if a stored one is lost."""
     note: str = ""
-    """Tells its name from those of the annex's other files."""
+    """Words added to its name, to tell it from the annex's other files."""
 
 
 @dataclass(frozen=True)
@@ -37,7 +37,7 @@ class Annex:
     title: str
     files: Sequence[AnnexFile]
     remark: str = ""
-    """Follows the title in the list of annexes, but not in file names."""
+    """Words that follow the title in the list of annexes, but not in file names."""
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -50,17 +50,17 @@ class Contents:
     today: date
     translate: Translate
     organisations: dict[int, Organisation]
-    """Present and former ones, by id, in the order of their names."""
+    """All organisations, present and former, by id, in the order of their names."""
     participants: list[Organisation]
-    """Today's, like the links and bodies. A report adds those of its period that have left."""
+    """Today's participants. A report adds those that took part in its period and have left."""
     bodies: list[Body]
-    """Dissolved ones too."""
+    """All bodies, including the dissolved ones."""
     milestones: list[ActionItem]
-    """The cluster's that were due or reached in the period. A project's are in its passport."""
+    """The cluster's milestones due or reached in the period. A project's are in its passport."""
     connectedness: Connectedness
     projects: list[Project]
     minutes: list[IssuedMinutes]
-    """Those of the period. They are the first annexes, in this order."""
+    """The minutes of the period. They are the first annexes, in this order."""
     has_omitted_minutes: bool
     """Whether an absentee vote that adopted nothing leaves a gap in their numbers."""
     decisions: dict[int, Decision]
@@ -70,16 +70,17 @@ class Contents:
     @property
     def title(self) -> tuple[str, str]:
         """What the paper is, and what time it covers."""
-        period, translate = self.period, self.translate
+        period = self.period
         if period == ALL_TIME:
-            return translate("dossier-title"), translate("dossier-as-of", day=self.today)
-        if period == Period.of_year(period.first.year):
-            return translate("dossier-report-annual"), translate(
-                "dossier-report-year", year=str(period.first.year)
-            )
-        return translate("dossier-report"), translate(
-            "dossier-report-days", first=period.first, last=period.last
-        )
+            kind = self.translate("dossier-title")
+            time = self.translate("dossier-as-of", day=self.today)
+        elif period == Period.of_year(period.first.year):
+            kind = self.translate("dossier-report-annual")
+            time = self.translate("dossier-report-year", year=str(period.first.year))
+        else:
+            kind = self.translate("dossier-report")
+            time = self.translate("dossier-report-days", first=period.first, last=period.last)
+        return kind, time
 
     @property
     def name(self) -> str:
@@ -88,27 +89,18 @@ class Contents:
 
 def load_contents(context: Context, period: Period, language: Language) -> Contents:
     """Read the database, but no file. Nobody's address or telephone number is included."""
-    store, translate = context.store, context.app.renderer.translator.for_language(language)
-    decisions = {each.id: each for each in reversed(store.decisions.list_all())}
-    deciding_ids = {decision.meeting_id for decision in decisions.values()}
-    issued = [each for each in list_valid_minutes(context, language) if each.content.day in period]
-    minutes = [
-        each
-        for each in issued
-        if not each.content.is_remote or each.edition.meeting_id in deciding_ids
-    ]
-    organisations = {each.id: each for each in store.organisations.list_all()}
-    projects = [
-        each
-        for each in store.projects.list_all()
-        if period.overlaps(each.starts_on, each.ends_on) and (each.is_open or each.participants)
-    ]
-    milestones = [
-        each
-        for each in store.action_items.list_milestones()
-        if each.phase and (each.due in period or (each.done_on or each.due) in period)
-    ]
+    store = context.store
+    translate = context.app.renderer.translator.for_language(language)
+    decisions = {decision.id: decision for decision in reversed(store.decisions.list_all())}
+    valid_minutes = list_valid_minutes(context, language)
+    period_minutes = [issued for issued in valid_minutes if issued.content.day in period]
+    minutes = _omit_fruitless_votes(period_minutes, decisions.values())
+    organisations = {
+        organisation.id: organisation for organisation in store.organisations.list_all()
+    }
+    projects = _list_projects(context, period)
     figures = connectedness.load(context)
+
     annexes = _minutes_annexes(context, minutes, translate)
     annexes += _document_annexes(context, period, translate)
     if figures.links:
@@ -118,6 +110,7 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     for project, file in zip(projects, passports, strict=True):
         title = translate("dossier-annex-passport", title=project.title)
         annexes.append(Annex(title, [AnnexFile(file.name, file.render)]))
+
     return Contents(
         cluster=context.app.cluster_name,
         profile=store.dossier.get_profile(),
@@ -127,14 +120,45 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
         organisations=organisations,
         participants=_list_participants(context, period, organisations, minutes),
         bodies=store.bodies.list_all(),
-        milestones=milestones,
+        milestones=_list_milestones(context, period),
         minutes=minutes,
-        has_omitted_minutes=len(minutes) < len(issued),
+        has_omitted_minutes=len(minutes) < len(period_minutes),
         decisions=decisions,
         connectedness=figures,
         projects=projects,
         annexes=annexes,
     )
+
+
+def _omit_fruitless_votes(
+    minutes: Sequence[IssuedMinutes], decisions: Iterable[Decision]
+) -> list[IssuedMinutes]:
+    """Leave out the minutes of the absentee votes that adopted nothing."""
+    deciding_meeting_ids = {decision.meeting_id for decision in decisions}
+    remaining = []
+    for issued in minutes:
+        if not issued.content.is_remote or issued.edition.meeting_id in deciding_meeting_ids:
+            remaining.append(issued)
+    return remaining
+
+
+def _list_projects(context: Context, period: Period) -> list[Project]:
+    """Return the projects of a period, except closed ones in which only the lead took part."""
+    projects = []
+    for project in context.store.projects.list_all():
+        is_in_period = period.overlaps(project.starts_on, project.ends_on)
+        if is_in_period and (project.is_open or project.participants):
+            projects.append(project)
+    return projects
+
+
+def _list_milestones(context: Context, period: Period) -> list[ActionItem]:
+    milestones = []
+    for milestone in context.store.action_items.list_milestones():
+        is_reached_in_period = milestone.done_on is not None and milestone.done_on in period
+        if milestone.phase and (milestone.due in period or is_reached_in_period):
+            milestones.append(milestone)
+    return milestones
 
 
 def _list_participants(
@@ -143,13 +167,18 @@ def _list_participants(
     organisations: dict[int, Organisation],
     minutes: Sequence[IssuedMinutes],
 ) -> list[Organisation]:
-    if period == ALL_TIME:
-        return [each for each in organisations.values() if each.is_participant]
-    changes = context.store.dossier.list_status_changes()
-    ids = rules.list_present_ids(changes, period, context.app.zone)
-    # A meeting can be recorded after the event, and its participants entered only then.
-    ids |= {seat.organisation_id for each in minutes for seat in each.content.attendance}
-    return [each for each in organisations.values() if each.is_participant or each.id in ids]
+    present_ids = set()
+    if period != ALL_TIME:
+        changes = context.store.dossier.list_status_changes()
+        present_ids = rules.list_present_ids(changes, period, context.app.zone)
+        # A meeting can be recorded after the event, and its participants entered only then.
+        for issued in minutes:
+            present_ids.update(seat.organisation_id for seat in issued.content.attendance)
+    participants = []
+    for organisation in organisations.values():
+        if organisation.is_participant or organisation.id in present_ids:
+            participants.append(organisation)
+    return participants
 
 
 def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexFile]:
@@ -157,43 +186,51 @@ def _load_files(context: Context, references: Sequence[str]) -> dict[str, AnnexF
     files = {}
     for reference in references:
         name, sha256 = stored.get(reference, ("", ""))
-        read = partial(context.app.read_file_content, sha256) if sha256 else lambda: None
+        read = partial(context.app.read_file_content, sha256) if sha256 else _read_lost_file
         files[reference] = AnnexFile(name or "photo.jpg", read)
     return files
+
+
+def _read_lost_file() -> bytes | None:
+    return None
 
 
 def _minutes_annexes(
     context: Context, minutes: Sequence[IssuedMinutes], translate: Translate
 ) -> list[Annex]:
-    scans = _load_files(context, [ref for each in minutes for ref in each.edition.scan.split()])
+    scan_references = []
+    for issued in minutes:
+        scan_references += issued.edition.scan.split()
+    scans = _load_files(context, scan_references)
     annexes = []
-    for each in minutes:
+    for issued in minutes:
         title = translate(
             "dossier-annex-minutes",
-            number=str(each.edition.number),
-            day=each.content.day,
-            body=each.content.body or translate("body-assembly"),
+            number=str(issued.edition.number),
+            day=issued.content.day,
+            body=issued.content.body or translate("body-assembly"),
         )
-        references = each.edition.scan.split()
-        files = [AnnexFile("minutes.docx", each.render_minutes)]
+        references = issued.edition.scan.split()
+        files = [AnnexFile("minutes.docx", issued.render_minutes)]
         for number, reference in enumerate(references, 1):
             note = translate("dossier-scan", number=number, count=len(references))
             files.append(replace(scans[reference], note=note))
-        annexes.append(Annex(title, files, translate("dossier-with-scan") if references else ""))
+        remark = translate("dossier-with-scan") if references else ""
+        annexes.append(Annex(title, files, remark))
     return annexes
 
 
 def _document_annexes(context: Context, period: Period, translate: Translate) -> list[Annex]:
-    """The dossier has the documents in force; a report has all that its period adopted."""
-    documents = [
-        each
-        for each in context.store.documents.list_adopted()
-        if (each.is_in_force if period == ALL_TIME else each.decided_on in period)
-    ]
-    files = _load_files(context, [each.file for each in documents])
+    """Return the documents in force or, for a report, all that were adopted in its period."""
+    adopted = context.store.documents.list_adopted()
+    if period == ALL_TIME:
+        documents = [document for document in adopted if document.is_in_force]
+    else:
+        documents = [document for document in adopted if document.decided_on in period]
+    files = _load_files(context, [document.file for document in documents])
     annexes = []
-    for each in documents:
-        key = "dossier-adopted" if each.is_in_force else "dossier-no-longer-in-force"
-        remark = translate(key, number=str(each.decision_number), day=each.decided_on)
-        annexes.append(Annex(each.title, [files[each.file]], remark))
+    for document in documents:
+        key = "dossier-adopted" if document.is_in_force else "dossier-no-longer-in-force"
+        remark = translate(key, number=str(document.decision_number), day=document.decided_on)
+        annexes.append(Annex(document.title, [files[document.file]], remark))
     return annexes

@@ -5,14 +5,14 @@ from __future__ import annotations
 from bot.features.dossier import callbacks, forms, rules
 from bot.features.dossier.archive import pack
 from bot.features.dossier.contents import load_contents
-from bot.features.dossier.models import ALL_TIME, Period
+from bot.features.dossier.models import ALL_TIME, ClusterProfile, Period
 from bot.features.dossier.summary import profile_facts
 from bot.features.home.views import menu_button
 from bot.framework.forms.engine import Answers, Draft
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, LazyFile, Screen, Text, screen
+from bot.framework.screen import Block, Button, Facts, Heading, LazyFile, Screen, Text, screen
 from bot.lib.parsing.tax_numbers import parse_ogrn
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
@@ -20,22 +20,14 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowDossier)
 
 @routes.page(callbacks.ShowDossier, path="/dossier", menu=("dossier", 9))
 def show_dossier(request: Request) -> Screen:
-    store = request.store
-    profile = store.dossier.get_profile()
-    participants = [each for each in store.organisations.list_all() if each.is_participant]
-    needs_inn = store.cluster_settings.get().requires_identifiers
-    gaps = {
-        "dossier-lacks-profile": int(profile.cluster_type is None),
-        "dossier-lacks-inn": sum(needs_inn and not each.details.inn for each in participants),
-        "dossier-lacks-role": sum(o.votes and not o.details.cluster_role for o in participants),
-        "dossier-lacks-minutes": len(store.minutes.list_unfinished_meetings()),
-    }
-    lines = tuple(Text.of(key, count=count) for key, count in gaps.items() if count)
+    profile = request.store.dossier.get_profile()
+    blocks: list[Block] = [Heading(Text("dossier")), Text("dossier-about")]
+    if profile.cluster_type is not None:
+        blocks.append(Facts(profile_facts(profile)))
+    if gaps := _list_gaps(request, profile):
+        blocks.append(Text.of("dossier-lacks", lines=tuple(gaps)))
     return screen(
-        Heading(Text("dossier")),
-        Text("dossier-about"),
-        Facts(profile_facts(profile)) if profile.cluster_type else None,
-        Text.of("dossier-lacks", lines=lines) if lines else None,
+        *blocks,
         buttons=[
             Button(Text("dossier-download"), callbacks.DownloadDossier()).as_primary(),
             Button(Text("dossier-report-new"), callbacks.NewAnnualReport()),
@@ -46,17 +38,38 @@ def show_dossier(request: Request) -> Screen:
     )
 
 
+def _list_gaps(request: Request, profile: ClusterProfile) -> list[Text]:
+    """Say what the dossier would lack if it were made now."""
+    store = request.store
+    needs_inn = store.cluster_settings.get().requires_identifiers
+    without_inn = 0
+    without_role = 0
+    for organisation in store.organisations.list_all():
+        if needs_inn and organisation.is_participant and not organisation.details.inn:
+            without_inn += 1
+        if organisation.votes and not organisation.details.cluster_role:
+            without_role += 1
+    counts = {
+        "dossier-lacks-profile": int(profile.cluster_type is None),
+        "dossier-lacks-inn": without_inn,
+        "dossier-lacks-role": without_role,
+        "dossier-lacks-minutes": len(store.minutes.list_unfinished_meetings()),
+    }
+    return [Text.of(key, count=count) for key, count in counts.items() if count]
+
+
 @routes.page(callbacks.DownloadDossier, path="/dossier/archive")
 def download_dossier(request: Request) -> Screen:
     return _archive_screen(request, ALL_TIME)
 
 
 def suggest_period(request: Request) -> Answers:
-    """A cluster's record starts with its first participant or its first decision."""
+    """Suggest the year of a report. A cluster begins with its first participant or decision."""
     changes = request.store.dossier.list_status_changes()
     days = [change.at.astimezone(request.app.zone).date() for change in changes]
     days += [decision.decided_on for decision in request.store.decisions.list_all()]
-    return forms.from_period(rules.default_period(request.today, min(days, default=request.today)))
+    first_day = min(days, default=request.today)
+    return forms.from_period(rules.default_period(request.today, first_day))
 
 
 @routes.form(

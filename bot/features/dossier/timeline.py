@@ -23,35 +23,41 @@ def draw_pages(milestones: Sequence[ActionItem], today: date) -> Iterator[Chart[
     """Yield charts of about equal length. `milestones` are by due date, and numbered from 1."""
     page_count = ceil(len(milestones) / MAX_BARS)
     for page in range(page_count):
-        start, end = (len(milestones) * index // page_count for index in (page, page + 1))
+        start = len(milestones) * page // page_count
+        end = len(milestones) * (page + 1) // page_count
         title = Text.of("dossier-gantt", pages=page_count, first=start + 1, last=end)
-        yield _draw(title, dict(enumerate(milestones[start:end], start + 1)), milestones, today)
+        milestones_by_number = dict(enumerate(milestones[start:end], start + 1))
+        yield _draw(title, milestones_by_number, milestones, today)
 
 
 def _draw(
     title: Text, shown: dict[int, ActionItem], milestones: Sequence[ActionItem], today: date
 ) -> Chart[Value]:
-    """Unlike on a screen, the axis does not stretch to include today."""
+    """Draw the milestones `shown`, by number. The axis does not stretch to include today."""
     starts = {number: rules.start_date(item, milestones) for number, item in shown.items()}
     dues = [item.due for item in shown.values()]
-    first_day = max(min(starts.values()), max(dues[:2]) - MAX_LEAD_IN).replace(day=1)
+    earliest_allowed = max(dues[:2]) - MAX_LEAD_IN
+    first_day = max(min(starts.values()), earliest_allowed).replace(day=1)
+    last_day = dues[-1]
+
     bars: list[Bar[Value]] = []
     for number, item in shown.items():
-        is_earlier = item.due < first_day
-        note = Text.of(
-            "roadmap-chart-earlier" if is_earlier else "roadmap-chart-note",
-            due=ShortDate(item.due, "d MMM y" if is_earlier else "d MMM"),
-            status=progress_on_paper(item, today),
-        )
-        left, right = (max(day, first_day).toordinal() for day in (starts[number], item.due))
+        status = progress_on_paper(item, today)
+        if item.due < first_day:
+            note = Text.of(
+                "roadmap-chart-earlier", due=ShortDate(item.due, "d MMM y"), status=status
+            )
+        else:
+            note = Text.of("roadmap-chart-note", due=ShortDate(item.due, "d MMM"), status=status)
+        left = max(starts[number], first_day).toordinal()
+        right = max(item.due, first_day).toordinal()
         tone = TONES.get(item.stage(today), "muted")
         bars.append(Bar(f"{number}. {item.text}", left, right, note, tone))
-    marker: Line[Value] = Line(today.toordinal(), today)
-    months = rules.month_starts(first_day, dues[-1], limit=MAX_GRID_LINES)
-    return Chart(
-        title,
-        Text("dossier-gantt-alt"),
-        tuple(bars),
-        marker if first_day <= today <= dues[-1] else None,
-        tuple(Line(month.toordinal(), ShortDate(month, "LLL y")) for month in months),
-    )
+
+    today_line: Line[Value] | None = None
+    if first_day <= today <= last_day:
+        today_line = Line(today.toordinal(), today)
+    grid: list[Line[Value]] = []
+    for month in rules.month_starts(first_day, last_day, limit=MAX_GRID_LINES):
+        grid.append(Line(month.toordinal(), ShortDate(month, "LLL y")))
+    return Chart(title, Text("dossier-gantt-alt"), tuple(bars), today_line, tuple(grid))
