@@ -1,0 +1,25 @@
+"""What surrounds the other features: the menu, the start page, tasks, help and settings.
+
+Every other feature may import this one, and it imports none of them. Its menu, start page and list
+of tasks show what they declare in their `Feature`.
+
+* `handlers` and `views`: the menu, the start page, help and the choice of language.
+* `commands`: the chat commands of each role. A new command must be listed there.
+* `my_tasks`: the page "My tasks".
+* `cluster_settings`, with `places` and `time_zone`: the cluster's description.
+* `status`: the problems of the running bot, for staff.
+* `after_restore`: the choice between sending and discarding messages after a backup is restored.
+
+The cluster's description is its name, time zone, country, language, data operator and logo. It is
+stored in the one row of the table `cluster_settings`. The operator's settings of the same names
+serve only until an organiser has signed in. Until then, and until the data operator is named, no
+member can sign in, because the consent that they give must name that operator.
+
+`request.app` reads the description from a copy in memory (`bot/framework/current_cluster.py`), and
+that copy changes when a transaction that edits it commits. So read its values when they are needed,
+and never keep them. Console commands get it from `load_app_context`.
+
+When the time zone changes, future times keep their time on the clock: a meeting at 11:00 stays at
+11:00. `time_zone` achieves that by editing each record that `Rescheduling.list_scheduled_ids`
+returns. Issued minutes store their own zone, and do not change.
+"""

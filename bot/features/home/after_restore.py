@@ -16,7 +16,7 @@ from bot.framework.screen import Button, Screen, Text, screen
 from bot.lib.refusal import Refusal
 
 RESTORE_NOTICE_DELAY = timedelta(seconds=10)
-"""Lets overdue jobs run first, so that their messages are counted too."""
+"""How long the notice waits, so that overdue jobs run first and their messages are counted too."""
 
 RESTORE_NOTICE_JOB = "notify of restore"
 RESTORE_NOTICE = MessageKind("restore notice")
@@ -38,30 +38,38 @@ def notify_organisers_of_restore(job: JobContext) -> None:
 @routes.page(callbacks.ShowHeldMessages)
 def show_held_messages(context: Context) -> Screen:
     """Give the backup's date and offer to send or discard the held messages, if undecided."""
-    repository, types = context.store.held_messages, context.app.features.record_types
+    repository = context.store.held_messages
     restored_at = repository.find_pending_restore_time()
     if restored_at is None:
         return screen(Text("restored-decided"), buttons=[menu_button()])
     heading = Text.of("restored", copied=repository.get_backup_time())
-    counts: Counter[str | None] = Counter()
-    for name, count in repository.count_by_subject_type().items():
-        counts[name if name in types else None] += count
+    counts = _count_by_record_type(context)
     if not counts:
         return screen(heading, Text("restored-nothing"), buttons=[menu_button()])
-    lines = tuple(
-        Text.of(
-            "restored-line",
-            subject=types[name].label if name else Text("restored-other"),
-            messages=count,
-        )
-        for name, count in counts.most_common()
-    )
-    summary = Text.of("restored-pending", messages=counts.total(), lines=lines)
+    lines = []
+    for type_name, count in counts.most_common():
+        if type_name is None:
+            subject = Text("restored-other")
+        else:
+            subject = context.app.features.record_types[type_name].label
+        lines.append(Text.of("restored-line", subject=subject, messages=count))
+    summary = Text.of("restored-pending", messages=counts.total(), lines=tuple(lines))
     timestamp = int(restored_at.timestamp())
     send = Button(Text("restored-send"), callbacks.SendHeldMessages(timestamp))
     discard = Button(Text("restored-drop"), callbacks.DiscardHeldMessages(timestamp))
     buttons = [send, discard.as_destructive(), menu_button()]
     return screen(heading, summary, Text("restored-choice"), buttons=buttons)
+
+
+def _count_by_record_type(context: Context) -> Counter[str | None]:
+    """Count the held messages by the type of record that they are about; the rest under None."""
+    counts: Counter[str | None] = Counter()
+    for type_name, count in context.store.held_messages.count_by_subject_type().items():
+        if type_name in context.app.features.record_types:
+            counts[type_name] += count
+        else:
+            counts[None] += count
+    return counts
 
 
 @routes.button(callbacks.SendHeldMessages, refresh=show_held_messages)

@@ -1,4 +1,4 @@
-"""Button callbacks of the menu and of messages held after a restore."""
+"""The buttons of the menu, the settings, and the messages held after a restore."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ class ShowMenu(Callback, tag="mm"):
 
 
 class ShowDashboard(Callback, tag="home"):
-    """Shows the start page."""
+    """Show the start page."""
 
 
 class ShowSettingsMenu(Callback, tag="prefs"):
-    """Lists the menu entries that are settings."""
+    """List the menu entries that are settings."""
 
 
 class ShowHelp(Callback, tag="mh"):

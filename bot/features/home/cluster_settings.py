@@ -56,6 +56,7 @@ routes = Routes(Permission.MANAGE, section=callbacks.ShowClusterSettings)
 
 
 def _to_answers(settings: ClusterSettings) -> dict[str, str]:
+    requires_identifiers = YES if settings.requires_identifiers else NO
     return {
         NAME: settings.name,
         ZONE: str(places.option_id(settings.time_zone)),
@@ -64,7 +65,7 @@ def _to_answers(settings: ClusterSettings) -> dict[str, str]:
         OPERATOR: settings.operator_name,
         ADDRESS: settings.operator_address,
         LOGO: settings.logo,
-        IDENTIFIERS: YES if settings.requires_identifiers else NO,
+        IDENTIFIERS: requires_identifiers,
     }
 
 
@@ -95,15 +96,18 @@ def receive_first_organiser(request: Request) -> Screen | None:
 
 
 def initial_answers(request: Request) -> Answers:
-    """Leave out what must be asked. The preset keeps the rest, to tell what the user changed."""
+    """Return the present settings as answers, without those that the user must be asked.
+
+    A new cluster is asked for its name and zone if they are still the built-in defaults. The preset
+    keeps a copy of the answers, so that saving can tell what the user has changed.
+    """
     settings = request.store.cluster_settings.get()
     answers = {key: value for key, value in _to_answers(settings).items() if value}
-    for key, name, value in (
-        (NAME, "cluster_name", settings.name),
-        (ZONE, "time_zone", settings.time_zone),
-    ):
-        if value == str(Settings.model_fields[name].default) and not settings.is_described:
-            del answers[key]
+    if not settings.is_described:
+        if settings.name == str(Settings.model_fields["cluster_name"].default):
+            del answers[NAME]
+        if settings.time_zone == str(Settings.model_fields["time_zone"].default):
+            del answers[ZONE]
     return {**answers, PRESET_KEY: json.dumps(answers)}
 
 
@@ -123,33 +127,47 @@ def check_logo(request: Request, _draft: Draft, reference: str) -> None:
 def save_cluster_settings(request: Request, answers: Answers) -> Screen:
     """Save the changed answers. A new zone comes last, because it may have to be confirmed."""
     old = request.store.cluster_settings.get()
-    current, initial = _to_answers(old), json.loads(answers[PRESET_KEY])
-    changed = {
-        key: answers[key]
-        for key in current
-        if answers[key] not in {current[key], initial.get(key, "")}
-    }
+    changed = _find_changed_answers(old, answers)
     zone_id = changed.pop(ZONE, None)
     if changed:
         _save(request, old, changed)
     if zone_id:
         change_zone = callbacks.ChangeTimeZone(int(zone_id))
-        shown = request.app.routes[type(change_zone)].handler(request, change_zone)
-        if shown.source is None:  # the confirmation
-            return shown.append(Text("cluster-rest-saved")) if changed else shown
+        response = request.app.routes[type(change_zone)].handler(request, change_zone)
+        is_confirmation = response.source is None
+        if is_confirmation and changed:
+            return response.append(Text("cluster-rest-saved"))
+        if is_confirmation:
+            return response
     if not old.is_described:
         next_step = Button(Text("checklist"), callbacks.ShowChecklist()).as_primary()
         return screen(Text("cluster-described"), buttons=[next_step, views.menu_button()])
-    status = Text("record-saved" if changed or zone_id else "form-unchanged")
-    return show_cluster_settings(request).prepend(status)
+    receipt = Text("record-saved") if changed or zone_id else Text("form-unchanged")
+    return show_cluster_settings(request).prepend(receipt)
+
+
+def _find_changed_answers(settings: ClusterSettings, answers: Answers) -> dict[str, str]:
+    """Return the answers that differ both from the settings and from what the form opened with.
+
+    An answer that the user left alone thus never undoes what another organiser saved meanwhile.
+    """
+    initial = json.loads(answers[PRESET_KEY])
+    changed = {}
+    for key, current in _to_answers(settings).items():
+        if answers[key] != current and answers[key] != initial.get(key, ""):
+            changed[key] = answers[key]
+    return changed
 
 
 def _save(request: Request, old: ClusterSettings, changed: Answers) -> None:
     answers = {**_to_answers(old), **changed}
+    country = old.country
+    if COUNTRY in changed:
+        country = places.get_country(int(changed[COUNTRY]))
     new = replace(
         old,
         name=answers[NAME],
-        country=places.get_country(int(changed[COUNTRY])) if COUNTRY in changed else old.country,
+        country=country,
         language=answers[LANGUAGE],
         operator_name=answers[OPERATOR],
         operator_address=answers[ADDRESS],
@@ -176,8 +194,9 @@ def change_time_zone(request: Request, option: int) -> Screen:
 
 
 def find_missing_operator(context: Context) -> list[Problem]:
-    is_described = context.app.cluster.get().is_described
-    return [] if is_described else [Problem(Text("problem-operator-missing"))]
+    if context.app.cluster.get().is_described:
+        return []
+    return [Problem(Text("problem-operator-missing"))]
 
 
 FEATURE = routes.feature(hooks=Feature(problems=(find_missing_operator,)))

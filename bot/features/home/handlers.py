@@ -20,17 +20,26 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Permission, Role
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Heading, Screen, Text, screen
+from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
 from bot.lib.refusal import Refusal
 
-_ROLE_DISPLAY_PRIORITY = (
-    Role.ORGANISER,
-    Role.REPRESENTATIVE,
-    Role.OBSERVER,
-    Role.GUEST,
-    Role.APPLICANT,
-    Role.PERSON,
-)
+_ROLE_LABELS = {
+    Role.ORGANISER: Text("role-organiser"),
+    Role.REPRESENTATIVE: Text("role-representative"),
+    Role.OBSERVER: Text("role-observer"),
+    Role.GUEST: Text("role-guest"),
+    Role.APPLICANT: Text("role-applicant"),
+    Role.PERSON: Text("role-person"),
+    Role.STRANGER: Text("role-stranger"),
+}
+"""The names of the roles. The menu shows the first one here that the user has."""
+
+_STATUS_LABELS = {
+    "votes": Text("organisation-status-votes"),
+    "observes": Text("organisation-status-observes"),
+    "former": Text("organisation-status-former"),
+}
+"""The names of the values of `OrganisationStatus`, whose package this one may not import."""
 
 routes = Routes(Permission.USE_OWN_DATA)
 
@@ -45,11 +54,13 @@ def show_dashboard(request: Request) -> Screen:
 
 
 def _list_sections(request: Request) -> list[DashboardSection]:
-    return [
-        section
-        for section in sorted(request.app.features.dashboard, key=lambda section: section.position)
-        if request.has_permission(request.app.routes[type(section.callback)].permission)
-    ]
+    """Return the sections of the start page that the user may open, in their order."""
+    sections = []
+    for section in request.app.features.dashboard:
+        route = request.app.routes[type(section.callback)]
+        if request.has_permission(route.permission):
+            sections.append(section)
+    return sorted(sections, key=lambda section: section.position)
 
 
 def _find_urgent_section(request: Request) -> Screen | None:
@@ -63,8 +74,9 @@ def _find_urgent_section(request: Request) -> Screen | None:
 
 def _list_urgent_tasks(request: Request) -> list[Task]:
     section = _find_urgent_section(request)
-    button = section.primary_button if section else None
-    return [Task(None, Text("task-next-step"), button)] if button else []
+    if section is None or section.primary_button is None:
+        return []
+    return [Task(None, Text("task-next-step"), section.primary_button)]
 
 
 @routes.page(callbacks.ShowMenu, permission=Permission.PUBLIC, path="/")
@@ -77,23 +89,32 @@ def show_home(request: Request) -> Screen:
 def show_menu(request: Request) -> Screen:
     """Show the menu entries available to the user, anything urgent and any unfinished form."""
     draft = find_unfinished_draft(request)
-    role = next(role for role in _ROLE_DISPLAY_PRIORITY if role in request.actor.roles)
-    standing, needs_inn = Text(f"role-{role}"), False
+    role = min(request.actor.roles, key=list(_ROLE_LABELS).index)
+    standing = _ROLE_LABELS[role]
+    needs_inn = False
     if role is Role.PERSON:
-        if inactive := request.store.organisations.list_for_person(request.actor.id):
-            status = Text(f"organisation-status-{inactive[0].status}")
-            standing = Text.of("menu-inactive", name=inactive[0].name, status=status)
+        # Whoever is listed and still has no other role is listed only for former participants.
+        organisations = request.store.organisations.list_for_person(request.actor.id)
+        if organisations:
+            former = organisations[0]
+            standing = Text.of(
+                "menu-inactive", name=former.name, status=_STATUS_LABELS[former.status]
+            )
         else:
             needs_inn = request.store.cluster_settings.get().requires_identifiers
-    menu = screen(
+
+    blocks: list[Block] = [
         Heading(request.app.cluster_name),
         Text.of("menu-standing", name=request.actor.name, role=standing),
-        Text("menu-newcomer") if needs_inn and draft is None else None,
-        buttons=views.menu_buttons(_list_entries(request)),
-        source=callbacks.ShowMenu(),
-    )
-    if (urgent := _find_urgent_section(request)) and urgent.primary_button:
-        menu = menu.append(*urgent.blocks).prepend_buttons(urgent.primary_button.as_option())
+    ]
+    if needs_inn and draft is None:
+        blocks.append(Text("menu-newcomer"))
+    buttons = views.menu_buttons(_list_entries(request))
+    urgent = _find_urgent_section(request)
+    if urgent is not None and urgent.primary_button is not None:
+        blocks += urgent.blocks
+        buttons.insert(0, urgent.primary_button.as_option())
+    menu = screen(*blocks, buttons=buttons, source=callbacks.ShowMenu())
     return views.with_unfinished_form(request, menu, draft)
 
 
@@ -117,15 +138,22 @@ def cancel(request: Request) -> Screen:
     dashboard=("menu-tasks", 10),
 )
 def show_tasks(request: Request) -> Screen:
-    tasks = [task for provider in request.app.features.tasks for task in provider(request)]
+    tasks: list[Task] = []
+    for list_feature_tasks in request.app.features.tasks:
+        tasks += list_feature_tasks(request)
     return my_tasks.tasks_screen(tasks, now=request.now)
 
 
 @routes.page(callbacks.ShowHelp, permission=Permission.PUBLIC, path="/help", command="help")
 def show_help(request: Request) -> Screen:
-    entries = [entry for entry in _list_entries(request) if entry.label == "inbox-write"]
-    ask = Button(Text("inbox-write"), entries[0].callback) if entries else None
-    return views.help_screen(list_commands_for_roles(request.actor.roles), ask)
+    write_button = None
+    for entry in _list_entries(request):
+        if (
+            entry.label == "inbox-write"
+        ):  # the inbox is above this package, so its entry is borrowed
+            write_button = Button(Text("inbox-write"), entry.callback)
+            break
+    return views.help_screen(list_commands_for_roles(request.actor.roles), write_button)
 
 
 routes.menu_entry(callbacks.ShowHelp(), "menu-help", 90)

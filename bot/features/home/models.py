@@ -15,7 +15,7 @@ class ClusterSettings:
     country: str
     """An ISO 3166-1 code, for the working days."""
     language: str
-    """For people whose own is unknown, and for texts stored for everybody."""
+    """The language for people whose own is unknown, and for texts stored for everybody."""
     operator_name: str
     """The operator of personal data, as named in the consent text; "" until it is given."""
     operator_address: str
@@ -24,7 +24,7 @@ class ClusterSettings:
     requires_identifiers: bool = True
     """Whether applicants must give an INN."""
     has_had_organiser: bool = False
-    """Whether one has signed in. Until then, this database may stand in for one that was lost."""
+    """Whether an organiser has signed in. Until then, this database may replace a lost one."""
 
     @property
     def is_described(self) -> bool:

@@ -14,6 +14,7 @@ from bot.framework.forms.services import list_resumable_drafts
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
 from bot.framework.request import Request
 from bot.framework.screen import (
+    Block,
     Deadline,
     Heading,
     Row,
@@ -37,14 +38,17 @@ def sort_tasks(tasks: Sequence[Task]) -> list[Task]:
 def tasks_notice(title: Text, tasks: Sequence[Task], *, now: datetime) -> Screen:
     """List the most urgent tasks with full dates, and count the rest."""
     listed = sort_tasks(tasks)[:MAX_TASKS_IN_NOTICE]
-    return screen(
+    blocks: list[Block] = [
         Heading(title),
         Table(listed, lambda task: _task_row(task, now, task.deadline)),
-        Text.of("task-more", count=len(tasks) - len(listed)) if tasks[len(listed) :] else None,
-    )
+    ]
+    if len(tasks) > len(listed):
+        blocks.append(Text.of("task-more", count=len(tasks) - len(listed)))
+    return screen(*blocks)
 
 
 def _task_row(task: Task, now: datetime, until: datetime | ShortTime | None) -> Row:
+    """Return the row of a task. `until` is its deadline in the form in which to show it."""
     if task.deadline and task.deadline < now:
         late = Status(Text.of("task-late", until=until), "bad")
         return Row(task.text, [late], buttons=task.buttons)
@@ -61,16 +65,15 @@ def draft_task(form: Form, draft: Draft) -> Task:
 
 def tasks_screen(tasks: Sequence[Task], *, now: datetime) -> Screen:
     """List the tasks by priority and then deadline."""
-    return screen(
-        Heading(Text("task-heading")),
-        Table(
-            sort_tasks(tasks),
-            lambda task: _task_row(task, now, task.deadline and ShortTime(task.deadline, now)),
-        ),
-        None if tasks else Text("task-empty"),
-        buttons=[menu_button()],
-        source=callbacks.ShowTasks(),
-    )
+
+    def to_row(task: Task) -> Row:
+        until = ShortTime(task.deadline, now) if task.deadline else None
+        return _task_row(task, now, until)
+
+    blocks: list[Block] = [Heading(Text("task-heading")), Table(sort_tasks(tasks), to_row)]
+    if not tasks:
+        blocks.append(Text("task-empty"))
+    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowTasks())
 
 
 def list_draft_tasks(request: Request) -> list[Task]:

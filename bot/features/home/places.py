@@ -25,7 +25,8 @@ def option_id(code: str) -> int:
 
 def list_zones(context: Context) -> dict[int, str]:
     """Return {id: label}: the present zone, those of the cluster's country, then the others."""
-    cluster, countries = context.app.cluster.get(), _zone_countries()
+    cluster = context.app.cluster.get()
+    countries = _zone_countries()
     labels = {
         key: _zone_label(key, _language(context), context.today)
         for key in (*countries, cluster.time_zone)
@@ -39,14 +40,15 @@ def list_zones(context: Context) -> dict[int, str]:
 
 def list_countries(context: Context) -> dict[int, str]:
     """Return {id: name} of the countries whose holidays are known, the present one first."""
-    present, names = context.app.cluster.get().country, Locale(_language(context)).territories
-    labels = {code: names.get(code, code) for code in (*_country_codes(), present)}
-    codes = sorted(labels, key=lambda code: (code != present, labels[code]))
+    present_code = context.app.cluster.get().country
+    names = Locale(_language(context)).territories
+    labels = {code: names.get(code, code) for code in (*_country_codes(), present_code)}
+    codes = sorted(labels, key=lambda code: (code != present_code, labels[code]))
     return {option_id(code): labels[code] for code in codes}
 
 
 def get_zone(context: Context, zone_id: int) -> ZoneInfo:
-    """Raise Refusal for an id that `list_zones` does not have."""
+    """Return the zone with this id; raise Refusal for an id that `list_zones` does not have."""
     return ZoneInfo(_get_code((*_zone_countries(), context.app.zone.key), zone_id))
 
 
@@ -63,6 +65,7 @@ def _get_code(codes: Iterable[str], wanted_id: int) -> str:
 
 
 def _language(context: Context) -> Language:
+    """Return the user's language, or the cluster's if the context has no user."""
     return getattr(context, "language", context.app.default_language)
 
 
@@ -75,23 +78,27 @@ def _country_codes() -> list[str]:
 def _zone_countries() -> dict[str, str]:
     """Return {zone: its country's code}, without aliases and zones that are only an offset."""
     available = available_timezones()
-    return {
-        key: country
-        for country, keys in get_global("territory_zones").items()
-        for key in keys
-        if key in available and country.isalpha()
-    }
+    countries = {}
+    for country, keys in get_global("territory_zones").items():
+        for key in keys:
+            if key in available and country.isalpha():
+                countries[key] = country
+    return countries
 
 
 @lru_cache(maxsize=1024)
 def _zone_label(key: str, language: Language, day: date) -> str:
-    """Return «Алматы (Almaty), Казахстан, UTC+5», any part of which can be typed."""
+    """Return the city, country and offset of a zone, any of which can be typed to find it.
+
+    In Russian the English name of the city is added: «Алматы (Almaty), Казахстан, UTC+5».
+    """
     zone = ZoneInfo(key)
-    city, in_english = (
-        get_timezone_location(zone, locale=each, return_city=True)
-        for each in (language, Language.EN)
-    )
+    city = get_timezone_location(zone, locale=language, return_city=True)
+    english_city = get_timezone_location(zone, locale=Language.EN, return_city=True)
     country = Locale(language).territories.get(_zone_countries().get(key))
     offset = format_utc_offset(datetime.combine(day, time(), UTC).astimezone(zone))
-    name = city if city == in_english else f"{city} ({in_english})"
-    return f"{name}, {country}, {offset}" if country else f"{key}, {offset}"
+    if not country:
+        return f"{key}, {offset}"
+    if city == english_city:
+        return f"{city}, {country}, {offset}"
+    return f"{city} ({english_city}), {country}, {offset}"

@@ -13,6 +13,7 @@ from bot.framework.problems import Problem
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import (
+    Block,
     Button,
     Heading,
     Row,
@@ -51,14 +52,17 @@ routes = Routes(Permission.MANAGE)
 def show_status(request: Request) -> Screen:
     availability = request.app.availability
     problems = availability.list_problems()
-    return screen(
-        Heading(Text("status")),
-        Table(problems, _to_row) if problems else Text("status-well"),
-        Text("status-operator-told" if availability.has_operator_contact else "status-no-contact"),
-        Text.of("status-version", version=VERSION),
-        buttons=[menu_button()],
-        source=callbacks.ShowStatus(),
-    )
+    blocks: list[Block] = [Heading(Text("status"))]
+    if problems:
+        blocks.append(Table(problems, _to_row))
+    else:
+        blocks.append(Text("status-well"))
+    if availability.has_operator_contact:
+        blocks.append(Text("status-operator-told"))
+    else:
+        blocks.append(Text("status-no-contact"))
+    blocks.append(Text.of("status-version", version=VERSION))
+    return screen(*blocks, buttons=[menu_button()], source=callbacks.ShowStatus())
 
 
 def _to_row(problem: Problem) -> Row:
@@ -73,7 +77,7 @@ def _effect(code: str) -> Text:
 
 
 def problem_notice(code: str, since: datetime) -> Screen:
-    """`code` is one of NOTICED_BY_MEMBERS."""
+    """Return the notice to staff of a problem whose `code` is one of NOTICED_BY_MEMBERS."""
     return screen(
         Heading(_effect(code)),
         Text.of("status-since", since=since),
@@ -88,11 +92,18 @@ def recovery_notice(code: str, since: datetime) -> Screen:
     )
 
 
-def notify_staff(context: Context, notice: Screen, key: str, told: Collection[Address]) -> None:
-    """Queue a notice once per `key`, except for the organisers with an address in `told`."""
-    told_ids = {person.id for person in map(context.store.people.find_by_address, told) if person}
-    staff = [each for each in context.store.organisers.list_all() if each.person_id not in told_ids]
-    context.notify_all(staff, notice, kind=ERROR_NOTICE, key=key)
+def notify_staff(
+    context: Context, notice: Screen, key: str, notified_addresses: Collection[Address]
+) -> None:
+    """Queue a notice once per `key` for the organisers, except those who have it already."""
+    notified_ids = set()
+    for address in notified_addresses:
+        person = context.store.people.find_by_address(address)
+        if person is not None:
+            notified_ids.add(person.id)
+    organisers = context.store.organisers.list_all()
+    recipients = [organiser for organiser in organisers if organiser.person_id not in notified_ids]
+    context.notify_all(recipients, notice, kind=ERROR_NOTICE, key=key)
 
 
 FEATURE = routes.feature()

@@ -26,20 +26,23 @@ from bot.framework.request import Notification, Request
 from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
-MAX_SHOWN = 5
+MAX_SHOWN_MOVES = 5
 
 
 @dataclass(frozen=True)
 class _Move:
+    """What a new zone does to the times of one record."""
+
     record: Record
     old_times: dict[str, datetime]
     """The record's future times, by question key."""
     new_times: dict[str, datetime]
-    """The same as `old_times` if the record may not be moved."""
+    """The times after the move. It is `old_times` itself if the record may not be moved."""
 
     @property
     def first_key(self) -> str:
-        return min(self.old_times, key=self.old_times.__getitem__)
+        """The question key of the record's nearest time."""
+        return min(self.old_times, key=lambda key: self.old_times[key])
 
 
 def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
@@ -49,37 +52,39 @@ def describe_change(request: Request, zone: ZoneInfo) -> Confirmation | None:
         return None
 
     def to_row(move: _Move) -> Row:
-        old, new = move.old_times[move.first_key], move.new_times[move.first_key]
+        old = move.old_times[move.first_key]
+        new = move.new_times[move.first_key]
         in_new_zone = Translator(zone).format_datetime(new, request.language)
         title = type_of(request, move.record).title(move.record)
         return Row(title, [Text.of("cluster-zone-was-now", old=old, new=in_new_zone)])
 
-    hidden_count = len(moves) - MAX_SHOWN
-    has_unmoved = any(move.new_times is move.old_times for move in moves)
     name = places.list_zones(request)[places.option_id(zone.key)]
     blocks: list[Block | None] = [
         Heading(Text.of("cluster-zone-sure", zone=name)),
         Text("cluster-zone-effect"),
-        Table(moves[:MAX_SHOWN], to_row),
-        Text.of("cluster-zone-more", count=hidden_count) if hidden_count > 0 else None,
-        Text("cluster-zone-unmoved") if has_unmoved else None,
-        Text("cluster-zone-past"),
+        Table(moves[:MAX_SHOWN_MOVES], to_row),
     ]
+    if len(moves) > MAX_SHOWN_MOVES:
+        blocks.append(Text.of("cluster-zone-more", count=len(moves) - MAX_SHOWN_MOVES))
+    if any(move.new_times is move.old_times for move in moves):
+        blocks.append(Text("cluster-zone-unmoved"))
+    blocks.append(Text("cluster-zone-past"))
     return Confirmation(blocks, Text("cluster-zone-yes"))
 
 
 def change(request: Request, zone: ZoneInfo) -> None:
     """Store the zone, move what is scheduled, and tell the recipients of each such record."""
-    moves, old_zone = _list_moves(request, zone), request.app.zone
+    moves = _list_moves(request, zone)
+    old_zone = request.app.zone
     settings = replace(request.store.cluster_settings.get(), time_zone=zone.key)
     request.app.cluster.save(request.store, settings)
     request.audit("time zone changed", old=old_zone.key, new=zone.key)
     for move in moves:
         if not _try_to_move(request, move):
             copies.update_copies(request, move.record)
-            _tell(request, move, move.old_times, old_zone, ())
+            _notify_recipients(request, move, move.old_times, old_zone, ())
         elif changes := request.store.changes.take_to_tell(Subject.of(move.record)):
-            _tell(request, move, move.new_times, old_zone, changes)
+            _notify_recipients(request, move, move.new_times, old_zone, changes)
 
 
 def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
@@ -88,34 +93,41 @@ def _list_moves(request: Request, zone: ZoneInfo) -> list[_Move]:
     for record_type in request.app.features.record_types.values():
         for record_id in record_type.rescheduling.list_scheduled_ids(request):
             record = record_type.get(request, record_id)
-            old = _read_future_times(request, record_type, record)
-            new = {
-                key: at.astimezone(request.app.zone).replace(tzinfo=zone).astimezone(UTC)
-                for key, at in old.items()
+            old_times = _read_future_times(request, record_type, record)
+            new_times = {
+                key: _keep_clock_time(at, request.app.zone, zone) for key, at in old_times.items()
             }
-            if new == old:
+            if new_times == old_times:
                 continue
-            is_forbidden = record_type.rescheduling.only_moves_later(record) and any(
-                new[key] < old[key] for key in old
-            )
-            is_past = min(new.values()) <= request.now
-            moves.append(_Move(record, old, old if is_forbidden or is_past else new))
+            moves_earlier = any(new_times[key] < old_times[key] for key in old_times)
+            is_forbidden = moves_earlier and record_type.rescheduling.only_moves_later(record)
+            moves_into_past = min(new_times.values()) <= request.now
+            if is_forbidden or moves_into_past:
+                new_times = old_times
+            moves.append(_Move(record, old_times, new_times))
     return sorted(moves, key=lambda move: move.old_times[move.first_key])
+
+
+def _keep_clock_time(at: datetime, old_zone: ZoneInfo, new_zone: ZoneInfo) -> datetime:
+    """Return the moment at which the clocks of the new zone show what those of the old one did."""
+    return at.astimezone(old_zone).replace(tzinfo=new_zone).astimezone(UTC)
 
 
 def _read_future_times(
     request: Request, record_type: RecordType[Any], record: Record
 ) -> dict[str, datetime]:
     answers = record_type.read_answers(request, record)
-    times = {
-        question.key: datetime.fromisoformat(answers[question.key])
-        for question in record_type.editing.form.questions
-        if question.widget is Widget.DATETIME and answers.get(question.key)
-    }
-    return {key: at for key, at in times.items() if at > request.now}
+    times = {}
+    for question in record_type.editing.form.questions:
+        if question.widget is Widget.DATETIME and answers.get(question.key):
+            at = datetime.fromisoformat(answers[question.key])
+            if at > request.now:
+                times[question.key] = at
+    return times
 
 
 def _try_to_move(request: Request, move: _Move) -> bool:
+    """Edit the record's times and return True; change nothing if the edit is refused."""
     if move.new_times == move.old_times:
         return False
     answers = {key: at.isoformat() for key, at in move.new_times.items()}
@@ -125,16 +137,20 @@ def _try_to_move(request: Request, move: _Move) -> bool:
     return False
 
 
-def _tell(
+def _notify_recipients(
     request: Request,
     move: _Move,
     times: Mapping[str, datetime],
     old_zone: ZoneInfo,
     changes: Sequence[Change],
 ) -> None:
-    """Replace the usual correction of `changes`, which would show old times in the new zone."""
+    """Tell a record's recipients how its times read now, and of any other pending `changes`.
+
+    This replaces the usual notice of a correction, which would show the old times in the new zone.
+    """
     record_type = type_of(request, move.record)
-    record, at = record_type.get(request, move.record.id), times[move.first_key]
+    record = record_type.get(request, move.record.id)
+    nearest_time = times[move.first_key]
     other_changes = [change for change in changes if change.field not in times]
     other_lines = history.describe_net_changes(request, record, other_changes)
     guest_ids = copies.list_guest_ids(request, record)
@@ -158,19 +174,22 @@ def _tell(
         )
         if changes:  # its times keep their days on the calendar, so nobody is asked again
             message = record_type.messages.amend_correction(request, record, other_changes, message)
-        return copies.for_guest(request, message) if is_guest else message
+        if is_guest:
+            return copies.for_guest(request, message)
+        return message
 
     message_key = request.app.new_ref()
     send_at = request.app.calendar.next_sending_time(request.now)
-    request.notify_each(
-        Notification(
-            each,
-            build(Language(each.language), is_guest=each.person_id in guest_ids),
-            copies.CHANGED,
-            message_key,
-            not_before=send_at if send_at < at else None,
-            about=record,
+    # Quiet hours are ignored if the record's time comes before they end.
+    not_before = send_at if send_at < nearest_time else None
+    notifications = []
+    for addressee in copies.list_addressees(request, record).values():
+        if addressee.person_id == request.actor_id:
+            continue
+        message = build(Language(addressee.language), is_guest=addressee.person_id in guest_ids)
+        notifications.append(
+            Notification(
+                addressee, message, copies.CHANGED, message_key, not_before=not_before, about=record
+            )
         )
-        for each in copies.list_addressees(request, record).values()
-        if each.person_id != request.actor_id
-    )
+    request.notify_each(notifications)

@@ -9,7 +9,7 @@ from bot.features.home.commands import describe_command
 from bot.framework.feature import MenuEntry
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.views import delete_draft_button, resume_draft_button
-from bot.framework.i18n import Language
+from bot.framework.i18n import LANGUAGE_LABELS, Language
 from bot.framework.request import Request
 from bot.framework.screen import (
     Button,
@@ -54,13 +54,14 @@ def with_unfinished_form(request: Request, base: Screen, draft: Draft | None) ->
 
 def help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
     """Return the help text with a description of each of the given commands."""
+
+    def to_row(name: str) -> Row:
+        return Row(Text.of("help-line", command=name, does=describe_command(name)))
+
     return screen(
         Heading(Text("help-title")),
         Text("help"),
-        Table(
-            commands,
-            lambda name: Row(Text.of("help-line", command=name, does=describe_command(name))),
-        ),
+        Table(commands, to_row),
         buttons=[write_button, menu_button()],
         source=callbacks.ShowHelp(),
     )
@@ -68,7 +69,7 @@ def help_screen(commands: Sequence[str], write_button: Button | None) -> Screen:
 
 def languages_screen() -> Screen:
     buttons = [
-        Button(Text(f"language-{language}"), callbacks.SwitchLanguage(language)).as_option()
+        Button(LANGUAGE_LABELS[language], callbacks.SwitchLanguage(language)).as_option()
         for language in Language
     ]
     return screen(
