@@ -50,6 +50,7 @@ class FileItem(Callback, tag="qf"):
 class SetItemClosed(Callback, tag="qd"):
     inbox_item_id: int
     enabled: int
+    """1 to close the item, 0 to reopen it."""
 
 
 class ShowInboxAnswer(Callback, tag="qa"):

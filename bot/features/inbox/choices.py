@@ -14,7 +14,7 @@ from bot.framework.request import Context
 from bot.framework.screen import Text
 
 VOTING_TYPES = frozenset({"ballot", "absentee_vote"})
-"""Typed words never cast a vote, so a reply about these is not filed."""
+"""The types of record to which a reply is never filed, because typed words never cast a vote."""
 
 
 @dataclass(frozen=True)
@@ -38,44 +38,64 @@ def list_choices(context: Context, item: InboxItem) -> list[FilingChoice]:
     """
     if item.subject_type in VOTING_TYPES or not item.message_count:
         return []
-    organisations = [
-        ActingFor(each.id, each.name, is_entered=True)
-        for each in context.store.organisations.list_for_person(item.person_id)
-        if each.is_participant
-    ]
-    if item.subject and (choices := _choices_for(context, item, item.subject, organisations)):
-        return choices
+    organisations = []
+    for organisation in context.store.organisations.list_for_person(item.person_id):
+        if organisation.is_participant:
+            organisations.append(ActingFor(organisation.id, organisation.name, is_entered=True))
+    if item.subject is not None:
+        subject_choices = _choices_for(context, item, item.subject, organisations)
+        if subject_choices:
+            return subject_choices
+    choices = []
+    for subject in _list_sender_requests(context, item, organisations):
+        choices += _choices_for(context, item, subject, organisations)
+    return choices
+
+
+def _list_sender_requests(
+    context: Context, item: InboxItem, organisations: list[ActingFor]
+) -> list[Subject]:
+    """Return the requests that an item is filed under, or its sender owes or can answer anew."""
     subjects = [Subject.from_key(key) for key in item.filed_keys]
-    subjects += [each.subject for each in responses.list_owed_by(context, item.person_id)]
-    for given in responses.list_given_by(context, [each.organisation_id for each in organisations]):
-        filing = type_of(context, given.subject).responding.filing
-        subjects += [given.subject] if filing and filing.restore else []
-    return [
-        choice
-        for subject in dict.fromkeys(subjects)
-        for choice in _choices_for(context, item, subject, organisations)
-    ]
+    for response in responses.list_owed_by(context, item.person_id):
+        subjects.append(response.subject)
+    organisation_ids = [organisation.organisation_id for organisation in organisations]
+    for response in responses.list_given_by(context, organisation_ids):
+        filing = type_of(context, response.subject).responding.filing
+        if filing is not None and filing.restore is not None:
+            subjects.append(response.subject)
+    return list(dict.fromkeys(subjects))
 
 
 def _choices_for(
     context: Context, item: InboxItem, subject: Subject, organisations: list[ActingFor]
 ) -> list[FilingChoice]:
-    """Leave out the organisations that were not asked, or have answered by themselves since."""
+    """Return the options of one request for each of the sender's organisations.
+
+    An organisation is left out if it was not asked, or has itself answered since the item came.
+    """
     record_type = context.app.features.record_types.get(subject.type)
     if record_type is None or record_type.responding.filing is None:
         return []
     record = record_type.load(context, subject.id)
     if record is None:
         return []
-    given = responses.list_for(context, record)
-    open_ids = {each.organisation_id for each in given if not each.is_own_after(item.written_at)}
-    if all(each.answered_at for each in given):  # the silent ones may no longer be awaited
+
+    all_responses = responses.list_for(context, record)
+    fileable_ids = set()
+    for response in all_responses:
+        if not response.is_own_after(item.written_at):
+            fileable_ids.add(response.organisation_id)
+    if all(response.answered_at for response in all_responses):
+        # Once a request stops waiting, those who stayed silent have no response row.
         audience_ids = record_type.messages.audience(context, record).organisation_ids
-        open_ids |= {*audience_ids} - {each.organisation_id for each in given}
+        answered_ids = {response.organisation_id for response in all_responses}
+        fileable_ids |= set(audience_ids) - answered_ids
+
     options = record_type.responding.filing.options(context, record)
-    return [
-        FilingChoice(record, organisation, option, label)
-        for organisation in organisations
-        if organisation.organisation_id in open_ids
-        for option, label in options.items()
-    ]
+    choices = []
+    for organisation in organisations:
+        if organisation.organisation_id in fileable_ids:
+            for option, label in options.items():
+                choices.append(FilingChoice(record, organisation, option, label))
+    return choices

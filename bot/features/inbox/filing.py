@@ -27,22 +27,29 @@ def _filing_of(context: Context, record: Record) -> Filing[Any]:
 def _read_answer(context: Context, record: Record, organisation_id: int) -> dict[str, Any]:
     """Return an organisation's present answer to a request, in types that JSON keeps."""
     chosen = sorted(_filing_of(context, record).list_chosen(context, record, organisation_id))
-    for each in responses.list_for(context, record):
-        if each.organisation_id == organisation_id and each.answered_at:
-            at, by = each.answered_at.isoformat(), each.answered_by
-            return {"chosen": chosen, "at": at, "by": by, "is_entered": each.is_entered}
+    for response in responses.list_for(context, record):
+        if response.organisation_id == organisation_id and response.answered_at:
+            return {
+                "chosen": chosen,
+                "at": response.answered_at.isoformat(),
+                "by": response.answered_by,
+                "is_entered": response.is_entered,
+            }
     return {"chosen": chosen}
 
 
 class _Undo(NamedTuple):
-    """What a filing did. The request and the copy are `Subject`s, which JSON turns into lists."""
+    """What a filing did. It is stored as a JSON list, so the fields must stay in this order."""
 
     asked: Sequence[Any]
+    """The `Subject` of the request, which JSON turns into a list."""
     organisation_id: int
     copy: Sequence[Any] | None
-    """The comment or report that was made of the item."""
+    """The `Subject` of the comment or report that was made of the item, if any."""
     before: dict[str, Any]
+    """The organisation's answer before the filing, as `_read_answer` returns it."""
     after: dict[str, Any]
+    """Its answer after the filing."""
 
 
 def file(request: Request, item: InboxItem, choice: FilingChoice) -> InboxItem:
@@ -51,10 +58,8 @@ def file(request: Request, item: InboxItem, choice: FilingChoice) -> InboxItem:
     Raises:
         Refusal: If the request does not take this answer.
     """
-    filing, organisation_id = (
-        _filing_of(request, choice.record),
-        choice.organisation.organisation_id,
-    )
+    filing = _filing_of(request, choice.record)
+    organisation_id = choice.organisation.organisation_id
     asked = Subject.of(filing.find_request(request, choice.record) or choice.record)
     item = _take_back_where(request, item, lambda undo: Subject(*undo.asked) == asked)
     record = access.load(request, Subject.of(choice.record))  # taking back may have changed it
@@ -63,7 +68,9 @@ def file(request: Request, item: InboxItem, choice: FilingChoice) -> InboxItem:
     copy = filing.file(request, record, choice.organisation, reply, choice.option)
     after = _read_answer(request, access.load(request, asked), organisation_id)
     undo = _Undo(asked, organisation_id, copy, before, after)
-    return replace(item, filings=json.dumps(json.loads(item.filings) | {choice.key: undo}))
+    filings = json.loads(item.filings)
+    filings[choice.key] = undo
+    return replace(item, filings=json.dumps(filings))
 
 
 def take_back(request: Request, item: InboxItem) -> InboxItem:
@@ -77,11 +84,12 @@ def delete_copies(request: Request, item: InboxItem) -> None:
 
 
 def _take_back_where(
-    request: Request, item: InboxItem, is_meant: Callable[[_Undo], bool]
+    request: Request, item: InboxItem, should_undo: Callable[[_Undo], bool]
 ) -> InboxItem:
     remaining = {}
     for key, fields in json.loads(item.filings).items():
-        if is_meant(undo := _Undo(*fields)):
+        undo = _Undo(*fields)
+        if should_undo(undo):
             _undo(request, undo)
         else:
             remaining[key] = undo
@@ -91,15 +99,24 @@ def _take_back_where(
 def _undo(request: Request, undo: _Undo) -> None:
     """Delete a filing's copy and restore the earlier answer, unless it is too late for that."""
     record = _find(request, Subject(*undo.asked))
-    is_restorable = (
-        record is not None
-        and _filing_of(request, record).options(request, record)
-        and undo.before != undo.after == _read_answer(request, record, undo.organisation_id)
-    )
-    if undo.copy and (copied := _find(request, Subject(*undo.copy))):
-        editing.delete_record(request, copied)
-    if record and is_restorable and (undo.before.get("at") or not undo.copy):
+    is_restorable = record is not None and _is_restorable(request, record, undo)
+    if undo.copy:
+        copied = _find(request, Subject(*undo.copy))
+        if copied is not None:
+            editing.delete_record(request, copied)
+        if not undo.before.get("at"):
+            return  # there was no earlier answer, and deleting the copy has withdrawn the new one
+    if record is not None and is_restorable:
         _restore(request, record, undo.organisation_id, undo.before)
+
+
+def _is_restorable(request: Request, record: Record, undo: _Undo) -> bool:
+    """Return whether the request is still open, and the filing's answer is still the latest."""
+    if not _filing_of(request, record).options(request, record):
+        return False
+    if undo.before == undo.after:
+        return False
+    return undo.after == _read_answer(request, record, undo.organisation_id)
 
 
 def _find(context: Context, subject: Subject) -> Record | None:
@@ -109,9 +126,11 @@ def _find(context: Context, subject: Subject) -> Record | None:
 def _restore(
     request: Request, record: Record, organisation_id: int, answer: dict[str, Any]
 ) -> None:
+    """Put back an answer that `_read_answer` returned, or the lack of one."""
     responses.undo_entry(request, record, organisation_id, is_awaited="at" not in answer)
     if "at" in answer:
-        at, subject = datetime.fromisoformat(answer["at"]), Subject.of(record)
+        at = datetime.fromisoformat(answer["at"])
+        subject = Subject.of(record)
         request.store.responses.mark_answered(
             subject, organisation_id, answer["by"], at, is_entered=answer["is_entered"]
         )

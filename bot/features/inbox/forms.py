@@ -9,8 +9,10 @@ from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Question
 from bot.lib.parsing.rich_text import RichText
 
-TEXT, FILES = "inbox_text", "inbox_files"
-ANSWER_TEXT, ANSWER_FILES = "inbox_answer_text", "inbox_answer_files"
+TEXT = "inbox_text"
+FILES = "inbox_files"
+ANSWER_TEXT = "inbox_answer_text"
+ANSWER_FILES = "inbox_answer_files"
 
 
 def _text(key: str) -> Question:
@@ -23,7 +25,11 @@ ITEM_FORM = Form(
     (replace(_text(TEXT), optional=True), questions.files(FILES)),
     is_sent_at_once=True,
 )
-"""People take a written message for sent. What follows within two minutes joins it."""
+"""The form for writing to the organisers.
+
+It has no review step, because people assume that a message is sent once they have written it.
+Whatever follows within two minutes joins the same item.
+"""
 ANSWER_FORM = Form("inbox_answer", (_text(ANSWER_TEXT), questions.files(ANSWER_FILES)))
 
 

@@ -26,10 +26,19 @@ from bot.framework.records.declaration import (
 from bot.framework.records.models import Action, Audience, Subject
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 _ANYBODY = Permission.USE_OWN_DATA
+
+
+def _save_item(request: Request, item: InboxItem, answers: Answers) -> None:
+    services.save_edit(request, item, forms.message(answers))
+
+
+def _save_answer(request: Request, answer: InboxAnswer, answers: Answers) -> None:
+    services.save_answer(request, answer, forms.answer(answers))
+
 
 ITEM = RecordType[InboxItem](
     model=InboxItem,
@@ -42,9 +51,7 @@ ITEM = RecordType[InboxItem](
         permission=Permission.MANAGE,
         form=forms.ITEM_FORM,
         to_answers=lambda item: {forms.TEXT: item.html, forms.FILES: item.files},
-        save=lambda request, item, answers: services.save_edit(
-            request, item, forms.message(answers)
-        ),
+        save=_save_item,
     ),
     removal=Removal(delete=services.delete),
     files=lambda item: item.files.split(),
@@ -65,9 +72,7 @@ ANSWER = RecordType[InboxAnswer](
             forms.ANSWER_TEXT: answer.html,
             forms.ANSWER_FILES: answer.files,
         },
-        save=lambda request, old, answers: services.save_answer(
-            request, old, forms.answer(answers)
-        ),
+        save=_save_answer,
     ),
     removal=Removal(delete=lambda request, answer: request.store.inbox.delete_answer(answer.id)),
     messages=Messages(
@@ -88,10 +93,8 @@ routes.job(services.NOTIFY_JOB)(services.notify_staff)
 @routes.page(callbacks.ShowInbox, path="/inbox", menu=("menu-inbox", 5))
 def show_inbox(request: Request) -> Screen:
     """List the open items, oldest first, and then the closed ones, newest first."""
-    items, find_link = (
-        request.store.inbox.list_sent(),
-        cache(partial(views.find_subject_link, request)),
-    )
+    items = request.store.inbox.list_sent()
+    find_link = cache(partial(views.find_subject_link, request))  # many items share a subject
 
     def to_row(item: InboxItem) -> Row:
         return views.list_row(request, item, find_link(item.subject))
@@ -108,12 +111,19 @@ def show_inbox(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowInboxItem, path="/inbox/{}")
 def show_item(request: Request, inbox_item: InboxItem) -> Screen:
-    item, link = inbox_item, views.find_subject_link(request, inbox_item.subject)
+    item = inbox_item
+    link = views.find_subject_link(request, item.subject)
     choices = list_choices(request, item)
-    filed = tuple(views.describe_choice(request, c) for c in choices if c.key in item.filed_keys)
-    filed_as = Text.of("lines", lines=filed) if filed else None
+    filed_choices = [choice for choice in choices if choice.key in item.filed_keys]
+    filed_as = None
+    if filed_choices:
+        lines = tuple(views.describe_choice(request, choice) for choice in filed_choices)
+        filed_as = Text.of("lines", lines=lines)
     filing_part = views.filing_part(request, item, choices)
-    shown = card(
+    buttons = []
+    if link is not None:
+        buttons.append(Button(link.title, link.show))
+    item_card = card(
         request,
         item,
         *views.item_blocks(request, item, views.formatted(item.html)),
@@ -121,9 +131,9 @@ def show_item(request: Request, inbox_item: InboxItem) -> Screen:
         views.answer_table(request.store.inbox.list_answers(item.id)),
         *filing_part.blocks,
         heading=views.item_heading(item),
-        buttons=[Button(link.title, link.show) if link else None],
+        buttons=buttons,
     )
-    return shown.prepend_buttons(*filing_part.buttons, *views.action_buttons(item))
+    return item_card.prepend_buttons(*filing_part.buttons, *views.action_buttons(item))
 
 
 def _show_changed(request: Request, item: InboxItem) -> Screen:
@@ -132,7 +142,7 @@ def _show_changed(request: Request, item: InboxItem) -> Screen:
 
 @routes.button(callbacks.SetItemClosed, refresh=show_item)
 def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
-    """The sender is not told. Reopening takes an item's filings back."""
+    """Close an item, or reopen it and take back its filings. The sender is not told."""
     if enabled:
         services.set_state(request, inbox_item, ItemState.CLOSED)
     else:
@@ -142,11 +152,12 @@ def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
 
 @routes.button(callbacks.FileItem, refresh=show_item)
 def file_item(request: Request, inbox_item: InboxItem, choice: callbacks.ChoiceKey) -> Screen:
-    offered = {each.key: each for each in list_choices(request, inbox_item)}
+    """File an item as its sender's answer, and close it. A second press changes nothing."""
+    choices_by_key = {offered.key: offered for offered in list_choices(request, inbox_item)}
     if choice not in inbox_item.filed_keys:
-        if choice not in offered:
+        if choice not in choices_by_key:
             raise Refusal("inbox-cannot-file")
-        filed = filing.file(request, inbox_item, offered[choice])
+        filed = filing.file(request, inbox_item, choices_by_key[choice])
         services.set_state(request, filed, ItemState.CLOSED)
     return _show_changed(request, inbox_item)
 
@@ -157,9 +168,13 @@ def submit_answer(request: Request, inbox_item: InboxItem, answers: Answers) -> 
 
 
 def list_tasks(request: Request) -> list[Task]:
-    count = request.store.inbox.count_open() if request.actor.is_organiser else 0
+    if not request.actor.is_organiser:
+        return []
+    open_count = request.store.inbox.count_open()
+    if not open_count:
+        return []
     button = Button(Text("menu-inbox"), callbacks.ShowInbox())
-    return [Task(None, Text.of("inbox-task", count=count), button)] if count else []
+    return [Task(None, Text.of("inbox-task", count=open_count), button)]
 
 
 # For senders
@@ -170,22 +185,23 @@ def list_tasks(request: Request) -> list[Task]:
 )
 def show_answer(request: Request, inbox_answer: InboxAnswer) -> Screen:
     item = ITEM.get(request, inbox_answer.item_id)
-    names = Facts({"inbox-to": views.sender(item), "inbox-answered-by": inbox_answer.author_name})
-    shown = card(
-        request,
-        inbox_answer,
+    blocks: list[Block | None] = [
         views.formatted(inbox_answer.html),
         Facts({"inbox-written-at": inbox_answer.sent_at}),
-        names if request.actor.is_organiser else None,
-        heading=Text.of("inbox-answer-heading", count=item.message_count),
-    )
+    ]
     if request.actor.is_organiser:
-        return shown
-    return replace(shown, buttons=(views.write_button(), menu_button()))
+        blocks.append(
+            Facts({"inbox-to": views.sender(item), "inbox-answered-by": inbox_answer.author_name})
+        )
+    heading = Text.of("inbox-answer-heading", count=item.message_count)
+    answer_card = card(request, inbox_answer, *blocks, heading=heading)
+    if request.actor.is_organiser:
+        return answer_card
+    return replace(answer_card, buttons=(views.write_button(), menu_button()))
 
 
 def _find_topic(request: Request, topic: Topic, topic_number: int) -> Subject | None:
-    """Raise Refusal unless the user may see the record that they are writing about."""
+    """Return the record that the user writes about; raise Refusal unless they may see it."""
     if topic is Topic.GENERAL:
         return None
     subject = Subject(topic.name.lower(), topic_number)
@@ -197,8 +213,11 @@ def _find_topic(request: Request, topic: Topic, topic_number: int) -> Subject | 
 
 
 def open_writing(request: Request, topic: Topic, topic_number: int) -> Answers:
+    """Check the topic, and hide the question about files from a stranger."""
     _find_topic(request, topic, topic_number)
-    return {HIDDEN_KEY: forms.FILES} if services.is_stranger(request) else {}
+    if services.is_stranger(request):
+        return {HIDDEN_KEY: forms.FILES}
+    return {}
 
 
 def show_topic(request: Request, topic: Topic, topic_number: int) -> Screen:

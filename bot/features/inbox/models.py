@@ -10,7 +10,7 @@ from enum import StrEnum
 from bot.framework.records.models import Subject
 
 JOIN_WINDOW = timedelta(minutes=2)
-"""A message that follows another within this time belongs to the same item."""
+"""The time within which a further message joins the same item."""
 HELD_TTL = timedelta(days=7)
 """How long "Send to the organisers" works."""
 MAX_TEXT_CHARS = 20_000
@@ -18,7 +18,7 @@ MAX_TEXT_CHARS = 20_000
 
 class ItemState(StrEnum):
     HELD = "held"
-    """Its sender has yet to press "Send to the organisers". Nobody else sees it."""
+    """Waiting for its sender to press "Send to the organisers". Nobody else sees it."""
     OPEN = "open"
     CLOSED = "closed"
 
@@ -30,13 +30,14 @@ class InboxItem:
     id: int = 0
     person_id: int
     name: str | None = None
+    """The sender's name."""
     organisation: str = ""
     """The names of the sender's organisations at the time."""
     state: ItemState
     html: str = ""
-    """Sanitised Telegram HTML."""
+    """The text of its messages, as sanitised Telegram HTML."""
     files: str = ""
-    """References, separated by spaces."""
+    """The references of its files, separated by spaces."""
     message_count: int = 0
     written_at: datetime
     """When the last message came."""
@@ -50,9 +51,9 @@ class InboxItem:
     """The Message-IDs of its emails, separated by spaces; "" if it did not come by email."""
     email_subject: str = ""
     is_unverified: bool = False
-    """The email may be forged, so nothing from it is shown to its supposed sender."""
+    """Whether the email may be forged. If so, nothing from it is shown to its supposed sender."""
     filings: str = "{}"
-    """JSON: for each `FilingChoice.key` under which it is filed, what undoes that filing."""
+    """A JSON object that maps each `FilingChoice.key` under which it is filed to what undoes it."""
 
     @property
     def filed_keys(self) -> list[str]:
@@ -60,23 +61,25 @@ class InboxItem:
 
     @property
     def subject(self) -> Subject | None:
-        return Subject(self.subject_type, self.subject_id or 0) if self.subject_type else None
+        if not self.subject_type or self.subject_id is None:
+            return None
+        return Subject(self.subject_type, self.subject_id)
 
     @property
     def answered_item_id(self) -> int | None:
-        """If an organiser typed this right after answering an item, that item."""
+        """The item that an organiser had just answered when she typed this one, if any."""
         return self.subject_id if self.subject_type == "inbox_item" else None
 
 
 @dataclass(frozen=True)
 class InboxAnswer:
-    """It goes out in the name of the organisers."""
+    """An organiser's answer to an item. It goes out in the name of all the organisers."""
 
     id: int
     item_id: int
     recipient_id: int
     author_name: str | None
-    """Shown only to staff."""
+    """The name of the organiser who wrote it, which only staff see."""
     html: str
     files: str
     sent_at: datetime

@@ -1,4 +1,7 @@
-"""Takes messages into the inbox, tells staff of them, and sends the answers."""
+"""Takes messages into the inbox, tells staff of them, and sends the answers.
+
+The two ways in, `receive` and `hold`, are described in the package's docstring.
+"""
 
 from __future__ import annotations
 
@@ -23,35 +26,25 @@ from bot.lib.address import EMAIL
 from bot.lib.parsing.rich_text import RichText, sanitise_html, strip_html
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import messages as vocabulary
 
 NOTIFY_JOB = "notify of inbox item"
 DAILY_ITEMS = 30
-"""It stops a loop with an autoresponder."""
+"""The most items from one address in a day. The limit stops a loop with an autoresponder."""
 STRANGER_DAILY_ITEMS = 5
-"""Also for the emails that only claim to be from a member, which are counted apart."""
+"""The same for a stranger, and for unverified emails in a member's name, which count apart."""
 STRANGER_DAILY_HELD_MESSAGES = 50
 MAX_JOINED_MESSAGES = 20
 OFFER_WINDOW = timedelta(hours=1)
 """For how long a typed "yes" answers the offer to send a message."""
-_SEND_WORDS = frozenset({"отправить", "отправь", "отправьте", "send"})
-_YES_WORDS = _SEND_WORDS | {"да", "yes"}
-_NO_WORDS = frozenset({"нет", "не", "no", "not", "don", "dont"})
-_WORDS_BESIDE_NO = _SEND_WORDS | {
-    "надо",
-    "нужно",
-    "отправляй",
-    "отправляйте",
-    "отправлять",
-    "do",
-    "t",
-}
-_FILLER_WORDS = frozenset({"пожалуйста", "спасибо", "организаторам", "please", "thanks", "it"})
 
 
 def _current_notice(context: Context, _person_id: int, subject: Subject) -> Screen | bool:
+    """Rebuild a queued notice just before it is sent, or drop it if the item is no longer open."""
     item: InboxItem = access.load(context, subject)
-    choices = list_choices(context, item)
-    return item.state is ItemState.OPEN and views.staff_notice(context, item, choices)
+    if item.state is not ItemState.OPEN:
+        return False
+    return views.staff_notice(context, item, list_choices(context, item))
 
 
 NEW_ITEM = MessageKind("inbox item", before_send=_current_notice)
@@ -64,7 +57,7 @@ def is_stranger(request: Request) -> bool:
 
 
 def _use_quota(request: Request, kind: str, limit: int) -> None:
-    """Count by address, so that erasing oneself does not reset the limit."""
+    """Count against a daily limit by address, so that erasing oneself does not reset it."""
     key = request.app.hash_address(request.actor.address.value)
     try:
         request.use_daily_quota(kind, key, limit)
@@ -75,27 +68,35 @@ def _use_quota(request: Request, kind: str, limit: int) -> None:
 def new_item(context: Context, person_id: int, subject: Subject | None = None) -> InboxItem:
     """Return an unsaved item without messages."""
     organisations = context.store.organisations.list_for_person(person_id)
-    return InboxItem(
+    item = InboxItem(
         person_id=person_id,
-        organisation=", ".join(each.name for each in organisations),
+        organisation=", ".join(organisation.name for organisation in organisations),
         state=ItemState.HELD,
         written_at=context.now,
         changed_at=context.now,
-        subject_type=subject.type if subject else None,
-        subject_id=subject.id if subject else None,
     )
+    return _with_subject(item, subject)
+
+
+def _with_subject(item: InboxItem, subject: Subject | None) -> InboxItem:
+    if subject is None:
+        return replace(item, subject_type=None, subject_id=None)
+    return replace(item, subject_type=subject.type, subject_id=subject.id)
 
 
 def _with_content(request: Request, item: InboxItem, content: RichText) -> InboxItem:
-    """Return an item with one more message. Each file of an album may repeat its caption."""
+    """Return an item with one more message; raise Refusal if a stranger sends a file."""
     if content.file and is_stranger(request):
         raise Refusal("inbox-text-only")
-    html = sanitise_html(content.html)
-    is_repeated = bool(content.file) and item.html.endswith(html)
+    new_html = sanitise_html(content.html)
+    # Each file of an album may repeat the album's caption.
+    is_repeated_caption = bool(content.file) and item.html.endswith(new_html)
+    html = item.html if is_repeated_caption else f"{item.html}\n\n{new_html}".strip()
+    distinct_files = dict.fromkeys([*item.files.split(), *content.files])
     return replace(
         item,
-        html=item.html if is_repeated else f"{item.html}\n\n{html}".strip(),
-        files=" ".join(dict.fromkeys([*item.files.split(), *content.files])),
+        html=html,
+        files=" ".join(distinct_files),
         message_count=item.message_count + 1,
         written_at=request.now,
         changed_at=request.now,
@@ -105,34 +106,57 @@ def _with_content(request: Request, item: InboxItem, content: RichText) -> Inbox
 def _is_just_before(
     request: Request, at: datetime, message: FreeMessage, window: timedelta = JOIN_WINDOW
 ) -> bool:
-    """Return whether a message comes within the window, with no button or command in between."""
-    pressed_at = None if message.email else request.last_action_at
-    is_interrupted = request.sender.session or (pressed_at and pressed_at > at)
-    return request.now - at <= window and not is_interrupted
+    """Return whether a message comes within `window` after `at`, with no action in between.
+
+    An action is a pressed button or a command. Nothing on the website follows on in this way.
+    """
+    if request.sender.session:
+        return False
+    last_action_at = None if message.email else request.last_action_at
+    if last_action_at is not None and last_action_at > at:
+        return False
+    return request.now - at <= window
 
 
 def _find_previous(
     request: Request, message: FreeMessage, window: timedelta = JOIN_WINDOW
 ) -> InboxItem | None:
     """Return the user's unclosed item that came the same way just before a message."""
-    item, email = request.store.inbox.find_latest(request.actor.id), message.email
+    item = request.store.inbox.find_latest(request.actor.id)
     if item is None or item.state is ItemState.CLOSED:
         return None
-    if bool(item.email_ids) != bool(email) or (email and email.is_unverified != item.is_unverified):
+    if not _came_same_way(item, message):
         return None
-    return item if _is_just_before(request, item.changed_at, message, window) else None
+    if not _is_just_before(request, item.changed_at, message, window):
+        return None
+    return item
+
+
+def _came_same_way(item: InboxItem, message: FreeMessage) -> bool:
+    """Return whether neither is an email, or both are emails and equally trusted."""
+    if message.email is None:
+        return not item.email_ids
+    return bool(item.email_ids) and item.is_unverified == message.email.is_unverified
 
 
 def _find_still_offered(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return held files, or a held text after a "yes": the words may be about sending it."""
-    item = None if message.content.file else _find_previous(request, message, OFFER_WINDOW)
+    """Return a held item of the last hour that a text may be about.
+
+    Any text may be about held files, as "this is the signed scan" is. Only a "yes" is taken to be
+    about a held text.
+    """
+    if message.content.file:
+        return None
+    item = _find_previous(request, message, OFFER_WINDOW)
     if item is None or item.state is not ItemState.HELD:
         return None
-    return item if item.files or _read_yes_or_no(message) else None
+    if item.files or _read_yes_or_no(message):
+        return item
+    return None
 
 
 def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return the item that a message joins; if that is full, an unsaved sequel."""
+    """Return the item that a message joins or, if that is full, a new unsaved one like it."""
     item = _find_previous(request, message) or _find_still_offered(request, message)
     if item is None:
         return None
@@ -147,34 +171,42 @@ def _find_recent(request: Request, message: FreeMessage) -> InboxItem | None:
 
 
 def _find_offered(request: Request, message: FreeMessage) -> InboxItem | None:
-    """Return the held item that a message takes along, or says to send or not to send.
+    """Return the held item that a message sends or declines to send.
 
-    A held text may have been only a search, so it goes for the word "send" and for nothing less.
+    Held files go with the next message: a photo followed by a reply to a notice makes one item.
+    A held text may have been only a search, so it goes only if the message says "send".
     """
-    window = JOIN_WINDOW if _read_yes_or_no(message) is None else OFFER_WINDOW
+    yes_or_no = _read_yes_or_no(message)
+    window = JOIN_WINDOW if yes_or_no is None else OFFER_WINDOW
     item = _find_previous(request, message, window)
     if item is None or item.state is not ItemState.HELD:
         return None
-    is_told_to_send = _read_yes_or_no(message) and _read_words(message) & _SEND_WORDS
-    return item if item.files or is_told_to_send else None
+    says_send = yes_or_no is True and not vocabulary.SEND_WORDS.isdisjoint(_read_words(message))
+    if item.files or says_send:
+        return item
+    return None
 
 
 def _find_recent_answer(request: Request, message: FreeMessage) -> InboxAnswer | None:
     """Return the answer that the user wrote or received just before a chat message."""
-    sent = None if message.email else request.store.inbox.find_latest_answer(request.actor.id)
-    return sent if sent and _is_just_before(request, sent.sent_at, message) else None
+    if message.email:
+        return None
+    latest = request.store.inbox.find_latest_answer(request.actor.id)
+    if latest is not None and _is_just_before(request, latest.sent_at, message):
+        return latest
+    return None
 
 
 def _quote_received_answer(request: Request, message: FreeMessage) -> Quote | None:
-    """What is typed right after the organisers' answer is a reply to it."""
-    sent = _find_recent_answer(request, message)
-    if sent is None or sent.recipient_id != request.actor.id:
+    """Quote an answer that the user has just received, so that the message is a reply to it."""
+    received = _find_recent_answer(request, message)
+    if received is None or received.recipient_id != request.actor.id:
         return None
-    return Quote(strip_html(sent.html), Subject.of(sent))
+    return Quote(strip_html(received.html), Subject.of(received))
 
 
 def _read_words(message: FreeMessage) -> set[str]:
-    return {*fold_words(strip_html(message.content.html))} - _FILLER_WORDS
+    return set(fold_words(strip_html(message.content.html))) - vocabulary.FILLER_WORDS
 
 
 def _read_yes_or_no(message: FreeMessage) -> bool | None:
@@ -182,9 +214,12 @@ def _read_yes_or_no(message: FreeMessage) -> bool | None:
     words = _read_words(message)
     if message.content.file or not words:
         return None
-    if words <= _YES_WORDS:
+    if words <= vocabulary.YES_WORDS:
         return True
-    return False if words & _NO_WORDS and words <= _NO_WORDS | _WORDS_BESIDE_NO else None
+    has_negation = not words.isdisjoint(vocabulary.NO_WORDS)
+    if has_negation and words <= vocabulary.NO_WORDS | vocabulary.WORDS_BESIDE_NO:
+        return False
+    return None
 
 
 def is_follow_up(request: Request, message: FreeMessage) -> bool:
@@ -208,18 +243,31 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     """
     if is_stranger(request):
         _use_quota(request, "held message", STRANGER_DAILY_HELD_MESSAGES)
-    sent = _find_recent_answer(request, message) if request.actor.is_organiser else None
-    subject = Subject("inbox_item", sent.item_id) if sent else None
+    subject = None
+    if request.actor.is_organiser:
+        recent_answer = _find_recent_answer(request, message)
+        if recent_answer is not None:
+            subject = Subject("inbox_item", recent_answer.item_id)
     item = _find_recent(request, message)
-    is_apart = subject and not (item and item.files and message.content.file)
-    if item is None or item.state is not ItemState.HELD or item.subject != subject or is_apart:
+    if item is None or not _may_join_held(item, message, subject):
         item = new_item(request, request.actor.id, subject)
     return request.store.inbox.save(_with_content(request, item, message.content))
 
 
+def _may_join_held(item: InboxItem, message: FreeMessage, subject: Subject | None) -> bool:
+    if item.state is not ItemState.HELD or item.subject != subject:
+        return False
+    if subject is None:
+        return True
+    # After an organiser's answer, only files join files.
+    return bool(item.files and message.content.file)
+
+
 def with_offer(request: Request, shown: Screen, held: InboxItem) -> Screen:
     """Add to a screen the question whether to send a held item, and its button."""
-    answered = request.store.inbox.find(held.answered_item_id) if held.answered_item_id else None
+    answered = None
+    if held.answered_item_id is not None:
+        answered = request.store.inbox.find(held.answered_item_id)
     question = views.offer(held, answered, is_staff=request.actor.is_organiser)
     return shown.append(*question.blocks).append_buttons(*question.buttons)
 
@@ -248,7 +296,8 @@ def send(request: Request, item: InboxItem) -> InboxItem:
     if is_new and item.is_unverified:
         _use_quota(request, "unverified item", STRANGER_DAILY_ITEMS)
     elif is_new:
-        _use_quota(request, "item", STRANGER_DAILY_ITEMS if is_stranger(request) else DAILY_ITEMS)
+        limit = STRANGER_DAILY_ITEMS if is_stranger(request) else DAILY_ITEMS
+        _use_quota(request, "item", limit)
     item = request.store.inbox.save(replace(item, state=ItemState.OPEN, changed_at=request.now))
     if is_new:
         request.audit("organisers written to", inbox_item=item.id)
@@ -264,6 +313,7 @@ def send_form(request: Request, subject: Subject | None, content: RichText) -> I
 
 
 def notify_staff(job: JobContext) -> None:
+    """Send an item to the organisers, unless one of them has closed it meanwhile."""
     item = job.store.inbox.find(int(job.key))
     if item and item.state is ItemState.OPEN:
         job.notify_all(
@@ -280,25 +330,46 @@ def notify_staff(job: JobContext) -> None:
 def receive(request: Request, message: FreeMessage) -> Screen | None:
     """Take a reply, an email or a follow-up into the inbox at once, and return the receipt.
 
-    An organiser's reply to an item is its answer instead. An email gets its receipt through the
-    outbox, so that a reply to the receipt finds the subject; the result is then None.
-    A reply to the offer, or right after it if it has files, takes the held item along.
+    There are three special cases:
+
+    * An organiser's reply to somebody else's item is sent to that person as the answer.
+    * A plain "yes" or "no" to the offer "Send to the organisers?" sends or discards the held item.
+    * Any other reply to that offer sends the held item together with the reply. So does a message
+      that comes right after held files.
+
+    An email gets its receipt through the outbox, so that a reply to the receipt finds the subject.
+    The result is then None.
     """
-    quote, previous = message.quote, _find_previous(request, message)
-    if not quote and not (previous and previous.state is ItemState.OPEN):
+    quote = message.quote
+    previous = _find_previous(request, message)
+    continues_open_item = previous is not None and previous.state is ItemState.OPEN
+    if quote is None and not continues_open_item:
         quote = _quote_received_answer(request, message)
-    earlier = _find_item(request, quote.subject if quote else None)
-    if earlier and request.actor.is_organiser and earlier.person_id != request.actor.id:
-        return _answer_by_reply(request, earlier, message)
-    is_offer = earlier is not None and earlier.state is ItemState.HELD
-    held = earlier if is_offer else _find_offered(request, message)
-    if held and (is_offer or not quote):
-        quote, is_yes = None, _read_yes_or_no(message)
-        if is_yes is not None:
-            return send_held(request, held) if is_yes else _discard(request, held)
-        if held.answered_item_id:
-            return offer(request, message)
-    return _take(request, message, quote, held if held and not held.answered_item_id else None)
+
+    quoted_item = _find_item(request, quote.subject) if quote else None
+    if quoted_item is not None:
+        if request.actor.is_organiser and quoted_item.person_id != request.actor.id:
+            return _answer_by_reply(request, quoted_item, message)
+        if quoted_item.state is ItemState.HELD:
+            return _reply_to_offer(request, message, quoted_item)
+
+    held = _find_offered(request, message)
+    if held is not None and quote is None:
+        return _reply_to_offer(request, message, held)
+    if held is not None and held.answered_item_id is not None:
+        held = None  # it is meant for a member, so it must not go along to the organisers
+    return _take(request, message, quote, held)
+
+
+def _reply_to_offer(request: Request, message: FreeMessage, held: InboxItem) -> Screen | None:
+    yes_or_no = _read_yes_or_no(message)
+    if yes_or_no is True:
+        return send_held(request, held)
+    if yes_or_no is False:
+        return _discard(request, held)
+    if held.answered_item_id is not None:
+        return offer(request, message)
+    return _take(request, message, None, held)
 
 
 def _discard(request: Request, held: InboxItem) -> Screen:
@@ -310,47 +381,64 @@ def _discard(request: Request, held: InboxItem) -> Screen:
 def _take(
     request: Request, message: FreeMessage, quote: Quote | None, held: InboxItem | None
 ) -> Screen | None:
-    subject = quote.subject if quote else None
-    earlier = _find_item(request, subject)
-    is_described = not earlier and views.find_subject_link(request, subject) is not None
-    if not is_described:
-        subject = earlier.subject if earlier else None
-    if held:
-        subject_type, subject_id = subject or (None, None)
-        send(request, replace(held, subject_type=subject_type, subject_id=subject_id))
+    """Add a message to the user's open item or to a new one, after sending `held` if given."""
+    quoted_subject = quote.subject if quote else None
+    quoted_item = _find_item(request, quoted_subject)
+    # If the subject has a card, staff see what the message is about without a quotation.
+    has_subject_card = (
+        quoted_item is None and views.find_subject_link(request, quoted_subject) is not None
+    )
+    if has_subject_card:
+        subject = quoted_subject
+    elif quoted_item is not None:
+        subject = quoted_item.subject
+    else:
+        subject = None
+
+    if held is not None:
+        send(request, _with_subject(held, subject))
     item = _find_recent(request, message)
     if item is None or item.state is ItemState.HELD or subject not in {None, item.subject}:
         item = new_item(request, request.actor.id, subject)
-    if quote and not item.quoted and (quote.is_excerpt or not is_described):
+    if quote and not item.quoted and (quote.is_excerpt or not has_subject_card):
         limit = MAX_TEXT_CHARS if quote.is_excerpt else views.MAX_QUOTE_CHARS
         item = replace(item, quoted=views.shorten(quote.text, limit))
+
     if message.email:
         _receive_email(request, item, message.content, message.email)
         return None
     saved = send(request, _with_content(request, item, message.content))
-    return views.receipt(request, saved, is_addition=bool(item.id) and not held)
+    return views.receipt(request, saved, is_addition=bool(item.id) and held is None)
 
 
 def _find_item(context: Context, subject: Subject | None) -> InboxItem | None:
     """Return the item that a message is about, itself or through one of its answers."""
-    if subject and subject.type == "inbox_answer":
-        answer = context.store.inbox.find_answer(subject.id)
-        return context.store.inbox.find(answer.item_id) if answer else None
-    return (
-        context.store.inbox.find(subject.id) if subject and subject.type == "inbox_item" else None
-    )
+    if subject is None:
+        return None
+    if subject.type == "inbox_item":
+        return context.store.inbox.find(subject.id)
+    if subject.type == "inbox_answer":
+        quoted_answer = context.store.inbox.find_answer(subject.id)
+        if quoted_answer is not None:
+            return context.store.inbox.find(quoted_answer.item_id)
+    return None
 
 
 def _receive_email(
     request: Request, item: InboxItem, content: RichText, email: SourceEmail
 ) -> None:
-    """Files that are not taken are named to staff, and the sender is told."""
-    left_out, reason = email.rejected_names, "email-files-resend"
+    """Add an email to an item, and queue the receipt.
+
+    If some of its files are not taken, the item names them to staff and the receipt says why.
+    """
+    refused_files = email.rejected_names
+    reason_key = "email-files-resend"
     if is_stranger(request):
-        left_out, reason = (*left_out, *email.file_names), "inbox-text-only"
+        refused_files = (*refused_files, *email.file_names)
+        reason_key = "inbox-text-only"
         content = RichText(content.html)
-    names = views.shorten(", ".join(left_out), views.MAX_QUOTE_CHARS)
-    if left_out:
+    names = views.shorten(", ".join(refused_files), views.MAX_QUOTE_CHARS)
+    if refused_files:
         note = request.app.in_default_language(Text.of("email-files-refused", names=names))
         content = replace(content, html=f"{content.html}\n\n{escape(note, quote=False)}")
     if item.email_ids and email.subject not in f"Re: {item.email_subject}":
@@ -364,13 +452,14 @@ def _receive_email(
     saved = send(request, emailed)
     if content.file:  # staff will see them, and no search finds a code in a screenshot
         request.store.accounts.delete_codes_sent_to(request.actor.address.value)
-    if item.id and not left_out:  # one receipt for an item ends a loop with an autoresponder
+    if item.id and not refused_files:  # one receipt for an item ends a loop with an autoresponder
         return
     receipt = views.receipt(request, saved, is_addition=bool(item.id))
-    if left_out:
-        files = len(left_out) if email.is_unverified else names
-        receipt = receipt.append(Text.of(reason, files=files))
-    person, key = request.store.people.get(item.person_id), str(saved.message_count)
+    if refused_files:
+        files = len(refused_files) if email.is_unverified else names
+        receipt = receipt.append(Text.of(reason_key, files=files))
+    person = request.store.people.get(item.person_id)
+    key = str(saved.message_count)
     request.notify(person, receipt, kind=EMAIL_RECEIPT, key=key, about=saved)
     request.store.emails.prefer_channel_about(person.id, EMAIL, Subject.of(saved))
 
@@ -379,8 +468,10 @@ def _answer_by_reply(request: Request, item: InboxItem, message: FreeMessage) ->
     if message.email and message.email.is_unverified:
         raise Refusal("inbox-unverified-answer")
     content = replace(message.content, html=sanitise_html(message.content.html))
-    shown = answer(request, item, content)
-    return screen(Text("inbox-answer-sent")) if message.email else shown
+    answer_card = answer(request, item, content)
+    if message.email:
+        return screen(Text("inbox-answer-sent"))
+    return answer_card
 
 
 def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
@@ -390,10 +481,10 @@ def answer(request: Request, item: InboxItem, content: RichText) -> Screen:
     )
     set_state(request, item, ItemState.CLOSED)
     subject = Subject("inbox_answer", answer_id)
-    shown = created(request, type_of(request, subject), answer_id)
+    answer_card = created(request, type_of(request, subject), answer_id)
     if item.email_ids:
         request.store.emails.prefer_channel_about(item.person_id, EMAIL, subject)
-    return shown.prepend(Text("inbox-answer-sent"))
+    return answer_card.prepend(Text("inbox-answer-sent"))
 
 
 def write_first(request: Request, person_id: int, subject: Subject, content: RichText) -> Screen:
@@ -411,7 +502,7 @@ def set_state(request: Request, item: InboxItem, state: ItemState) -> None:
 
 
 def save_edit(request: Request, item: InboxItem, content: RichText) -> None:
-    """The notices that staff have are left as they are, unless they carry a removed file."""
+    """Save an edited item. The notices that staff have stay, unless they carry a removed file."""
     set_state(request, replace(item, html=content.html, files=content.file), item.state)
 
 
@@ -420,15 +511,17 @@ def delete(request: Request, item: InboxItem) -> None:
     filing.delete_copies(request, item)
     answers = request.store.inbox.list_answers(item.id)
     request.store.inbox.delete(item.id)
-    for each in answers:
-        request.store.changes.erase_values(Subject.of(each))
-    request.store.files.delete_unused([file for each in answers for file in each.files.split()])
+    answer_files = []
+    for deleted_answer in answers:
+        request.store.changes.erase_values(Subject.of(deleted_answer))
+        answer_files += deleted_answer.files.split()
+    request.store.files.delete_unused(answer_files)
 
 
-def answer_notice(context: Context, sent: InboxAnswer) -> Screen:
-    item = access.load(context, Subject("inbox_item", sent.item_id))
-    return views.answer_notice(context, item, sent)
+def answer_notice(context: Context, inbox_answer: InboxAnswer) -> Screen:
+    item = access.load(context, Subject("inbox_item", inbox_answer.item_id))
+    return views.answer_notice(context, item, inbox_answer)
 
 
-def save_answer(request: Request, sent: InboxAnswer, content: RichText) -> None:
-    request.store.inbox.update_answer(sent.id, content.html, content.file)
+def save_answer(request: Request, inbox_answer: InboxAnswer, content: RichText) -> None:
+    request.store.inbox.update_answer(inbox_answer.id, content.html, content.file)

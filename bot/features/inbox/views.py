@@ -26,7 +26,6 @@ from bot.framework.screen import (
     Screen,
     ShortTime,
     Status,
-    StatusTone,
     Table,
     Text,
     Value,
@@ -43,12 +42,14 @@ MAX_CHOICE_ROWS = 4
 
 @dataclass(frozen=True)
 class SubjectLink:
+    """The record that an item is about: its name, and the callback that opens its card."""
+
     title: Text
     show: Callback
 
 
 def find_subject_link(context: Context, subject: Subject | None) -> SubjectLink | None:
-    """Return None if there is no subject, it was deleted, or it has no card."""
+    """Return the link to a subject; None if there is none, it was deleted, or it has no card."""
     if subject is None:
         return None
     if record_type := context.app.features.record_types.get(subject.type):
@@ -63,8 +64,9 @@ def find_subject_link(context: Context, subject: Subject | None) -> SubjectLink 
         )
         return SubjectLink(text, record_type.show(subject.id))
     if subject.type == "application":  # it is no `RecordType`, and its package is above this one
-        types = {path: each for each, path in context.app.renderer.codec.paths.items()}
-        show = types["/applications/{}"](subject.id)  # type: ignore[call-arg]
+        paths = context.app.renderer.codec.paths
+        callback_types = {path: callback_type for callback_type, path in paths.items()}
+        show = callback_types["/applications/{}"](subject.id)  # type: ignore[call-arg]
         return SubjectLink(Text("inbox-subject-application"), show)
     return None
 
@@ -74,16 +76,21 @@ def write_button(topic: Topic = Topic.GENERAL, record_id: int = 0) -> Button:
 
 
 def shorten(text: str, limit: int) -> str:
-    return text if len(text) <= limit else f"{text[:limit].rstrip()}…"
+    if len(text) <= limit:
+        return text
+    return f"{text[:limit].rstrip()}…"
 
 
 def title(message: InboxItem | InboxAnswer) -> str | Text:
     """Return the first words or, without any, what was sent."""
-    kinds = {reference.partition(":")[0] for reference in message.files.split()}
-    words = shorten(" ".join(strip_html(message.html).split()), MAX_TITLE_CHARS)
-    if kinds:
-        return words or Text.of("inbox-only-files", kind=min(kinds) if len(kinds) == 1 else "many")
-    return words or Text("inbox-staff-wrote")
+    words = " ".join(strip_html(message.html).split())
+    if words:
+        return shorten(words, MAX_TITLE_CHARS)
+    file_kinds = {reference.partition(":")[0] for reference in message.files.split()}
+    if not file_kinds:
+        return Text("inbox-staff-wrote")
+    kind = file_kinds.pop() if len(file_kinds) == 1 else "many"
+    return Text.of("inbox-only-files", kind=kind)
 
 
 def sender(item: InboxItem) -> Text:
@@ -92,17 +99,22 @@ def sender(item: InboxItem) -> Text:
         name=item.name or Text("person-nameless"),
         organisation=item.organisation or Text("inbox-no-organisation"),
     )
-    return Text.of("inbox-sender-unverified", sender=text) if item.is_unverified else text
+    if item.is_unverified:
+        return Text.of("inbox-sender-unverified", sender=text)
+    return text
 
 
 def status(item: InboxItem) -> Status:
-    tone: StatusTone = "warning" if item.state is ItemState.OPEN else "neutral"
-    return Status(Text(f"inbox-state-{item.state}"), tone)
+    """Return the badge of a sent item. Staff never see a held one."""
+    if item.state is ItemState.OPEN:
+        return Status(Text("inbox-state-open"), "warning")
+    return Status(Text("inbox-state-closed"), "neutral")
 
 
 def list_row(context: Context, item: InboxItem, link: SubjectLink | None) -> Row:
-    subject, at = link.title if link else None, ShortTime(item.written_at, context.now)
-    details: list[Value] = [sender(item), subject, at, status(item)]
+    subject = link.title if link else None
+    written_at = ShortTime(item.written_at, context.now)
+    details: list[Value] = [sender(item), subject, written_at, status(item)]
     return Row(title(item), details, link=callbacks.ShowInboxItem(item.id))
 
 
@@ -116,32 +128,38 @@ def item_heading(item: InboxItem) -> Text:
 
 def item_blocks(context: Context, item: InboxItem, text: Text | None) -> list[Block | None]:
     link = find_subject_link(context, item.subject)
+    subject_title = link.title if link else None
     facts = {
-        "inbox-about": link.title if link else None,
+        "inbox-about": subject_title,
         "inbox-written-at": item.written_at,
         "inbox-email-subject": item.email_subject or None,
     }
-    return [
-        Facts(facts),
-        Text("inbox-unverified") if item.is_unverified else None,
-        Text.of("inbox-quoted", text=item.quoted) if item.quoted else None,
-        text,
-        Text("inbox-cannot-vote") if item.subject_type in VOTING_TYPES else None,
-    ]
+    blocks: list[Block | None] = [Facts(facts)]
+    if item.is_unverified:
+        blocks.append(Text("inbox-unverified"))
+    if item.quoted:
+        blocks.append(Text.of("inbox-quoted", text=item.quoted))
+    blocks.append(text)
+    if item.subject_type in VOTING_TYPES:
+        blocks.append(Text("inbox-cannot-vote"))
+    return blocks
 
 
 def answer_table(answers: Sequence[InboxAnswer]) -> Table[InboxAnswer]:
-    return Table(
-        answers,
-        lambda each: Row(title(each), [each.author_name], link=callbacks.ShowInboxAnswer(each.id)),
-        caption=Text("inbox-answers"),
-    )
+    def to_row(answer: InboxAnswer) -> Row:
+        return Row(title(answer), [answer.author_name], link=callbacks.ShowInboxAnswer(answer.id))
+
+    return Table(answers, to_row, caption=Text("inbox-answers"))
 
 
 def action_buttons(item: InboxItem) -> list[Button]:
     is_open = item.state is ItemState.OPEN
-    reopen = Text("inbox-unfile" if item.filed_keys else "inbox-reopen")
-    label = Text("inbox-close") if is_open else reopen
+    if is_open:
+        label = Text("inbox-close")
+    elif item.filed_keys:
+        label = Text("inbox-unfile")
+    else:
+        label = Text("inbox-reopen")
     return [
         Button(Text("inbox-answer"), callbacks.AnswerItem(item.id)),
         Button(label, callbacks.SetItemClosed(item.id, int(is_open))),
@@ -156,26 +174,22 @@ def describe_choice(context: Context, choice: FilingChoice) -> Text:
 def _fit_as_buttons(context: Context, choices: Sequence[FilingChoice]) -> bool:
     """Return whether the options' own labels tell them apart, and leave room for the actions."""
     labels = [context.app.in_default_language(choice.label) for choice in choices]
-    rows = [*wrap_buttons([RenderedButton(label, "") for label in labels])]
+    rows = list(wrap_buttons([RenderedButton(label, "") for label in labels]))
     return len(set(labels)) == len(labels) and 0 < len(rows) <= MAX_CHOICE_ROWS
 
 
 def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoice]) -> Screen:
-    """Return buttons for one organisation's single request or few options, and otherwise a list."""
-    requests = dict.fromkeys(Subject.of(choice.record) for choice in choices)
+    """Return the part of a card or a notice with which staff file an item.
+
+    The choices are buttons if they are for one organisation, and either answer one request or are
+    few. Otherwise they are a list.
+    """
+    if not choices:
+        return screen()
+    subjects = list(dict.fromkeys(Subject.of(choice.record) for choice in choices))
     has_one_organisation = len({choice.organisation for choice in choices}) == 1
-    if has_one_organisation and (len(requests) == 1 or _fit_as_buttons(context, choices)):
-        links = (find_subject_link(context, each) for each in requests)
-        titles = tuple(link.title for link in links if link)
-        return screen(
-            Text.of("inbox-file-as-one", name=choices[0].organisation.name, subjects=titles),
-            buttons=[
-                Button(each.label, callbacks.FileItem(item.id, each.key)).as_option(
-                    is_chosen=each.key in item.filed_keys
-                )
-                for each in choices
-            ],
-        )
+    if has_one_organisation and (len(subjects) == 1 or _fit_as_buttons(context, choices)):
+        return _filing_buttons(context, item, choices, subjects)
 
     def to_row(choice: FilingChoice) -> Row:
         name = None if has_one_organisation else choice.organisation.name
@@ -183,25 +197,45 @@ def filing_part(context: Context, item: InboxItem, choices: Sequence[FilingChoic
         filed = Status(Text("inbox-filed-as"), "good") if choice.key in item.filed_keys else None
         return Row(describe_choice(context, choice), [name, filed], link=link)
 
-    table = Table(choices, to_row, caption=Text("inbox-file-as"))
-    return screen(table if choices else None)
+    return screen(Table(choices, to_row, caption=Text("inbox-file-as")))
+
+
+def _filing_buttons(
+    context: Context, item: InboxItem, choices: Sequence[FilingChoice], subjects: Sequence[Subject]
+) -> Screen:
+    titles = []
+    for subject in subjects:
+        link = find_subject_link(context, subject)
+        if link is not None:
+            titles.append(link.title)
+    buttons = []
+    for choice in choices:
+        button = Button(choice.label, callbacks.FileItem(item.id, choice.key))
+        buttons.append(button.as_option(is_chosen=choice.key in item.filed_keys))
+    prompt = Text.of("inbox-file-as-one", name=choices[0].organisation.name, subjects=tuple(titles))
+    return screen(prompt, buttons=buttons)
 
 
 def staff_notice(context: Context, item: InboxItem, choices: Sequence[FilingChoice]) -> Screen:
     """Return the item with its files. A long text and a long list of choices are on its card."""
     words = strip_html(item.html)
     is_long = len(words) > MAX_NOTICE_CHARS
-    start = Text.of("inbox-continued", text=shorten(words, MAX_NOTICE_CHARS))
-    fits = len(choices) <= MAX_CHOICE_ROWS or _fit_as_buttons(context, choices)
-    filing = filing_part(context, item, choices if fits else ())
+    text = formatted(item.html)
+    if is_long:
+        text = Text.of("inbox-continued", text=shorten(words, MAX_NOTICE_CHARS))
+    if len(choices) > MAX_CHOICE_ROWS and not _fit_as_buttons(context, choices):
+        choices = ()
+    filing = filing_part(context, item, choices)
     show = callbacks.ShowInboxItem(item.id)
+    # A refresh cannot edit a notice that is cut short or has files.
+    live = None if is_long or item.files else show
     return screen(
         Heading(item_heading(item)),
-        *item_blocks(context, item, start if is_long else formatted(item.html)),
+        *item_blocks(context, item, text),
         *filing.blocks,
         Attachments(item.files),
         buttons=[*filing.buttons, *action_buttons(item), Button(Text("record-open"), show)],
-        live=None if is_long or item.files else show,  # a refresh cannot edit those
+        live=live,
     )
 
 
@@ -212,45 +246,53 @@ def offer(held: InboxItem, answered: InboxItem | None, *, is_staff: bool) -> Scr
         answered: The item to whose sender it would go, if not to the organisers.
     """
     if answered:
-        question, label = (
-            Text.of("inbox-offer-answer", to=sender(answered)),
-            Text("inbox-send-answer"),
-        )
+        question = Text.of("inbox-offer-answer", to=sender(answered))
+        label = Text("inbox-send-answer")
     elif is_staff:
-        question, label = Text("inbox-offer-staff"), Text("inbox-send-staff")
+        question = Text("inbox-offer-staff")
+        label = Text("inbox-send-staff")
     else:
-        question, label = Text("inbox-offer"), Text.of("inbox-send", count=held.message_count)
-    paragraphs = filter(None, strip_html(held.html).split("\n\n"))
-    words = "\n".join(shorten(each, MAX_TITLE_CHARS) for each in paragraphs)
-    content = Text.of(
-        "inbox-offer-content", text=shorten(words, MAX_OFFER_CHARS), files=len(held.files.split())
-    )
-    return screen(
-        question,
-        content if words and held.message_count > 1 else None,
-        buttons=[Button(label, callbacks.SendToOrganisers(held.id)).as_fallback()],
-    )
+        question = Text("inbox-offer")
+        label = Text.of("inbox-send", count=held.message_count)
+
+    blocks = [question]
+    paragraphs = strip_html(held.html).split("\n\n")
+    beginnings = [shorten(paragraph, MAX_TITLE_CHARS) for paragraph in paragraphs if paragraph]
+    if beginnings and held.message_count > 1:
+        text = shorten("\n".join(beginnings), MAX_OFFER_CHARS)
+        blocks.append(Text.of("inbox-offer-content", text=text, files=len(held.files.split())))
+    send = Button(label, callbacks.SendToOrganisers(held.id))
+    return screen(*blocks, buttons=[send.as_fallback()])
 
 
 def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> Screen:
-    """It repeats nothing of the message, which may be a forged email."""
-    text = Text("inbox-added" if is_addition else "inbox-sent")
-    forgery = Text("inbox-unverified-own") if item.is_unverified else None
-    is_about_vote = item.subject_type in VOTING_TYPES
-    if is_about_vote and (link := find_subject_link(context, item.subject)):
-        vote = Button(Text("inbox-to-ballot"), link.show).as_primary()
-        return screen(text, Text("inbox-not-a-vote"), forgery, buttons=[vote])
-    return screen(text, forgery)
+    """Tell the sender that the message has arrived, and that words cast no vote if it is on one.
+
+    The receipt repeats nothing of the message, which may be a forged email.
+    """
+    headline = Text("inbox-added") if is_addition else Text("inbox-sent")
+    blocks = [headline]
+    buttons = []
+    if item.subject_type in VOTING_TYPES:
+        link = find_subject_link(context, item.subject)
+        if link is not None:
+            blocks.append(Text("inbox-not-a-vote"))
+            buttons.append(Button(Text("inbox-to-ballot"), link.show).as_primary())
+    if item.is_unverified:
+        blocks.append(Text("inbox-unverified-own"))
+    return screen(*blocks, buttons=buttons)
 
 
 def answer_notice(context: Context, item: InboxItem, answer: InboxAnswer) -> Screen:
-    """The organiser is not named."""
-    link = find_subject_link(context, item.subject)
-    words = "" if item.is_unverified else shorten(strip_html(item.html), MAX_QUOTE_CHARS)
-    return screen(
+    """Return an answer as its recipient gets it. The organiser who wrote it is not named."""
+    blocks: list[Block | None] = [
         Heading(Text.of("inbox-answer-heading", count=item.message_count)),
         formatted(answer.html),
-        Facts({"inbox-about": link.title}) if link else None,
-        Text.of("inbox-you-wrote", text=words) if words else None,
-        buttons=[write_button()],
-    )
+    ]
+    link = find_subject_link(context, item.subject)
+    if link is not None:
+        blocks.append(Facts({"inbox-about": link.title}))
+    words = strip_html(item.html)
+    if words and not item.is_unverified:
+        blocks.append(Text.of("inbox-you-wrote", text=shorten(words, MAX_QUOTE_CHARS)))
+    return screen(*blocks, buttons=[write_button()])
