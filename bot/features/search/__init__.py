@@ -1,0 +1,20 @@
+"""One search over what the cluster shares, and over the sections of the menu.
+
+It serves the website's search box, and any text in the chat that no form, screen or other feature
+takes: it is the last of `Feature.message_handlers`. In the chat the text is also offered to the
+inbox, because it may have been meant for the organisers.
+
+* `sections`: the screens that a text such as "when is the meeting?" opens at once. They are found
+  by their labels and by the synonyms in `locales/*/search.ftl`.
+* `services`: collects the entries that the user may open.
+* `rules`: decides which of them match, by word stems (`bot.lib.parsing.matching`), and their order.
+* `views`: the screen of results.
+
+There is no index that could go stale. Each search reads all the texts that the user may open,
+through `storage/search.py` and `storage/queries/search.sql`.
+
+Applying a policy to each of thousands of records would be too slow, so those queries repeat the
+policies' rules for reading. Change both together:
+`tests/scenarios/features/search/test_agrees_with_policies.py` fails if they differ, for any `Kind`
+and any role, and it names the few records that the search leaves out on purpose.
+"""

@@ -16,4 +16,4 @@ class ShowResults(Callback, tag="found"):
     index: int
     """Where the text starts in the item's HTML, which may hold several messages."""
     count: int
-    """Its length there."""
+    """The length of the text in that HTML."""

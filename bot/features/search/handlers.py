@@ -21,15 +21,20 @@ routes = Routes(Permission.SEE_MEETINGS)
 
 @routes.page(callbacks.ShowSearch, path="/search")
 def show_search(request: Request) -> Screen:
-    text, sections = request.query, list_sections(request)
-    return _open_section(request, text, sections) or replace(
-        _results(request, text, sections), source=callbacks.ShowSearch()
-    )
+    sections = list_sections(request)
+    section_screen = _open_section(request, request.query, sections)
+    if section_screen is not None:
+        return section_screen
+    results = _results(request, request.query, sections)
+    return replace(results, source=callbacks.ShowSearch())
 
 
 def _open_section(request: Request, text: str, sections: list[Section]) -> Screen | None:
+    """Return the screen of the section that a text asks for, if it asks for one."""
     callback = find_asked(request, text, sections)
-    return request.app.routes[type(callback)].handler(request, callback) if callback else None
+    if callback is None:
+        return None
+    return request.app.routes[type(callback)].handler(request, callback)
 
 
 def _results(request: Request, text: str, sections: list[Section]) -> Screen:
@@ -44,15 +49,19 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     """
     if message.content.file or message.forwarded_from is not None:
         return None
-    html, sections = sanitise_html(message.content.html).strip(), list_sections(request)
-    section = _open_section(request, strip_html(html), sections)
-    is_only_asked = section and not rules.may_be_statement(strip_html(html))
-    if is_only_asked or not request.has_permission(Permission.SEE_MEETINGS):
-        return section
+    html = sanitise_html(message.content.html).strip()
+    text = strip_html(html)
+    sections = list_sections(request)
+    section_screen = _open_section(request, text, sections)
+    if section_screen is not None and not rules.may_be_statement(text):
+        return section_screen
+    if not request.has_permission(Permission.SEE_MEETINGS):
+        return section_screen
+
     item = inbox.hold(request, message)
-    if section:
-        return inbox.with_offer(request, section, item)
-    source = callbacks.ShowResults(item.id, len(item.html) - len(html), len(html))
+    if section_screen is not None:
+        return inbox.with_offer(request, section_screen, item)
+    source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
     return replace(_chat_results(request, item, source, sections), permanent=True)
 
 
@@ -62,18 +71,18 @@ def show_results(
 ) -> Screen:
     if inbox_item.email_ids:  # it may be forged, and so not the user's own words
         raise Refusal("button-expired")
-    shown = _chat_results(request, inbox_item, callback, list_sections(request))
-    return replace(shown, edit_in_place=True)
+    results = _chat_results(request, inbox_item, callback, list_sections(request))
+    return replace(results, edit_in_place=True)
 
 
 def _chat_results(
     request: Request, item: InboxItem, source: callbacks.ShowResults, sections: list[Section]
 ) -> Screen:
     text = strip_html(item.html[source.index : source.index + source.count])
-    shown = replace(_results(request, text, sections), source=source)
+    results = replace(_results(request, text, sections), source=source)
     if item.state is ItemState.HELD:
-        return inbox.with_offer(request, shown, item)
-    return shown
+        return inbox.with_offer(request, results, item)
+    return results
 
 
 FEATURE = routes.feature(hooks=Feature(message_handlers=(answer_text,)))

@@ -30,16 +30,18 @@ class Entry(NamedTuple):
     id: int
     title: str
     text: str = ""
-    """Plain text, in lines."""
+    """The rest of its words, as lines of plain text."""
     day: str = ""
     """Its local date as YYYY-MM-DD; "" if it has none."""
     number: int | None = None
-    """The number by which people cite it, as in «протокол № 8»."""
+    """The number by which people cite it, as in "minutes no. 8"."""
 
 
 class Hit(NamedTuple):
+    """An entry that a search has found."""
+
     entry: Entry
     word_count: int
     """How many of the typed words it has."""
     words_in_text: Collection[str]
-    """Those of them that are in its title or text."""
+    """The typed words that are in its title or text, rather than its kind, number or year."""

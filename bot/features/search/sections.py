@@ -18,9 +18,10 @@ from bot.framework.request import Request
 from bot.framework.screen import Text
 from bot.lib.parsing.text_folding import fold_words
 
-_NEXT_MEETING, _AGENDA = "meeting-next", "label-meeting_agenda"
+_NEXT_MEETING_KEY = "meeting-next"
+_AGENDA_KEY = "label-meeting_agenda"
 _PAGES_OUTSIDE_MENU: dict[str, Callback] = {
-    _NEXT_MEETING: assembly.ShowNextMeeting(),
+    _NEXT_MEETING_KEY: assembly.ShowNextMeeting(),
     "minutes-all": assembly.ShowAllMinutes(),
     "decisions": assembly.ShowDecisions(),
     "polls": assembly.ShowPolls(),
@@ -29,12 +30,15 @@ _PAGES_OUTSIDE_MENU: dict[str, Callback] = {
     "connectedness-title": cooperation.ShowConnectedness(),
     "menu-button": ShowMenu(),
 }
+"""The pages that a text can open although the menu lacks them, by the keys of their labels."""
 
 
 @dataclass(frozen=True)
 class Section:
+    """A screen that can be found by its name."""
+
     label: str
-    """In the user's language."""
+    """Its name in the user's language."""
     callback: Callback
     names: str
     """Its label and its synonyms, in all languages."""
@@ -46,41 +50,47 @@ def list_names(request: Request, key: str) -> str:
     """Return a locale message and its synonyms, `search-words-<key>`, in all languages."""
     translator = request.app.renderer.translator
     keys = {key, translator.choose_key(f"search-words-{key}", key)}
-    return " ".join(translator.to_plain_text(Text(k), each) for k in keys for each in Language)
+    names = []
+    for name_key in keys:
+        for language in Language:
+            names.append(translator.to_plain_text(Text(name_key), language))
+    return " ".join(names)
 
 
 def list_sections(request: Request) -> list[Section]:
     """Return the user's menu entries and the lists that are a step further."""
-    routes = request.app.routes
+    callbacks_by_key = dict(_PAGES_OUTSIDE_MENU)
+    for entry in request.app.features.menu:
+        if entry.is_visible_to(request):
+            callbacks_by_key[entry.label] = entry.callback
     translate = request.app.renderer.translator.for_language(request.language)
-    entries = (entry for entry in request.app.features.menu if entry.is_visible_to(request))
-    callbacks = _PAGES_OUTSIDE_MENU | {entry.label: entry.callback for entry in entries}
-    return [
-        Section(translate(key), callback, list_names(request, key))
-        for key, callback in callbacks.items()
-        if request.has_permission(routes[type(callback)].permission)
-    ]
+    sections = []
+    for key, callback in callbacks_by_key.items():
+        route = request.app.routes[type(callback)]
+        if request.has_permission(route.permission):
+            sections.append(Section(translate(key), callback, list_names(request, key)))
+    return sections
 
 
 def _list_coming_meetings(request: Request) -> Iterator[Section]:
     """Yield each meeting and its agenda, the nearest first."""
     if not request.has_permission(Permission.SEE_MEETINGS):
         return
-    names, agenda_names = list_names(request, _NEXT_MEETING), list_names(request, _AGENDA)
+    names = list_names(request, _NEXT_MEETING_KEY)
+    agenda_names = list_names(request, _AGENDA_KEY)
     visible = (meeting for meeting in list_upcoming(request) if may_see(request, meeting))
     for position, meeting in enumerate(visible):
-        card = assembly.ShowMeeting(meeting.id) if position else assembly.ShowNextMeeting()
+        card = assembly.ShowNextMeeting() if position == 0 else assembly.ShowMeeting(meeting.id)
         yield Section("", card, names, meeting.title)
         yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")
 
 
 def find_asked(request: Request, text: str, sections: list[Section]) -> Callback | None:
     """Return the page whose label was typed, or else the first that covers all the keywords."""
-    candidates = [
-        *(section for section in sections if fold_words(section.label) == fold_words(text)),
-        *_list_coming_meetings(request),
-        *sections,
-    ]
+    words = fold_words(text)
+    candidates = [section for section in sections if fold_words(section.label) == words]
+    candidates += _list_coming_meetings(request)
+    candidates += sections
     for section in candidates:
         is_page = request.app.routes[type(section.callback)].is_read_only
         if is_page and rules.asks_for(text, section.names, section.details):

@@ -4,30 +4,37 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from bot.features.people.organisations.rules import CLUSTER_ROLES
+from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.search import rules
 from bot.features.search.models import Entry, Kind
 from bot.features.search.sections import Section, list_names
+from bot.features.search.views import KIND_TEXT_KEYS
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 
 
 def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Results:
-    """Search what the user may open. The id of a section's entry is its index."""
-    entries = [
-        *(Entry(Kind.SECTION, at, each.label, each.names) for at, each in enumerate(sections)),
-        *(_list_records(request) if text else ()),
-    ]
-    kind_names = {kind: list_names(request, f"search-kind-{kind}") for kind in Kind}
+    """Search what the user may open. The id of a section's entry is its index in `sections`."""
+    entries = []
+    for index, section in enumerate(sections):
+        entries.append(Entry(Kind.SECTION, index, section.label, section.names))
+    if text:
+        entries += _list_records(request)
+    kind_names = {kind: list_names(request, KIND_TEXT_KEYS[kind]) for kind in Kind}
     return rules.search(text, entries, kind_names)
 
 
 def _list_records(request: Request) -> Iterator[Entry]:
-    """A guest has only their own meetings, and anybody else outside the cluster has nothing."""
-    repository, zone = request.store.search, request.app.zone
-    is_staff, is_insider = request.actor.is_organiser, request.has_permission(Permission.READ)
-    assembly = request.app.renderer.translator.for_language(request.language)("body-assembly")
-    body_names = {body.id: body.name or assembly for body in request.store.bodies.list_all()}
+    """Yield the records that the user may open.
+
+    A guest gets only what belongs to their own meetings, and any other outsider gets nothing.
+    """
+    repository = request.store.search
+    zone = request.app.zone
+    is_staff = request.actor.is_organiser
+    is_insider = request.has_permission(Permission.READ)
+    assembly_name = request.app.renderer.translator.for_language(request.language)("body-assembly")
+    body_names = {body.id: body.name or assembly_name for body in request.store.bodies.list_all()}
     if request.has_permission(Permission.SEE_MEETINGS):
         guest_id = None if is_insider else request.actor.id
         yield from repository.list_of_meetings(zone, body_names, guest_id, is_staff=is_staff)
@@ -40,26 +47,33 @@ def _list_records(request: Request) -> Iterator[Entry]:
 
 
 def _list_participants(request: Request) -> Iterator[Entry]:
-    """Of an organisation's people, other members know only the main representative."""
+    """Yield the organisations that the user may open, with the text of their cards.
+
+    Staff find an organisation by any of its people, and members only by its main representative.
+    """
     translate = request.app.renderer.translator.for_language(request.language)
-    roles = {role: translate(f"cluster-role-{role}") for role in CLUSTER_ROLES}
-    needs = translate("search-needs")
-    is_staff, people = request.actor.is_organiser, request.store.listings.list_by_organisation()
+    role_names = {role: translate(label.key) for role, label in CLUSTER_ROLE_LABELS.items()}
+    needs_label = translate("search-needs")
+    is_staff = request.actor.is_organiser
+    listings_by_organisation = request.store.listings.list_by_organisation()
     for organisation in request.store.organisations.list_all():
         if not (is_staff or organisation.is_participant):
             continue
         details = organisation.details
-        lines = (
-            details.offers,
-            details.specialisation,
-            *(f"{needs} {need}" for need in (details.needs or "").splitlines()),
-            *(each.name for each in people.get(organisation.id, ()) if is_staff or each.is_main),
-            roles.get(details.cluster_role or ""),
+        lines = [details.offers, details.specialisation]
+        for need in (details.needs or "").splitlines():
+            lines.append(f"{needs_label} {need}")
+        for listing in listings_by_organisation.get(organisation.id, ()):
+            if is_staff or listing.is_main:
+                lines.append(listing.name)
+        if details.cluster_role:
+            lines.append(role_names.get(details.cluster_role))
+        lines += [
             details.full_name,
             details.address,
             details.partner_contact,
             details.inn,
             details.ogrn,
-        )
-        text = "\n".join(filter(None, lines))
+        ]
+        text = "\n".join(line for line in lines if line)
         yield Entry(Kind.PARTICIPANT, organisation.id, organisation.name, text)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Callable, Sequence
+from dataclasses import asdict
 from datetime import date
 from textwrap import shorten
 
@@ -18,14 +18,14 @@ from bot.features.search.models import Entry, Hit, Kind
 from bot.features.search.rules import Results
 from bot.features.search.sections import Section
 from bot.framework.callbacks import Callback
-from bot.framework.screen import Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Heading, Row, Screen, Table, Text, screen
 from bot.lib.parsing.matching import Term, find_passage
 from bot.lib.parsing.text_folding import fold_case
 
 MAX_TITLE_CHARS = 90
 CHAT_PAGE_ROWS = 4
 
-_CARDS: dict[Kind, Callable[[int], Callback]] = {
+CARD_CALLBACKS: dict[Kind, Callable[[int], Callback]] = {
     Kind.PARTICIPANT: ShowOrganisation,
     Kind.DECISION: assembly.ShowDecision,
     Kind.DOCUMENT: ShowDocument,
@@ -37,64 +37,103 @@ _CARDS: dict[Kind, Callable[[int], Callback]] = {
     Kind.POLL: assembly.ShowPoll,
     Kind.ANNOUNCEMENT: ShowAnnouncement,
 }
+"""The button that opens a result of each kind, given its id. A section brings its own."""
+
+KIND_TEXT_KEYS = {
+    Kind.SECTION: "search-kind-section",
+    Kind.PARTICIPANT: "search-kind-participant",
+    Kind.DECISION: "search-kind-decision",
+    Kind.DOCUMENT: "search-kind-document",
+    Kind.PROJECT: "search-kind-project",
+    Kind.ACTION_ITEM: "search-kind-action_item",
+    Kind.MEETING: "search-kind-meeting",
+    Kind.MINUTES: "search-kind-minutes",
+    Kind.BALLOT: "search-kind-ballot",
+    Kind.POLL: "search-kind-poll",
+    Kind.ANNOUNCEMENT: "search-kind-announcement",
+}
 
 
 def results_screen(text: str, results: Results, sections: Sequence[Section]) -> Screen:
     """Group the hits with the most words by kind, and then the others likewise."""
-    heading = Heading(Text.of("search-heading", words=_shorten(text)) if text else Text("search"))
+    if text:
+        heading = Heading(Text.of("search-heading", words=_shorten(text)))
+        if_empty = Text("search-none")
+    else:
+        heading = Heading(Text("search"))
+        if_empty = Text("search-hint")
     if not results.hits:
-        return screen(
-            heading, Text("search-none" if text else "search-hint"), buttons=[menu_button()]
-        )
+        return screen(heading, if_empty, buttons=[menu_button()])
 
     def to_row(hit: Hit) -> Row:
         if hit.entry.kind is Kind.SECTION:
             return Row(hit.entry.title, link=sections[hit.entry.id].callback)
-        return _row(hit.entry, [term for term in results.terms if term.word in hit.words_in_text])
+        terms = [term for term in results.terms if term.word in hit.words_in_text]
+        return _row(hit.entry, terms)
 
-    most = results.hits[0].word_count
-    best = [hit for hit in results.hits if hit.word_count == most]
+    best_word_count = results.hits[0].word_count
+    best = [hit for hit in results.hits if hit.word_count == best_word_count]
     others = [hit for hit in results.hits[len(best) :] if hit.entry.kind is not Kind.SECTION]
-    tables = [
-        Table(group, to_row, caption=_count(key, kind, len(group)))
-        for key, hits in (("search-group", best), ("search-group-partial", others))
-        for kind in Kind
-        if (group := [hit for hit in hits if hit.entry.kind is kind])
-    ]
-    corrections = ", ".join(results.corrections)
-    counts = Counter(hit.entry.kind for hit in best)
-    totals = tuple(_count("search-group", kind, counts[kind]) for kind in Kind if counts[kind])
-    return screen(
-        heading,
-        Text.of("search-corrected", words=corrections) if corrections else None,
-        Text("search-partial") if most < len(results.terms) else None,
-        Text.of("lines", lines=totals) if len(totals) > 1 and best[CHAT_PAGE_ROWS:] else None,
-        *tables,
-        buttons=[menu_button()],
-    )
+    best_groups = _group_by_kind(best)
+
+    blocks: list[Block] = [heading]
+    if results.corrections:
+        blocks.append(Text.of("search-corrected", words=", ".join(results.corrections)))
+    if best_word_count < len(results.terms):
+        blocks.append(Text("search-partial"))
+    captions = {kind: _caption("search-group", kind, hits) for kind, hits in best_groups.items()}
+    if len(best_groups) > 1 and len(best) > CHAT_PAGE_ROWS:
+        # The first page cannot show all the groups, so it names them.
+        blocks.append(Text.of("lines", lines=tuple(captions.values())))
+    for kind, hits in best_groups.items():
+        blocks.append(Table(hits, to_row, caption=captions[kind]))
+    for kind, hits in _group_by_kind(others).items():
+        blocks.append(Table(hits, to_row, caption=_caption("search-group-partial", kind, hits)))
+    return screen(*blocks, buttons=[menu_button()])
 
 
-def _count(key: str, kind: Kind, count: int) -> Text:
-    return Text.of(key, kind=Text(f"search-kind-{kind}"), count=count)
+def _group_by_kind(hits: Sequence[Hit]) -> dict[Kind, list[Hit]]:
+    """Return the groups that are not empty, in the order of `Kind`."""
+    groups = {}
+    for kind in Kind:
+        group = [hit for hit in hits if hit.entry.kind is kind]
+        if group:
+            groups[kind] = group
+    return groups
+
+
+def _caption(key: str, kind: Kind, hits: Sequence[Hit]) -> Text:
+    return Text.of(key, kind=Text(KIND_TEXT_KEYS[kind]), count=len(hits))
 
 
 def _shorten(text: str) -> str:
+    """Cut a title at a space or, if its first word is too long, within that word."""
     shortened = shorten(text[: 2 * MAX_TITLE_CHARS], MAX_TITLE_CHARS, placeholder="…")
-    return text[:MAX_TITLE_CHARS] if shortened == "…" else shortened
+    if shortened == "…":
+        return text[:MAX_TITLE_CHARS]
+    return shortened
 
 
 def _row(entry: Entry, terms: Sequence[Term]) -> Row:
-    """A passage is quoted unless the title shows every word that it has."""
     day = date.fromisoformat(entry.day) if entry.day else None
-    title, link = _shorten(entry.title or entry.text), _CARDS[entry.kind](entry.id)
-    unseen = [term for term in terms if not term.occurs_in(fold_case(title))]
-    passage = find_passage(f"{entry.title}\n{entry.text}", unseen) if unseen else None
-    quote = Text("search-passage", vars(passage)) if passage else None
+    title = _shorten(entry.title or entry.text)
+    link = CARD_CALLBACKS[entry.kind](entry.id)
+    quote = _quote_passage(entry, title, terms)
     if entry.kind is Kind.MINUTES:
         minutes = Text.of("search-minutes", number=str(entry.number), day=day)
         return Row(minutes, [title, quote], link)
     if entry.kind is Kind.DECISION:
-        return Row(
-            title, [Text.of("decision-number", number=str(entry.number), on=day), quote], link
-        )
+        number = Text.of("decision-number", number=str(entry.number), on=day)
+        return Row(title, [number, quote], link)
     return Row(title, [day, quote], link)
+
+
+def _quote_passage(entry: Entry, title: str, terms: Sequence[Term]) -> Text | None:
+    """Quote the place where the words were found, unless the title already shows them all."""
+    unseen_terms = [term for term in terms if not term.occurs_in(fold_case(title))]
+    if not unseen_terms:
+        return None
+    passage = find_passage(f"{entry.title}\n{entry.text}", unseen_terms)
+    if passage is None:
+        return None
+    return Text("search-passage", asdict(passage))
