@@ -1,4 +1,5 @@
 -- Each query gives what one user may open, by the same rule as the policy of its type, and the latest first.
+-- tests/scenarios/features/search/test_agrees_with_policies.py fails if a query and its policy differ.
 -- :guest_id is the person whose meetings alone are searched, or 0 for all meetings.
 
 -- name: list_searched_meetings
