@@ -103,8 +103,6 @@ FORMULA_ERRORS = r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}"
 """A pattern for a failed formula, in its own case: "#REF!", «#Н/Д» (N/A), «Ошибка:502» (error)."""
 TOTAL_LABELS = r"(итого|всего)\b|total[\d ]*$"
 """A pattern for the start of a row of totals."""
-RUSSIAN_TOP_LEVEL_DOMAIN = "рф"
-"""The Cyrillic counterpart of .ru."""
 
 # Lines of a pasted list. These are alternatives for regular expressions, to be put into a group.
 

@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from bot.features.people.models import OrganisationDetails
 from bot.lib.parsing.text_folding import fold_case, fold_words
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.dates import DAY_OFFSETS, MONTHS, WEEKDAYS
 from bot.lib.vocabulary import meetings as vocabulary
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER
+from bot.lib.vocabulary.dates import DAY_OFFSETS, MONTHS, WEEKDAYS
 
 MAX_INPUT_LINES = 20
 _PART_COUNT = 3

@@ -23,6 +23,7 @@ from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
 from bot.lib.parsing.text import has_letters
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.reports.spreadsheet_reader import Row
+from bot.lib.vocabulary.alphabet import CYRILLIC_TOP_LEVEL_DOMAIN
 from bot.lib.vocabulary.people import HEAD_WORDS
 from bot.lib.vocabulary.spreadsheets import (
     HEADING_SYNONYMS,
@@ -31,7 +32,6 @@ from bot.lib.vocabulary.spreadsheets import (
     NAME_PART_HEADINGS,
     ORGANISATION_HEADINGS,
     RUSSIAN_NO,
-    RUSSIAN_TOP_LEVEL_DOMAIN,
     YES_OR_NO,
 )
 
@@ -47,7 +47,7 @@ _EMAIL = repairs.CONTACT_PATTERNS["email"]
 _EMAIL_OR_LONG_NUMBER = re.compile(r"\w@\w|\d{6}")
 _LINK = re.compile(
     r"(?:https?://|www\.|@)\S+"
-    rf"|[\w.+@-]+\.(?:[a-z]{{2,10}}|{RUSSIAN_TOP_LEVEL_DOMAIN})(?:/\S*)?"
+    rf"|[\w.+@-]+\.(?:[a-z]{{2,10}}|{CYRILLIC_TOP_LEVEL_DOMAIN})(?:/\S*)?"
 )
 _YES_OR_NO = re.compile(YES_OR_NO, re.IGNORECASE)
 _DATE = re.compile(r"\d\d?[./]\d\d?[./]\d{2,4}|\d{4}-\d\d-\d\d")
