@@ -1,12 +1,15 @@
 # The targets create .venv and install the Python packages they need. None needs root.
 #
 #   make run           start the bot; ARGS="sandbox --port 8081" is passed to python -m bot
-#   make test          unit and scenario tests; ARGS=tests/unit/features/assembly runs a subset
+#   make quick         the tests of one area, such as AREA=meetings
+#   make test          unit and scenario tests, except those marked `extended`;
+#                      ARGS=tests/unit/features runs a subset, with those too
 #   make test-system   route crawl, browser, subprocess and fuzz tests; CONTRIBUTING.md lists what they need
 #   make test-postgres the storage and scenario tests on a throw-away PostgreSQL server
 #   make check         formatting, lint, types, import contracts, coverage of the rules, dependency audit
-#   make ci            the four above, without repeating what one of them has checked; its parts
-#                      are check, test-engines and test-system
+#   make ci            the four above, without repeats and without the tests marked `nightly`; its
+#                      parts are check, test-engines and test-system
+#   make ci-full       the same with those tests: every route crawl and the long simulation
 #   make wheel         build dist/veche-*.whl
 #   make coverage      coverage of bot/ and storage/ by the unit and scenario tests
 #   make bench         benchmarks
@@ -18,7 +21,8 @@
 
 SHELL := /bin/sh
 .DEFAULT_GOAL := run
-.PHONY: run test test-system test-postgres ci test-engines wheel coverage check audit bench screenshots lock
+.PHONY: run quick test test-system test-postgres ci ci-full test-engines
+.PHONY: wheel coverage check audit bench screenshots lock
 
 # Without cached bytecode, each start and each subprocess of a test compiles the product again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -32,6 +36,8 @@ PYTEST := $(IN_VENV) pytest --numprocesses=auto --dist=loadfile
 FAST_TESTS := tests/unit tests/scenarios
 RULES_TESTS := tests/unit/features tests/unit/lib/test_work_calendar.py
 POSTGRES_TESTS := tests/unit/storage tests/scenarios
+# `make test-system SYSTEM_MARKERS=` leaves nothing out.
+SYSTEM_MARKERS := not nightly
 QUERY_RECORD := build/queries.jsonl
 
 # Recreate .venv if its interpreter is gone, for example after a system upgrade.
@@ -40,18 +46,24 @@ $(shell test -x .venv/bin/python || rm -f .venv/.run .venv/.test .venv/.dev)
 run: .venv/.run
 	@exec $(IN_VENV) bot $(ARGS)
 
+quick: .venv/.test
+	@$(PYTEST) --area='$(AREA)' $(FAST_TESTS) $(ARGS)
+
 test: .venv/.test
-	@$(PYTEST) $(or $(ARGS),$(FAST_TESTS))
+	@$(PYTEST) $(or $(ARGS),-m 'not extended' $(FAST_TESTS))
 
 # A few system tests take minutes each, so a worker that is done takes over tests from another.
 test-system: .venv/.dev
-	@$(PYTEST) --dist=worksteal $(or $(ARGS),tests/system)
+	@$(PYTEST) --dist=worksteal $(or $(ARGS),-m '$(SYSTEM_MARKERS)' tests/system)
 
 test-postgres: .venv/.test
 	@$(PYTEST) --postgres $(or $(ARGS),$(POSTGRES_TESTS))
 
 ci:
 	@$(MAKE) --no-print-directory --jobs=1 check test-engines test-system
+
+ci-full:
+	@$(MAKE) --no-print-directory ci SYSTEM_MARKERS=
 
 # `check` runs RULES_TESTS. tests/support/query_coverage.py selects the scenarios for PostgreSQL.
 test-engines: .venv/.dev

@@ -12,7 +12,14 @@ import pytest
 from tests.support.crawl.run import Channel, assert_crawl_finds_nothing
 
 
-@pytest.mark.parametrize("channel", ["web", "chat"])
-@pytest.mark.parametrize("cluster", ["complete", "imported"])
+@pytest.mark.parametrize(
+    ("cluster", "channel"),
+    [
+        ("complete", "chat"),
+        pytest.param("complete", "web", marks=pytest.mark.nightly),
+        pytest.param("imported", "chat", marks=pytest.mark.nightly),
+        pytest.param("imported", "web", marks=pytest.mark.nightly),
+    ],
+)
 async def test_every_route_as_every_role(tmp_path: Path, channel: Channel, cluster: str) -> None:
     await assert_crawl_finds_nothing(tmp_path, channel, is_imported=cluster == "imported")

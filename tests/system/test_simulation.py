@@ -1,4 +1,7 @@
-"""Twenty thousand steps of the simulation, in parts that can run side by side."""
+"""Twenty thousand steps of the simulation, in parts that can run side by side.
+
+Every change gets the first part, and the nightly run the others.
+"""
 
 from __future__ import annotations
 
@@ -6,7 +9,9 @@ import pytest
 
 from tests.support.simulation.machine import simulate
 
-STEPS, PARTS = 20_000, 4
+STEPS = 20_000
+PARTS = 4
+NIGHTLY_PARTS = [pytest.param(part, marks=pytest.mark.nightly) for part in range(2, PARTS + 1)]
 ACTIONS = (
     *("list_person", "remove_person", "merge_people", "merge_organisations", "save_body"),
     *("call_meeting", "send_absentee_vote", "finish_meeting", "cancel_meeting"),
@@ -25,7 +30,7 @@ MUST_BE_REACHED = (
 )
 
 
-@pytest.mark.parametrize("part", range(1, PARTS + 1))
+@pytest.mark.parametrize("part", [1, *NIGHTLY_PARTS])
 def test_rules_hold_in_a_long_simulation(part: int):
     counters = simulate(STEPS // PARTS, first_seed=part)
     assert [name for name in MUST_BE_REACHED if not counters[name]] == []

@@ -1,0 +1,66 @@
+"""Every field of the form that creates a record can be edited, and History shows it."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.framework.forms.engine import Question
+from bot.framework.records.callbacks import (
+    ShowHistory,
+)
+from bot.framework.records.declaration import RecordType
+from tests.support.records.every_type import (
+    FIXED_FIELDS,
+    Connect,
+    Create,
+    every_field,
+    in_words,
+    list_other_answers,
+    plan_change,
+)
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+
+def list_changed_keys(before: dict[str, str], after: dict[str, str]) -> set[str]:
+    return {key for key in {*before, *after} if before.get(key) != after.get(key)}
+
+
+@every_field
+@pytest.mark.parametrize("is_full", [False, True], ids=["defaults", "full"])
+async def test_field_of_the_create_form_can_be_edited(
+    world: World,
+    create: Create,
+    connect: Connect,
+    record_type: RecordType,
+    question: Question,
+    *,
+    is_full: bool,
+) -> None:
+    """A record with all defaults and one with none are in different states, such as "sent"."""
+    key, empty = question.key, await world.take_snapshot()
+    record_id, before = await create(is_full=is_full)
+    if key not in before:
+        await world.restore_snapshot(empty)
+        _, other = await create(is_full=not is_full)
+        assert (key in other) != (key in FIXED_FIELDS), (
+            "Only a rule in FIXED_FIELDS may fix a field."
+        )
+        return
+    assert key not in FIXED_FIELDS
+    author = await connect(ORGANISER)
+    [new, *_] = await list_other_answers(author, question, before)
+    await author.edit(
+        record_type, record_id, await plan_change(author, record_type, before, key, new)
+    )
+
+    after = await author.read_answers(record_type, record_id)
+    assert after[key] == new.value
+    dependent = {
+        q.key for q in record_type.editing.form.questions if q.when(before) != q.when(after)
+    }
+    assert list_changed_keys(before, after) - dependent == {key}
+    await author.send(record_type.show(record_id))
+    shown = await author.press(ShowHistory)
+    was, now = [await in_words(author, question, each[key]) for each in (before, after)]
+    assert f"Было: {was} Стало: {now}" in shown

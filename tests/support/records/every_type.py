@@ -1,0 +1,142 @@
+"""What the tests of every record type share: their parameters, exceptions and steps.
+
+Those tests check what Edit, Delete and History promise, in the chat and on the website. They take
+their answers from the questions of each type's form, so they cover a new type or field at once.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from functools import partial
+
+import pytest
+
+from bot.app.registry import ALL_FEATURES
+from bot.framework.forms import pickers
+from bot.framework.forms.engine import InputKind, Question
+from bot.framework.records import history
+from bot.framework.records.declaration import RecordType
+from bot.framework.request import Request
+from bot.framework.screen import Text
+from tests.support.records import samples
+from tests.support.records.clients import ChatClient, Client
+from tests.support.records.samples import SAMPLE_WORD, Sample
+from tests.support.snapshots import cached_step
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+SAMPLE_TYPES = {"announcement", "agenda_item", "report"}
+"""The types that `make test` tries: one with a notice, one inside another record, one with files.
+
+CI tries them all, and `make quick` those of its area.
+"""
+
+FIXED_FIELDS = {
+    "document_file": "It becomes version 1, whose own form replaces it.",
+    "action_done_on": "A new item is not done. The road map's scenarios correct it afterwards.",
+}
+"""Question key -> the product's rule by which no state of the record lets it be edited."""
+REPLACING_FIELDS = {"listing_email", "listing_holder"}
+"""Another address ends a listing and opens a new one: see people/test_listings.py."""
+LATER_FIELDS = {"ballot_correction"}
+"""Asked only once somebody has voted: see assembly/absentee/test_absentee.py."""
+
+Connect = Callable[[int], Awaitable[Client]]
+Create = Callable[..., Awaitable[tuple[int, dict[str, str]]]]
+
+
+def _list_marks(type_name: str) -> list[pytest.MarkDecorator]:
+    if type_name in SAMPLE_TYPES:
+        return []
+    return [pytest.mark.extended]
+
+
+every_type = pytest.mark.parametrize(
+    "record_type",
+    [
+        pytest.param(record_type, id=name, marks=_list_marks(name))
+        for name, record_type in ALL_FEATURES.record_types.items()
+    ],
+)
+every_field = pytest.mark.parametrize(
+    ("record_type", "question"),
+    [
+        pytest.param(record_type, question, id=f"{name}-{question.key}", marks=_list_marks(name))
+        for name, record_type in ALL_FEATURES.record_types.items()
+        for question in record_type.editing.form.questions
+        if question.key not in REPLACING_FIELDS | LATER_FIELDS
+    ],
+)
+
+
+async def create_with(
+    world: World,
+    channel: type[Client],
+    record_type: RecordType,
+    question: Question,
+    *,
+    is_full: bool,
+) -> tuple[int, dict[str, str]]:
+    client, form = ChatClient(world, ORGANISER), record_type.editing.form
+    plan = await client.read(partial(samples.plan_answers, form=form, is_full=is_full, given={}))
+    answers = {
+        q.key: plan[q.key].value if q.key in plan else q.default or "" for q in form.questions
+    }
+    given = samples.plan_choices_for(form, question, answers)
+    record_id = await create_once(world, channel, record_type.name, *given.items(), is_full=is_full)
+    return record_id, await client.read_answers(record_type, record_id)
+
+
+@cached_step
+async def create_once(
+    world: World, channel: type[Client], type_name: str, *given: tuple[str, Sample], is_full: bool
+) -> int:
+    author, record_type = (
+        await channel.connect(world, ORGANISER),
+        ALL_FEATURES.record_types[type_name],
+    )
+    return await author.create(record_type, is_full=is_full, given=dict(given))
+
+
+async def list_other_answers(
+    client: Client, question: Question, current: dict[str, str]
+) -> list[Sample]:
+    valid = await client.read(lambda request: samples.list_samples(request, question, current))
+    return [sample for sample in valid if sample.value != current[question.key]]
+
+
+async def plan_change(
+    client: Client, record_type: RecordType, current: dict[str, str], key: str, sample: Sample
+) -> dict[str, Sample]:
+    return await client.read(
+        lambda request: samples.plan_edit(request, record_type.editing.form, current, {key: sample})
+    )
+
+
+async def in_words(client: Client, question: Question, value: str) -> str:
+    """Return an answer as screens show it."""
+
+    def describe(request: Request) -> str:
+        is_file = question.input_kind is InputKind.FILE  # `read_answers` gives names
+        words = value if is_file else pickers.in_words(request, question, value)
+        text = Text.of("as-is", text=history.display(question, words))
+        return request.app.renderer.translator.to_plain_text(text, request.language)
+
+    return " ".join((await client.read(describe)).replace("\N{WORD JOINER}", "").split())
+
+
+def find_text_question(record_type: RecordType, answers: dict[str, str]) -> Question:
+    questions = [
+        q for q in record_type.editing.form.questions if SAMPLE_WORD in answers.get(q.key, "")
+    ]
+    assert questions, f"A {record_type.name} has no free text by which to recognise it."
+    return questions[0]
+
+
+async def correct_text(client: Client, record_type: RecordType, record_id: int) -> str:
+    """Replace a text of a record, and return the old one."""
+    answers = await client.read_answers(record_type, record_id)
+    question = find_text_question(record_type, answers)
+    [new, *_] = await list_other_answers(client, question, answers)
+    await client.edit(record_type, record_id, {question.key: new})
+    return answers[question.key]
