@@ -225,7 +225,7 @@ async def cluster(
 
 async def plan_visit(world: World, day: str = "20.03.2026") -> None:
     await world.says(ORGANISER, "/visit", "Экскурсия", day)
-    await world.presses(ORGANISER, ANNAS_ORGANISATION, ru("form-send-visit"))
+    await world.presses(ORGANISER, ANNAS_ORGANISATION, "Отправить")
     await wait(world)
 
 
@@ -244,8 +244,8 @@ async def test_a_picker_of_one_takes_a_typed_name_once_it_is_clear(cluster: Worl
     assert f"Кто принимает: {BORISS_ORGANISATION}" in await cluster.says(ORGANISER, "стери")
 
     await make_former(cluster, BORISS_ORGANISATION)
-    assert "вариантов больше нет" in await cluster.presses(ORGANISER, ru("form-send-visit"))
-    await cluster.presses(ORGANISER, ANNAS_ORGANISATION, ru("form-send-visit"))
+    assert "вариантов больше нет" in await cluster.presses(ORGANISER, "Отправить")
+    await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Отправить")
     assert VISITS[1].answers["visit_host"] == "1"
 
 
@@ -268,10 +268,10 @@ async def test_only_changed_fields_are_checked_in_the_chat(cluster: World) -> No
     await plan_visit(cluster, "03.03.2026")
     await make_former(cluster, ANNAS_ORGANISATION)
     cluster.clock.tick(days=7)
-    assert "Сохранено" in await change(cluster, ru("label-visit_title"), "Осмотр")
+    assert "Сохранено" in await change(cluster, "Название", "Осмотр")
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
     assert VISITS[1].answers == saved
-    await cluster.presses(ORGANISER, ru("record-edit"), ru("label-visit_day"))
+    await cluster.presses(ORGANISER, ru("record-edit"), "День")
     assert "Когда?" in await cluster.says(ORGANISER, "04.03.2026")
 
 
@@ -292,8 +292,8 @@ async def test_only_changed_fields_are_checked_on_the_page(cluster: World) -> No
 
 async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World) -> None:
     await plan_visit(cluster)
-    await change(cluster, ru("label-visit_title"), "Осмотр")
-    await change(cluster, ru("label-visit_day"), "23.03.2026")
+    await change(cluster, "Название", "Осмотр")
+    await change(cluster, "День", "23.03.2026")
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Визит: Осмотр"
@@ -335,7 +335,7 @@ async def test_reminders_come_three_working_days_before_and_on_the_day(cluster: 
 async def test_a_moved_deadline_adds_no_third_reminder(cluster: World) -> None:
     await plan_visit(cluster, "17.03.2026")
     assert await list_reminder_days(cluster, days=10) == [12]
-    await change(cluster, ru("label-visit_day"), "27.03.2026")
+    await change(cluster, "День", "27.03.2026")
     assert await list_reminder_days(cluster, days=17) == [27]
 
 
@@ -374,7 +374,7 @@ async def test_the_organisation_is_asked_before_the_confirmation(cluster: World)
     await list_person(cluster, ANNA, BORISS_ORGANISATION)
     question = await cluster.presses(ANNA, "Отказаться", BORISS_ORGANISATION)
     assert question == f"{BORISS_ORGANISATION} пропустит «Экскурсия»?"
-    await change(cluster, ru("label-visit_title"), "Осмотр")
+    await change(cluster, "Название", "Осмотр")
     assert (await cluster.presses(ANNA, "Да, так")).endswith("пропустит «Осмотр»?")
     assert await cluster.presses(ANNA, "Да, так") == f"Отказ: {BORISS_ORGANISATION}"
 
