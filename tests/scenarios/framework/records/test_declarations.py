@@ -225,7 +225,7 @@ async def cluster(
 
 async def plan_visit(world: World, day: str = "20.03.2026") -> None:
     await world.says(ORGANISER, "/visit", "Экскурсия", day)
-    await world.presses(ORGANISER, ANNAS_ORGANISATION, "Отправить")
+    await world.presses(ORGANISER, ANNAS_ORGANISATION, "Назначить")
     await wait(world)
 
 
@@ -244,8 +244,8 @@ async def test_a_picker_of_one_takes_a_typed_name_once_it_is_clear(cluster: Worl
     assert f"Кто принимает: {BORISS_ORGANISATION}" in await cluster.says(ORGANISER, "стери")
 
     await make_former(cluster, BORISS_ORGANISATION)
-    assert "вариантов больше нет" in await cluster.presses(ORGANISER, "Отправить")
-    await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Отправить")
+    assert "вариантов больше нет" in await cluster.presses(ORGANISER, "Назначить")
+    await cluster.presses(ORGANISER, ANNAS_ORGANISATION, "Назначить")
     assert VISITS[1].answers["visit_host"] == "1"
 
 
@@ -271,7 +271,7 @@ async def test_only_changed_fields_are_checked_in_the_chat(cluster: World) -> No
     assert "Сохранено" in await change(cluster, "Название", "Осмотр")
     saved = {"visit_title": "Осмотр", "visit_day": "2026-03-03", "visit_host": "1"}
     assert VISITS[1].answers == saved
-    await cluster.presses(ORGANISER, ru("record-edit"), "День")
+    await cluster.presses(ORGANISER, ru("record-edit"), "Дата")
     assert "Когда?" in await cluster.says(ORGANISER, "04.03.2026")
 
 
@@ -293,7 +293,7 @@ async def test_only_changed_fields_are_checked_on_the_page(cluster: World) -> No
 async def test_a_new_date_is_told_unasked_and_a_new_title_is_not(cluster: World) -> None:
     await plan_visit(cluster)
     await change(cluster, "Название", "Осмотр")
-    await change(cluster, "День", "23.03.2026")
+    await change(cluster, "Дата", "23.03.2026")
     await wait(cluster, minutes=10)
     notice, correction = texts(cluster, ANNA)[-2:]
     assert notice == "Визит: Осмотр"
@@ -335,7 +335,7 @@ async def test_reminders_come_three_working_days_before_and_on_the_day(cluster: 
 async def test_a_moved_deadline_adds_no_third_reminder(cluster: World) -> None:
     await plan_visit(cluster, "17.03.2026")
     assert await list_reminder_days(cluster, days=10) == [12]
-    await change(cluster, "День", "27.03.2026")
+    await change(cluster, "Дата", "27.03.2026")
     assert await list_reminder_days(cluster, days=17) == [27]
 
 
