@@ -49,7 +49,7 @@ def test_every_chat_command_is_documented_and_in_the_menu():
 
 def test_files_named_in_the_architecture_doc_exist():
     text = read(DOCS / "architecture.md")
-    mentioned = set(re.findall(r"`((?:bot|storage|tests)/[\w/]+\.py)`", text))
+    mentioned = set(re.findall(r"`((?:bot|storage|tests|locales)/[\w/.]+)`", text))
     assert mentioned
     assert {path for path in mentioned if not (ROOT / path).exists()} == set()
 
