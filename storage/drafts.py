@@ -38,7 +38,12 @@ class DraftRepository(Repository):
         )
 
     def save(self, person_id: int, draft: Draft, now: datetime, *, is_open: bool) -> None:
-        """Save a draft. `is_open` opens it, after `close_open`; otherwise it stays as it was."""
+        """Insert or replace a draft.
+
+        Args:
+            is_open: True opens it; call `close_open` first. False leaves a saved draft open or
+                closed, as it was.
+        """
         self._sql.change(
             "upsert_draft",
             person_id=person_id,
@@ -53,8 +58,9 @@ class DraftRepository(Repository):
 
     def close_open(self, person_id: int, *, unless: Draft | None = None) -> bool:
         """Close the open draft, keeping its answers; return whether there was one to close."""
-        key = _key_params(unless or Draft(""))
-        return self._sql.change("close_open_draft", person_id=person_id, **key) > 0
+        if unless is None:
+            unless = Draft(form="")  # matches no saved draft
+        return self._sql.change("close_open_draft", person_id=person_id, **_key_params(unless)) > 0
 
     def leave(self, person_id: int, draft: Draft) -> None:
         """Close a draft, keeping its answers."""
@@ -82,5 +88,9 @@ def _key_params(draft: Draft) -> dict[str, str | int]:
 
 
 def _draft_from_row(row: Row) -> Draft:
-    json_fields = {name: json.loads(row[name]) for name in ("answers", "initial_answers")}
-    return from_row(Draft, row, **json_fields)
+    return from_row(
+        Draft,
+        row,
+        answers=json.loads(row["answers"]),
+        initial_answers=json.loads(row["initial_answers"]),
+    )

@@ -17,11 +17,16 @@ _VERIFY_BATCH_SIZE = 1000
 
 @dataclass(frozen=True)
 class JournalEntry:
+    """One recorded action."""
+
     number: int
+    """Its position in the journal, from 1."""
     at: datetime
     action: str
     details: Mapping[str, Any]
+    """Ids, names of fields and hashes; nothing that may have to be erased."""
     actor_ref: str
+    """See `JournalRepository.append`."""
 
 
 @dataclass(frozen=True)
@@ -46,7 +51,12 @@ class JournalRepository(Repository):
         `actor_ref` is a person's pseudonymous ref, "system" for a job, or "console".
         """
         last = self._sql.one("find_last_journal_entry")
-        number, previous_hash = (last["id"] + 1, last["hash"]) if last else (1, GENESIS_HASH)
+        if last is None:
+            number = 1
+            previous_hash = GENESIS_HASH
+        else:
+            number = last["id"] + 1
+            previous_hash = last["hash"]
         entry = canonical_json(
             {
                 "number": number,
@@ -63,7 +73,7 @@ class JournalRepository(Repository):
             entry=entry,
             previous_hash=previous_hash,
             hash=entry_hash,
-            ballot_id=details.get("ballot") or None,
+            ballot_id=_find_ballot_id(details),
         )
         return entry_hash
 
@@ -82,28 +92,37 @@ class JournalRepository(Repository):
 
     def verify(self, first: int = 1, last: int | None = None) -> JournalVerification:
         """Check the numbering and hashes of a range of entries, up to the first invalid one."""
-        number = first - 1
-        previous_hash = self._sql.value("find_journal_hash", id=number) or GENESIS_HASH
-        while rows := self._sql.all("list_journal_entries", after=number, limit=_VERIFY_BATCH_SIZE):
+        last_valid = first - 1
+        head_hash = self._sql.value("find_journal_hash", id=last_valid)
+        if head_hash is None:
+            head_hash = GENESIS_HASH
+        while rows := self._sql.all(
+            "list_journal_entries", after=last_valid, limit=_VERIFY_BATCH_SIZE
+        ):
             for row in rows:
-                if (
-                    row["id"] != number + 1
-                    or row["previous_hash"] != previous_hash
-                    or row["hash"] != chain_hash(previous_hash, row["entry"])
-                    or not _has_columns_of_its_entry(row)
-                ):
-                    return JournalVerification(number, previous_hash, number + 1)
-                number, previous_hash = row["id"], row["hash"]
-                if number == last:
-                    return JournalVerification(number, previous_hash, None)
-        return JournalVerification(number, previous_hash, None)
+                if not _continues_chain(row, last_valid, head_hash):
+                    return JournalVerification(last_valid, head_hash, first_broken=last_valid + 1)
+                last_valid = row["id"]
+                head_hash = row["hash"]
+                if last_valid == last:
+                    return JournalVerification(last_valid, head_hash, first_broken=None)
+        return JournalVerification(last_valid, head_hash, first_broken=None)
 
 
-def _has_columns_of_its_entry(row: Any) -> bool:  # noqa: ANN401 - untyped database row
-    """Compare the columns that the hash does not cover. Changing one would hide the entry."""
+def _continues_chain(row: Any, previous_number: int, previous_hash: str) -> bool:  # noqa: ANN401 - untyped database row
+    if row["id"] != previous_number + 1 or row["previous_hash"] != previous_hash:
+        return False
+    if row["hash"] != chain_hash(previous_hash, row["entry"]):
+        return False
+    # The hash does not cover these two columns, and changing one would hide the entry.
     entry = json.loads(row["entry"])
-    expected = {"id": entry["number"], "ballot_id": entry["details"].get("ballot") or None}
-    return all(row[column] == value for column, value in expected.items())
+    is_same_number: bool = row["id"] == entry["number"]
+    return is_same_number and row["ballot_id"] == _find_ballot_id(entry["details"])
+
+
+def _find_ballot_id(details: Mapping[str, str | int | None]) -> str | int | None:
+    """Return the ballot that an entry is about; None if its detail is missing or 0."""
+    return details.get("ballot") or None
 
 
 def _parse_entry(row: Any) -> JournalEntry:  # noqa: ANN401 - untyped database row

@@ -37,7 +37,8 @@ def list_migrations(folder: Path = MIGRATIONS_DIR) -> list[tuple[int, Path]]:
 def checksum(*scripts: Path) -> int:
     """Return a 31-bit checksum of SQL files that ignores comment lines and white space."""
     text = "".join(_strip_comments(path.read_text(encoding="utf-8")) for path in scripts)
-    return zlib.crc32("".join(text.split()).encode()) >> 1
+    without_white_space = "".join(text.split())
+    return zlib.crc32(without_white_space.encode()) >> 1
 
 
 def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
@@ -62,7 +63,8 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
         try:
             pending = _pending_migrations(connection, folder)
             if pending and _schema_version(connection):
-                _back_up(database, backup_name=f"{database.name}.before-{pending[0][0]:04}")
+                next_version, _path = pending[0]
+                _back_up(database, backup_name=f"{database.name}.before-{next_version:04}")
             _apply(connection, pending)
         except BaseException:
             if connection.in_transaction:
@@ -75,9 +77,10 @@ def migrate(database: Path, folder: Path = MIGRATIONS_DIR) -> list[int]:
 def create_schema(connection: sqlite3.Connection, version: int) -> None:
     """Give an empty database the schema of this version; raise NewerSchemaError if unknown."""
     migrations = list_migrations()
-    if version > migrations[-1][0]:
+    latest_version, _path = migrations[-1]
+    if version > latest_version:
         raise NewerSchemaError
-    _apply(connection, [migration for migration in migrations if migration[0] <= version])
+    _apply(connection, [(number, path) for number, path in migrations if number <= version])
 
 
 def check_schema(connection: sqlite3.Connection) -> None:
@@ -93,20 +96,25 @@ def check_schema(connection: sqlite3.Connection) -> None:
 
 
 def _check_upgradable(database: Path, folder: Path) -> None:
+    """Raise SchemaError for a database that cannot be upgraded, and leave its files as they are."""
     # A writable connection would merge an existing write-ahead log into the file when it closes.
     # A read-only one would create a missing log and leave it behind.
-    mode = "ro" if database.with_name(f"{database.name}-wal").exists() else "rw"
+    has_log = database.with_name(f"{database.name}-wal").exists()
+    mode = "ro" if has_log else "rw"
     uri = f"{database.absolute().as_uri()}?mode={mode}"
     with closing(sqlite3.connect(uri, uri=True)) as connection:
         _pending_migrations(connection, folder)
 
 
 def _pending_migrations(connection: sqlite3.Connection, folder: Path) -> list[tuple[int, Path]]:
-    current_version, migrations = _schema_version(connection), list_migrations(folder)
+    current_version = _schema_version(connection)
+    migrations = list_migrations(folder)
+    _first_version, first_path = migrations[0]
+    latest_version, _latest_path = migrations[-1]
     stored_checksum = connection.execute("PRAGMA application_id").fetchone()[0]
-    if current_version and stored_checksum != checksum(migrations[0][1]):
+    if current_version > 0 and stored_checksum != checksum(first_path):
         raise UnsupportedSchemaError
-    if current_version > migrations[-1][0]:
+    if current_version > latest_version:
         raise NewerSchemaError
     return [(version, path) for version, path in migrations if version > current_version]
 
@@ -125,14 +133,20 @@ def _apply(connection: sqlite3.Connection, pending: list[tuple[int, Path]]) -> N
 
 
 def split_statements(script: str) -> list[str]:
-    """Return the statements without comment lines; `executescript` would commit a transaction."""
-    statements, buffer = [], ""
+    """Return the statements of a script, without comment lines.
+
+    They are run one by one, because `executescript` would commit the open transaction.
+    """
+    statements = []
+    buffer = ""
     for line in _strip_comments(script).splitlines(keepends=True):
         buffer += line
         if sqlite3.complete_statement(buffer):
             statements.append(buffer.strip())
             buffer = ""
-    return [*statements, buffer.strip()] if buffer.strip() else statements
+    if buffer.strip():  # the last statement has no semicolon
+        statements.append(buffer.strip())
+    return statements
 
 
 def _strip_comments(script: str) -> str:

@@ -1,9 +1,14 @@
-"""A screen after translation: what channels show and what the outbox stores as JSON."""
+"""A screen after translation: what channels show and what the outbox stores as JSON.
+
+The outbox outlives an upgrade. A new field therefore needs a default and, in a named tuple, the
+last place: see "Data of released versions" in CONTRIBUTING.md.
+"""
 
 from __future__ import annotations
 
 import hashlib
 import json
+from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import Any, Literal, NamedTuple
@@ -12,7 +17,8 @@ from bot.framework.callbacks import mark_permanent
 from bot.framework.screen import ButtonKind
 from bot.lib.chart import Chart, load_chart
 
-dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
+_dump_json = json.JSONEncoder(default=vars, ensure_ascii=False, check_circular=False).encode
+"""Writes a dataclass as an object, and a named tuple as an array."""
 
 
 class RenderedButton(NamedTuple):
@@ -76,7 +82,6 @@ class RenderedScreen:
     """A translated screen, ready for a channel.
 
     `html` and `buttons` are laid out for a chat; web and email lay out `blocks` and `actions`.
-    The field names are stored as JSON keys, and their order affects `content_hash`.
     """
 
     html: str
@@ -117,19 +122,26 @@ class RenderedScreen:
     @property
     def status(self) -> tuple[RenderedBlock, ...]:
         """The blocks above the title, which report what was done."""
-        above = takewhile(lambda block: block.kind != "heading", self.blocks)
-        return tuple(above) if self.title else ()
+        if not self.title:
+            return ()
+        return tuple(takewhile(lambda block: block.kind != "heading", self.blocks))
 
     @property
     def body(self) -> tuple[RenderedBlock, ...]:
         """The blocks below the title; all of them if there is none."""
-        return self.blocks[len(self.status) + 1 :] if self.title else self.blocks
+        if not self.title:
+            return self.blocks
+        title_position = len(self.status)
+        return self.blocks[title_position + 1 :]
 
     @property
     def all_buttons(self) -> tuple[RenderedButton, ...]:
         """The actions and the buttons of the rendered rows."""
-        rows = (row for block in self.blocks for row in block.rows)
-        return (*self.actions, *(button for row in rows for button in row.buttons))
+        buttons = list(self.actions)
+        for block in self.blocks:
+            for row in block.rows:
+                buttons.extend(row.buttons)
+        return tuple(buttons)
 
     @property
     def has_only_buttons(self) -> bool:
@@ -138,51 +150,59 @@ class RenderedScreen:
 
     def as_permanent(self) -> RenderedScreen:
         """Return a copy whose buttons respond with a new message instead of replacing this one."""
-        rows = (
-            tuple(each._replace(data=each.data and mark_permanent(each.data)) for each in row)
-            for row in self.buttons
-        )
+        rows = [tuple(_as_permanent(button) for button in row) for row in self.buttons]
         live = mark_permanent(self.live) if self.live else ""
         return replace(self, buttons=tuple(rows), live=live)
 
     def to_json(self) -> str:
         """Serialise the screen as the body of an outbox message."""
-        return dump_json(self)
+        return _dump_json(self)
 
     def content_hash(self) -> str:
-        """Return the hex SHA-256 of everything except `alert` and `live`, to detect changes."""
-        return hashlib.sha256(dump_json(replace(self, alert="", live="")).encode()).hexdigest()
+        """Return the hex SHA-256 of everything except `alert` and `live`, to detect changes.
+
+        It may differ in another version, which then refreshes each live card once.
+        """
+        content = replace(self, alert="", live="")
+        return hashlib.sha256(content.to_json().encode()).hexdigest()
 
     @classmethod
     def from_json(cls, body: str) -> RenderedScreen:
         """Deserialise the body of an outbox message and mark it as permanent."""
         fields = json.loads(body)
-        fields["buttons"] = tuple(map(_load_buttons, fields["buttons"]))
-        fields["blocks"] = tuple(map(_load_block, fields["blocks"]))
+        fields["buttons"] = tuple(_load_buttons(row) for row in fields["buttons"])
+        fields["blocks"] = tuple(_load_block(block) for block in fields["blocks"])
         fields["actions"] = _load_buttons(fields["actions"])
         return cls(**fields).as_permanent()
 
 
+def _as_permanent(button: RenderedButton) -> RenderedButton:
+    if not button.data:  # it opens a URL
+        return button
+    return button._replace(data=mark_permanent(button.data))
+
+
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:
-    return replace(
-        RenderedBlock(**fields),
-        rows=tuple(map(_load_row, fields["rows"])),
-        chart=load_chart(fields["chart"]) if fields["chart"] else None,
-        columns=tuple(fields["columns"]),
-        style=_load_style(fields["style"]) if fields["style"] else None,
-    )
+    fields["rows"] = tuple(_load_row(row) for row in fields["rows"])
+    fields["columns"] = tuple(fields["columns"])
+    if fields["chart"] is not None:
+        fields["chart"] = load_chart(fields["chart"])
+    if fields["style"] is not None:
+        fields["style"] = _load_style(fields["style"])
+    return RenderedBlock(**fields)
 
 
 def _load_row(fields: dict[str, Any]) -> RenderedRow:
-    styles = tuple(map(_load_style, fields["styles"]))
-    buttons = _load_buttons(fields["buttons"])
-    return RenderedRow(tuple(fields["cells"]), fields["number"], fields["link"], buttons, styles)
+    fields["cells"] = tuple(fields["cells"])
+    fields["buttons"] = _load_buttons(fields["buttons"])
+    fields["styles"] = tuple(_load_style(style) for style in fields["styles"])
+    return RenderedRow(**fields)
 
 
 def _load_style(values: list[Any]) -> Style:
-    kind, done, total, options, field_date = values
-    return Style(kind, done, total, _load_buttons(options), field_date)
+    style = Style(*values)
+    return style._replace(options=_load_buttons(style.options))
 
 
-def _load_buttons(buttons: list[list[Any]]) -> tuple[RenderedButton, ...]:
-    return tuple(RenderedButton(*button) for button in buttons)
+def _load_buttons(buttons: Iterable[Iterable[Any]]) -> tuple[RenderedButton, ...]:
+    return tuple(RenderedButton(*values) for values in buttons)

@@ -42,6 +42,7 @@ _SESSION_SETTINGS = {
     "enable_seqscan": "off",
     "jit": "off",
 }
+_MIN_SERVER_VERSION = 14_00_00
 _MAX_PREPARED_STATEMENTS = 300
 _SUCCESS_STATUSES = (ExecStatus.COMMAND_OK, ExecStatus.TUPLES_OK)
 _UNAVAILABLE_SQLSTATES = ("08", "40", "53", "55P03", "57", "58")
@@ -70,7 +71,9 @@ class Adapter:
     def __init__(self, location: Location, settings: Mapping[str, str] | None = None) -> None:
         """Prepare to `connect`. `settings` are server parameters for the session."""
         self.location = location
-        self._settings = {"search_path": f'"{location.schema}"', **(settings or {})}
+        self._settings = {"search_path": f'"{location.schema}"'}
+        if settings is not None:
+            self._settings.update(settings)
         self._driver: psycopg.Connection[Any] | None = None
         self._statements: dict[object, _Statement] = {}
         self._lock = threading.Lock()  # only `ping` is called from another thread
@@ -89,7 +92,8 @@ class Adapter:
         except (psycopg.ProgrammingError, UnicodeError):  # their messages quote the URL
             raise DatabaseUnavailableError("the address is malformed") from None
         try:
-            self._driver = driver = _open(options)
+            driver = _open(options)
+            self._driver = driver
             if self.location.url not in _urls_with_sessions and not _has_session(driver, options):
                 self.close()
                 raise DatabaseUnavailableError(
@@ -106,14 +110,12 @@ class Adapter:
         driver.adapters.register_dumper(int, Int8Dumper)
         driver.adapters.register_loader("numeric", IntLoader)  # the type of SUM
         self._transformer = Transformer(driver)
-        if driver.info.server_version < 14_00_00 or self._server_encoding() != "UTF8":  # noqa: PLR2004
+        encoding = driver.info.parameter_status("server_encoding")
+        if driver.info.server_version < _MIN_SERVER_VERSION or encoding != "UTF8":
             self.close()
             raise DatabaseUnavailableError("Veche needs PostgreSQL 14 or newer and UTF8 encoding")
         for name, value in (_SESSION_SETTINGS | self._settings).items():
             self.execute("SELECT set_config(:name, :value, false)", {"name": name, "value": value})
-
-    def _server_encoding(self) -> str | None:
-        return self.driver.info.parameter_status("server_encoding")
 
     def close(self) -> None:
         with self._lock:
@@ -150,22 +152,36 @@ class Adapter:
     def execute(self, sql: str, params: Mapping[str, Any] | None = None, /) -> Cursor:
         """Run one statement; see `translate_errors` for its exceptions."""
         text, names = number_parameters(sql)
-        values = [to_parameter((params or {})[name]) for name in names]
+        if params is None:
+            params = {}
+        values = [to_parameter(params[name]) for name in names]
         with self._lock:
             try:
                 statement, result = self._execute_prepared(text, values)
             except psycopg.Error as error:
                 raise self._translate(error) from None
-        status, count = result.command_status or b"", result.command_tuples or 0
+        status = result.command_status
+        if status is None:
+            status = b""
+        row_count = result.command_tuples
+        if row_count is None:
+            row_count = 0
         if sql == "COMMIT" and status != b"COMMIT":
             raise RuntimeError("rolled back: an SQL error was caught outside a savepoint")
         if status.startswith((b"INSERT", b"UPDATE", b"DELETE")):
-            self.total_changes += count
-        return _Result(statement.load_rows(result) if result.ntuples else [], count)
+            self.total_changes += row_count
+        if result.ntuples == 0:
+            return _Result([], row_count)
+        return _Result(statement.load_rows(result), row_count)
 
     def _execute_prepared(self, text: str, values: list[object]) -> tuple[_Statement, PGresult]:
-        """Use libpq: a cursor takes much longer, and forgets its statements after a rollback."""
-        connection, transformer = self.driver.pgconn, self._transformer
+        """Run a statement, preparing it on its first use.
+
+        This calls libpq directly: a cursor takes much longer, and forgets its statements after a
+        rollback.
+        """
+        connection = self.driver.pgconn
+        transformer = self._transformer
         if len(self._statements) > _MAX_PREPARED_STATEMENTS and not self.in_transaction:
             _check(connection.exec_(b"DEALLOCATE ALL"))
             self._statements.clear()
@@ -208,7 +224,9 @@ class Adapter:
     def _translate(self, error: psycopg.Error) -> Exception:
         if isinstance(error, psycopg.errors.ReadOnlySqlTransaction):
             return ReadOnlyError()
-        if not self.is_connected or (error.sqlstate or "").startswith(_UNAVAILABLE_SQLSTATES):
+        sqlstate = error.sqlstate
+        has_server_failed = sqlstate is not None and sqlstate.startswith(_UNAVAILABLE_SQLSTATES)
+        if has_server_failed or not self.is_connected:
             return DatabaseUnavailableError(_describe(error))
         return type(error)(_describe(error))
 
@@ -234,7 +252,8 @@ def _has_session(driver: psycopg.Connection[Any], options: Mapping[str, Any]) ->
     if process_id == driver.info.backend_pid:
         return True
     with _open(options) as other:
-        return ask_process_id(driver) == process_id != ask_process_id(other)
+        is_stable = ask_process_id(driver) == process_id
+        return is_stable and ask_process_id(other) != process_id
 
 
 def _check(result: PGresult) -> PGresult:
@@ -246,7 +265,9 @@ def _check(result: PGresult) -> PGresult:
 def _describe(error: psycopg.Error) -> str:
     """Return one line without details; if several hosts were tried, it has the reason of each."""
     text = error.diag.message_primary or str(error)
-    reasons = re.findall(r"^- host: .*?': (.*)", text, re.MULTILINE) or [text.partition("\n")[0]]
+    reasons = re.findall(r"^- host: .*?': (.*)", text, re.MULTILINE)
+    if not reasons:
+        reasons = [text.partition("\n")[0]]
     return " ".join("; ".join(reasons).split())
 
 
@@ -264,9 +285,14 @@ def number_parameters(sql: str) -> tuple[str, tuple[str, ...]]:
     numbers: dict[str, int] = {}
 
     def replace(match: re.Match[str]) -> str:
-        return f"${numbers.setdefault(match[1], len(numbers) + 1)}" if match[1] else match[0]
+        name = match[1]
+        if name is None:  # a literal or a comment
+            return match[0]
+        number = numbers.setdefault(name, len(numbers) + 1)
+        return f"${number}"
 
-    return _LITERAL_COMMENT_OR_PARAMETER.sub(replace, sql), tuple(numbers)
+    numbered_sql = _LITERAL_COMMENT_OR_PARAMETER.sub(replace, sql)
+    return numbered_sql, tuple(numbers)
 
 
 def to_parameter(value: object) -> object:
@@ -277,7 +303,9 @@ def to_parameter(value: object) -> object:
         return int(value)
     if isinstance(value, datetime):
         return to_micros(value)
-    return value.isoformat() if isinstance(value, date) else value
+    if isinstance(value, date):
+        return value.isoformat()
+    return value
 
 
 @dataclass
@@ -291,7 +319,8 @@ class _Statement:
     def load_rows(self, result: PGresult) -> list[Any]:
         self.transformer.set_pgresult(result, set_loaders=self.row_class is None)
         if self.row_class is None:
-            self.row_class = _row_class(tuple(map(result.fname, range(result.nfields))))
+            names = tuple(result.fname(column) for column in range(result.nfields))
+            self.row_class = _row_class(names)
         rows = self.transformer.load_rows(0, result.ntuples, self.row_class)
         result.clear()
         return rows
@@ -315,7 +344,7 @@ class _Result:
 @lru_cache(maxsize=2000)
 def _row_class(encoded_names: tuple[bytes | None, ...]) -> type[tuple[Any, ...]]:
     """Return a tuple that can also be indexed by column name, like `sqlite3.Row`."""
-    names = [(name or b"").decode() for name in encoded_names]
+    names = ["" if name is None else name.decode() for name in encoded_names]
     positions = {name: names.index(name) for name in names}
 
     class Row(tuple[Any, ...]):
@@ -325,6 +354,8 @@ def _row_class(encoded_names: tuple[bytes | None, ...]) -> type[tuple[Any, ...]]
             return names
 
         def __getitem__(self, key: Any) -> Any:  # noqa: ANN401 - a position, slice or name
-            return tuple.__getitem__(self, positions[key] if isinstance(key, str) else key)
+            if isinstance(key, str):
+                key = positions[key]
+            return tuple.__getitem__(self, key)
 
     return Row

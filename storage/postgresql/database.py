@@ -38,7 +38,7 @@ class PostgresConnection(Connection):
     raw: Adapter
 
     def __init__(self, adapter: Adapter, *, is_owner: bool = False) -> None:
-        """`is_owner` marks the connection that takes the cluster's lock; `close` releases it."""
+        """Wrap an adapter. With `is_owner`, `close` also releases the cluster's lock."""
         self.raw = adapter
         self._is_owner = is_owner
         self._thread = ThreadPoolExecutor(1, thread_name_prefix=adapter.location.schema)
@@ -97,6 +97,7 @@ class PostgresDatabase(Database):
         connection = self._reader.raw
         with suppress(DatabaseUnavailableError), connection.transaction(BEGIN_SNAPSHOT):
             return work()
+        # It has not been opened yet, or the server has ended it for being idle.
         connection.connect()
         with connection.transaction(BEGIN_SNAPSHOT):
             return work()
@@ -113,12 +114,16 @@ class PostgresDatabase(Database):
         return is_rewritten
 
     def _rewrite_secret_votes(self) -> bool:
-        """Return False, without waiting, if a reader such as a backup is using the table."""
+        """Rewrite the table if it has changed, and return whether it is now free of old rows.
+
+        If a reader such as a backup is using the table, the result is False, without waiting.
+        """
         connection = self._writer.raw
         old_file, size = connection.execute(_FIND_VOTES_FILE_AND_SIZE).fetchone()
         if size != self._rewritten_votes_size:
             connection.execute("VACUUM (FULL, SKIP_LOCKED) secret_votes")
-            if connection.execute(_FIND_VOTES_FILE_AND_SIZE).fetchone()[0] == old_file:
+            new_file, _size = connection.execute(_FIND_VOTES_FILE_AND_SIZE).fetchone()
+            if new_file == old_file:
                 return False
             self._rewritten_votes_size = size
         return True

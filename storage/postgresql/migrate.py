@@ -35,7 +35,7 @@ def migrate(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
 
 
 def apply_migrations(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> None:
-    """Like `migrate`, within the caller's transaction."""
+    """Apply the pending migrations as `migrate` does, within the caller's transaction."""
     with connection.translate_errors():
         for version, path in _pending_migrations(connection, folder):
             connection.driver.execute(_read_script(version, path).encode(), prepare=False)
@@ -67,8 +67,10 @@ def schema_version(connection: Adapter, folder: Path = MIGRATIONS_DIR) -> int:
 
 
 def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Path]]:
-    current_version, migrations = schema_version(connection, folder), list_migrations(folder)
-    if current_version > migrations[-1][0]:
+    current_version = schema_version(connection, folder)
+    migrations = list_migrations(folder)
+    latest_version, _path = migrations[-1]
+    if current_version > latest_version:
         raise NewerSchemaError
     return [(version, path) for version, path in migrations if version > current_version]
 
@@ -77,9 +79,11 @@ def _read_script(version: int, path: Path) -> str:
     script = translate(path.read_text(encoding="utf-8"))
     if version > 1:
         return script
-    prelude, triggers = (each.read_text("utf-8") for each in (_PRELUDE_PATH, _TRIGGERS_PATH))
+    prelude = _PRELUDE_PATH.read_text(encoding="utf-8")
+    triggers = _TRIGGERS_PATH.read_text(encoding="utf-8")
     return f"{prelude}\n{script}\n{triggers}"
 
 
 def _first_checksum(folder: Path) -> int:
-    return checksum(list_migrations(folder)[0][1], _PRELUDE_PATH, _TRIGGERS_PATH)
+    _version, first_migration = list_migrations(folder)[0]
+    return checksum(first_migration, _PRELUDE_PATH, _TRIGGERS_PATH)

@@ -42,8 +42,9 @@ def take_ownership(connection: Adapter) -> None:
         ClusterOwnedError: If another connection has the lock.
     """
     oid = ensure_schema(connection, connection.location.schema)
-    key = {"key": _LOCK_CLASS << 32 | oid}
-    if not connection.execute("SELECT pg_try_advisory_lock(:key)", key).fetchone()[0]:
+    key = _LOCK_CLASS << 32 | oid
+    is_locked = connection.execute("SELECT pg_try_advisory_lock(:key)", {"key": key}).fetchone()[0]
+    if not is_locked:
         raise ClusterOwnedError
 
 

@@ -43,9 +43,11 @@ def _translate_table(table: str, sql: str) -> tuple[str, list[str]]:
         sql += _ID_COUNTER.format(table=table)
     sql = re.sub(r"\bINTEGER\b", "BIGINT", sql)
     sql = re.sub(r"(?<!AS) TEXT\b", ' TEXT COLLATE "C"', sql)
-    foreign_keys = [
+    foreign_keys = _COLUMN_FOREIGN_KEY.findall(sql) + _TABLE_FOREIGN_KEY.findall(sql)
+    additions = [
         f"ALTER TABLE {table} ADD FOREIGN KEY ({columns}) {references} DEFERRABLE;"
-        for columns, references in _COLUMN_FOREIGN_KEY.findall(sql)
-        + _TABLE_FOREIGN_KEY.findall(sql)
+        for columns, references in foreign_keys
     ]
-    return re.sub(f" {_REFERENCES}", "", _TABLE_FOREIGN_KEY.sub("", sql)), foreign_keys
+    sql = _TABLE_FOREIGN_KEY.sub("", sql)
+    sql = re.sub(f" {_REFERENCES}", "", sql)
+    return sql, additions

@@ -55,7 +55,10 @@ def dump(source: Adapter, database: Path, files_dir: Path) -> None:
             _ids(target).reserve(_ids(source).list_last())
             files_dir.mkdir(mode=0o700)
             for digest in digests:
-                (files_dir / Path(digest).name).write_bytes(read_content(source, digest) or b"")
+                content = read_content(source, digest)
+                if content is None:
+                    content = b""  # the archive leaves out a file that differs from its hash
+                (files_dir / Path(digest).name).write_bytes(content)
             _verify(source, target, tables)
         for definition in triggers.values():
             target.execute(definition)
@@ -63,10 +66,15 @@ def dump(source: Adapter, database: Path, files_dir: Path) -> None:
 
 
 def _dump_table(source: Adapter, target: sqlite3.Connection, table: str) -> None:
-    """Copy in the order of the primary key: the physical order shows when rows were written."""
+    """Copy a table's rows in the order of its primary key.
+
+    Their physical order would show when each was written.
+    """
     columns = _list_columns(target, table)
     select_key = "SELECT name FROM pragma_table_info(?) WHERE pk > 0 ORDER BY pk"
-    key = [row[0] for row in target.execute(select_key, [table])] or columns
+    key = [row[0] for row in target.execute(select_key, [table])]
+    if not key:
+        key = columns
     select = f'SELECT {_quote(columns)} FROM "{table}" ORDER BY {_quote(key)}'  # noqa: S608 - schema names
     placeholders = ", ".join("?" for _ in columns)
     insert = f'INSERT INTO "{table}" ({_quote(columns)}) VALUES ({placeholders})'  # noqa: S608 - schema names
@@ -109,13 +117,16 @@ def load(
             target.execute(f'ALTER TABLE "{table}" ENABLE TRIGGER USER')
         target.execute(_DELETE_UNREFERENCED_CONTENTS)
         for digest in digests:
-            if (content := find_content(digest)) is not None:
-                write_content(target, digest, content)
-                if read_content(target, digest) != content:
-                    raise IncompleteCopyError(f"the file {digest} differs")
+            content = find_content(digest)
+            if content is None:
+                continue
+            write_content(target, digest, content)
+            if read_content(target, digest) != content:
+                raise IncompleteCopyError(f"the file {digest} differs")
         _verify(source, target, tables)
         # Plans are poor without statistics, and also with those of an empty table that then grows.
-        target.execute(f"ANALYZE {_quote([name for name in tables if count_rows(source, name)])}")
+        filled_tables = [table for table in tables if count_rows(source, table) > 0]
+        target.execute(f"ANALYZE {_quote(filled_tables)}")
 
 
 def _load_table(source: sqlite3.Connection, target: Adapter, table: str) -> None:
@@ -127,7 +138,8 @@ def _load_table(source: sqlite3.Connection, target: Adapter, table: str) -> None
 
 def _verify(source: RawConnection, target: RawConnection, tables: list[str]) -> None:
     for table in tables:
-        expected, actual = count_rows(source, table), count_rows(target, table)
+        expected = count_rows(source, table)
+        actual = count_rows(target, table)
         if actual != expected:
             raise IncompleteCopyError(f"{table} has {actual} rows instead of {expected}")
     if find_journal_head(target) != find_journal_head(source):

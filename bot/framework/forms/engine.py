@@ -78,7 +78,8 @@ class QuestionNeededError(Exception):
 
     def __init__(self, reason: Refusal, updates: Mapping[str, str | None]) -> None:
         super().__init__(reason.key)
-        self.reason, self.updates = reason, updates
+        self.reason = reason
+        self.updates = updates
 
 
 @dataclass(frozen=True)
@@ -103,6 +104,10 @@ class Suggestions:
     """(button label, text to submit) pairs."""
     hint: Text | None = None
     """An explanation shown under the question."""
+
+
+def list_hidden_keys(answers: Answers) -> list[str]:
+    return answers.get(HIDDEN_KEY, "").split()
 
 
 def always_ask(_answers: Answers) -> bool:
@@ -162,7 +167,8 @@ class Question:
     tell: Tell = Tell.ON_REQUEST
 
     def applies(self, answers: Answers) -> bool:
-        return self.when(answers) and self.key not in answers.get(HIDDEN_KEY, "").split()
+        """Return whether it is asked: its condition holds, and it is not hidden."""
+        return self.when(answers) and self.key not in list_hidden_keys(answers)
 
     @property
     def is_picker(self) -> bool:
@@ -223,7 +229,9 @@ class Form:
     @property
     def needs_review(self) -> bool:
         """Whether a review screen precedes submission; otherwise the last answer submits."""
-        return self.is_irreversible or not (self.has_single_step or self.is_sent_at_once)
+        if self.is_irreversible:
+            return True
+        return not self.has_single_step and not self.is_sent_at_once
 
 
 @dataclass(frozen=True)
@@ -262,19 +270,32 @@ def new_draft(
     `answers` count as the user's input. `initial` values come from existing data and do not count
     as changes; they prefill the draft if there are no `answers`.
     """
-    prefilled, first_key = dict(answers or initial or {}), form.questions[0].key
-    draft = Draft(form.name, subject_id, first_key, prefilled, initial_answers=dict(initial or {}))
-    return advance(form, draft) if prefilled else draft
+    if initial is None:
+        initial = {}
+    prefilled = answers or initial
+    draft = Draft(
+        form=form.name,
+        subject=subject_id,
+        step=form.questions[0].key,
+        answers=dict(prefilled),
+        initial_answers=dict(initial),
+    )
+    if not prefilled:
+        return draft
+    return advance(form, draft)
 
 
 def applicable_questions(form: Form, answers: Mapping[str, str]) -> tuple[Question, ...]:
     """Return the questions whose `when` condition holds for these answers, in order."""
-    return tuple(q for q in form.questions if q.applies(answers))
+    return tuple(question for question in form.questions if question.applies(answers))
 
 
 def current_question(form: Form, draft: Draft) -> Question | None:
     """Return the question of the draft's step, or None at the review."""
-    return next((q for q in form.questions if q.key == draft.step), None)
+    for question in form.questions:
+        if question.key == draft.step:
+            return question
+    return None
 
 
 def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft:
@@ -291,12 +312,14 @@ def apply_answer(form: Form, draft: Draft, text: str, *, now: datetime) -> Draft
         raise Refusal("form-review-takes-buttons")
     parsed = parse_answers(question, text, ParseContext(draft.answers, now))
     merged = merge(draft.answers, parsed)
-    return advance(form, replace(draft, answers=_drop_invalid_answers(form, draft, merged, now)))
+    valid_answers = _drop_invalid_answers(form, draft, merged, now)
+    return advance(form, replace(draft, answers=valid_answers))
 
 
 def merge(answers: Answers, updates: Mapping[str, str | None]) -> dict[str, str]:
     """Return the updated answers, without those whose update is None."""
-    return {key: value for key, value in {**answers, **updates}.items() if value is not None}
+    merged = {**answers, **updates}
+    return {key: value for key, value in merged.items() if value is not None}
 
 
 def parse_answers(question: Question, text: str, context: ParseContext) -> Mapping[str, str | None]:
@@ -329,16 +352,17 @@ def step_back(form: Form, draft: Draft) -> Draft:
     """
     if draft.step != REVIEW_STEP and is_complete(form, draft):
         return advance(form, draft)
-    questions = applicable_questions(form, draft.answers)
-    keys = [q.key for q in questions]
-    earlier = questions[: keys.index(draft.step)] if draft.step in keys else questions
-    is_follow_up = any(_depends_on(form, draft, q) for q in earlier[-1:])
-    earlier_steps = (
-        [earlier[-1].key] if is_follow_up else [q.key for q in earlier if not q.is_review_only]
-    )
-    if not earlier_steps:
-        raise Refusal("form-first-question")
-    return replace(draft, step=earlier_steps[-1], version=draft.version + 1)
+    earlier_questions = []
+    for question in applicable_questions(form, draft.answers):
+        if question.key == draft.step:
+            break
+        earlier_questions.append(question)
+    if earlier_questions and _depends_on(form, draft, earlier_questions[-1]):
+        return _move_to(draft, earlier_questions[-1].key)
+    for question in reversed(earlier_questions):
+        if not question.is_review_only:
+            return _move_to(draft, question.key)
+    raise Refusal("form-first-question")
 
 
 def _depends_on(form: Form, draft: Draft, earlier: Question) -> bool:
@@ -351,9 +375,9 @@ def _depends_on(form: Form, draft: Draft, earlier: Question) -> bool:
 
 def jump_to_question(form: Form, draft: Draft, key: str) -> Draft:
     """Return the draft at the given question; raise Refusal if that question does not apply."""
-    if key not in {q.key for q in applicable_questions(form, draft.answers)}:
+    if key not in _applicable_keys(form, draft.answers):
         raise Refusal("form-no-such-question")
-    return replace(draft, step=key, version=draft.version + 1)
+    return _move_to(draft, key)
 
 
 def revalidate(form: Form, draft: Draft, *, now: datetime) -> Draft:
@@ -362,24 +386,24 @@ def revalidate(form: Form, draft: Draft, *, now: datetime) -> Draft:
     Returns the same draft if all answers are still valid.
     """
     answers = _drop_invalid_answers(form, draft, dict(draft.answers), now)
-    return draft if answers == draft.answers else advance(form, replace(draft, answers=answers))
+    if answers == draft.answers:
+        return draft
+    return advance(form, replace(draft, answers=answers))
 
 
 def find_validation_error(form: Form, draft: Draft, *, now: datetime) -> Refusal | None:
     """Return the refusal for the first answer that is no longer valid, or None if all are."""
     context = ParseContext(draft.answers, now)
-    answered = ((q, draft.answers.get(q.key)) for q in applicable_questions(form, draft.answers))
-    refusals = (
-        _validation_error(question, value, context)
-        for question, value in answered
-        if value and needs_check(form, draft, question.key, value)
-    )
-    return next((refusal for refusal in refusals if refusal), None)
+    for question in applicable_questions(form, draft.answers):
+        refusal = _find_refusal(form, draft, question, context)
+        if refusal is not None:
+            return refusal
+    return None
 
 
 def answers_to_submit(form: Form, answers: Mapping[str, str]) -> dict[str, str]:
     """Return the answers without those to inapplicable questions."""
-    keys = [*(question.key for question in applicable_questions(form, answers)), PRESET_KEY]
+    keys = [*_applicable_keys(form, answers), PRESET_KEY]
     return {key: answers[key] for key in keys if key in answers}
 
 
@@ -390,29 +414,45 @@ def is_complete(form: Form, draft: Draft) -> bool:
 
 def advance(form: Form, draft: Draft) -> Draft:
     """Return the next version of the draft, at its first unanswered question or the review."""
-    required = (q.key for q in applicable_questions(form, draft.answers))
-    missing = (key for key in required if key not in draft.answers)
-    return replace(draft, step=next(missing, REVIEW_STEP), version=draft.version + 1)
+    for key in _applicable_keys(form, draft.answers):
+        if key not in draft.answers:
+            return _move_to(draft, key)
+    return _move_to(draft, REVIEW_STEP)
 
 
 def needs_check(form: Form, draft: Draft, key: str, value: str) -> bool:
-    """Return False for what an edited record already has, such as a date that has passed."""
+    """Return whether an answer must be validated.
+
+    What an edited record already has, such as a date that has passed, is accepted as it is.
+    """
     return not form.is_edit or value != draft.initial_answers.get(key)
+
+
+def _applicable_keys(form: Form, answers: Answers) -> list[str]:
+    return [question.key for question in applicable_questions(form, answers)]
+
+
+def _move_to(draft: Draft, step: str) -> Draft:
+    return replace(draft, step=step, version=draft.version + 1)
 
 
 def _drop_invalid_answers(
     form: Form, draft: Draft, answers: dict[str, str], now: datetime
 ) -> dict[str, str]:
-    valid = dict(answers)
+    valid_answers = dict(answers)
     for question in applicable_questions(form, answers):
-        value = valid.get(question.key)
-        is_checked = value and needs_check(form, draft, question.key, value)
-        if value and is_checked and _validation_error(question, value, ParseContext(valid, now)):
-            del valid[question.key]
-    return valid
+        if _find_refusal(form, draft, question, ParseContext(valid_answers, now)) is not None:
+            del valid_answers[question.key]
+    return valid_answers
 
 
-def _validation_error(question: Question, value: str, context: ParseContext) -> Refusal | None:
+def _find_refusal(
+    form: Form, draft: Draft, question: Question, context: ParseContext
+) -> Refusal | None:
+    """Return why the context's answer to a question is invalid; None if it is valid or absent."""
+    value = context.answers.get(question.key)
+    if not value or not needs_check(form, draft, question.key, value):
+        return None
     try:
         question.parse(value, context)
     except Refusal as refusal:

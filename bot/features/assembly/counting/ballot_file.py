@@ -1,4 +1,8 @@
-"""Writes and recounts the published file of a ballot. docs/ballot-file.md defines the format."""
+"""Writes and recounts the published file of a ballot. docs/ballot-file.md defines the format.
+
+The file is not stored: it is written again whenever it is needed, and its hash is in the journal.
+So the text for a ballot that a released version has counted must never change, by a single byte.
+"""
 
 from __future__ import annotations
 
@@ -40,14 +44,21 @@ _MAX_NUMBER = 10**9
 _SHAPE = {
     "ballot": {"number": int, "question": str},
     "rules": {
-        **dict.fromkeys(("kind", "procedure", "quorum", "threshold", "base", "legal_force"), str),
-        **dict.fromkeys(("seats", "max_marks"), int),
+        "kind": str,
+        "procedure": str,
+        "quorum": str,
+        "threshold": str,
+        "base": str,
+        "legal_force": str,
+        "seats": int,
+        "max_marks": int,
     },
     "options": [{"key": str, "title": str}],
     "roll": [{"id": int, "name": str, "present": bool, "voted": bool}],
     "votes": [{"code": str, "choice": [str]}],
     "result": dict,
 }
+"""What a file must have: a type, an object's fields, or a list with the shape of its items."""
 _PAPER_SHAPE = {"issued": int, "invalid": int, "totals": [{"choice": [str], "count": int}]}
 
 
@@ -75,27 +86,8 @@ def write_ballot_file(ballot: Ballot, box: BallotBox) -> str:
 
     Nothing in it changes when the result becomes final. A withheld outcome has no choices.
     """
-    outcome, paper, terms = count_box(ballot, box), ballot.paper_count, ballot.terms
-    votes: list[dict[str, Any]] = [
-        {"code": code, "choice": selected_keys(ballot, choice)}
-        for code, choice in box.secret_choices.items()
-    ]
-    votes += [
-        {
-            "code": vote.tracking_code,
-            "choice": selected_keys(ballot, vote.choice),
-            "organisation": vote.organisation_id,
-        }
-        for vote in box.votes.values()
-        if not ballot.is_secret
-    ]
-    totals = [
-        {"choice": selected_keys(ballot, choice), "count": papers}
-        for choice, papers in sorted(paper.totals.items() if paper else ())
-    ]
-    if outcome.is_withheld:
-        votes, totals = [], []
-    roll = sorted(box.roll, key=lambda entry: entry.organisation_id)
+    outcome = count_box(ballot, box)
+    terms = ballot.terms
     content = {
         "format": FORMAT,
         "version": VERSION,
@@ -116,32 +108,71 @@ def write_ballot_file(ballot: Ballot, box: BallotBox) -> str:
             "max_marks": ballot.max_marks,
         },
         "options": [{"key": option.key, "title": option.title} for option in ballot.options],
-        "roll": [
-            {
-                "id": entry.organisation_id,
-                "name": entry.name,
-                "present": entry.is_present,
-                "voted": vote is not None,
-                "source": vote and vote.source,
-            }
-            for entry in roll
-            if not entry.is_left_out
-            for vote in [box.votes.get(entry.organisation_id)]
-        ],
-        "left_out": [
-            {"id": entry.organisation_id, "name": entry.name, "reason": ballot.left_out_reason}
-            for entry in roll
-            if entry.is_left_out
-        ],
-        "votes": sorted(votes, key=lambda vote: vote["code"]),
-        "paper": paper and {"issued": paper.issued, "invalid": paper.invalid, "totals": totals},
+        "roll": _describe_roll(box),
+        "left_out": _describe_left_out(ballot, box),
+        "votes": _describe_votes(ballot, box, outcome),
+        "paper": _describe_paper(ballot, outcome),
         "result": describe_result(outcome),
     }
     return json.dumps(content, ensure_ascii=False, indent=1) + "\n"
 
 
 def _format_time(at: datetime | None) -> str | None:
-    return at.astimezone(UTC).isoformat() if at else None
+    if at is None:
+        return None
+    return at.astimezone(UTC).isoformat()
+
+
+def _describe_roll(box: BallotBox) -> list[dict[str, Any]]:
+    roll = []
+    for entry in sorted(box.voters, key=lambda entry: entry.organisation_id):
+        vote = box.votes.get(entry.organisation_id)
+        source = None if vote is None else vote.source
+        roll.append(
+            {
+                "id": entry.organisation_id,
+                "name": entry.name,
+                "present": entry.is_present,
+                "voted": vote is not None,
+                "source": source,
+            }
+        )
+    return roll
+
+
+def _describe_left_out(ballot: Ballot, box: BallotBox) -> list[dict[str, Any]]:
+    return [
+        {"id": entry.organisation_id, "name": entry.name, "reason": ballot.left_out_reason}
+        for entry in sorted(box.roll, key=lambda entry: entry.organisation_id)
+        if entry.is_left_out
+    ]
+
+
+def _describe_votes(ballot: Ballot, box: BallotBox, outcome: Outcome) -> list[dict[str, Any]]:
+    """Return the electronic votes, sorted by tracking code. Only an open one names its voter."""
+    if outcome.is_withheld:
+        return []
+    votes: list[dict[str, Any]] = []
+    for code, choice in box.secret_choices.items():
+        votes.append({"code": code, "choice": selected_keys(ballot, choice)})
+    if not ballot.is_secret:
+        for vote in box.votes.values():
+            keys = selected_keys(ballot, vote.choice)
+            votes.append(
+                {"code": vote.tracking_code, "choice": keys, "organisation": vote.organisation_id}
+            )
+    return sorted(votes, key=lambda vote: vote["code"])
+
+
+def _describe_paper(ballot: Ballot, outcome: Outcome) -> dict[str, Any] | None:
+    paper = ballot.paper_count
+    if paper is None:
+        return None
+    totals = []
+    if not outcome.is_withheld:
+        for choice, papers in sorted(paper.totals.items()):
+            totals.append({"choice": selected_keys(ballot, choice), "count": papers})
+    return {"issued": paper.issued, "invalid": paper.invalid, "totals": totals}
 
 
 def describe_result(outcome: Outcome) -> dict[str, Any]:
@@ -171,9 +202,14 @@ def recount_ballot_file(data: bytes) -> dict[str, Any]:
         BallotFileError: If the file is damaged, or its result does not follow from its votes.
     """
     content = _parse(data)
-    ballot, roll = _read_ballot(content), content["roll"]
-    _require(len({entry["id"] for entry in roll}) == len(roll) > 0, "the roll is empty or repeats")
-    choices, took_part = (_read_totals if ballot.is_on_paper else _read_votes)(ballot, content)
+    ballot = _read_ballot(content)
+    roll = content["roll"]
+    roll_ids = {entry["id"] for entry in roll}
+    _require(roll and len(roll_ids) == len(roll), "the roll is empty or repeats")
+    if ballot.is_on_paper:
+        choices, took_part = _read_totals(ballot, content)
+    else:
+        choices, took_part = _read_votes(ballot, content)
     outcome = count_choices(ballot, choices, eligible=len(roll), took_part=took_part)
     for name, value in describe_result(outcome).items():
         is_same = digest(content["result"].get(name)) == digest(value)
@@ -200,7 +236,10 @@ def _parse(data: bytes) -> dict[str, Any]:
 
 
 def _unique_fields(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
-    """Programs disagree on which of two equal names wins, so they would count different votes."""
+    """Return the fields of a JSON object, refusing a name that is repeated.
+
+    Programs disagree on which of two equal names wins, so they would count different votes.
+    """
     _require(len(dict(pairs)) == len(pairs), "a field is repeated")
     return dict(pairs)
 
@@ -237,9 +276,10 @@ def _read_ballot(content: Mapping[str, Any]) -> Ballot:
         )
     except ValueError:
         raise BallotFileError("rules has an unknown value") from None
-    count = len(ballot.options)
-    is_motion = ballot.kind is BallotKind.MOTION
-    _require(not count if is_motion else 0 < count <= MAX_OPTIONS, "wrong option count")
+    if ballot.kind is BallotKind.MOTION:
+        _require(not ballot.options, "wrong option count")
+    else:
+        _require(0 < len(ballot.options) <= MAX_OPTIONS, "wrong option count")
     _require(len(set(ballot.keys)) == len(ballot.keys), "an option key is repeated")
     return ballot
 
@@ -255,34 +295,45 @@ def _read_choice(ballot: Ballot, keys: list[str], path: str) -> str:
 
 
 def _read_votes(ballot: Ballot, content: Mapping[str, Any]) -> tuple[Counter[str], int]:
-    votes, roll = content["votes"], content["roll"]
+    """Return how often each choice was cast, and how many organisations took part."""
+    votes = content["votes"]
+    roll = content["roll"]
     voter_ids = sorted(entry["id"] for entry in roll if entry["voted"])
     _require(content.get("paper") is None, "an electronic ballot has paper totals")
     took_part = sum(entry["voted"] or entry["present"] for entry in roll)
-    if ballot.is_secret and not votes and not content["result"].get("tallies"):
-        return Counter({ABSTAIN: len(voter_ids)}), took_part  # withheld: only their number counts
+    is_withheld = ballot.is_secret and not votes and not content["result"].get("tallies")
+    if is_withheld:
+        return Counter({ABSTAIN: len(voter_ids)}), took_part  # only their number counts
     _require(len({vote["code"] for vote in votes}) == len(votes), "a tracking code is repeated")
     _require(len(votes) == len(voter_ids), "the numbers of votes and of voters differ")
     if not ballot.is_secret:
         _check_shape(votes, [{"organisation": int}], "votes")
         is_one_each = sorted(vote["organisation"] for vote in votes) == voter_ids
         _require(is_one_each, "the votes do not match the voters on the roll")
-    choices = Counter(
-        _read_choice(ballot, vote["choice"], f"votes[{index}]") for index, vote in enumerate(votes)
-    )
+    choices = Counter[str]()
+    for index, vote in enumerate(votes):
+        choice = _read_choice(ballot, vote["choice"], f"votes[{index}]")
+        choices[choice] += 1
     return choices, took_part
 
 
 def _read_totals(ballot: Ballot, content: Mapping[str, Any]) -> tuple[Counter[str], int]:
+    """Return the number of papers for each choice, and how many papers were issued."""
     _check_shape(content.get("paper"), _PAPER_SHAPE, "paper")
     _require(not content["votes"], "a ballot with paper totals has electronic votes")
-    paper, choices = content["paper"], Counter[str]()
+    paper = content["paper"]
+    choices = Counter[str]()
     for index, total in enumerate(paper["totals"]):
-        choices[_read_choice(ballot, total["choice"], f"paper.totals[{index}]")] += total["count"]
-    valid = paper["issued"] - paper["invalid"]
-    is_marked = ballot.has_selection and ballot.kind is not BallotKind.RANKING
-    most = valid * (ballot.max_marks if is_marked else 1)
+        choice = _read_choice(ballot, total["choice"], f"paper.totals[{index}]")
+        choices[choice] += total["count"]
     _require(paper["issued"] <= len(content["roll"]), "there are more papers than voters")
-    is_possible = max(choices.values(), default=0) <= valid and choices.total() <= most
+    valid_papers = paper["issued"] - paper["invalid"]
+    marks_per_paper = 1
+    if ballot.has_selection and ballot.kind is not BallotKind.RANKING:
+        marks_per_paper = ballot.max_marks
+    largest_total = max(choices.values(), default=0)
+    is_possible = (
+        largest_total <= valid_papers and choices.total() <= valid_papers * marks_per_paper
+    )
     _require(is_possible, "the totals exceed the valid papers")
     return choices, paper["issued"]

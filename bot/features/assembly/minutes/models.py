@@ -1,7 +1,8 @@
 """The editions of minutes, and the content that an issue freezes.
 
 `Content` is stored as JSON and has no words of the interface, so it prints in any language. A
-field that is added to it, or to a record inside it, needs a default.
+field that is added to it, or to a record inside it, needs a default, and no field can be renamed:
+see "Data of released versions" in CONTRIBUTING.md.
 """
 
 from __future__ import annotations
@@ -140,9 +141,12 @@ class Content:
     @property
     def plain_text(self) -> str:
         """The title, the agenda and the notes, in lines."""
-        items = (section.item for section in self.sections)
-        texts = (text for i in items for text in (i.title, i.speaker, i.heard, i.spoke, i.decided))
-        return "\n".join([self.title, *filter(None, texts)])
+        lines = [self.title]
+        for section in self.sections:
+            item = section.item
+            texts = (item.title, item.speaker, item.heard, item.spoke, item.decided)
+            lines.extend(text for text in texts if text)
+        return "\n".join(lines)
 
     @property
     def voters(self) -> list[Attendance]:
@@ -156,24 +160,32 @@ class Content:
     @property
     def is_turnout_withheld(self) -> bool:
         """Whether its only turnout is that of secret ballots which publish no numbers."""
-        are_withheld = [result.outcome.is_withheld for result in self.results]
-        return self.is_remote and bool(are_withheld) and all(are_withheld)
+        if not self.is_remote or not self.results:
+            return False
+        return all(result.outcome.is_withheld for result in self.results)
 
     def has_same_results(self, results: list[Result]) -> bool:
-        """Compare everything about the ballots but their editorial corrections."""
+        """Return whether the results are equal, apart from editorial corrections."""
         return _without_corrections(self.results) == _without_corrections(results)
 
     def differs_in_substance(self, other: Content) -> bool:
         """Return whether the results differ, or the organisations that took part."""
-        own, others = (
-            {each.organisation_id for each in content.attendance if each.took_part}
-            for content in (self, other)
-        )
-        return own != others or not self.has_same_results(other.results)
+        if _participant_ids(self) != _participant_ids(other):
+            return True
+        return not self.has_same_results(other.results)
+
+
+def _participant_ids(content: Content) -> set[int]:
+    return {each.organisation_id for each in content.attendance if each.took_part}
 
 
 def _without_corrections(results: list[Result]) -> dict[int, Result]:
-    return {r.ballot.id: replace(r, ballot=replace(r.ballot, correction=None)) for r in results}
+    """Return the results by ballot id."""
+    by_ballot_id = {}
+    for result in results:
+        ballot = replace(result.ballot, correction=None)
+        by_ballot_id[ballot.id] = replace(result, ballot=ballot)
+    return by_ballot_id
 
 
 @dataclass(frozen=True, kw_only=True)
