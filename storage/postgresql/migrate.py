@@ -1,7 +1,8 @@
 """Creates and upgrades a cluster's schema in PostgreSQL.
 
-Each migration is translated from SQLite's file. The first one is preceded by `prelude.sql` and
-followed by `triggers.sql`.
+Each migration is translated from SQLite's file, except for its triggers, which are written twice.
+The first one is preceded by `prelude.sql` and followed by `triggers.sql`. A later one is followed
+by the file of the same name in `storage/migrations/postgresql/`, if there is one.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from storage.migrate import (
     list_migrations,
 )
 from storage.postgresql.adapter import Adapter
-from storage.postgresql.schema import translate
+from storage.postgresql.schema import changes_triggers, translate
 
 _PRELUDE_PATH = Path(__file__).with_name("prelude.sql")
 _TRIGGERS_PATH = Path(__file__).with_name("triggers.sql")
@@ -76,12 +77,22 @@ def _pending_migrations(connection: Adapter, folder: Path) -> list[tuple[int, Pa
 
 
 def _read_script(version: int, path: Path) -> str:
-    script = translate(path.read_text(encoding="utf-8"))
-    if version > 1:
-        return script
-    prelude = _PRELUDE_PATH.read_text(encoding="utf-8")
-    triggers = _TRIGGERS_PATH.read_text(encoding="utf-8")
-    return f"{prelude}\n{script}\n{triggers}"
+    """Return a migration in PostgreSQL's dialect.
+
+    Raises:
+        FileNotFoundError: If it changes a trigger in SQLite only.
+    """
+    sqlite_script = path.read_text(encoding="utf-8")
+    parts = [translate(sqlite_script)]
+    own_path = path.parent / "postgresql" / path.name
+    if version == 1:
+        parts.insert(0, _PRELUDE_PATH.read_text(encoding="utf-8"))
+        parts.append(_TRIGGERS_PATH.read_text(encoding="utf-8"))
+    elif own_path.exists():
+        parts.append(own_path.read_text(encoding="utf-8"))
+    elif changes_triggers(sqlite_script):
+        raise FileNotFoundError(f"{path.name} changes a trigger, so it needs {own_path}")
+    return "\n".join(parts)
 
 
 def _first_checksum(folder: Path) -> int:

@@ -9,6 +9,7 @@ from storage.migrate import split_statements
 _REFERENCES = r"REFERENCES \w+ \([\w, ]+\)(?: ON DELETE (?:CASCADE|SET NULL))?"
 _TABLE_FOREIGN_KEY = re.compile(rf",\s+FOREIGN KEY \(([\w, ]+)\) ({_REFERENCES})")
 _COLUMN_FOREIGN_KEY = re.compile(rf"(\w+) (?:BIGINT|TEXT)\b[^,]*? ({_REFERENCES})")
+_TRIGGER_STATEMENTS = ("CREATE TRIGGER", "DROP TRIGGER")
 _ID_COUNTER = """
 INSERT INTO last_deleted_ids VALUES ('{table}', 0);
 CREATE TRIGGER record_deleted_ids AFTER DELETE ON {table} REFERENCING OLD TABLE AS deleted
@@ -31,9 +32,14 @@ def translate(script: str) -> str:
             postponed += foreign_keys
         elif statement.startswith("CREATE VIEW"):
             postponed.append(statement)
-        elif not statement.startswith(("CREATE TRIGGER", "DROP TRIGGER")):
+        elif not statement.startswith(_TRIGGER_STATEMENTS):
             statements.append(statement)
     return "\n".join([*statements, *postponed])
+
+
+def changes_triggers(script: str) -> bool:
+    """Return whether an SQLite script creates or drops a trigger, which `translate` leaves out."""
+    return any(statement.startswith(_TRIGGER_STATEMENTS) for statement in split_statements(script))
 
 
 def _translate_table(table: str, sql: str) -> tuple[str, list[str]]:

@@ -17,9 +17,11 @@ def list_current() -> set[str]:
     """Return a line for each SQL script, job, kind of message, record type, form and button."""
     scripts = [path for _, path in list_migrations()]
     scripts += MIGRATIONS_DIR.with_name("postgresql").glob("*.sql")
+    own_scripts = (MIGRATIONS_DIR / "postgresql").glob("*.sql")
     buttons = [route.trigger for route in ALL_FEATURES.routes if not isinstance(route.trigger, str)]
     return {
         *(f"script {path.name} {checksum(path)}" for path in scripts),
+        *(f"script postgresql/{path.name} {checksum(path)}" for path in own_scripts),
         *(f"job {name}" for name in ALL_FEATURES.jobs),
         *(f"message {name}" for name in MessageKind.DECLARED),
         *(f"record {name}" for name in ALL_FEATURES.record_types),
