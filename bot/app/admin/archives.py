@@ -13,7 +13,7 @@ import shutil
 import sqlite3
 import zlib
 from contextlib import suppress
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from datetime import UTC, date, datetime
 from hashlib import file_digest, sha256
 from pathlib import Path
@@ -50,7 +50,7 @@ class DamagedDatabaseError(FatalError):
 
 @dataclass(frozen=True)
 class Totals:
-    """What a backup holds. Field names appear in the manifest and in `--json` output."""
+    """What a backup holds. Field names appear in `--json` output."""
 
     rows: int
     """The number of rows in all tables together."""
@@ -177,13 +177,18 @@ def _pack_and_verify(
         manifest = {
             "made_at": now.isoformat(),
             "sha256": {DATABASE_NAME: _sha256(snapshot)},
-            "totals": asdict(totals),
+            "totals": _describe_totals(totals),
         }
         archive.writestr(MANIFEST_NAME, json.dumps(manifest, indent=1))
     with temp_archive.open("rb") as stream:
         os.fsync(stream.fileno())
     _extract(temp_archive, snapshot)
     return totals, files
+
+
+def _describe_totals(totals: Totals) -> dict[str, int | str]:
+    """Return the manifest's "totals". Any other field would fail the check of an older backup."""
+    return {"rows": totals.rows, "files": totals.files, "journal_head": totals.journal_head}
 
 
 def _pack_if_intact(archive: ZipFile, file: Path) -> bool:
@@ -215,7 +220,7 @@ def _extract(file: Path, snapshot: Path) -> datetime:
     if _sha256(snapshot) != manifest["sha256"][DATABASE_NAME]:
         raise ValueError("the database checksum does not match")
     totals = _count_totals(snapshot, _list_files(snapshot.parent / FILES_DIR))
-    if manifest["totals"] != asdict(totals):
+    if manifest["totals"] != _describe_totals(totals):
         raise ValueError(
             f"its {totals.rows} rows and {totals.files} files differ from the manifest"
         )

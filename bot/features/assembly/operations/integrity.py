@@ -1,11 +1,16 @@
-"""Commits to ballots in the journal, and compares the tables with those commitments."""
+"""Commits to ballots in the journal, and compares the tables with those commitments.
+
+A commitment is the SHA-256 of one part of a ballot, written into a journal entry. The journal
+cannot be rewritten, so every later version must compute the same hash from the same rows. What is
+hashed is therefore written out field by field, and never derived from a class.
+"""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable
-from dataclasses import asdict
-from typing import TYPE_CHECKING
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Literal, NamedTuple, get_args
 
 from bot.features.assembly.counting.ballot_file import digest, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import winning_options
@@ -16,10 +21,65 @@ if TYPE_CHECKING:
     from bot.framework.request import Context
     from storage.store import Store
 
+Part = Literal["definition", "result", "final"]
+"""What `commit` can commit to: the words, rules and roll; the count; and finality."""
+
 _GARBAGE_ERRORS = (ValueError, TypeError, LookupError, AttributeError, OverflowError)
 """What reading or counting a tampered row can raise."""
 _SUFFIX = "_sha256"
 """A journal detail "<part>_sha256" commits to that part of a ballot, until a later one does."""
+_FORMAT_DETAIL = "format"
+"""The journal detail with the key in `FORMATS`. Version 1.0.0 wrote format 1, without saying so."""
+
+
+@dataclass(frozen=True)
+class CommitmentFormat:
+    """The JSON data that is hashed for a ballot's definition and for a vote."""
+
+    describe_definition: Callable[[Ballot, BallotBox], object]
+    describe_vote: Callable[[Vote], object]
+
+
+def _describe_definition_1(ballot: Ballot, box: BallotBox) -> object:
+    options = [{"key": option.key, "title": option.title} for option in ballot.options]
+    terms = {
+        "quorum": ballot.terms.quorum,
+        "threshold": ballot.terms.threshold,
+        "base": ballot.terms.base,
+        "legal_force": ballot.terms.legal_force,
+    }
+    words = [ballot.question, options, ballot.wording_version]
+    rules = [ballot.kind, ballot.procedure, ballot.seats, ballot.max_marks, terms]
+    effect = [ballot.is_procedural, ballot.subject_kind, ballot.subject_id]
+    origin = [ballot.meeting_id, ballot.previous_id, ballot.opened_at]
+    roll = sorted(
+        (entry.organisation_id, entry.is_left_out, entry.representative_ids) for entry in box.roll
+    )
+    return [words, rules, effect, origin, roll, ballot.left_out_reason]
+
+
+def _describe_vote_1(vote: Vote) -> object:
+    return {
+        "organisation_id": vote.organisation_id,
+        "choice": vote.choice,
+        "source": vote.source,
+        "person_id": vote.person_id,
+        "at": vote.at,
+        "tracking_code": vote.tracking_code,
+        "salt": vote.salt,
+    }
+
+
+FORMATS = {1: CommitmentFormat(_describe_definition_1, _describe_vote_1)}
+"""By number. A released format never changes: to commit to another field, add the next one.
+
+New commitments use the highest number, and each old one is checked in the format that it names.
+"""
+
+
+class _Commitment(NamedTuple):
+    sha256: str
+    format_number: int
 
 
 def ballot_file(store: Store, ballot: Ballot) -> str:
@@ -27,35 +87,37 @@ def ballot_file(store: Store, ballot: Ballot) -> str:
     return write_ballot_file(ballot, store.votes.load_box(ballot))
 
 
-def _definition(ballot: Ballot, box: BallotBox) -> object:
-    roll = sorted((e.organisation_id, e.is_left_out, e.representative_ids) for e in box.roll)
-    rules = [ballot.kind, ballot.procedure, ballot.seats, ballot.max_marks, asdict(ballot.terms)]
-    options = [asdict(option) for option in ballot.options]
-    effect = [ballot.is_procedural, ballot.subject_kind, ballot.subject_id]
-    origin = [ballot.meeting_id, ballot.previous_id, ballot.opened_at]
-    words = [ballot.question, options, ballot.wording_version]
-    return [words, rules, effect, origin, roll, ballot.left_out_reason]
+def _hash_part(part: Part, ballot: Ballot, box: BallotBox, format_number: int) -> str:
+    """Return the hash of a part; that of None for a stage which the ballot has not reached."""
+    if part == "definition":
+        return digest(FORMATS[format_number].describe_definition(ballot, box))
+    if part == "result" and (ballot.verdict or ballot.closed_at):
+        return digest([ballot.verdict, file_sha256(write_ballot_file(ballot, box))])
+    if part == "final" and (ballot.final_at or ballot.file_sha256):
+        return digest([ballot.final_at, ballot.file_sha256])
+    return digest(None)
 
 
-def _result(ballot: Ballot, box: BallotBox) -> object:
-    if not (ballot.verdict or ballot.closed_at):
-        return None
-    return [ballot.verdict, file_sha256(write_ballot_file(ballot, box))]
+def _hash_vote(vote: Vote, format_number: int) -> str:
+    return digest(FORMATS[format_number].describe_vote(vote))
 
 
-_PARTS: dict[str, Callable[[Ballot, BallotBox], object]] = {
-    "definition": _definition,
-    "result": _result,
-    "final": lambda ballot, _box: (
-        (ballot.final_at or ballot.file_sha256) and [ballot.final_at, ballot.file_sha256]
-    ),
-}
+def _hash_decision(store: Store, ballot_id: int) -> str:
+    """Return the hash of a ballot's entry in the register; that of None if it has none."""
+    entry = store.decisions.find_for_ballot(ballot_id)
+    if entry is None:
+        return digest(None)
+    return digest([entry.year, entry.number, entry.decided_on.isoformat(), entry.winners])
 
 
-def commit(context: Context, action: str, ballot: Ballot, part: str) -> None:
-    """Journal an action with the present state of one part: "definition", "result" or "final"."""
+def commit(context: Context, action: str, ballot: Ballot, part: Part) -> None:
+    """Journal an action with the present state of one part of a ballot."""
+    format_number = max(FORMATS)
     box = context.store.votes.load_box(ballot)
-    details = {part + _SUFFIX: digest(_PARTS[part](ballot, box))}
+    details: dict[str, str | int] = {
+        part + _SUFFIX: _hash_part(part, ballot, box, format_number),
+        _FORMAT_DETAIL: format_number,
+    }
     context.audit(action, ballot=ballot.id, **details)
 
 
@@ -63,20 +125,18 @@ def commit_votes(
     context: Context, ballot: Ballot, saved: Iterable[Vote], removed_ids: Iterable[int] = ()
 ) -> None:
     """Journal votes in one entry. An open one is salted, and a secret one has no choice."""
-    commitments: dict[int, str | None] = dict.fromkeys(removed_ids)
-    commitments |= {vote.organisation_id: digest(asdict(vote)) for vote in saved}
-    context.audit("votes saved", ballot=ballot.id, votes=json.dumps(commitments))
+    format_number = max(FORMATS)
+    hashes: dict[int, str | None] = dict.fromkeys(removed_ids)
+    for vote in saved:
+        hashes[vote.organisation_id] = _hash_vote(vote, format_number)
+    details: dict[str, str | int] = {"votes": json.dumps(hashes), _FORMAT_DETAIL: format_number}
+    context.audit("votes saved", ballot=ballot.id, **details)
 
 
 def commit_decision(context: Context, ballot: Ballot) -> None:
     """Journal the number, date and words under which a ballot's decision was registered."""
-    commitment = digest(_read_decision(context.store, ballot.id))
-    context.audit("decision registered", ballot=ballot.id, decision_sha256=commitment)
-
-
-def _read_decision(store: Store, ballot_id: int) -> object:
-    entry = store.decisions.find_for_ballot(ballot_id)
-    return entry and [entry.year, entry.number, entry.decided_on.isoformat(), entry.winners]
+    sha256 = _hash_decision(context.store, ballot.id)
+    context.audit("decision registered", ballot=ballot.id, decision_sha256=sha256)
 
 
 def find_mismatches(store: Store, ballot_id: int) -> list[str]:
@@ -92,41 +152,62 @@ def find_mismatches(store: Store, ballot_id: int) -> list[str]:
 
 
 def _compare(store: Store, ballot_id: int) -> list[str]:
-    committed: dict[str, str] = {}
-    votes: dict[str, str | None] = {}
-    for entry in store.journal.list_for_ballot(ballot_id):
-        votes |= json.loads(entry.details.get("votes", "{}"))
-        committed |= {
-            name.removesuffix(_SUFFIX): value
-            for name, value in entry.details.items()
-            if name.endswith(_SUFFIX)
-        }
-    committed_votes = {int(id_): value for id_, value in votes.items() if value}
+    committed_parts, committed_votes = _read_commitments(store, ballot_id)
     ballot = store.ballots.find(ballot_id)
-    if ballot is None:
+    if ballot is None:  # only a ballot without votes may be deleted
         return ["votes"] if committed_votes else []
-    is_counted = "result" in committed or ballot.verdict is not None
-    if (ballot.cancel_reason and not is_counted) or not (ballot.opened_at or committed):
+    is_counted = "result" in committed_parts or ballot.verdict is not None
+    if ballot.cancel_reason and not is_counted:
+        return []
+    if ballot.opened_at is None and not committed_parts:
         return []
 
     box = store.votes.load_box(ballot)
-    mismatches = [
-        part
-        for part, read in _PARTS.items()
-        if digest(read(ballot, box)) != committed.get(part, digest(None))
-    ]
-    stored_votes = {id_: digest(asdict(vote)) for id_, vote in box.votes.items()}
-    secret_count = len(box.votes) if ballot.is_secret else 0
-    has_stray_totals = ballot.paper_count and not (ballot.is_on_paper and ballot.verdict)
-    if (
-        stored_votes != committed_votes
-        or len(box.secret_choices) != secret_count
-        or has_stray_totals
-    ):
+    no_commitment = _Commitment(digest(None), max(FORMATS))
+    mismatches: list[str] = []
+    for part in get_args(Part):
+        commitment = committed_parts.get(part, no_commitment)
+        if _hash_part(part, ballot, box, commitment.format_number) != commitment.sha256:
+            mismatches.append(part)
+    if not _has_committed_votes(ballot, box, committed_votes):
         mismatches.append("votes")
-    if digest(_read_decision(store, ballot_id)) != committed.get("decision", digest(None)):
+    if _hash_decision(store, ballot_id) != committed_parts.get("decision", no_commitment).sha256:
         mismatches.append("decision")
     return mismatches
+
+
+def _read_commitments(
+    store: Store, ballot_id: int
+) -> tuple[dict[str, _Commitment], dict[int, _Commitment]]:
+    """Return the latest commitments to the parts, by name, and to the votes, by organisation id."""
+    parts = {}
+    votes: dict[int, _Commitment] = {}
+    for entry in store.journal.list_for_ballot(ballot_id):
+        format_number = entry.details.get(_FORMAT_DETAIL, 1)
+        for name, sha256 in entry.details.items():
+            if name.endswith(_SUFFIX):
+                parts[name.removesuffix(_SUFFIX)] = _Commitment(sha256, format_number)
+        vote_hashes = json.loads(entry.details.get("votes", "{}"))
+        for organisation_id, sha256 in vote_hashes.items():
+            if sha256 is None:  # the vote was removed
+                votes.pop(int(organisation_id), None)
+            else:
+                votes[int(organisation_id)] = _Commitment(sha256, format_number)
+    return parts, votes
+
+
+def _has_committed_votes(ballot: Ballot, box: BallotBox, committed: dict[int, _Commitment]) -> bool:
+    """Return whether the box holds exactly these votes, and nothing else that would be counted."""
+    if box.votes.keys() != committed.keys():
+        return False
+    for organisation_id, commitment in committed.items():
+        if _hash_vote(box.votes[organisation_id], commitment.format_number) != commitment.sha256:
+            return False
+    secret_count = len(box.votes) if ballot.is_secret else 0
+    if len(box.secret_choices) != secret_count:
+        return False
+    may_have_totals = ballot.is_on_paper and ballot.verdict is not None
+    return may_have_totals or ballot.paper_count is None
 
 
 def list_registered_titles(ballot: Ballot, box: BallotBox) -> list[str] | None:
