@@ -210,8 +210,13 @@ class Form:
         return self.custom_title or Text(f"form-name-{self.name}")
 
     @property
+    def defaults(self) -> dict[str, str]:
+        """The `Question.default` of those that have one, by key."""
+        return {each.key: each.default for each in self.questions if each.default is not None}
+
+    @property
     def has_defaults(self) -> bool:
-        return self.is_edit or any(question.default is not None for question in self.questions)
+        return self.is_edit or bool(self.defaults)
 
     @property
     def needs_changes(self) -> bool:
@@ -283,6 +288,64 @@ def new_draft(
     if not prefilled:
         return draft
     return advance(form, draft)
+
+
+def lacks_initial_answers(form: Form, draft: Draft) -> bool:
+    """Return whether the form seems to have gained a question since the draft was begun.
+
+    A form opens with all its defaults, an edit also with the record's values, and a draft reaches
+    the review only when it is complete. A draft that shows otherwise comes from an older version.
+    """
+    for question in _list_untouched_questions(form, draft):
+        if question.default is not None:
+            return True
+        if form.is_edit and question.applies(draft.initial_answers):
+            return True
+        if draft.step == REVIEW_STEP and question.applies(draft.answers):
+            return True
+    return False
+
+
+def add_initial_answers(form: Form, draft: Draft, initial: Answers) -> Draft:
+    """Return the draft as if the questions that it knows nothing of had been there from the start.
+
+    Args:
+        initial: The answers with which the form would open now.
+    """
+    additions = {}
+    newly_hidden = []
+    for question in _list_untouched_questions(form, draft):
+        if question.key in initial:
+            additions[question.key] = initial[question.key]
+        if question.key in list_hidden_keys(initial):
+            newly_hidden.append(question.key)
+
+    def extend(answers: Answers) -> Answers:
+        extended = {**answers, **additions}
+        if newly_hidden:
+            extended[HIDDEN_KEY] = " ".join([*list_hidden_keys(answers), *newly_hidden])
+        return extended
+
+    return replace(
+        draft, answers=extend(draft.answers), initial_answers=extend(draft.initial_answers)
+    )
+
+
+def _list_untouched_questions(form: Form, draft: Draft) -> list[Question]:
+    """Return the questions that the draft has neither answered, nor prefilled, nor hidden."""
+    known_keys = {*draft.answers, *draft.initial_answers, *list_hidden_keys(draft.answers)}
+    return [question for question in form.questions if question.key not in known_keys]
+
+
+def repair_step(form: Form, draft: Draft) -> Draft:
+    """Return the draft at a step that it can be at, after its form has gained or lost questions."""
+    if draft.step == REVIEW_STEP:
+        # The version stays: the review's buttons still mean the same, and "Send" asks for the rest.
+        return replace(draft, step=advance(form, draft).step)
+    if current_question(form, draft) is None:
+        # A new version, so that the buttons of the vanished question do not answer another one.
+        return advance(form, draft)
+    return draft
 
 
 def applicable_questions(form: Form, answers: Mapping[str, str]) -> tuple[Question, ...]:

@@ -21,11 +21,13 @@ routes = Routes(Permission.USE_OWN_DATA)
 
 def _get_draft(request: Request, callback: callbacks.StepCallback) -> Draft:
     """Return the draft that a button belongs to, open or not; raise Refusal if it has changed."""
-    draft = request.store.drafts.find_by_version(request.actor.id, callback.version)
-    if draft is None:
-        raise Refusal("form-out-of-date")
-    authorise_form(request, draft.form, draft.subject)
-    return draft
+    for draft in services.list_resumable_drafts(request):
+        if draft.version == callback.version:
+            return draft
+    stored = request.store.drafts.find_by_version(request.actor.id, callback.version)
+    if stored is not None:
+        authorise_form(request, stored.form, stored.subject)  # says why it cannot be resumed
+    raise Refusal("form-out-of-date")
 
 
 @routes.button(callbacks.ChooseAnswer, refresh=services.show_open_form)
@@ -112,11 +114,9 @@ def show_draft_or_subject(request: Request, callback: callbacks.SubmitForm) -> S
     """Answer an outdated submit button: show the draft if it still exists, else its subject."""
     route = authorise_form(request, callback.form_name, callback.form_subject)
     draft = request.store.drafts.find(request.actor.id, callback.form_name, callback.form_subject)
-    return (
-        services.show_step(request, draft)
-        if draft
-        else route.refresh(request, callback.form_subject)
-    )
+    if draft is None:
+        return route.refresh(request, callback.form_subject)
+    return services.show_step(request, services.fit_to_form(request, draft))
 
 
 @routes.button(callbacks.SubmitForm, refresh=show_draft_or_subject)
@@ -140,7 +140,7 @@ def resume_form(request: Request, callback: callbacks.ResumeForm) -> Screen:
     if draft is None:
         raise Refusal("form-out-of-date")
     authorise_form(request, draft.form, draft.subject)
-    return services.save_and_show_step(request, draft)
+    return services.save_and_show_step(request, services.fit_to_form(request, draft))
 
 
 def show_draft(request: Request, callback: callbacks.StepCallback) -> Screen:

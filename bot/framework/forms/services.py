@@ -41,20 +41,14 @@ def open_form_with_defaults(
         Refusal: If the user may not fill in the form, or a required picker has no options.
     """
     route = authorise_form(request, form.name, subject)
-    initial = {q.key: q.default for q in form.questions if q.default is not None}
-    initial |= route.initial(request, subject) if route.initial else {}
-    for question in form.questions:
-        if question.is_picker and not initial.get(question.key):
-            initial |= _preset_picker(request, form, question, initial, subject)
-        elif question.is_picker and question.default == initial[question.key]:
-            initial |= _hide_if_no_other_option(request, question, initial, subject)
+    initial = _initial_answers(request, route, subject)
     given = dict(answers or {})
     if engine.HIDDEN_KEY in given:
         given[engine.HIDDEN_KEY] += f" {initial.get(engine.HIDDEN_KEY, '')}"
     draft = engine.new_draft(form, subject_id=subject, answers=initial | given, initial=initial)
     saved = request.store.drafts.find(request.actor.id, form.name, subject)
     if saved and saved.has_changes and not answers:
-        return views.saved_draft_screen(form, saved)
+        return views.saved_draft_screen(form, fit_to_form(request, saved))
     first = form.questions[0]
     may_be_preset = first.is_picker and not first.optional
     if form.has_single_question and not (may_be_preset or answers):
@@ -64,6 +58,36 @@ def open_form_with_defaults(
         draft = engine.jump_to_question(form, draft, step)
     draft = replace(draft, version=_initial_version(request))
     return replace(save_and_show_step(request, draft), send_as_new=bool(subject))
+
+
+def _initial_answers(request: Request, route: FormRoute, subject: int) -> dict[str, str]:
+    """Return the answers with which a form opens; raise Refusal if it cannot be opened now."""
+    form = route.form
+    initial = form.defaults
+    initial |= route.initial(request, subject) if route.initial else {}
+    for question in form.questions:
+        if question.is_picker and not initial.get(question.key):
+            initial |= _preset_picker(request, form, question, initial, subject)
+        elif question.is_picker and question.default == initial[question.key]:
+            initial |= _hide_if_no_other_option(request, question, initial, subject)
+    return initial
+
+
+def fit_to_form(request: Request, draft: Draft) -> Draft:
+    """Return a stored draft as the present version of its form needs it. Nothing is saved.
+
+    After an upgrade, the form may have other questions than when the draft was begun. A new one
+    gets the answer with which it would open, or else is asked. Call this on every draft that is
+    loaded to be shown or answered, once its form is authorised.
+    """
+    route = request.app.forms[draft.form]
+    if engine.lacks_initial_answers(route.form, draft):
+        try:
+            initial = _initial_answers(request, route, draft.subject)
+        except Refusal:  # a draft may be finished even if no new one could be begun
+            initial = route.form.defaults
+        draft = engine.add_initial_answers(route.form, draft, initial)
+    return engine.repair_step(route.form, draft)
 
 
 def _preset_picker(
@@ -351,13 +375,13 @@ def get_resumable_draft(request: Request, form_name: str, subject_id: int) -> Dr
     draft = request.store.drafts.find(request.actor.id, form_name, subject_id)
     if draft is None:
         raise Refusal("form-answered-elsewhere")
-    return draft
+    return fit_to_form(request, draft)
 
 
 def list_resumable_drafts(request: Request) -> list[Draft]:
     """Return the user's drafts that may still be submitted: the open one, then latest first."""
     drafts = request.store.drafts.list_for_person(request.actor.id)
-    return [draft for draft in drafts if _is_authorised(request, draft)]
+    return [fit_to_form(request, draft) for draft in drafts if _is_authorised(request, draft)]
 
 
 def find_open_draft(request: Request) -> Draft | None:
@@ -365,7 +389,9 @@ def find_open_draft(request: Request) -> Draft | None:
     if request.actor.person_id is None:
         return None
     draft = request.store.drafts.find_open(request.actor.id)
-    return draft if draft and _is_authorised(request, draft) else None
+    if draft is None or not _is_authorised(request, draft):
+        return None
+    return fit_to_form(request, draft)
 
 
 def _is_authorised(request: Request, draft: Draft) -> bool:

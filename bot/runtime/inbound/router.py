@@ -13,7 +13,7 @@ from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback
 from bot.framework.feature import Command, FreeMessage, Handler, Route
 from bot.framework.forms.engine import Draft
-from bot.framework.forms.services import show_step
+from bot.framework.forms.services import fit_to_form, save_and_show_step, show_step
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed
 from bot.framework.policies import authorise_form, decode_and_authorise
@@ -208,8 +208,12 @@ class Router:
             if is_new:
                 request.store.drafts.delete(request.actor.id, draft)
             return self._home_with_message(request, refusal_text(refusal))
+        stored_step = draft.step
+        draft = fit_to_form(request, draft)
         if not is_new:
             return show_step(request, draft)
+        if draft.step != stored_step:  # the message does not answer what is asked now
+            return save_and_show_step(request, draft)
         try:
             with request.savepoint():
                 return form_input.apply_form_input(request, event, route.form, draft)
