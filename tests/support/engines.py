@@ -12,8 +12,10 @@ from contextlib import closing, contextmanager
 from functools import cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from uuid import uuid4
 
 import psycopg
+from pydantic import SecretStr
 
 from storage.database import Database
 from storage.migrate import migrate
@@ -122,6 +124,13 @@ class PostgresEngine:
         for database in (*self._free, *self._in_use.values()):
             database.connection.close()
 
+    def create_from_dump(self, dump: bytes) -> SecretStr:
+        """Create a database from the plain output of pg_dump, and return its DATABASE_URL."""
+        url = self._create_database(f"dump_{uuid4().hex}")
+        with psycopg.connect(url, autocommit=True) as connection:
+            connection.execute(dump, prepare=False)
+        return SecretStr(url)
+
     def _database(self, path: Path) -> _ReusableDatabase:
         if path not in self._in_use:
             database = self._free.pop() if self._free else self._create(f"t{len(self._in_use)}")
@@ -130,9 +139,12 @@ class PostgresEngine:
         return self._in_use[path]
 
     def _create(self, name: str) -> _ReusableDatabase:
+        return _ReusableDatabase(self._create_database(name))
+
+    def _create_database(self, name: str) -> str:
         with psycopg.connect(self._server_url, autocommit=True) as connection:
             connection.execute(f"CREATE DATABASE {name}")
-        return _ReusableDatabase(f"{self._server_url.rpartition('/')[0]}/{name}")
+        return f"{self._server_url.rpartition('/')[0]}/{name}"
 
 
 class _ReusableDatabase:

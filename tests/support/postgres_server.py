@@ -53,7 +53,7 @@ class PostgresServer:
 
     def run(self, program: str, *arguments: str) -> None:
         """Run one of PostgreSQL's programs on this server's data folder."""
-        command = [_find_program(program), "--pgdata", self.folder / "data", *arguments]
+        command = [find_program(program), "--pgdata", self.folder / "data", *arguments]
         result = subprocess.run(
             command, cwd="/", user=SERVER_ACCOUNT, capture_output=True, text=True, check=False
         )
@@ -75,7 +75,7 @@ def run_postgres(*settings: str) -> Iterator[PostgresServer]:
             server.stop()
 
 
-def _find_program(name: str) -> str:
+def find_program(name: str) -> str:
     """Look on PATH, then where Debian installs the server's programs."""
     debian_paths = sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"), reverse=True)
     path = shutil.which(name) or next(map(str, debian_paths), None)

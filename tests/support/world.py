@@ -24,6 +24,7 @@ from bot.runtime.file_store import FILES_FOLDER
 from bot.sandbox.demo.driver import ChatDriver, InstantClock
 from bot.sandbox.telegram.fake import FakeTelegram
 from bot.sandbox.telegram.in_process import InProcessRequest
+from storage.database import Database
 from storage.store import Store
 from tests.support import engines
 
@@ -88,6 +89,7 @@ class World(ChatDriver):
         rate_limiter: RateLimiter | None = None,
         mail: Mailer | None = None,
         is_first_start: bool = False,
+        database: Database | None = None,
     ) -> Self:
         """Start the application, creating its database if there is none.
 
@@ -101,13 +103,15 @@ class World(ChatDriver):
             rate_limiter: The outbound limiter; the default one never really waits.
             mail: The email sender, or None to run without email.
             is_first_start: Keep the cluster closed until an organiser signs in, as a real one is.
+            database: An open database to use instead of the one that the engine under test has.
         """
         clock = clock or Clock()
         telegram = telegram or FakeTelegram(now=clock.now, token=TOKEN)
         client = create_client(
             TOKEN, api_url="http://fake-telegram", request=InProcessRequest(telegram)
         )
-        database = await engines.current.open(settings.database_path)
+        if database is None:
+            database = await engines.current.open(settings.database_path)
         await database.disable_fsync()
         limiter_clock = InstantClock(clock.now)
         app = build_app(

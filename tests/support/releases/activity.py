@@ -1,0 +1,412 @@
+"""Adds to the demo cluster everything that a later version must be able to take over.
+
+The work is left unfinished on purpose: ballots are open, minutes unsigned and messages unsent.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from itertools import cycle
+from typing import TypeVar
+
+from bot.features.announcements.callbacks import NewAnnouncement
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import ABSTAIN, AGAINST, FOR, Ballot, Meeting, PaperCount
+from bot.features.assembly.operations import attendance, ballots, votes
+from bot.features.assembly.operations.roll import list_seats
+from bot.features.documents.callbacks import NewDocument, NewVersion, PutVersionToBallot
+from bot.features.dossier.callbacks import EditClusterProfile
+from bot.features.inbox import choices as filing_choices
+from bot.features.inbox.callbacks import FileItem, WriteToOrganisers
+from bot.features.people.callbacks import ImportList
+from bot.framework.callbacks import Callback
+from bot.framework.forms import engine
+from bot.framework.forms.questions import NOW, YES, to_picked
+from bot.framework.forms.services import submit_draft
+from bot.framework.records.callbacks import EditRecord, RemoveRecord
+from bot.framework.request import Request
+from bot.sandbox.demo import cluster as demo
+from storage.store import Store
+from tests.support.records.clients import ChatClient
+from tests.support.steps.assembly import as_person
+from tests.support.steps.documents import DOCX_MIME, strategy_file
+from tests.support.world import World
+
+T = TypeVar("T")
+Answers = Mapping[str, str]
+
+SECRETARY, SECOND_SECRETARY = demo.ORGANISERS
+VOTERS = tuple(demo.REPRESENTATIVE_ID_BASE + number for number in range(1, 7))
+"""The Telegram accounts of the commission, which also has a member who has only an email."""
+CHAIR, DISSENTER = VOTERS[:2]
+PLACES = "Технопарк\nУниверситет\nКлиника"
+
+KINDS: dict[str, tuple[Answers, Sequence[str]]] = {
+    "Утвердить смету": ({}, (FOR, FOR, FOR, FOR, AGAINST, ABSTAIN)),
+    "Где провести форум?": ({"ballot_kind": "choice", "ballot_options": PLACES}, "AAAAAB"),
+    "Где провести выставку?": ({"ballot_kind": "choice", "ballot_options": PLACES}, "AAABBC"),
+    "Какую площадку предпочесть?": (
+        {"ballot_kind": "ranking", "ballot_options": PLACES},
+        ("ABC", "ABC", "BAC", "CAB", "AB", "BCA"),
+    ),
+    "Какие две площадки арендовать?": (
+        {"ballot_kind": "choice", "ballot_options": PLACES, "ballot_seats": "2"},
+        ("AB", "AB", "AB", "AB", "AC", "B"),
+    ),
+    "Избрать комитет": (
+        {"ballot_kind": "election", "ballot_elected_seats": "2"},
+        ("AB", "AB", "AB", "AB", "AC", "BC"),
+    ),
+}
+"""Question -> (its answers in the form, the choices of `VOTERS`)."""
+NEEDS_RUN_OFF = "Где провести выставку?"
+
+
+class Activity:
+    """What the secretary and the members of a commission do in four days."""
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+        self.body_id = 0
+        self.member_ids: list[int] = []
+
+    async def run(self) -> None:
+        await self._add_commission()
+        await self._hold_counted_absentee_votes()
+        signed = await self._hold_meeting("Заседание с подписанным протоколом", "open")
+        await self._sign_and_reissue(signed)
+        await self._hold_meeting("Заседание с неподписанным протоколом", "secret")
+        await self._add_other_records()
+        await self._open_absentee_votes()
+        await self._begin_meeting()
+        await self._leave_drafts()
+        await self._leave_queued_messages()
+
+    async def _add_commission(self) -> None:
+        participants = {each.person: each for each in demo.load_participants()}
+        names = [participants[account].short_name for account in VOTERS]
+        for participant in participants.values():
+            if participant.id == demo.EMAIL_ONLY_PARTICIPANT:
+                names.append(participant.short_name)
+        organisations = await self._read(lambda store: store.organisations.list_all())
+        ids = {organisation.name: organisation.id for organisation in organisations}
+        self.member_ids = [ids[name] for name in names]
+        self.body_id = await self._add_body("Комиссия по площадкам", self.member_ids)
+
+    async def _add_body(self, name: str, member_ids: Sequence[int]) -> int:
+        def add(request: Request) -> int:
+            body_id = request.store.bodies.add(name)
+            request.store.bodies.replace_members(body_id, member_ids)
+            return body_id
+
+        return await as_person(self.world, SECRETARY, add)
+
+    # Absentee votes
+
+    async def _hold_counted_absentee_votes(self) -> None:
+        deadline = self.world.clock.now() + timedelta(days=3)
+        timing = {"absentee_open_until": deadline.isoformat()}
+        first_rounds = []
+        for procedure in ("open", "secret"):
+            for question, (_answers, choices) in KINDS.items():
+                answers = await self._ballot_answers(question, procedure)
+                ballot = await self._send_vote(callbacks.NewAbsenteeVote(), answers | timing)
+                await self._vote(ballot, choices)
+                if question == NEEDS_RUN_OFF:
+                    first_rounds.append(ballot)
+        legal_form = await self._send_vote(callbacks.NewLegalFormBallot(), timing)
+        await self._vote(legal_form, "AAAAAB")
+        version_id = await self._add_document("Положение о взносах")
+        adoption = await self._send_vote(PutVersionToBallot(version_id), timing)
+        await self._vote(adoption, [FOR] * 6)
+        await self._hold_irregular_votes(timing)
+
+        self.world.clock.current_time = deadline + timedelta(minutes=1)
+        await self._settle()
+        for ballot in first_rounds:
+            await self._vote(await self._send_vote(callbacks.NextRound(ballot.id), {}), "AB")
+
+    async def _hold_irregular_votes(self, timing: Answers) -> None:
+        """Hold one with a phoned vote, one whose numbers are withheld, and a cancelled one."""
+        leaves_out = {
+            "ballot_question": "Одобрить сделку",
+            "ballot_leaves_out": YES,
+            "ballot_left_out": str(self.member_ids[5]),
+            "ballot_left_out_reason": "Сторона сделки",
+        }
+        phoned = await self._send_vote(callbacks.NewAbsenteeVote(), {**leaves_out, **timing})
+        await self._vote(phoned, [FOR])
+        for organisation_id in self.member_ids[1:5]:
+            await self._press(callbacks.CastVote(phoned.id, organisation_id, 0, FOR))
+        secret = {"ballot_question": "Сменить название", "ballot_procedure": "secret"}
+        withheld = await self._send_vote(callbacks.NewAbsenteeVote(), {**secret, **timing})
+        await self._vote(withheld, [FOR])
+        mistaken = {"ballot_question": "Закрыть кластер"}
+        cancelled = await self._send_vote(callbacks.NewAbsenteeVote(), {**mistaken, **timing})
+        await self._vote(cancelled, [AGAINST])
+        remove = RemoveRecord(cancelled.meeting_id, "absentee_vote")
+        await self._submit(remove, {"record_reason": "Отправлено по ошибке"})
+
+    async def _open_absentee_votes(self) -> None:
+        """Open a ballot of each kind. The one on the legal form is the demo's own."""
+        for procedure in ("open", "secret"):
+            for question, (_answers, choices) in KINDS.items():
+                if question != NEEDS_RUN_OFF:
+                    answers = await self._ballot_answers(question, procedure)
+                    ballot = await self._send_vote(callbacks.NewAbsenteeVote(), answers)
+                    await self._vote(ballot, choices[:2])
+        version_id = await self._add_document("Положение о площадках")
+        await self._vote(await self._send_vote(PutVersionToBallot(version_id), {}), [FOR])
+        scheduled = {"ballot_question": "Утвердить отчёт", "absentee_opens_at": self._in(days=1)}
+        await self._send_vote(callbacks.NewAbsenteeVote(), scheduled)
+
+    async def _send_vote(self, opener: Callback, answers: Answers) -> Ballot:
+        defaults = {"absentee_body": str(self.body_id), "absentee_opens_at": NOW}
+        await self._submit(opener, {**defaults, **answers})
+        return await self._find_latest_ballot()
+
+    async def _ballot_answers(self, question: str, procedure: str) -> dict[str, str]:
+        answers = {"ballot_question": question, "ballot_procedure": procedure, **KINDS[question][0]}
+        if answers.get("ballot_kind") == "election":
+            number = await self._find_latest_id("bodies")
+            answers["ballot_elected_body"] = str(await self._add_body(f"Комитет {number}", ()))
+            answers["ballot_candidates"] = to_picked(self.member_ids[:3])
+        return answers
+
+    async def _vote(self, ballot: Ballot, choices: Sequence[str]) -> None:
+        """Cast one vote for each choice, in the order of `VOTERS`."""
+        presses = [callbacks.CastVote(ballot.id, 0, 0, choice) for choice in choices]
+        await self.world.all_trigger(dict(zip(VOTERS, presses, strict=False)))
+        box = await self._read(lambda store: store.votes.load_box(ballot))
+        assert len(box.votes) == len(choices), self.world.screen(CHAIR)
+
+    # Meetings
+
+    async def _hold_meeting(self, title: str, procedure: str) -> Meeting:
+        """Count a ballot of each kind, type a resolution, dissent, and issue the minutes."""
+        meeting, (first_item, second_item) = await self._open_meeting(title)
+        for question, (_answers, choices) in KINDS.items():
+            ballot = await self._put_to_vote(first_item, question, procedure)
+            await self._vote(ballot, choices)
+            await self._close(ballot)
+            if question == NEEDS_RUN_OFF:
+                run_off = await self._open_run_off(ballot)
+                await self._vote(run_off, "AAAAAB")
+                await self._close(run_off)
+
+        paper = await self._put_to_vote(first_item, "Утвердить смету", "paper")
+        count = PaperCount(issued=6, invalid=1, totals={FOR: 4, AGAINST: 1})
+        await as_person(self.world, SECRETARY, lambda r: votes.enter_paper_count(r, paper, count))
+        await self._submit(callbacks.NewMotion(first_item), {"text": "Продлить аренду"})
+        by_hands = await self._find_latest_ballot()
+        for organisation_id, mark in zip(self.member_ids[:6], cycle((FOR, AGAINST, FOR))):
+            await self._press(callbacks.EnterHand(by_hands.id, organisation_id, 1, mark))
+        await self._close(by_hands)
+        await self._press(callbacks.AddDissent(by_hands.id, 0), DISSENTER)
+        await self.world.says(DISSENTER, "Ставка аренды завышена.")
+
+        await self._press(callbacks.ShowAgendaItem(second_item))
+        await self.world.says(SECRETARY, "Решили: собираться по четвергам")
+        await self._submit(callbacks.IssueMinutes(meeting.id), {})
+        return meeting
+
+    async def _sign_and_reissue(self, meeting: Meeting) -> None:
+        await self._sign(meeting)
+        typo = {"minutes_wrong": "четвергам", "minutes_right": "пятницам"}
+        await self._submit(callbacks.FixMinutesTypo(meeting.id), typo)
+        await self._sign(meeting)
+
+    async def _sign(self, meeting: Meeting) -> None:
+        chair = ChatClient(self.world, CHAIR)
+        await self.world.says(CHAIR, "/menu")
+        await chair.send(callbacks.ShowMinutes(meeting.id))
+        await chair.press(callbacks.SignMinutes)
+
+    async def _begin_meeting(self) -> None:
+        """Leave a meeting running, with an open ballot of each kind and a prepared one."""
+        _meeting, (first_item, second_item) = await self._open_meeting("Идущее заседание")
+        for procedure in ("open", "secret"):
+            for question, (_answers, choices) in KINDS.items():
+                ballot = await self._put_to_vote(first_item, question, procedure)
+                if question == NEEDS_RUN_OFF:
+                    await self._vote(ballot, choices)
+                    await self._close(ballot)
+                    ballot = await self._open_run_off(ballot)
+                await self._vote(ballot, choices[:2])
+        await self._put_to_vote(first_item, "Утвердить смету", "paper")
+        await self._submit(callbacks.NewMotion(second_item), {"text": "Закрыть заседание"})
+
+    async def _open_meeting(self, title: str) -> tuple[Meeting, list[int]]:
+        """Call a meeting, wait for it and check everybody in; return it and its items' ids."""
+        chair_id = await as_person(self.world, CHAIR, lambda request: request.actor.id)
+        answers = {
+            "meeting_title": title,
+            "meeting_start": self._in(minutes=30),
+            "meeting_place": "Технопарк, зал 2",
+            "meeting_agenda": "О площадках\nРазное",
+            "meeting_chair": str(chair_id),
+        }
+        await self._submit(callbacks.CallMeeting(self.body_id), answers)
+        meeting_id = await self._find_latest_id("meetings")
+        self.world.clock.tick(minutes=30)
+        await self._settle()
+
+        def check_in(request: Request) -> Meeting:
+            meeting = request.store.meetings.get(meeting_id)
+            seats = [replace(seat, is_entered=True) for seat in list_seats(request, meeting)]
+            attendance.check_in(request, meeting, seats)
+            return meeting
+
+        meeting = await as_person(self.world, SECRETARY, check_in)
+        items = await self._read(lambda store: store.agenda.list_for(meeting_id))
+        return meeting, [item.id for item in items]
+
+    async def _put_to_vote(self, item_id: int, question: str, procedure: str) -> Ballot:
+        answers = await self._ballot_answers(question, procedure)
+        await self._submit(callbacks.NewBallot(item_id), answers)
+        return await self._open_latest_ballot()
+
+    async def _open_run_off(self, first_round: Ballot) -> Ballot:
+        await self._press(callbacks.NextRoundInHall(first_round.id))
+        return await self._open_latest_ballot()
+
+    async def _open_latest_ballot(self) -> Ballot:
+        await self._press(callbacks.PutToVote(await self._find_latest_id("ballots")))
+        ballot = await self._find_latest_ballot()
+        assert ballot.is_open, self.world.screen(SECRETARY)
+        return ballot
+
+    async def _close(self, ballot: Ballot) -> None:
+        def close(request: Request) -> None:
+            ballots.close_ballot(request, request.store.ballots.get(ballot.id))
+
+        await as_person(self.world, SECRETARY, close)
+
+    # Other records
+
+    async def _add_document(self, title: str) -> int:
+        """Add a document with two versions, and return the id of the second."""
+        await self._press(NewDocument())
+        await self.world.says(SECRETARY, title)
+        await self.world.sends_file(SECRETARY, f"{title}.docx", strategy_file(), mime=DOCX_MIME)
+        await self._submit_open_form({})
+        await self._press(NewVersion(await self._find_latest_id("documents")))
+        await self.world.sends_file(SECRETARY, f"{title}.docx", strategy_file(200), mime=DOCX_MIME)
+        await self._submit_open_form({"version_note": "Взнос увеличен", "version_send": YES})
+        await self._settle()
+        return await self._find_latest_id("document_versions")
+
+    async def _add_other_records(self) -> None:
+        await self._add_edited_poll()
+        await self._file_inbox_item()
+        profile = {
+            "cluster_type": "industrial",
+            "cluster_specialisation": "Медицинские изделия",
+            "specialised_organisation": "",
+            "registration_number": "",
+        }
+        await self._submit(EditClusterProfile(), profile)
+        await self._press(ImportList())
+        await self.world.says(SECRETARY, "ООО «Новая оптика», optics@example.org\nАО «Протез»")
+
+        await self._press(NewAnnouncement())
+        await self.world.says(SECRETARY, "Программа форума во вложении.")
+        await self.world.sends_file(SECRETARY, "Форум.pdf", b"%PDF-1.7", mime="application/pdf")
+        later = {"announcement_send_at": self._in(days=1), "announcement_confirm": YES}
+        await self._submit_open_form(later)
+        await self._settle()
+
+        client = ChatClient(self.world, SECRETARY)
+        for name, record_type in self.world.app.context.features.record_types.items():
+            if name in {"inbox_answer", "report"}:
+                await self.world.says(SECRETARY, "/menu")
+                client.writer = VOTERS[-1]
+                await client.create(record_type)
+
+    async def _add_edited_poll(self) -> None:
+        """Take away an option that was chosen, so that the poll keeps a dropped answer."""
+        answers = {"poll_question": "Где обедать?", "poll_options": PLACES}
+        await self._submit(callbacks.NewPoll(), {**answers, "body": str(self.body_id)})
+        poll_id = await self._find_latest_id("polls")
+        await self._press(callbacks.AnswerPoll(poll_id, 0, 1, 1), CHAIR)
+        await self._press(callbacks.AnswerPoll(poll_id, 0, 3, 1), DISSENTER)
+        await self._submit(EditRecord(poll_id, "poll"), {"poll_options": "Технопарк\nУниверситет"})
+
+    async def _file_inbox_item(self) -> None:
+        await self._press(WriteToOrganisers(), VOTERS[2])
+        await self.world.says(VOTERS[2], "Мы придём.")
+        self.world.clock.tick(minutes=3)
+        await self._settle()
+        item_id = await self._find_latest_id("inbox_items")
+
+        def find_choice(request: Request) -> str:
+            item = request.app.features.record_types["inbox_item"].get(request, item_id)
+            return filing_choices.list_choices(request, item)[0].key
+
+        await self._press(FileItem(item_id, await as_person(self.world, SECRETARY, find_choice)))
+
+    # Unfinished work
+
+    async def _leave_drafts(self) -> None:
+        """Leave an edit, a proposal and, as the open form, a new announcement with a file."""
+        await self._press(EditRecord(1, "announcement.announcement_text"), SECOND_SECRETARY)
+        await self.world.says(SECOND_SECRETARY, "Исправленный текст объявления.")
+        await self._press(callbacks.NewLegalFormBallot(), SECOND_SECRETARY)
+        await self._press(NewAnnouncement(), SECOND_SECRETARY)
+        await self.world.says(SECOND_SECRETARY, "Черновик, начатый до обновления.")
+        await self.world.sends_file(
+            SECOND_SECRETARY, "Черновик.pdf", b"%PDF-1.7 draft", mime="application/pdf"
+        )
+
+    async def _leave_queued_messages(self) -> None:
+        await self._press(NewAnnouncement())
+        await self.world.says(SECRETARY, "Объявление, которое ждёт в очереди.")
+        await self._submit_open_form({"announcement_send_at": NOW})
+
+    # The secretary's chat
+
+    async def _press(self, callback: Callback, account: int = SECRETARY) -> None:
+        await self.world.all_trigger({account: callback})
+
+    async def _submit(self, opener: Callback, answers: Answers) -> None:
+        await self._press(opener)
+        await self._submit_open_form(answers)
+        await self._settle()
+
+    async def _submit_open_form(self, answers: Answers) -> None:
+        """Submit the secretary's form with these stored values. Nothing is delivered yet."""
+
+        def submit(request: Request) -> None:
+            draft = request.store.drafts.find_open(request.actor.id)
+            assert draft, self.world.screen(SECRETARY)
+            route = request.app.forms[draft.form]
+            draft = engine.advance(route.form, replace(draft, answers={**draft.answers, **answers}))
+            assert draft.step == engine.REVIEW_STEP, f"{draft.step} has no answer"
+            shown = submit_draft(request, route, draft)
+            assert not shown.is_refusal, shown
+
+        await as_person(self.world, SECRETARY, submit)
+
+    async def _settle(self) -> None:
+        """Deliver everything, although several messages to one chat are seconds apart."""
+        for _ in range(4):
+            await self.world.settle()
+            self.world.clock.tick(seconds=3)
+
+    def _in(self, **delta: float) -> str:
+        """Return the stored answer for a time that is this far ahead."""
+        moment: datetime = self.world.clock.now() + timedelta(**delta)
+        return moment.replace(second=0, microsecond=0).isoformat()
+
+    async def _read(self, unit: Callable[[Store], T]) -> T:
+        return await self.world.app.database.read(unit)
+
+    async def _find_latest_id(self, table: str) -> int:
+        [(latest_id,)] = await self.world.rows(f"SELECT max(id) FROM {table}")
+        return latest_id
+
+    async def _find_latest_ballot(self) -> Ballot:
+        ballot_id = await self._find_latest_id("ballots")
+        return await self._read(lambda store: store.ballots.get(ballot_id))

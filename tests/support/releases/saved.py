@@ -1,0 +1,97 @@
+"""Starts the present code on the data that a released version saved."""
+
+from __future__ import annotations
+
+import json
+import tarfile
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import dataclass
+from datetime import datetime
+from itertools import count
+from pathlib import Path
+
+import pytest
+
+from bot.app.admin.engine import select_engine
+from bot.app.admin.startup import open_configured_database
+from bot.config.settings import Settings
+from bot.framework.i18n import Language
+from bot.lib.address import telegram_address
+from bot.runtime.delivery.rate_limit import EMAILS_PER_SECOND, RateLimiter
+from bot.sandbox.demo import cluster as demo
+from bot.sandbox.demo.content import load_content
+from bot.sandbox.demo.driver import InstantClock
+from bot.sandbox.telegram.fake import FakeTelegram
+from bot.sandbox.telegram.persistence import TelegramPersistence
+from tests.support import engines
+from tests.support.paths import FIXTURES
+from tests.support.web_client import PUBLIC_URL, FakeMailer
+from tests.support.world import TOKEN, Clock, World, make_settings
+
+RELEASES_DIR = FIXTURES / "releases"
+RELEASES = sorted(RELEASES_DIR.iterdir())
+"""The folder of each released version."""
+
+every_release = pytest.mark.parametrize("release", RELEASES, ids=[each.name for each in RELEASES])
+
+
+@dataclass(frozen=True)
+class Facts:
+    """What a saved cluster's databases do not say."""
+
+    saved_at: datetime
+    emailed_links: list[str]
+    """The paths of the links in the emails that it had sent."""
+
+
+def cluster_settings(folder: Path, **overrides: object) -> Settings:
+    """Return the settings with which a release's cluster is saved, and started again."""
+    organisers = tuple(map(telegram_address, demo.ORGANISERS))
+    settings = make_settings(folder, organisers=organisers, public_url=PUBLIC_URL, **overrides)
+    return settings.model_copy(update=load_content(Language.RU).settings)
+
+
+def unpack(archive: Path, folder: Path) -> Facts:
+    with tarfile.open(archive) as tar:
+        for member in tar.getmembers():
+            if member.isfile():
+                path = folder / member.name
+                path.parent.mkdir(parents=True, exist_ok=True)
+                path.write_bytes(tar.extractfile(member).read())
+    facts = json.loads((folder / "facts.json").read_text(encoding="utf-8"))
+    return Facts(datetime.fromisoformat(facts["saved_at"]), facts["emailed_links"])
+
+
+def install_release(release: Path, folder: Path) -> tuple[Settings, Facts]:
+    """Put a release's data where the engine under test finds them, without migrating them."""
+    if isinstance(engines.current, engines.SqliteEngine):
+        return cluster_settings(folder), unpack(release / "sqlite.tar.xz", folder)
+    facts = unpack(release / "postgres.tar.xz", folder)
+    url = engines.current.create_from_dump((folder / "postgres.sql").read_bytes())
+    return cluster_settings(folder, database_url=url), facts
+
+
+@asynccontextmanager
+async def start_cluster(settings: Settings, now: datetime) -> AsyncIterator[World]:
+    """Check, migrate and open the database as the bot does, with the chats in `telegram.db`."""
+    clock = Clock(now)
+    telegram = FakeTelegram(now=clock.now, token=TOKEN)
+    assert TelegramPersistence(settings.data_dir / "telegram.db", telegram).load()
+    select_engine(settings)
+    world = await World.open(
+        settings,
+        clock=clock,
+        telegram=telegram,
+        flood_clock=count(step=60).__next__,
+        mail=FakeMailer(),
+        database=await open_configured_database(settings),
+    )
+    instant = InstantClock(clock.now)  # or hundreds of emails would be paced in real time
+    world.app.email_outbox._rate_limiter = RateLimiter(
+        EMAILS_PER_SECOND, clock=instant.clock, sleep=instant.sleep
+    )
+    try:
+        yield world
+    finally:
+        await world.close()
