@@ -9,17 +9,28 @@ from bot.app.registry import ALL_FEATURES
 from bot.framework.messages import MessageKind
 from storage.migrate import MIGRATIONS_DIR, checksum, list_migrations
 from tests.support.paths import ROOT
+from tests.support.stored_fields import list_stored_fields
 
 RELEASED_NAMES = ROOT / "tests" / "fixtures" / "released_names.txt"
 
 
 def list_current() -> set[str]:
-    """Return a line for each SQL script, job, kind of message, record type, form and button."""
+    """Return a line for each SQL script, job, kind of message, record type, form and button.
+
+    Each field of the JSON that is stored has one too, and each value of an enum in it.
+    """
     scripts = [path for _, path in list_migrations()]
     scripts += MIGRATIONS_DIR.with_name("postgresql").glob("*.sql")
     own_scripts = (MIGRATIONS_DIR / "postgresql").glob("*.sql")
     buttons = [route.trigger for route in ALL_FEATURES.routes if not isinstance(route.trigger, str)]
+    fields = list_stored_fields()
     return {
+        *(field.describe() for field in fields),
+        *(
+            f"value {each.path}.{each.name} {value}"
+            for each in fields
+            for value in each.enum_values
+        ),
         *(f"script {path.name} {checksum(path)}" for path in scripts),
         *(f"script postgresql/{path.name} {checksum(path)}" for path in own_scripts),
         *(f"job {name}" for name in ALL_FEATURES.jobs),
