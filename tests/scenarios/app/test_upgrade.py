@@ -1,0 +1,392 @@
+"""The present code goes on with the data of every released version, on both engines.
+
+If one of these tests fails, see "Data of released versions" in CONTRIBUTING.md.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections import defaultdict
+from collections.abc import AsyncIterator
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+
+from bot.app.admin.ballot_files import export_ballot_file, verify_ballot_file
+from bot.app.admin.checks import find_damage
+from bot.app.admin.restore import restore_backup
+from bot.config.settings import Settings
+from bot.features.assembly import callbacks
+from bot.features.assembly.counting.ballot_file import file_sha256, recount_ballot_file
+from bot.features.assembly.models import FOR, Ballot
+from bot.features.assembly.operations import integrity
+from bot.framework.callbacks import Callback
+from bot.framework.confirmation import Confirm
+from bot.framework.forms.callbacks import ResumeForm, SubmitForm
+from bot.framework.i18n import Language
+from bot.framework.records import copies
+from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile, ShowHistory
+from bot.framework.request import Context, Request
+from bot.runtime.workers.monitor import find_current_problems
+from bot.sandbox.demo import cluster as demo
+from storage.store import Store
+from tests.support.records.clients import ChatClient
+from tests.support.releases.activity import CHAIR, SECOND_SECRETARY, SECRETARY, VOTERS
+from tests.support.releases.new_fields import add_field_to_every_stored_class
+from tests.support.releases.saved import (
+    cluster_settings,
+    every_release,
+    install_release,
+    start_cluster,
+    unpack,
+)
+from tests.support.steps.assembly import as_person, load_ballot
+from tests.support.steps.callbacks import dispatch_callbacks
+from tests.support.steps.documents import docx_text, last_file
+from tests.support.web_client import WebSite
+from tests.support.world import World
+
+pytestmark = every_release
+
+MAX_RECORD_ID = 200
+"""No type has more records in a saved cluster."""
+QUEUED_TEXT = "Объявление, которое ждёт в очереди."
+
+
+@pytest.fixture
+async def upgraded(release: Path, tmp_path: Path) -> AsyncIterator[World]:
+    settings, facts = install_release(release, tmp_path)
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        yield world
+
+
+async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
+    world = upgraded
+    await assert_intact(world)
+    open_ballots = await list_open_ballots(world)
+    waiting_jobs = await world.rows("SELECT id, due_at FROM jobs WHERE state = 'waiting'")
+    assert open_ballots
+    assert waiting_jobs
+
+    await deliver_queue(world)
+    assert QUEUED_TEXT in world.screen(CHAIR)
+    [mailbox] = world.app.mailer.emails.values()
+    assert any(QUEUED_TEXT in email.text for email in mailbox)
+
+    await submit_drafts(world)
+    await sign_waiting_minutes(world)
+    for ballot in open_ballots:
+        await vote(world, ballot)
+    await finish_running_meeting(world, open_ballots)
+    for days in (1, 7, 30, 365):
+        world.clock.tick(days=days)
+        await deliver_queue(world)
+
+    assert await list_open_ballots(world) == []
+    for ballot in open_ballots:
+        assert (await load_ballot(world, ballot.id)).verdict
+    still_waiting = await world.rows("SELECT id, due_at FROM jobs WHERE state = 'waiting'")
+    assert set(waiting_jobs).isdisjoint(still_waiting)
+    await assert_intact(world)
+    await assert_nothing_failed(world)
+
+
+async def test_every_record_opens_with_its_history_and_files(upgraded: World):
+    world = upgraded
+    await deliver_queue(world)
+    cards, stored_files, generated_files = await as_person(world, SECRETARY, list_buttons)
+    codec = world.app.context.renderer.codec
+    replies = await dispatch_callbacks(world, SECRETARY, [codec.encode(each) for each in cards])
+    for card, (alert, html) in zip(cards, replies, strict=True):
+        assert html, card
+        assert not alert, card
+
+    assert stored_files
+    for button in stored_files:
+        assert await download(world, button), button
+    # Each takes a subprocess, so one of a kind must do. Not every record has one.
+    for buttons in generated_files:
+        assert await download(world, buttons[0]) or await download(world, buttons[-1]), buttons[0]
+    await assert_nothing_failed(world)
+
+
+async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World):
+    world = upgraded
+    await deliver_queue(world)
+    editions = await world.rows(
+        """SELECT meeting_id, edition FROM minutes WHERE meeting_id IN
+        (SELECT meeting_id FROM agenda_items WHERE decided LIKE 'собираться%')"""
+    )
+    resolutions = []
+    for meeting_id, edition in editions:
+        button = callbacks.GetMinutesFile(meeting_id, edition, Language.RU)
+        text = docx_text(await download(world, button))
+        assert "Ставка аренды завышена" in text
+        resolutions += re.findall(r"(?i)собираться по (\w+)", text)[:1]
+    assert resolutions == ["четвергам", "пятницам", "четвергам"]
+
+
+async def test_old_buttons_and_emailed_links_never_fail(release: Path, tmp_path: Path):
+    settings, facts = install_release(release, tmp_path)
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        for account in (CHAIR, SECOND_SECRETARY, SECRETARY):
+            await dispatch_callbacks(world, account, list_old_buttons(world, account))
+        browser = WebSite(world).new_client()
+        one_of_each_kind = {
+            re.sub(r"^/e/[^/]+|\d+", "", path): path for path in facts.emailed_links
+        }
+        assert one_of_each_kind
+        for path in one_of_each_kind.values():
+            response = await browser.client.get(path)
+            assert not response.is_server_error, path
+        await assert_nothing_failed(world)
+
+
+async def test_backup_is_restored_and_its_open_ballots_are_cancelled(release: Path, tmp_path: Path):
+    facts = unpack(release / "sqlite.tar.xz", tmp_path / "lost")
+    folder = tmp_path / "restored"
+    folder.mkdir()
+    (tmp_path / "lost" / "telegram.db").rename(folder / "telegram.db")
+    now = facts.saved_at + timedelta(hours=1)
+    clock_file = tmp_path / "clock.txt"
+    clock_file.write_text(now.isoformat())
+    settings = cluster_settings(folder, test_clock_file=clock_file)
+
+    # With --postgres, the database under test already has the tables of another, empty cluster.
+    result = await asyncio.to_thread(restore_backup, settings, release / "backup.zip", force=True)
+
+    assert result.missing_files == 0
+    assert result.cancelled_ballots > 0
+    async with start_cluster(settings, now) as world:
+        assert await list_open_ballots(world) == []
+        await assert_intact(world)
+        await deliver_queue(world)
+        await sign_waiting_minutes(world)
+        await assert_nothing_failed(world)
+
+
+@pytest.mark.sqlite_only
+async def test_data_stay_valid_when_every_stored_class_gains_a_field(
+    release: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+):
+    settings, facts = install_release(release, tmp_path)
+    async with start_cluster(settings, facts.saved_at) as world:
+        # So that the notices differ in nothing but the new fields, whatever was reworded since.
+        await as_person(world, SECRETARY, update_notices)
+        message_count = await world.rows("SELECT count(*) FROM outbox")
+        add_field_to_every_stored_class(monkeypatch)
+
+        await as_person(world, SECRETARY, update_notices)
+        assert await world.rows("SELECT count(*) FROM outbox") == message_count
+        await assert_intact(world)
+        await deliver_queue(world)
+        assert QUEUED_TEXT in world.screen(CHAIR)
+        await sign_waiting_minutes(world)
+        await assert_nothing_failed(world)
+    await asyncio.to_thread(restore_backup, settings, release / "backup.zip")
+
+
+@pytest.mark.sqlite_only
+async def test_later_format_commits_to_more_and_leaves_old_commitments_valid(
+    upgraded: World, monkeypatch: pytest.MonkeyPatch
+):
+    world = upgraded
+    latest = integrity.FORMATS[max(integrity.FORMATS)]
+    new_field = ["its value"]
+    later = integrity.CommitmentFormat(
+        describe_definition=lambda *args: [latest.describe_definition(*args), new_field],
+        describe_vote=lambda vote: [latest.describe_vote(vote), new_field],
+    )
+    monkeypatch.setitem(integrity.FORMATS, max(integrity.FORMATS) + 1, later)
+    ballot = next(each for each in await list_open_ballots(world) if each.is_for_or_against)
+
+    await vote(world, ballot)
+    await assert_intact(world)
+
+    new_field[0] = "tampered with"
+    mismatches = await world.app.database.read(lambda s: integrity.find_mismatches(s, ballot.id))
+    assert mismatches == ["votes"]
+
+
+# Checks
+
+
+async def assert_intact(world: World) -> None:
+    """Verify the journal, the stored files, every ballot, and the file of every counted one."""
+    settings = world.settings
+    assert (
+        await asyncio.to_thread(find_damage, settings, world.app.context, world.clock.now()) == []
+    )
+
+    def verify_ballots(store: Store) -> Ballot:
+        for ballot_id in store.ballots.list_opened_ids():
+            assert integrity.find_mismatches(store, ballot_id) == [], ballot_id
+            ballot = store.ballots.get(ballot_id)
+            if ballot.verdict:
+                content = integrity.ballot_file(store, ballot)
+                assert recount_ballot_file(content.encode())["result"]["verdict"] == ballot.verdict
+                assert ballot.file_sha256 in {None, file_sha256(content)}
+        return store.ballots.get(1)
+
+    first_ballot = await world.app.database.read(verify_ballots)
+    await asyncio.to_thread(assert_exported_file_verifies, settings, first_ballot)
+
+
+def assert_exported_file_verifies(settings: Settings, ballot: Ballot) -> None:
+    file = settings.data_dir / "ballot.json"
+    export_ballot_file(settings, ballot.id, file)
+    assert verify_ballot_file(file)["sha256"] == ballot.file_sha256
+    file.unlink()
+
+
+async def assert_nothing_failed(world: World) -> None:
+    assert await world.rows("SELECT update_id FROM handled_updates WHERE error_code <> ''") == []
+    assert await world.rows("SELECT kind, key FROM jobs WHERE failed_attempts > 0") == []
+    assert await world.rows("SELECT kind, reason FROM outbox WHERE failed_attempts > 0") == []
+    problems = await world.app.database.read(
+        lambda store: find_current_problems(Context(world.clock.now(), store, world.app.context))
+    )
+    # The tests run without an operator's contact.
+    assert [each.code for each in problems if each.code != "operator-missing"] == []
+
+
+async def list_open_ballots(world: World) -> list[Ballot]:
+    unfinished = await world.app.database.read(lambda store: store.ballots.list_unfinished())
+    return [ballot for ballot in unfinished if ballot.is_open]
+
+
+def list_buttons(request: Request) -> tuple[list[Callback], list[Callback], list[list[Callback]]]:
+    """Return the buttons of all cards and histories, stored files, and generated files by kind."""
+    cards = []
+    stored_files = []
+    generated_files = defaultdict(list)
+    for name, record_type in request.app.features.record_types.items():
+        for record_id in range(1, MAX_RECORD_ID):
+            record = record_type.load(request, record_id)
+            if record is None:
+                continue
+            cards += [record_type.show(record_id), ShowHistory.of(record)]
+            for file in request.store.files.list_by_reference(record_type.files(record)):
+                stored_files.append(GetStoredFile(record_id, file.id, name))
+            for key in record_type.downloads:
+                generated_files[name, key].append(GetGeneratedFile.of(record, key))
+    cards += [
+        callbacks.ShowMinutes(each.meeting_id) for each in request.store.minutes.list_latest()
+    ]
+    return cards, stored_files, list(generated_files.values())
+
+
+def list_old_buttons(world: World, account: int) -> list[str]:
+    """Return the data of the newest button of each kind in a chat."""
+    by_tag = {}
+    for message in world.messages(account):
+        for _label, data in world._buttons(message["message_id"]):
+            if data:
+                by_tag[data.partition(":")[0]] = data
+    return list(by_tag.values())
+
+
+# What people do after the upgrade
+
+
+async def deliver_queue(world: World) -> None:
+    """Run the jobs and send the messages that are due. Those to one chat are seconds apart."""
+    for _ in range(100):
+        await world.settle()
+        world.clock.tick(seconds=3)
+        if not await world.app.database.read(world._is_anything_due):
+            return
+    raise AssertionError("the queue does not empty")
+
+
+async def open_chat(world: World, account: int) -> ChatClient:
+    await world.says(account, "/menu")
+    return ChatClient(world, account)
+
+
+async def download(world: World, button: Callback) -> bytes | None:
+    """Press a button as the secretary, and return the file that arrives, if any."""
+    documents_before = count_documents(world)
+    await world.all_trigger({SECRETARY: button})
+    await deliver_queue(world)
+    if count_documents(world) == documents_before:
+        return None
+    return last_file(world, SECRETARY)
+
+
+def count_documents(world: World) -> int:
+    return sum(bool(message.get("document")) for message in world.messages(SECRETARY))
+
+
+async def submit_drafts(world: World) -> None:
+    """Press "Send" under the open draft as the old version showed it; then resume the others."""
+    codec = world.app.context.renderer.codec
+    old_buttons = map(codec.find, list_old_buttons(world, SECOND_SECRETARY))
+    [submit] = [button for button in old_buttons if isinstance(button, SubmitForm)]
+    await world.all_trigger({SECOND_SECRETARY: submit})
+    await deliver_queue(world)
+    assert any("начатый до обновления" in each["text"] for each in world.messages(CHAIR))
+
+    chat = await open_chat(world, SECOND_SECRETARY)
+    drafts = await chat.read(lambda r: r.store.drafts.list_for_person(r.actor.id))
+    assert drafts
+    for draft in drafts:
+        await chat.send(ResumeForm(draft.subject, draft.form))
+        await chat.press(SubmitForm)
+    assert await chat.read(lambda r: r.store.drafts.list_for_person(r.actor.id)) == []
+
+    [applicant] = [each.person for each in demo.load_participants() if each.status == "draft"]
+    await world.says(applicant, "Анна Демидова, директор", "+7 913 123-45-67")
+    chat = ChatClient(world, applicant)
+    await chat._read_chat()
+    await chat.press(SubmitForm)
+    assert await chat.find_draft() is None
+
+
+async def sign_waiting_minutes(world: World) -> None:
+    """Sign as the commission's chair, which makes the results in those minutes final."""
+    editions = await world.app.database.read(lambda store: store.minutes.list_latest())
+    [meeting_id] = [each.meeting_id for each in editions if each.awaits_signature]
+    chair = await open_chat(world, CHAIR)
+    await chair.send(callbacks.ShowMinutes(meeting_id))
+    await chair.press(callbacks.SignMinutes)
+    ballots = await world.app.database.read(lambda s: s.ballots.list_for_meeting(meeting_id))
+    assert all(ballot.final_at for ballot in ballots if ballot.opened_at), chair.text
+
+
+async def vote(world: World, ballot: Ballot) -> None:
+    """Cast the votes of the members who had not voted when the data were saved."""
+    if ballot.is_on_paper:
+        return
+    choice = FOR if ballot.is_for_or_against else "AB"[: ballot.max_marks]
+    press = callbacks.CastVote(ballot.id, 0, ballot.wording_version, choice)
+    await world.all_trigger(dict.fromkeys(VOTERS[2:], press))
+    box = await world.app.database.read(lambda store: store.votes.load_box(ballot))
+    assert len(box.votes) > len(VOTERS[2:]), world.screen(VOTERS[2])
+
+
+async def finish_running_meeting(world: World, open_ballots: list[Ballot]) -> None:
+    """Count the ballots in the hall, and issue and sign the minutes."""
+    [(meeting_id,)] = await world.rows("SELECT id FROM meetings WHERE title = 'Идущее заседание'")
+    secretary = await open_chat(world, SECRETARY)
+    for ballot in open_ballots:
+        if ballot.is_on_paper:
+            await secretary.send(callbacks.EnterPaperCount(ballot.id))
+            await world.says(SECRETARY, "6", "0", "5 1 0")
+            await secretary._read_chat()
+            await secretary.press(SubmitForm)
+        elif ballot.meeting_id == meeting_id:
+            await secretary.send(callbacks.CloseInHall(ballot.id))
+            if secretary.find(Confirm):
+                await secretary.press(Confirm)
+    await secretary.send(callbacks.IssueMinutes(meeting_id))
+    await secretary.press(SubmitForm)
+    await sign_waiting_minutes(world)
+
+
+def update_notices(request: Request) -> None:
+    """Compare the sent notices of all absentee votes with what they should say now."""
+    for absentee_vote in request.store.meetings.list_all(is_remote=True):
+        copies.update_copies(request, absentee_vote)
