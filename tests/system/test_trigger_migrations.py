@@ -1,0 +1,134 @@
+"""A migration can change a trigger, in a new database and in that of a released version."""
+
+from __future__ import annotations
+
+import shutil
+import sqlite3
+from collections.abc import Iterator
+from contextlib import AbstractContextManager, closing
+from pathlib import Path
+
+import psycopg
+import pytest
+
+from bot.app.admin.engine import select_engine
+from bot.app.admin.restore import restore_backup
+from bot.config.settings import Settings
+from storage import migrate as sqlite_migrations
+from storage.migrate import MIGRATIONS_DIR, list_migrations
+from storage.postgresql import migrate as postgres_migrations
+from storage.postgresql.adapter import Adapter, Location, connect
+from storage.postgresql.ownership import ensure_schema
+from tests.support import engines
+from tests.support.postgres_server import run_postgres
+from tests.support.releases.saved import cluster_settings, every_release, install_release
+from tests.support.world import START_TIME
+
+NEW_MESSAGE = "the journal was changed by a migration"
+SQLITE_SCRIPT = f"""
+DROP TRIGGER journal_is_never_updated;
+CREATE TRIGGER journal_is_never_updated BEFORE UPDATE ON journal
+BEGIN
+    SELECT RAISE(ABORT, '{NEW_MESSAGE}');
+END;
+"""
+POSTGRES_SCRIPT = f"""
+CREATE FUNCTION refuse_update() RETURNS trigger LANGUAGE plpgsql AS $$
+BEGIN
+    RAISE integrity_constraint_violation USING MESSAGE = '{NEW_MESSAGE}';
+END $$;
+CREATE OR REPLACE TRIGGER journal_is_never_updated BEFORE UPDATE ON journal FOR EACH ROW
+EXECUTE FUNCTION refuse_update();
+"""
+UPDATE = "UPDATE journal SET entry = '' WHERE id = 1"
+
+
+@pytest.fixture(scope="module")
+def server() -> Iterator[engines.PostgresEngine]:
+    with (
+        run_postgres("fsync=off") as running,
+        closing(engines.PostgresEngine(running.url)) as engine,
+    ):
+        yield engine
+
+
+@pytest.fixture
+def postgres_script(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, server) -> Path:
+    """Give the product one more migration, and return the file of its PostgreSQL part."""
+    folder = tmp_path / "migrations"
+    shutil.copytree(MIGRATIONS_DIR, folder)
+    name = f"{len(list_migrations()) + 1:04}_trigger.sql"
+    (folder / name).write_text(SQLITE_SCRIPT)
+    (folder / "postgresql").mkdir(exist_ok=True)
+    (folder / "postgresql" / name).write_text(POSTGRES_SCRIPT)
+    for module in (sqlite_migrations, postgres_migrations):
+        monkeypatch.setattr(module, "list_migrations", lambda _folder=None: list_migrations(folder))
+    monkeypatch.setattr(engines, "current", server)
+    return folder / "postgresql" / name
+
+
+def connect_to(settings: Settings) -> AbstractContextManager[Adapter]:
+    return connect(Location(settings.database_url.get_secret_value(), settings.postgres_schema))
+
+
+def empty_cluster(server: engines.PostgresEngine, folder: Path) -> Settings:
+    return cluster_settings(folder, database_url=server.create_from_dump(b"SELECT"))
+
+
+def assert_has_new_trigger(connection: Adapter) -> None:
+    with pytest.raises(psycopg.IntegrityError, match=NEW_MESSAGE):
+        connection.execute(UPDATE)
+    with pytest.raises(psycopg.IntegrityError, match="append-only"):
+        connection.execute("DELETE FROM journal")
+
+
+def test_new_database_gets_the_changed_trigger(server, postgres_script: Path, tmp_path: Path):
+    settings = empty_cluster(server, tmp_path)
+    with connect_to(settings) as connection:
+        ensure_schema(connection, settings.postgres_schema)
+        postgres_migrations.migrate(connection)
+        connection.execute(
+            "INSERT INTO journal (id, entry, previous_hash, hash) VALUES (1, '{}', 'a', 'b')"
+        )
+        assert_has_new_trigger(connection)
+
+
+@every_release
+def test_upgraded_database_and_its_backup_get_the_changed_trigger(
+    server, postgres_script: Path, release: Path, tmp_path: Path
+):
+    settings, _facts = install_release(release, tmp_path / "old")
+    with connect_to(settings) as connection:
+        postgres_migrations.migrate(connection)
+        assert_has_new_trigger(connection)
+
+    backup = select_engine(settings).back_up(tmp_path / "backup.zip", START_TIME).path
+    shutil.unpack_archive(backup, tmp_path / "unpacked")
+    with (
+        closing(sqlite3.connect(tmp_path / "unpacked" / "veche.db")) as copy,
+        pytest.raises(sqlite3.IntegrityError, match=NEW_MESSAGE),
+    ):
+        copy.execute(UPDATE)
+
+
+@every_release
+def test_restored_backup_of_an_older_schema_gets_the_changed_trigger(
+    server, postgres_script: Path, release: Path, tmp_path: Path
+):
+    settings = empty_cluster(server, tmp_path / "new")
+    restore_backup(settings, release / "backup.zip")
+    with connect_to(settings) as connection:
+        assert_has_new_trigger(connection)
+
+
+@every_release
+def test_trigger_that_is_changed_only_for_sqlite_stops_the_upgrade(
+    postgres_script: Path, release: Path, tmp_path: Path
+):
+    settings, _facts = install_release(release, tmp_path / "old")
+    postgres_script.unlink()
+    with connect_to(settings) as connection:
+        version = postgres_migrations.schema_version(connection)
+        with pytest.raises(FileNotFoundError, match="changes a trigger"):
+            postgres_migrations.migrate(connection)
+        assert postgres_migrations.schema_version(connection) == version
