@@ -1,0 +1,207 @@
+"""A draft goes on after an upgrade has added a question to its form, or taken one away."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from dataclasses import replace
+
+import pytest
+
+from bot.app.registry import ALL_FEATURES
+from bot.channels.web.urls import form_path
+from bot.features.announcements.callbacks import NewAnnouncement
+from bot.features.assembly.callbacks import NewMeeting
+from bot.framework.forms import engine, questions
+from bot.framework.forms.callbacks import ResumeForm, StepBack, SubmitForm
+from bot.framework.forms.engine import HIDDEN_KEY, REVIEW_STEP, Answers, Draft, Question
+from bot.framework.records.declaration import RecordType
+from bot.framework.request import Request
+from bot.framework.screen import Screen
+from bot.lib.parsing.text import line_parser
+from tests.support.records.clients import ChatClient, Client, PageClient
+from tests.support.records.samples import Sample
+from tests.support.records.setup import set_up_cluster
+from tests.support.steps.people import as_organiser
+from tests.support.steps.voters import add_voters
+from tests.support.users import ORGANISER
+from tests.support.world import World
+
+NEW_KEY = "meeting_place"
+"""A question that the announcement's form lacks, and whose texts the locales have."""
+NEW_QUESTION = questions.text_question(NEW_KEY, line_parser(100))
+TEXT = {"announcement_text": Sample("Hello", "Hello")}
+
+
+@pytest.fixture(params=[ChatClient, PageClient], ids=["chat", "page"])
+async def client(request: pytest.FixtureRequest, world: World) -> Client:
+    await set_up_cluster(world)
+    return await request.param.connect(world, ORGANISER)
+
+
+def change_form(
+    world: World, name: str, *, add: Question | None = None, remove: str = ""
+) -> list[Answers]:
+    """Change a form of this world, as an upgrade would; return the list of what it submits."""
+    route = world.app.context.forms[name]
+    new_questions = [question for question in route.form.questions if question.key != remove]
+    if add:
+        new_questions.append(add)
+    submitted = []
+
+    def submit(request: Request, draft: Draft) -> Screen:
+        submitted.append(draft.answers)
+        return route.submit(request, draft)
+
+    form = replace(route.form, questions=tuple(new_questions))
+    world.app.context.forms[name] = replace(route, form=form, submit=submit)
+    return submitted
+
+
+async def write_announcement(client: Client) -> None:
+    """Stop at the review, whose "Send" is on the screen."""
+    await client.send(NewAnnouncement())
+    await client.fill(TEXT)
+    if isinstance(client, PageClient):
+        await client.page.fills(announcement_text="Hello")
+        await client._read_page()
+    assert client.find(SubmitForm)
+
+
+async def test_new_question_with_a_default_is_submitted_with_it(world: World, client: Client):
+    await write_announcement(client)
+    submitted = change_form(world, "announcement", add=replace(NEW_QUESTION, default="Hall 1"))
+
+    await client.press(SubmitForm)
+
+    assert [answers[NEW_KEY] for answers in submitted] == ["Hall 1"]
+
+
+async def test_new_question_without_a_default_is_asked(world: World, client: Client):
+    await write_announcement(client)
+    submitted = change_form(world, "announcement", add=NEW_QUESTION)
+
+    await client.press(SubmitForm)
+    assert submitted == []
+    await client.fill({NEW_KEY: Sample("Hall 2", "Hall 2")})
+    await client.submit()
+
+    assert [(each["announcement_text"], each[NEW_KEY]) for each in submitted] == [
+        ("Hello", "Hall 2")
+    ]
+
+
+async def test_answer_to_a_lost_question_is_not_submitted(world: World, client: Client):
+    old_route = world.app.context.forms["announcement"]
+    change_form(world, "announcement", add=replace(NEW_QUESTION, default="Hall 1"))
+    await write_announcement(client)
+    world.app.context.forms["announcement"] = old_route
+    submitted = change_form(world, "announcement")
+
+    await client.press(SubmitForm)
+
+    assert [NEW_KEY in answers for answers in submitted] == [False]
+
+
+async def stop_at_a_question_that_vanishes(world: World, client: Client) -> Draft:
+    await client.send(NewMeeting())
+    await as_organiser(world, edit_draft(lambda draft: replace(draft, step="vanished")))
+    return await client.find_draft()
+
+
+async def test_draft_at_a_vanished_question_is_resumed_at_the_next(world: World, client: Client):
+    draft = await stop_at_a_question_that_vanishes(world, client)
+    await client.send(ResumeForm(draft.subject, draft.form))
+    assert (await client.find_draft()).step == "meeting_title"
+
+
+async def test_page_of_a_draft_at_a_vanished_question_shows_its_fields(world: World):
+    await set_up_cluster(world)
+    client = await PageClient.connect(world, ORGANISER)
+    await stop_at_a_question_that_vanishes(world, client)
+
+    await client.page.reloads()
+    await client.page.fills(meeting_title="Assembly")
+
+    assert (await client.find_draft()).answers["meeting_title"] == "Assembly"
+
+
+async def test_input_for_a_vanished_question_answers_no_other(world: World):
+    await set_up_cluster(world)
+    chat = ChatClient(world, ORGANISER)
+    draft = await stop_at_a_question_that_vanishes(world, chat)
+
+    await chat.send(StepBack(draft.version))
+    assert {button.version for button in chat.buttons} == {draft.version + 1}
+    await world.says(ORGANISER, "Meant for the old question")
+    assert (await chat.find_draft()).answers == draft.answers
+
+    await world.says(ORGANISER, "Assembly")
+    assert (await chat.find_draft()).answers["meeting_title"] == "Assembly"
+
+
+def edit_draft(change: Callable[[Draft], Draft]) -> Callable[[Request], None]:
+    def work(request: Request) -> None:
+        [draft] = request.store.drafts.list_for_person(request.actor.id)
+        request.store.drafts.save(request.actor.id, change(draft), request.now, is_open=False)
+
+    return work
+
+
+def without_questions(draft: Draft, keys: Collection[str]) -> Draft:
+    """Return the draft as a version whose form lacked these questions would have saved it."""
+
+    def strip(answers: Answers) -> Answers:
+        kept = {key: value for key, value in answers.items() if key not in keys}
+        hidden = [key for key in engine.list_hidden_keys(answers) if key not in keys]
+        return {**kept, HIDDEN_KEY: " ".join(hidden)}
+
+    return replace(
+        draft, answers=strip(draft.answers), initial_answers=strip(draft.initial_answers)
+    )
+
+
+@pytest.mark.parametrize(
+    "record_type", ALL_FEATURES.record_types.values(), ids=ALL_FEATURES.record_types
+)
+async def test_edit_that_knew_no_question_gets_the_records_values(
+    world: World, record_type: RecordType
+):
+    """Not the defaults: saving those would undo what the record has."""
+    await set_up_cluster(world)
+    chat = ChatClient(world, ORGANISER)
+    if record_type.name == "link":
+        await add_voters(world, 5)  # so that each of its two sides has two samples
+    record_id = await chat.create(record_type)
+    await chat.start_editing(record_type, record_id)
+    opened = await chat.find_draft()
+    keys = [question.key for question in world.app.context.forms[opened.form].form.questions]
+    await as_organiser(world, edit_draft(lambda draft: without_questions(draft, keys)))
+
+    page = await PageClient.connect(world, ORGANISER)
+    await page.page.opens(form_path(opened.form, opened.subject))
+    await chat.send(ResumeForm(opened.subject, opened.form))
+
+    resumed = await chat.find_draft()
+    assert not resumed.has_changes
+    assert without_hidden(resumed.answers) == without_hidden(opened.answers)
+    assert {*engine.list_hidden_keys(resumed.answers)} == {*engine.list_hidden_keys(opened.answers)}
+
+
+def without_hidden(answers: Answers) -> Answers:
+    return {key: value for key, value in answers.items() if key != HIDDEN_KEY}
+
+
+def test_draft_of_every_form_gets_any_one_question_that_it_lacks():
+    for route in ALL_FEATURES.forms:
+        form = route.form
+        complete = {question.key: "" for question in form.questions} | form.defaults
+        for question in engine.applicable_questions(form, complete):
+            draft = Draft(form.name, 0, REVIEW_STEP, complete, initial_answers=form.defaults)
+            draft = without_questions(draft, [question.key])
+
+            assert engine.lacks_initial_answers(form, draft)
+            draft = engine.add_initial_answers(form, draft, form.defaults)
+            draft = engine.repair_step(form, draft)
+
+            assert draft.answers.get(question.key) == question.default
+            assert draft.step == (question.key if question.default is None else REVIEW_STEP)
