@@ -93,6 +93,7 @@ async def test_open_work_is_finished_and_everything_verifies(upgraded: World):
     await assert_nothing_failed(world)
 
 
+@pytest.mark.extended
 async def test_every_record_opens_with_its_history_and_files(upgraded: World):
     world = upgraded
     await deliver_queue(world)
@@ -128,6 +129,7 @@ async def test_signed_and_unsigned_minutes_print_what_was_issued(upgraded: World
     assert resolutions == ["четвергам", "пятницам", "четвергам"]
 
 
+@pytest.mark.extended
 async def test_old_buttons_and_emailed_links_never_fail(release: Path, tmp_path: Path):
     settings, facts = install_release(release, tmp_path)
     async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:

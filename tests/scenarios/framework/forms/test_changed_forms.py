@@ -19,6 +19,7 @@ from bot.framework.request import Request
 from bot.framework.screen import Screen
 from bot.lib.parsing.text import line_parser
 from tests.support.records.clients import ChatClient, Client, PageClient
+from tests.support.records.every_type import every_type
 from tests.support.records.samples import Sample
 from tests.support.records.setup import set_up_cluster
 from tests.support.steps.people import as_organiser
@@ -160,9 +161,7 @@ def without_questions(draft: Draft, keys: Collection[str]) -> Draft:
     )
 
 
-@pytest.mark.parametrize(
-    "record_type", ALL_FEATURES.record_types.values(), ids=ALL_FEATURES.record_types
-)
+@every_type
 async def test_edit_that_knew_no_question_gets_the_records_values(
     world: World, record_type: RecordType
 ):
