@@ -53,7 +53,7 @@ def _list_audiences(context: Context, *, with_former: bool = False) -> dict[int,
         is_active = bool(body.member_ids) and not body.cancel_reason
         if body.name and (is_active or with_former):
             audiences[body.id] = body.name
-    audiences[int(TICKED)] = in_user_language(context, Text("announcement-audience-ticked"))
+    audiences[int(TICKED)] = in_user_language(context, Text("announcement-audience-0"))
     return audiences
 
 

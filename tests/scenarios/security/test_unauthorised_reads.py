@@ -111,7 +111,7 @@ async def test_an_announcement_is_shown_only_to_its_audience(world: World) -> No
     await set_up_audience(world)
     audience = (
         ru("label-announcement_audience"),
-        ru("announcement-audience-ticked"),
+        ru("announcement-audience-0"),
         users.participant(2).short_name,
         ru("form-complete"),
     )

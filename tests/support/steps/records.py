@@ -18,7 +18,7 @@ NOTICE = f"{ANNOUNCEMENT_TEXT}\n\nОбъявление № 1"
 RECALLED = "Объявление: сообщение отозвано."
 ONLY_ANNA = (
     ru("label-announcement_audience"),
-    ru("announcement-audience-ticked"),
+    ru("announcement-audience-0"),
     ANNAS_ORGANISATION,
     ru("form-complete"),
 )

@@ -223,7 +223,7 @@ async def test_only_ticked_organisations_get_it_and_can_read_it(cluster: World) 
     await cluster.presses(
         ORGANISER,
         ru("label-announcement_audience"),
-        ru("announcement-audience-ticked"),
+        ru("announcement-audience-0"),
         BORISS_ORGANISATION,
     )
     assert f"✓ {BORISS_ORGANISATION}" in cluster.labels(ORGANISER)
@@ -245,7 +245,7 @@ async def test_ticks_are_kept_across_pages(cluster: World) -> None:
     await add_organisations(cluster, *(f"Завод {n}" for n in range(1, 6)))
     await compose_announcement(cluster)
     assert "Всего вариантов: 7" in await cluster.presses(
-        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-ticked")
+        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-0")
     )
     assert BORISS_ORGANISATION not in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, "Завод 2")
@@ -261,7 +261,7 @@ async def test_typing_ticks_clear_names_and_filters_by_the_others(cluster: World
     await add_organisations(cluster, "Завод Альфа", "Завод Бета", "Бета")
     await compose_announcement(cluster)
     await cluster.presses(
-        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-ticked")
+        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-0")
     )
     assert "«гамма» нет в списке" in await cluster.says(ORGANISER, "имплант, гамма")
 
@@ -278,7 +278,7 @@ async def test_the_only_organisation_is_taken_unasked(cluster: World) -> None:
     await make_former(cluster, BORISS_ORGANISATION)
     await compose_announcement(cluster)
     review = await cluster.presses(
-        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-ticked")
+        ORGANISER, ru("label-announcement_audience"), ru("announcement-audience-0")
     )
     assert f"Организации: {ANNAS_ORGANISATION}\n" in review
 

@@ -101,7 +101,7 @@ async def cluster(world: World) -> World:
         world,
         "Изумруд",
         ru("label-announcement_audience"),
-        ru("announcement-audience-ticked"),
+        ru("announcement-audience-0"),
         OWN_NAME,
         ru("form-complete"),
     )

@@ -208,7 +208,7 @@ async def test_the_only_option_is_saved_when_an_edit_makes_it_apply(cluster: Wor
         cluster,
         ru("record-edit"),
         ru("label-announcement_audience"),
-        ru("announcement-audience-ticked"),
+        ru("announcement-audience-0"),
         ANNAS_ORGANISATION,
         ru("form-complete"),
     )
