@@ -68,7 +68,7 @@ def report_not_sent(context: Context, to: Address | None, reference: str) -> Non
     Those are whoever sent the file and the organisers. `to` is None for a group, which is not told.
     """
     store = context.store
-    file = store.files.find(reference, channel="")
+    file = store.files.find(reference, channel="")  # its id on a channel is not needed
     if file is None:  # it has been deleted, and the message is being recalled
         return
     responsible: dict[int, Recipient] = {

@@ -48,7 +48,7 @@ class EmailLink:
 class LinkTokens:
     """Makes tokens of the form `<person>.<subject type>.<subject id>.<last day>.key<signature>`.
 
-    The signature also covers the person's ref and address, so a link stops working with either.
+    The signature also covers the person's ref and address: if either changes, the link is void.
     """
 
     def __init__(self, load_secret: Callable[[Store], str], now: Callable[[], datetime]) -> None:

@@ -85,7 +85,7 @@ async def _run(
     if isinstance(now, SteadyClock):
         workers.append(ClockMonitor(now, partial(_alert_all_organisers, clusters)))
 
-    async def reload_on_hangup() -> None:
+    async def reload_on_hangup(router: ClusterRouter) -> None:
         while await hangup.wait():
             hangup.clear()
             await _reload(cluster_set, settings, only_name)
@@ -101,7 +101,9 @@ async def _run(
         background = asyncio.gather(*(worker.run(stop) for worker in workers))
         cluster_set.start()
         try:
-            await wait_for_first(stop.wait(), cluster_set.has_failed.wait(), reload_on_hangup())
+            await wait_for_first(
+                stop.wait(), cluster_set.has_failed.wait(), reload_on_hangup(router)
+            )
         finally:
             stop.set()
             for worker in workers:

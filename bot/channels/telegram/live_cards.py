@@ -27,7 +27,8 @@ REFRESH_INTERVAL = timedelta(seconds=3)
 LIVE_CARD_TTL = timedelta(hours=2)
 MAX_CARDS_PER_PASS = 100
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
-UNKNOWN_DIGEST = ""
+STALE_DIGEST = ""
+"""Stored in place of the content's hash, it makes the next pass edit even a dormant card."""
 
 log = structlog.get_logger("veche.live_cards")
 
@@ -62,7 +63,10 @@ class LiveCardUpdater(SleepingWorker):
         self._refresh_tasks: dict[int, asyncio.Task[None]] = {}
 
     async def refresh_due_cards(self) -> None:
-        """Run one refresh pass and wait up to SHUTDOWN_TIMEOUT_SECONDS for its edits."""
+        """Run one refresh pass and wait up to SHUTDOWN_TIMEOUT_SECONDS for its edits.
+
+        This is for the demo and the tests, which step the workers by hand. A server calls `run`.
+        """
         await self._run_once()
         await self._shut_down()
 
@@ -106,7 +110,7 @@ class LiveCardUpdater(SleepingWorker):
                 task.add_done_callback(partial(self._on_refresh_done, card))
 
     def _is_due(self, card: LiveCard, now: datetime) -> bool:
-        """Use the absolute difference, because the clock can jump backwards."""
+        """Return whether it is time to refresh the card again."""
         if card.id in self._refresh_tasks:
             return False
         last_seen_at = max(card.opened_at, self._checked_at.get(card.id, card.opened_at))
@@ -128,9 +132,9 @@ class LiveCardUpdater(SleepingWorker):
         chat_id = card.telegram_id
         if self.edit_locks.is_replying(chat_id) or self._rate_limiter.edit_delay(chat_id):
             return
-        is_active = card.is_dormant or now - card.opened_at < LIVE_CARD_TTL
+        is_expired = not card.is_dormant and now - card.opened_at >= LIVE_CARD_TTL
         reply = None
-        if is_active:
+        if not is_expired:
             reply = await self._render_card(card)
         if reply is None or not reply.rendered.html:
             await self._close(card)
@@ -158,7 +162,7 @@ class LiveCardUpdater(SleepingWorker):
                 failure = error.failure
                 log.info("live card edit failed", outcome=failure.outcome, reason=failure.detail)
                 should_close = failure.outcome in PERMANENT_OUTCOMES
-                digest = UNKNOWN_DIGEST
+                digest = STALE_DIGEST
         if should_close:
             await self._close(card)
         else:

@@ -42,7 +42,7 @@ class Card:
 
     @property
     def has_long_list(self) -> bool:
-        """Whether the card has an address and a list of many rows or several pages."""
+        """Whether the card can be reopened by itself, and has a list of many rows or pages."""
         rendered = self.rendered
         if not rendered.source:
             return False
@@ -68,8 +68,8 @@ def load_screen(request: Request, path: str) -> Screen:
     """
     if path == "/":
         path = _home_path(request)
-    if path.startswith("/c/"):
-        command = Command(*path.removeprefix("/c/").split("/", 1))
+    if path.startswith(urls.COMMAND_PATH):
+        command = Command(*path.removeprefix(urls.COMMAND_PATH).split("/", 1))
         incoming = IncomingUpdate(0, 0, request.sender, command, is_from_web=True)
         return Router(request.app).route(request, incoming, None, is_new=False) or Screen(())
     callback = decode_and_authorise(
@@ -82,8 +82,8 @@ def _home_path(request: Request) -> str:
     if is_waiting_applicant(request):
         return "/applications"
     if request.has_permission(Permission.READ):
-        return f"/p/{ShowDashboard.TAG}"
-    return "/c/start"
+        return f"{urls.CALLBACK_PATH}{ShowDashboard.TAG}"
+    return f"{urls.COMMAND_PATH}start"
 
 
 def load_card(request: Request, path: str, query: Mapping[str, str]) -> Card:

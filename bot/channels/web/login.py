@@ -39,9 +39,14 @@ from bot.runtime.http_server import client_network
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 
-EMAILS_PER_MAILBOX = 3
 EMAILS_PER_ADDRESS = 12
+"""How many codes one email address may get in a burst, whoever asks."""
+EMAILS_PER_ADDRESS_AND_NETWORK = 3
+"""How many of those may be asked for from one IP network."""
+EMAILS_PER_MAILBOX = 3
+"""The burst for all spellings of a mailbox that the cluster does not know."""
 EMAILS_PER_NETWORK = 60
+"""How many codes for unknown mailboxes one IP network may ask for in a burst."""
 CODE_PATH = "/login/code"
 _MAX_ENTERED_CHARS = 1000
 _MAX_REFILLED_CHARS = 100
@@ -65,16 +70,18 @@ class EmailLimits:
         """Create the limits. `clock` returns monotonic seconds."""
         limit = partial(RateLimit, clock)
         self._repeats = limit(burst=1, interval_seconds=60)
-        self._addresses_by_network = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
+        self._addresses_by_network = limit(
+            burst=EMAILS_PER_ADDRESS_AND_NETWORK, interval_seconds=600
+        )
         self._addresses = limit(burst=EMAILS_PER_ADDRESS, interval_seconds=180)
         self._mailboxes = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
         self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=60)
 
-    def charge_address(self, email: str, network: str) -> bool:
+    def charge_for_any_email(self, email: str, network: str) -> bool:
         """Count a request, unless it is over a limit that holds for every address."""
         return _charge_all(self._limits_of_address(email, network))
 
-    def charge_shared(self, email: str, network: str) -> bool:
+    def charge_for_unknown_email(self, email: str, network: str) -> bool:
         """Count an email, unless it is over a limit that holds only for unknown addresses."""
         return _charge_all([(self._mailboxes, canonical_mailbox(email)), (self._networks, network)])
 
@@ -158,7 +165,7 @@ class EmailLogin:
         browser_key = earlier.browser_key if earlier else secrets.token_urlsafe()
         code_request = CodeRequest(browser_key, email, next_path, pending_data)
         failure_page = partial(self._email_page, request, email, next_path)
-        if not self.limits.charge_address(email, network):
+        if not self.limits.charge_for_any_email(email, network):
             if not (earlier and earlier.email == email):
                 return failure_page(Text("page-email-later"))
             return self._to_code_page(code_request, "?note=wait")
@@ -171,7 +178,7 @@ class EmailLogin:
             self.limits.refund(email, network)
             return failure_page(Text("page-busy"))
         message = self._code_email(request, code)
-        if not self.limits.charge_shared(email, network):
+        if not self.limits.charge_for_unknown_email(email, network):
             response = self._to_code_page(code_request, "?note=many")
             # After the response, so that its timing does not reveal who is known either.
             response.background = BackgroundTask(self._send_if_known, email, message)
@@ -238,7 +245,13 @@ class EmailLogin:
         return response
 
     def _sign_in(self, code_request: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
-        """Open a session if the text has the code. Raises Refusal for a shared mailbox."""
+        """Open a session if the text has the code.
+
+        The refusal of a wrong code is returned, so that the attempt is committed and counts.
+
+        Raises:
+            Refusal: If the address is a mailbox that several people share.
+        """
         email = codes.redeem_code(context, code_request.requester, text)
         if isinstance(email, Refusal):
             return email

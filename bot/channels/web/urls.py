@@ -9,6 +9,10 @@ from bot.framework.callbacks import Callback, CallbackCodec
 from bot.framework.forms.callbacks import ResumeForm
 from bot.framework.records.callbacks import GetGeneratedFile, GetStoredFile
 
+COMMAND_PATH = "/c/"
+"""Followed by the name of a chat command, it shows what that command would."""
+CALLBACK_PATH = "/p/"
+"""Followed by a button's data, it shows the page of a route that has no path of its own."""
 FILES_PATH = "/files/"
 
 
@@ -24,7 +28,7 @@ def to_path(codec: CallbackCodec, data: str) -> str:
         return FILES_PATH + codec.encode(callback)
     if template := codec.paths.get(type(callback)):
         return template.format(*vars(callback).values())
-    return f"/p/{quote(data, safe=':=')}"
+    return f"{CALLBACK_PATH}{quote(data, safe=':=')}"
 
 
 def form_path(form_name: str, subject: int) -> str:
@@ -34,7 +38,7 @@ def form_path(form_name: str, subject: int) -> str:
 
 def to_callback_data(codec: CallbackCodec, path: str) -> str:
     """Return the unchecked callback data that a percent-decoded path names; "" for none."""
-    for prefix in ("/p/", FILES_PATH):
+    for prefix in (CALLBACK_PATH, FILES_PATH):
         if path.startswith(prefix):
             return path.removeprefix(prefix)
     for callback_type, template in codec.paths.items():

@@ -1,4 +1,8 @@
-"""Who may read the inbox. A sender may only send their own item, and read the answers to it."""
+"""Who may read the inbox.
+
+Staff see an item once it is sent. Until then only its author can reach it, in order to send it.
+An answer is read by staff and by its recipient.
+"""
 
 from __future__ import annotations
 

@@ -170,7 +170,7 @@ def _find_passage_in_part(text: str, terms: Sequence[Term]) -> Passage | None:
         return start, line_end
 
     def rank(match: re.Match[str]) -> tuple[int, int]:
-        """Prefer more terms nearby, and then an earlier place."""
+        """Return a sort key that prefers more terms nearby, and then an earlier place."""
         start, end = find_bounds(match)
         nearby_terms = sum(term.occurs_in(folded[start:end]) for term in terms)
         return nearby_terms, -match.start()

@@ -72,7 +72,7 @@ def show_application(request: Request, application: Application) -> Screen:
 def load_earlier_answers(request: Request) -> Answers:
     """Start from the user's pending, refused or withdrawn application, if there is one."""
     latest = request.store.applications.find_latest(request.actor.id)
-    answers = dict(latest.answers) if latest and latest.can_be_resent else {}
+    answers = dict(latest.answers) if latest and latest.can_prefill_form else {}
     if request.store.cluster_settings.get().requires_identifiers:
         answers[forms.IS_RUSSIAN] = YES
     return answers

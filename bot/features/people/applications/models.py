@@ -51,12 +51,13 @@ class Application:
         return self.status is ApplicationStatus.PENDING
 
     @property
-    def can_be_resent(self) -> bool:
+    def can_prefill_form(self) -> bool:
+        """Whether a corrected or repeated application starts with this one's answers."""
         return self.status is not ApplicationStatus.ACCEPTED and bool(self.answers)
 
 
 @dataclass(frozen=True)
-class Review:
+class ApplicationReview:
     """A pending application with what only staff may know about it."""
 
     application: Application

@@ -9,8 +9,8 @@ from bot.features.people.applications import forms, views
 from bot.features.people.applications.models import (
     MAX_APPLICATIONS_PER_DAY,
     Application,
+    ApplicationReview,
     ApplicationStatus,
-    Review,
 )
 from bot.features.people.listings.services import add_listing
 from bot.features.people.models import Organisation, OrganisationStatus
@@ -43,14 +43,14 @@ DECIDED = MessageKind("application decided")
 COLLEAGUE_LISTED = MessageKind("applicant listed")
 
 
-def load_review(context: Context, application: Application) -> Review:
+def load_review(context: Context, application: Application) -> ApplicationReview:
     details = forms.to_organisation(application.answers)
     match = find_same(details, context.store.organisations.list_all())
     if match is None:
-        return Review(application, None, (), has_same_number=False)
+        return ApplicationReview(application, None, (), has_same_number=False)
     same_numbers = {details.inn, details.ogrn} & {match.details.inn, match.details.ogrn}
     listings = context.store.listings.list_for(match.id)
-    return Review(application, match, listings, has_same_number=any(same_numbers))
+    return ApplicationReview(application, match, listings, has_same_number=any(same_numbers))
 
 
 def card(application: Application) -> Screen:

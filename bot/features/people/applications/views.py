@@ -6,7 +6,11 @@ from bot.features.home.views import menu_button
 from bot.features.inbox.callbacks import Topic
 from bot.features.inbox.views import write_button
 from bot.features.people import callbacks
-from bot.features.people.applications.models import Application, ApplicationStatus, Review
+from bot.features.people.applications.models import (
+    Application,
+    ApplicationReview,
+    ApplicationStatus,
+)
 from bot.features.people.callbacks import Admission
 from bot.features.people.listings.rules import find_listing, find_main
 from bot.features.people.models import Organisation, OrganisationStatus
@@ -57,7 +61,7 @@ def card(application: Application, answers: Facts) -> Screen:
 
 def applicant_buttons(application: Application, *, is_latest: bool) -> list[Button]:
     buttons = []
-    if is_latest and application.can_be_resent:
+    if is_latest and application.can_prefill_form:
         buttons.append(Button(Text("application-edit"), callbacks.StartApplication()))
     buttons.append(ask_button(application))
     if application.is_pending:
@@ -75,7 +79,7 @@ def organisation_button(organisation_id: int) -> Button:
     return Button(Text("application-organisation"), callbacks.ShowOrganisation(organisation_id))
 
 
-def describe_match(review: Review, match: Organisation) -> Text:
+def describe_match(review: ApplicationReview, match: Organisation) -> Text:
     """Say which organisation is already there, and what accepting does to it."""
     main = find_main(review.listings)
     if find_listing(review.listings, review.application.person_id):
@@ -92,7 +96,7 @@ def describe_match(review: Review, match: Organisation) -> Text:
     return Text.of("lines", lines=tuple(lines))
 
 
-def _accept_button(review: Review, label: str, admission: Admission) -> Button:
+def _accept_button(review: ApplicationReview, label: str, admission: Admission) -> Button:
     application = review.application
     callback = callbacks.AcceptApplication(
         application.id, application.version, review.match_id, admission
@@ -100,7 +104,7 @@ def _accept_button(review: Review, label: str, admission: Admission) -> Button:
     return Button(Text(label), callback)
 
 
-def decision_buttons(review: Review) -> list[Button]:
+def decision_buttons(review: ApplicationReview) -> list[Button]:
     application = review.application
     if review.match:
         accept = _accept_button(review, "application-accept-existing", Admission.EXISTING)
@@ -118,7 +122,7 @@ def decision_buttons(review: Review) -> list[Button]:
     return buttons
 
 
-def ways_to_accept(review: Review, *, has_participants: bool) -> Screen:
+def ways_to_accept(review: ApplicationReview, *, has_participants: bool) -> Screen:
     """Offer the less usual ways to accept an application.
 
     A namesake of a participant can be admitted separately, but not one with the same INN or OGRN.
