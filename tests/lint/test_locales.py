@@ -77,7 +77,10 @@ def locale_messages(language: str) -> dict[str, set[str]]:
 
 
 def test_both_languages_have_the_same_message_keys():
-    assert locale_messages("ru").keys() == locale_messages("en").keys()
+    russian = locale_messages("ru").keys()
+    english = locale_messages("en").keys()
+    assert not english - russian, "These keys are missing from locales/ru."
+    assert not russian - english, "These keys are missing from locales/en."
 
 
 def test_messages_use_the_same_variables_in_both_languages():

@@ -44,7 +44,7 @@ async def test_field_of_the_create_form_can_be_edited(
         await world.restore_snapshot(empty)
         _, other = await create(is_full=not is_full)
         assert (key in other) != (key in FIXED_FIELDS), (
-            "Only a rule in FIXED_FIELDS may fix a field."
+            f"{key} cannot be edited: add it to `to_answers`, or with its rule to FIXED_FIELDS."
         )
         return
     assert key not in FIXED_FIELDS
@@ -55,7 +55,7 @@ async def test_field_of_the_create_form_can_be_edited(
     )
 
     after = await author.read_answers(record_type, record_id)
-    assert after[key] == new.value
+    assert after[key] == new.value, f"{key} was not saved: see the form's mapping and the query."
     dependent = {
         q.key for q in record_type.editing.form.questions if q.when(before) != q.when(after)
     }
