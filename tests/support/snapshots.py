@@ -10,6 +10,8 @@ from typing import Concatenate, ParamSpec, TypeVar
 
 from bot.config.settings import Settings
 from tests.support import query_coverage
+from tests.support.steps.emails import EmailWorld
+from tests.support.web_client import FakeMailer
 from tests.support.world import Snapshot, World, make_settings
 
 P = ParamSpec("P")
@@ -18,6 +20,8 @@ T = TypeVar("T")
 PATH_SETTINGS = ("data_dir", "database_url")
 _CACHE: dict[object, tuple[Snapshot, object, set[str]]] = {}
 """By step and input: the world after it, its result and its uses of queries."""
+_SENDING_EMAIL: set[object] = set()
+"""The keys of `_CACHE` whose step sends email, which no snapshot holds."""
 _WORLD_PLACEHOLDER = object()
 """Cached in place of the world that a fixture returns: each test gets its own."""
 
@@ -34,22 +38,30 @@ def cached_step(
     The step runs once per process in a temporary world, and callers get the resulting snapshot.
     In-memory state of the caller's application is not updated, as if the step had preceded a
     restart. Arguments must be hashable.
-    Subclasses of `World` and worlds with Telegram listeners bypass the cache.
+    Worlds with Telegram listeners and subclasses of `World` bypass the cache. An `EmailWorld`
+    does so only for a step that sends email, which its SMTP server must receive.
     """
 
     @wraps(step)
     async def wrapper(world: World, *args: P.args, **kwargs: P.kwargs) -> T:
-        if type(world) is not World or world.telegram.change_listeners:
+        if type(world) not in {World, EmailWorld} or world.telegram.change_listeners:
             return await step(world, *args, **kwargs)
         before = await world.take_snapshot()
         settings = world.settings.model_copy(update=dict.fromkeys(PATH_SETTINGS))
-        key = (step, args, tuple(kwargs.items()), str(settings), before.fingerprint())
+        key = (step, args, tuple(kwargs.items()), type(world), str(settings), before.fingerprint())
         if key not in _CACHE:
+            mailer = None
+            if isinstance(world, EmailWorld):
+                mailer = FakeMailer()
             with query_coverage.collect() as uses:
                 after, result = await _record_step(
-                    before, settings, lambda recorder: step(recorder, *args, **kwargs)
+                    before, settings, mailer, lambda recorder: step(recorder, *args, **kwargs)
                 )
             _CACHE[key] = after, result, uses
+            if mailer and mailer.emails:
+                _SENDING_EMAIL.add(key)
+        if key in _SENDING_EMAIL:
+            return await step(world, *args, **kwargs)
         after, result, uses = _CACHE[key]
         query_coverage.report(uses)
         await world.restore_snapshot(after)
@@ -59,11 +71,14 @@ def cached_step(
 
 
 async def _record_step(
-    before: Snapshot, settings: Settings, step: Callable[[World], Awaitable[T]]
+    before: Snapshot,
+    settings: Settings,
+    mailer: FakeMailer | None,
+    step: Callable[[World], Awaitable[T]],
 ) -> tuple[Snapshot, T]:
     with TemporaryDirectory() as folder:
         paths = {name: getattr(make_settings(Path(folder)), name) for name in PATH_SETTINGS}
-        world = await RecordingWorld.open(settings.model_copy(update=paths))
+        world = await RecordingWorld.open(settings.model_copy(update=paths), mail=mailer)
         try:
             await world.restore_snapshot(before)
             result = await step(world)
