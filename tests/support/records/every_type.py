@@ -30,6 +30,8 @@ SAMPLE_TYPES = {"announcement", "agenda_item", "report"}
 
 CI tries them all, and `make quick` those of its area.
 """
+FIELD_SAMPLE_TYPES = {"announcement"}
+"""The same for the tests that run once for each field. Its form has many kinds of question."""
 
 FIXED_FIELDS = {
     "document_file": "It becomes version 1, whose own form replaces it.",
@@ -45,8 +47,8 @@ Connect = Callable[[int], Awaitable[Client]]
 Create = Callable[..., Awaitable[tuple[int, dict[str, str]]]]
 
 
-def _list_marks(type_name: str) -> list[pytest.MarkDecorator]:
-    if type_name in SAMPLE_TYPES:
+def _list_marks(type_name: str, sample_types: set[str]) -> list[pytest.MarkDecorator]:
+    if type_name in sample_types:
         return []
     return [pytest.mark.extended]
 
@@ -54,14 +56,19 @@ def _list_marks(type_name: str) -> list[pytest.MarkDecorator]:
 every_type = pytest.mark.parametrize(
     "record_type",
     [
-        pytest.param(record_type, id=name, marks=_list_marks(name))
+        pytest.param(record_type, id=name, marks=_list_marks(name, SAMPLE_TYPES))
         for name, record_type in ALL_FEATURES.record_types.items()
     ],
 )
 every_field = pytest.mark.parametrize(
     ("record_type", "question"),
     [
-        pytest.param(record_type, question, id=f"{name}-{question.key}", marks=_list_marks(name))
+        pytest.param(
+            record_type,
+            question,
+            id=f"{name}-{question.key}",
+            marks=_list_marks(name, FIELD_SAMPLE_TYPES),
+        )
         for name, record_type in ALL_FEATURES.record_types.items()
         for question in record_type.editing.form.questions
         if question.key not in REPLACING_FIELDS | LATER_FIELDS
