@@ -11,6 +11,8 @@ from html import unescape
 from pathlib import Path
 from urllib.parse import unquote
 
+import pytest
+
 from bot.features.roadmap.rules import TEMPLATE, template_due_date
 from bot.framework.i18n import Language
 from bot.sandbox.demo import cluster as demo
@@ -166,6 +168,7 @@ def test_demo_dates_are_working_days_in_order_whatever_today_is():
             assert CALENDAR.is_working_day(day), today
 
 
+@pytest.mark.extended
 async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_path: Path):
     expected = {"vote": "голоса ещё нет", "meet": "Как называется собрание?", "join": "реквизиты"}
     async with open_demo(tmp_path, now=datetime(2026, 1, 1, 20, tzinfo=UTC)) as world:
@@ -177,6 +180,7 @@ async def test_things_to_try_work_repeatedly_during_the_new_year_holidays(tmp_pa
             assert expected[name] in world.screen(person)
 
 
+@pytest.mark.extended
 async def test_english_demo_has_no_cyrillic_in_chats_pages_emails_or_documents(tmp_path: Path):
     async with open_demo(tmp_path, Language.EN) as world:
         for hint in list_hints(is_empty=False).values():

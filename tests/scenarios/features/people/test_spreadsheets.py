@@ -286,6 +286,7 @@ async def test_unreadable_file_is_explained(cluster: World, content: bytes, erro
     assert error in await upload_spreadsheet(cluster, content)
 
 
+@pytest.mark.extended
 async def test_thousand_rows_are_imported(cluster: World) -> None:
     rows = [(f"ООО «Завод {n}»", "Ким Ян", f"a{n}@example.org") for n in range(1000)]
     result = await import_list(cluster, make_xlsx(("Название", "ФИО", "Почта"), *rows))
