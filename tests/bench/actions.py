@@ -10,6 +10,7 @@ from bot.framework.callbacks import CallbackCodec
 from tests.bench.cluster import BALLOT_ID, ORGANISATIONS, ORGANISER, account_of
 from tests.bench.results import Pair, p99
 from tests.bench.stub_api import StubApi
+from tests.support.labels import ru
 
 CODEC = CallbackCodec([CastVote, ShowBallot])
 WARM_UP_PRESSES = 20
@@ -24,7 +25,11 @@ async def start_broadcast(api: StubApi) -> None:
     """
     api.say(ORGANISER, "/announce")
     api.say(ORGANISER, f"Собрание переносится на 5 июля, 10:00. {BROADCAST_MARK}")
-    for label in ("Когда", "Сейчас", "Отправить"):
+    for label in (
+        ru("label-announcement_send_at"),
+        ru("send-time-now"),
+        ru("form-send-announcement"),
+    ):
         await api.press_label(ORGANISER, label)
     await api.wait_until(lambda: broadcast_arrivals(api))
 

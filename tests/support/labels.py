@@ -29,6 +29,16 @@ def en(key: str, **values: object) -> str:
     return _TRANSLATOR.to_plain_text(Text.of(key, **values), Language.EN)
 
 
+def ru_prefix(key: str, *variables: str) -> str:
+    """Return a label up to its first variable, for a test to which the values do not matter.
+
+    For example, `ru_prefix("ballot-vote-for", "name")` is «Голосовать: » ("Vote: ").
+    """
+    prefix = ru(key, **dict.fromkeys(variables, "|")).partition("|")[0]
+    assert prefix, f"{key} begins with a variable, so any label would match"
+    return prefix
+
+
 def ticked(label: str) -> str:
     """Return a label as the chat shows the option that is chosen."""
     return f"✓ {label}"

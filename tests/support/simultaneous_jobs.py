@@ -23,7 +23,10 @@ ANNOUNCEMENT_NOTICE, MEETING_REMINDER, ACTION_ITEM_REMINDER = (
     f"Напоминание: {meetings.TITLE}",
     "Напоминание: Каталог",
 )
-CHOICE_FIELDS = {"Вид": "Выбор варианта", "Варианты": "Бердск\nКольцово\nОмск"}
+CHOICE_FIELDS = {
+    ru("label-ballot_kind"): ru("ballot-kind-choice"),
+    ru("label-ballot_options"): "Бердск\nКольцово\nОмск",
+}
 
 
 async def prepare_noon_jobs(folder: Path, *numbers: int) -> WorldTemplate:
@@ -127,6 +130,8 @@ async def send_vote_with_firm_deadline(
     fields: Mapping[str, str] | None = None,
 ) -> None:
     """Send an absentee vote that has had its one extension, so that no outage postpones it."""
-    vote = await absentee.send_vote(world, question, {**(fields or {}), "Срок": deadline})
+    vote = await absentee.send_vote(
+        world, question, {**(fields or {}), ru("label-absentee_open_until"): deadline}
+    )
     extended = replace(vote, is_extended=True)
     await as_organiser(world, lambda r: r.store.absentee_votes.save_progress(extended))

@@ -7,12 +7,13 @@ from functools import partial
 
 from bot.sandbox.telegram.fake import FakeTelegram
 from tests.support.bot_process import wait_until
+from tests.support.labels import ru
 
 
 async def ask_for_website_link(telegram: FakeTelegram, person: int) -> str:
     """Start the bot as a new person, consent, and return the path of a sign-in link."""
     telegram.start(person)
-    for label in ("Согласен(на)", "Открыть сайт"):
+    for label in (ru("consent-agree"), ru("menu-website")):
         await wait_until(partial(_find_message, telegram, label))
         telegram.press_label(person, _find_message(telegram, label), label)
     await wait_until(partial(_find_message, telegram, "/login/link/"))

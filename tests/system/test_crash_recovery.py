@@ -66,7 +66,9 @@ async def deployment(prepared: WorldTemplate, tmp_path: Path) -> AsyncIterator[P
 
 def press_submit(deployment: ProcessHarness) -> None:
     deployment.telegram.press_label(
-        APPLICANT, deployment.world.find_message_with_button(APPLICANT, "Отправить"), "Отправить"
+        APPLICANT,
+        deployment.world.find_message_with_button(APPLICANT, ru("form-send-application")),
+        ru("form-send-application"),
     )
 
 

@@ -221,7 +221,9 @@ async def test_commands_reach_only_the_named_cluster(centre: Centre) -> None:
         code = re.findall(r"become an organiser, open \S+start=([\w-]+)", centre.output.read_text())
         telegram = centre.telegrams[name]
         telegram.start(PERSON, code[-1])
-        await wait_until(lambda messages=telegram.data.messages: "Согласен(на)" in repr(messages))
+        await wait_until(
+            lambda messages=telegram.data.messages: ru("consent-agree") in repr(messages)
+        )
         telegram.press_label(PERSON, max(telegram.data.messages), ru("consent-agree"))
         await wait_until(lambda messages=telegram.data.messages: "вы организатор" in repr(messages))
     for arguments in (["backup"], ["backup", "--cluster", "../north"]):

@@ -105,7 +105,7 @@ async def test_roadmap_is_browsed_in_one_message_below_one_photo(world: World):
     before = len(world.messages(HEAD))
     await world.says(HEAD, "/menu")
     await world.presses(
-        HEAD, ru("menu-roadmap"), next_page, ru("phase-formalisation"), ru("form-back")
+        HEAD, ru("menu-roadmap"), next_page, ru("template-official_status"), ru("form-back")
     )
     photo, roadmap = world.messages(HEAD)[before:]
     assert "photo" in photo

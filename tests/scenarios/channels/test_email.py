@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.labels import en, ru
+from tests.support.labels import ru
 from tests.support.steps import meetings
 from tests.support.steps.announcements import (
     ANNA,
@@ -135,7 +135,7 @@ async def test_email_rejected_as_too_large_is_resent_without_attachments(
 async def test_email_uses_the_recipients_language(cluster: EmailWorld) -> None:
     await set_up_audience(cluster)
     await cluster.says(ANNA, "/language")
-    await cluster.presses(ANNA, en("language-en"))
+    await cluster.presses(ANNA, ru("language-en"))
     await link_email(cluster, ANNA)
     await send_announcement(cluster)
     email = cluster.mail.emails_to(ANNA_EMAIL)[-1]

@@ -110,7 +110,7 @@ async def test_announcement_is_acknowledged_and_its_file_closes_with_it(
     paths = email_links(email)
     assert not email_attachments(email)
     assert (await browser.client.get(paths["Устав.pdf"])).content == PDF
-    assert ANNOUNCEMENT_TEXT in await browser.opens(paths["Прочитано"])
+    assert ANNOUNCEMENT_TEXT in await browser.opens(paths[ru("announcement-acknowledge")])
     assert "Чтобы продолжить, нажмите «Прочитано»" in browser.text
     await browser.presses(ru("announcement-acknowledge"))
     assert await cluster.rows("SELECT COUNT(*) FROM responses WHERE answered_at > 0") == [(1,)]

@@ -48,7 +48,7 @@ def latest(world: EmailWorld) -> EmailMessage:
 def button_paths(email: EmailMessage) -> dict[str, str]:
     """Return {label: path} for the buttons below an email's text."""
     paths = dict(re.findall(rf"^(.+): {PUBLIC_URL}(/\S*)", email_text(email), re.MULTILINE))
-    del paths["Не писать мне"]
+    del paths[ru("email-stop")]
     return paths
 
 
@@ -72,12 +72,15 @@ async def test_attendee_gets_one_reminder_whose_buttons_work(cluster: EmailWorld
 
 async def test_ranking_has_one_button_that_leads_to_all_options(cluster: EmailWorld) -> None:
     await link_email(cluster, MAKER)
-    ranking = {ru("label-ballot_kind"): "По предпочтению", "Варианты": "Анна\nБорис\nВера\nГлеб"}
+    ranking = {
+        ru("label-ballot_kind"): ru("ballot-kind-ranking"),
+        ru("label-ballot_options"): "Анна\nБорис\nВера\nГлеб",
+    }
     await absentee.send_vote(cluster, "Кого избрать?", ranking)
     paths = button_paths(latest(cluster))
-    assert list(paths) == ["Проголосовать", "Подробнее", "Открыть"]
+    assert list(paths) == [ru("ballot-go-vote"), ru("ballot-details"), ru("record-open")]
     browser = await telegram_user_browser(cluster, MAKER)
-    await browser.opens(paths["Проголосовать"])
+    await browser.opens(paths[ru("ballot-go-vote")])
     await browser.presses(ru("ballot-go-vote"), "Вера", "Анна", ru("ballot-confirm"))
     assert await cluster.rows("SELECT choice FROM votes") == [("CA",)]
 
@@ -109,7 +112,7 @@ async def test_every_emailed_button_opens_a_page_that_offers_it(
     await check_buttons_of_latest_email(cluster)
     await absentee.send_vote(cluster)
     await check_buttons_of_latest_email(cluster)
-    await deliver(cluster, inbox, make_reply(latest(cluster), "За"))
+    await deliver(cluster, inbox, make_reply(latest(cluster), ru("ballot-choice-for")))
     await check_buttons_of_latest_email(cluster)
     await start_link_survey(cluster, "19.03.2026")
     await check_buttons_of_latest_email(cluster)

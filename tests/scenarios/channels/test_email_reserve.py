@@ -118,16 +118,22 @@ async def test_correction_that_waits_for_telegram_holds_up_no_email(
     assert sum("Взносы отменены" in subject for subject in subjects) == 1
 
 
-@pytest.mark.parametrize(("procedure", "email_count"), [("Открыто", 1), ("Тайно", 0)])
+@pytest.mark.parametrize(
+    ("procedure", "email_count"),
+    [(ru("ballot-procedure-open"), 1), (ru("ballot-procedure-secret"), 0)],
+)
 async def test_receipt_of_a_secret_vote_is_never_emailed(
     cluster: EmailWorld, procedure: str, email_count: int
 ) -> None:
     await absentee.send_vote(cluster, fields={ru("label-ballot_procedure"): procedure})
-    if procedure == "Тайно":
+    if procedure == ru("ballot-procedure-secret"):
         await cluster.presses(MEMBER, ru("ballot-go-vote"), ru("ballot-choice-against"))
     cluster.telegram.faults.add(Fault("403", chat_id=MEMBER, times=10**6))
     await cluster.presses(
-        MEMBER, ru("ballot-confirm") if procedure == "Тайно" else ru("ballot-choice-against")
+        MEMBER,
+        ru("ballot-confirm")
+        if procedure == ru("ballot-procedure-secret")
+        else ru("ballot-choice-against"),
     )
     await pass_time(cluster, 2, minutes=1)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(1,)]

@@ -137,12 +137,14 @@ async def test_email_cannot_vote_or_run_commands(cluster: EmailWorld, inbox: Ima
     await absentee.send_vote(cluster)
     called = cluster.mail.emails_to(ANNA_EMAIL)[-1]
     await cluster.says(502, "/organisation")
-    for text in ("За", "/forget"):
+    for text in (ru("ballot-choice-for"), "/forget"):
         await inbox.deliver(make_reply(called, text))
     await poll_inbox(cluster)
     assert await cluster.rows("SELECT COUNT(*) FROM votes") == [(0,)]
     assert await cluster.rows("SELECT COUNT(*) FROM people WHERE erased_at > 0") == [(0,)]
-    assert await cluster.rows("SELECT html FROM inbox_items ORDER BY id") == [("За\n\n/forget",)]
+    assert await cluster.rows("SELECT html FROM inbox_items ORDER BY id") == [
+        (f"{ru('ballot-choice-for')}\n\n/forget",)
+    ]
     assert "К голосованию: http" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
 
 
@@ -378,11 +380,11 @@ async def test_unreadable_emails_are_flagged_and_reported_and_later_mail_arrives
     await link_email(cluster, ANNA)
     await inbox.deliver(make_nested_email(parser.MAX_PARTS + 1))
     await inbox.deliver(with_file(make_email("Большое"), bytes(20_000)))
-    await inbox.deliver(make_email("", subject="Буду очно"))
+    await inbox.deliver(make_email("", subject=ru("rsvp-coming")))
     await poll_inbox(cluster)
     assert (await inbox.count_unread(), await inbox.count_flagged()) == (0, 2)
     assert str(cluster.messages(ORGANISER)).count("Не удалось передать входящее письмо") == 1
-    assert await cluster.rows("SELECT html FROM inbox_items") == [("Буду очно",)]
+    assert await cluster.rows("SELECT html FROM inbox_items") == [(ru("rsvp-coming"),)]
 
 
 @pytest.mark.sqlite_only

@@ -46,7 +46,7 @@ from tests.support.steps.voting import CONFIRM, TRACKING_CODE
 from tests.support.users import ORGANISER
 from tests.support.web_client import PUBLIC_URL, WebSite
 
-NOT_ME = "Это не я / не писать мне"
+NOT_ME = ru("email-stop-not-me")
 
 
 @pytest.fixture
@@ -225,7 +225,7 @@ async def test_secret_code_in_an_email_is_masked(tmp_path: Path, inbox: ImapInbo
     async with open_email_world(tmp_path, mailbox_url=SecretStr(inbox.url)) as world:
         await add_voters(world, 2, 3)
         await link_email(world, 502, is_only_channel=False)
-        await send_vote(world, fields={ru("label-ballot_procedure"): "Тайно"})
+        await send_vote(world, fields={ru("label-ballot_procedure"): ru("ballot-procedure-secret")})
         [code] = TRACKING_CODE.findall(
             await world.presses(502, ru("ballot-go-vote"), ru("ballot-choice-against"), CONFIRM)
         )

@@ -47,7 +47,10 @@ async def test_tracking_code_appears_in_the_ballot_card(world: World, vote_recei
 
 @pytest.mark.parametrize(
     ("procedure", "labels"),
-    [("Открыто", ["За"]), ("Тайно", [ru("ballot-go-vote"), ru("ballot-choice-for"), CONFIRM])],
+    [
+        (ru("ballot-procedure-open"), [ru("ballot-choice-for")]),
+        (ru("ballot-procedure-secret"), [ru("ballot-go-vote"), ru("ballot-choice-for"), CONFIRM]),
+    ],
 )
 async def test_double_tap_on_a_vote_leaves_one_receipt(
     world: World, procedure: str, labels: list[str]

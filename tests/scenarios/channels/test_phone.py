@@ -65,7 +65,12 @@ async def send_ballot(world: World, options: Sequence[str]) -> str:
     """Return the ballot's card as a voter sees it."""
     await add_voters(world, 1, 2, 3)
     vote = await send_vote(
-        world, QUESTION, {ru("label-ballot_kind"): "Выбор варианта", "Варианты": "\n".join(options)}
+        world,
+        QUESTION,
+        {
+            ru("label-ballot_kind"): ru("ballot-kind-choice"),
+            ru("label-ballot_options"): "\n".join(options),
+        },
     )
     return await press(world, MEMBER, ShowBallot(vote.ballots[0].id))
 
@@ -132,7 +137,7 @@ async def test_choices_under_more_answer_the_question(world: World) -> None:
 async def test_primary_and_destructive_buttons_are_coloured(world: World) -> None:
     await add_voters(world, 1, 2)
     await compose_vote(world)
-    assert styles(world, ORGANISER) == {"Отправить": "primary"}
+    assert styles(world, ORGANISER) == {ru("form-send-absentee_vote"): "primary"}
     await world.says(ORGANISER, "/menu")
     await world.presses(ORGANISER, ru("form-delete"))
     assert list(styles(world, ORGANISER).values()) == ["danger"]

@@ -93,7 +93,7 @@ async def test_changing_the_people_of_an_organisation(counting: CallCountingWorl
 async def test_invalid_answers_going_back_and_cancelling(counting: CallCountingWorld) -> None:
     await fill_application(counting)
     await counting.presses(APPLICANT, ru("label-applicant_phone"))
-    await counting.says(APPLICANT, "+7 383 OOO-OO-O2", "Назад")
+    await counting.says(APPLICANT, "+7 383 OOO-OO-O2", ru("form-back"))
     await counting.presses(APPLICANT, ru("label-applicant_phone"))
     await counting.says(APPLICANT, "/menu")
     await counting.presses(APPLICANT, ru("form-resume"))
@@ -125,7 +125,7 @@ async def test_application_question_refusal_and_withdrawal(counting: CallCountin
 async def test_organisers_languages_and_personal_data(counting: CallCountingWorld) -> None:
     await register_organisers(counting)
     await counting.says(users.ORGANISER, "/organisers", "/participants", "/help", "/language")
-    await counting.presses(users.ORGANISER, en("language-en"))
+    await counting.presses(users.ORGANISER, ru("language-en"))
     await counting.says(users.ORGANISER, "/mydata", "/organisers")
     await counting.presses(users.ORGANISER, en("staff-step-down"))
     await start_and_consent(counting, users.STRANGER)

@@ -102,7 +102,7 @@ async def test_group_messages_do_not_answer_open_forms(world: World, group: int)
     )
     before = await dump_tables(world)
     for person in (users.ORGANISER, users.STRANGER):
-        for text in ("не годится", "@veche_sandbox_bot 5499000018", "Отмена"):
+        for text in ("не годится", "@veche_sandbox_bot 5499000018", ru("form-cancel")):
             assert await send_to_group(world, group, person, text) == []
     assert await dump_tables(world) == before
 

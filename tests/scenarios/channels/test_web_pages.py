@@ -183,7 +183,7 @@ async def test_organisers_menu_does_not_offer_to_ask_the_organisers(world: World
     for account, is_offered in ((users.APPLICANT, True), (users.ORGANISER, False)):
         browser = await telegram_user_browser(world, account)
         await browser.opens("/participants")
-        assert ("Написать организаторам" in browser.html) is is_offered
+        assert (ru("inbox-write") in browser.html) is is_offered
 
 
 async def test_refusals_name_sections_and_tell_too_late_from_missing(world: World) -> None:

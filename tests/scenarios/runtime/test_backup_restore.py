@@ -154,7 +154,7 @@ async def test_no_decision_is_requested_when_nothing_is_held(
 ) -> None:
     world = await restart_from_backup(cluster, take_backup(cluster))
     assert "Ничего не ждёт отправки" in world.screen(ORGANISER)
-    assert ru("form-send-absentee_vote") not in world.labels(ORGANISER)
+    assert ru("restored-send") not in world.labels(ORGANISER)
     assert "копии базы" not in await world.says(ORGANISER, "/desk")
     assert "копии" not in world.screen(ANNA)
     await world.app.close()

@@ -77,7 +77,7 @@ async def test_403_marks_the_recipient_unreachable(
 async def test_form_answer_is_saved_although_the_reply_is_blocked(world: World) -> None:
     await fill_application_until(world, "role")
     world.telegram.faults.add(Fault("403", chat_id=APPLICANT, times=3))
-    await world.says(APPLICANT, "Поставщик")
+    await world.says(APPLICANT, ru("cluster-role-supplier"))
     assert "Роль организации" in world.screen(APPLICANT), "the answer did not arrive"
     world.telegram.faults.clear()
     assert "телефон" in await world.says(APPLICANT, "Иванова Анна, директор"), "it was saved"
@@ -88,7 +88,7 @@ async def test_reply_is_retried_after_a_server_error(
 ) -> None:
     await fill_application_until(world, "role")
     world.telegram.faults.add(Fault("500", method="sendMessage", chat_id=APPLICANT))
-    assert "Ваши ФИО" in await world.says(APPLICANT, "Поставщик")
+    assert "Ваши ФИО" in await world.says(APPLICANT, ru("cluster-role-supplier"))
 
 
 async def test_deleted_account_is_marked_unreachable(world: World) -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import en, ru
 from tests.support.steps.application_form import (
     chat_transcript,
     fill_application,
@@ -75,7 +75,7 @@ async def test_redelivered_submission_creates_one_application(
 ) -> None:
     await register_organisers(world)
     await fill_application(world)
-    queue_callback(world, APPLICANT, "Отправить")
+    queue_callback(world, APPLICANT, ru("form-send-application"))
     updates = await world.fetch_updates()
     await deliver_five_times(world, concurrently=concurrently)
     assert await world.rows("SELECT id, status FROM applications") == [(1, "pending")]
@@ -95,7 +95,7 @@ async def test_redelivered_answer_advances_the_form_one_step(
     world: World, concurrently: bool
 ) -> None:
     await fill_application_until(world, "role")
-    world.telegram.say(APPLICANT, "Поставщик")
+    world.telegram.say(APPLICANT, ru("cluster-role-supplier"))
     await deliver_five_times(world, concurrently=concurrently)
     assert "Ваши ФИО" in world.screen(APPLICANT)
     assert chat_transcript(world).count("Ваши ФИО") == 1
@@ -109,14 +109,14 @@ async def test_every_registration_step_is_idempotent(
     await register_organisers(world)
     steps = [
         lambda: world.telegram.start(APPLICANT),
-        lambda: queue_callback(world, APPLICANT, "Согласен(на)"),
-        lambda: queue_callback(world, APPLICANT, "Подать заявку"),
+        lambda: queue_callback(world, APPLICANT, ru("consent-agree")),
+        lambda: queue_callback(world, APPLICANT, ru("menu-apply")),
         lambda: world.telegram.say(APPLICANT, users.participant(2).inn),
         lambda: world.telegram.say(APPLICANT, "/cancel"),
         lambda: world.telegram.say(APPLICANT, "/language"),
-        lambda: queue_callback(world, APPLICANT, "English"),
+        lambda: queue_callback(world, APPLICANT, ru("language-en")),
         lambda: world.telegram.say(APPLICANT, "/language"),
-        lambda: queue_callback(world, APPLICANT, "Русский"),
+        lambda: queue_callback(world, APPLICANT, en("language-ru")),
     ]
     for step in steps:
         await _assert_redelivery_has_no_effect(world, step)
@@ -126,17 +126,17 @@ async def test_every_registration_step_is_idempotent(
     await fill_application(world)
     world.clock.tick(minutes=1)  # stay within the limit of actions per minute
     for step in [
-        lambda: queue_callback(world, APPLICANT, "Отправить"),
-        lambda: queue_callback(world, users.ORGANISER, "Отклонить"),
+        lambda: queue_callback(world, APPLICANT, ru("form-send-application")),
+        lambda: queue_callback(world, users.ORGANISER, ru("application-refuse")),
         lambda: world.telegram.say(users.ORGANISER, "Исправьте адрес"),
-        lambda: queue_callback(world, users.ORGANISER, "Отклонить заявку"),
-        lambda: queue_callback(world, APPLICANT, "Исправить заявку"),
-        lambda: queue_callback(world, APPLICANT, "Адрес"),
+        lambda: queue_callback(world, users.ORGANISER, ru("form-send-application_refusal")),
+        lambda: queue_callback(world, APPLICANT, ru("application-edit")),
+        lambda: queue_callback(world, APPLICANT, ru("label-applicant_address")),
         lambda: world.telegram.say(APPLICANT, "633000, г. Бердск"),
-        lambda: queue_callback(world, APPLICANT, "Отправить"),
-        lambda: queue_callback(world, users.SECOND_ORGANISER, "Принять"),
+        lambda: queue_callback(world, APPLICANT, ru("form-send-application")),
+        lambda: queue_callback(world, users.SECOND_ORGANISER, ru("application-accept")),
         lambda: world.telegram.say(APPLICANT, "/forget"),
-        lambda: queue_callback(world, APPLICANT, "Да, стереть"),
+        lambda: queue_callback(world, APPLICANT, ru("erase-yes")),
     ]:
         await _assert_redelivery_has_no_effect(world, step)
 
@@ -165,7 +165,7 @@ async def test_redelivered_start_gets_one_greeting(world: World, concurrently: b
 async def test_double_tap_on_send_submits_once_and_shows_the_application(world: World) -> None:
     await register_organisers(world)
     await fill_application(world)
-    queue_callback(world, APPLICANT, "Отправить", times=2)
+    queue_callback(world, APPLICANT, ru("form-send-application"), times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM applications") == [(1,)]
     assert "Заявка у организаторов" in world.screen(APPLICANT)
@@ -175,9 +175,9 @@ async def test_double_tap_on_send_submits_once_and_shows_the_application(world: 
 @pytest.mark.parametrize(
     ("label", "expected"),
     [
-        ("Принять", "Состояние: принята"),
-        ("Написать заявителю", "Что написать от имени организаторов?"),
-        ("Отклонить", "Причина отказа"),
+        (ru("application-accept"), "Состояние: принята"),
+        (ru("application-write"), "Что написать от имени организаторов?"),
+        (ru("application-refuse"), "Причина отказа"),
     ],
 )
 async def test_twenty_taps_on_a_decision_apply_it_once(
@@ -194,7 +194,7 @@ async def test_twenty_taps_on_a_decision_apply_it_once(
     assert chat_transcript(world).count("Заявка принята") == times
 
 
-@pytest.mark.parametrize("label", ["Согласен(на)", "Не согласен(на)"])
+@pytest.mark.parametrize("label", [ru("consent-agree"), ru("consent-refuse")])
 async def test_double_tap_on_consent_is_applied_once(world: World, label: str) -> None:
     await world.starts(APPLICANT)
     queue_callback(world, APPLICANT, label, times=2)
@@ -206,11 +206,11 @@ async def test_double_tap_on_consent_is_applied_once(world: World, label: str) -
 
 async def test_double_tap_in_a_form_moves_one_step(world: World) -> None:
     await fill_application_until(world, "role")
-    queue_callback(world, APPLICANT, "Поставщик", times=2)
+    queue_callback(world, APPLICANT, ru("cluster-role-supplier"), times=2)
     await world.settle()
     assert "Ваши ФИО" in world.screen(APPLICANT)
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
-    queue_callback(world, APPLICANT, "Назад", times=2)
+    queue_callback(world, APPLICANT, ru("form-back"), times=2)
     await world.settle()
     assert "Роль организации" in world.screen(APPLICANT)
 
@@ -225,12 +225,12 @@ async def test_double_taps_on_a_new_role_and_on_erasure_are_applied_once(
     await world.presses(
         APPLICANT, "Напарник", ru("record-edit"), ru("label-listing_role"), ru("listing-role-main")
     )
-    queue_callback(world, APPLICANT, "Сохранить", times=2)
+    queue_callback(world, APPLICANT, ru("record-save"), times=2)
     await world.settle()
     roles = await world.rows("SELECT role FROM current_listings ORDER BY id")
     assert roles == [("representative",), ("main",)]
     await world.says(APPLICANT, "/forget")
-    queue_callback(world, APPLICANT, "Да, стереть", times=2)
+    queue_callback(world, APPLICANT, ru("erase-yes"), times=2)
     await world.settle()
     assert await world.rows("SELECT COUNT(*) FROM people WHERE erased_at IS NOT NULL") == [(1,)]
 
@@ -241,7 +241,7 @@ async def test_simultaneous_applications_with_one_inn_are_both_submitted(world: 
     await start_and_consent(world, users.COLLEAGUE)
     await fill_application(world, person=users.COLLEAGUE)
     for person in (APPLICANT, users.COLLEAGUE):
-        queue_callback(world, person, "Отправить")
+        queue_callback(world, person, ru("form-send-application"))
     await world.settle()
     for person in (APPLICANT, users.COLLEAGUE):
         assert "Заявка у организаторов" in world.screen(person)

@@ -36,7 +36,7 @@ async def _start_action_item(world: World) -> None:
 
 
 async def _finish_action_item(world: World) -> None:
-    await world.presses(ORGANISER, "Без этапа", ru("form-send-action_item"))
+    await world.presses(ORGANISER, ru("phase-none"), ru("form-send-action_item"))
 
 
 async def _start_announcement(world: World) -> None:
@@ -83,7 +83,9 @@ async def _finish_ballot(world: World) -> None:
 
 
 async def _start_vote(world: World) -> None:
-    await absentee.send_vote(world, fields={ru("label-ballot_procedure"): "Тайно"})
+    await absentee.send_vote(
+        world, fields={ru("label-ballot_procedure"): ru("ballot-procedure-secret")}
+    )
     await world.presses(ANNA, ru("ballot-go-vote"), ru("ballot-choice-for"))
 
 

@@ -55,7 +55,7 @@ async def test_downloads_end_with_the_access(
     await send_file(world)
     await anna.opens("/announcements/1" if send_file is announce_with_file else "/documents/1")
     if send_file is send_file_for_review:
-        await anna.presses("Редакция 1")
+        await anna.presses(ru("version-number", edition=1))
     link = anna.button("Смета.docx").action
     assert (await anna.client.get(link)).content == SECRET
     await anna.posts(command="mydata")

@@ -101,7 +101,7 @@ FORM_CASES = (
     FormCase(
         "a milestone",
         ("/roadmap", ru("roadmap-new")),
-        (("text", "Выставка кластера"), ("choice", "Организаторы"), ("text", "15.08.2026")),
+        (("text", "Выставка кластера"), ("choice", ru("action-for-staff")), ("text", "15.08.2026")),
         "К какому этапу",
     ),
     FormCase(

@@ -31,7 +31,7 @@ from tests.support.world import World
 NAME, EMAIL = "Орлова Вера Павловна", "orlova@lad.example"
 UNKNOWN_EMAIL = "nobody@lad.example"
 VERA, MALLORY = users.APPLICANT, users.STRANGER
-SIGNED_OUT = "Получить код"
+SIGNED_OUT = ru("page-send-code")
 WRONG_CODE = "00000000"
 
 

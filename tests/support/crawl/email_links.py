@@ -23,6 +23,7 @@ from bot.runtime.inbound.events import (
 from bot.runtime.link_tokens import LINK_PATH
 from storage.store import Store
 from tests.support import users
+from tests.support.labels import ru
 from tests.support.steps import absentee, documents, meetings, polls
 from tests.support.steps.announcements import send_announcement
 from tests.support.steps.emails import ANNA_EMAIL, link_email
@@ -101,7 +102,7 @@ async def _check_refusals(world: World, samples: list[Callback]) -> None:
             for name in app.forms
             for subject in (0, 1)
         ),
-        (meeting, TextMessage("Буду очно")),
+        (meeting, TextMessage(ru("rsvp-coming"))),
     ]
     for callback in samples:
         own = subject_of(callback)

@@ -30,6 +30,7 @@ from tests.support.crawl.assembly import (
 )
 from tests.support.crawl.cluster import SENT_NEWS, Action
 from tests.support.crawl.roles import ABSENT_LISTING, DELETED, LEFT, NEIGHBOUR, Role
+from tests.support.labels import ru
 
 
 class OpenInvitationLink:
@@ -131,7 +132,7 @@ STATES = (
     # Messages and forms
     State(
         [forms.PickOption, forms.ShowOptions],
-        [EditRecord(SENT_NEWS, "announcement"), Press("Организации")],
+        [EditRecord(SENT_NEWS, "announcement"), Press(ru("label-announcement_recipients"))],
     ),
     State(
         [home.SendHeldMessages(1), home.DiscardHeldMessages(1)],

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps.assembly import add_body
 from tests.support.steps.groups import connect_group
@@ -22,7 +23,7 @@ async def set_up_cluster(world: World) -> None:
     for name in ("Совет", "Рабочая группа"):
         await add_body(world, name, range(1, len(_ORGANISATIONS) + 1))
     for title in ("Устав", "Соглашение"):
-        await add_item(world, title, STAFF, "01.12.2026", "Инициирование")
+        await add_item(world, title, STAFF, "01.12.2026", ru("phase-initiation"))
 
 
 async def link_groups(world: World, *titles: str) -> None:

@@ -35,7 +35,10 @@ async def send_vote(
     """Send a vote with these answers, by the label of the field; options follow their kind."""
     await compose_vote(world, text)
     for field, value in (fields or {}).items():
-        await (world.says(ORGANISER, value) if field == "Варианты" else answer(world, field, value))
+        if field == ru("label-ballot_options"):
+            await world.says(ORGANISER, value)
+        else:
+            await answer(world, field, value)
     await world.presses(ORGANISER, ru("form-send-absentee_vote"))
     return await latest_vote(world)
 

@@ -57,7 +57,7 @@ async def open_document(world: World, person: int = ORGANISER, title: str = STRA
 
 async def open_version(world: World, person: int, edition: int, title: str = STRATEGY_TITLE) -> str:
     await open_document(world, person, title)
-    return await world.presses(person, f"Редакция {edition}")
+    return await world.presses(person, ru("version-number", edition=edition))
 
 
 async def add_version(

@@ -7,7 +7,7 @@ from tests.support.steps.records import wait
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-WRITE, SEND = ru("inbox-write"), "Отправить организаторам"
+WRITE, SEND = ru("inbox-write"), ru("inbox-send", count=1)
 
 
 async def let_staff_hear(world: World, organiser: int = ORGANISER) -> str:

@@ -9,7 +9,7 @@ from tests.support.steps.people import admit_organisation, register_organisers
 from tests.support.users import ORGANISER
 from tests.support.world import World
 
-TITLE = ru("minutes-doc-assembly")
+TITLE = "Общее собрание участников"
 PLACE = "Медицинский технопарк, конференц-зал"
 LINK = "https://meet.example.org/assembly"
 AGENDA = "Открытие собрания — Генеральный директор — 15\n2. О создании кластера - ЦКР\nРазное"

@@ -5,6 +5,7 @@ from __future__ import annotations
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import Meeting
 from bot.lib.address import telegram_address
+from tests.support.labels import ru
 from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
 from tests.support.users import ORGANISER
@@ -35,5 +36,6 @@ async def sign_minutes(world: World, meeting: Meeting, account: int) -> str:
 async def read_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> list[str]:
     """Download the Word file, or the draft, and return its paragraphs and cells."""
     await open_minutes(world, meeting, account)
-    await world.presses(account, "Скачать")
+    is_draft = ru("minutes-get-draft") in await world.all_labels(account)
+    await world.presses(account, ru("minutes-get-draft" if is_draft else "minutes-get-file"))
     return text_lines(last_file(world, account))

@@ -62,7 +62,9 @@ async def start_item(world: World, text: str, owner: str, due: str) -> str:
     return await world.says(users.ORGANISER, due)
 
 
-async def add_item(world: World, text: str, owner: str, due: str, phase: str = "Без этапа") -> str:
+async def add_item(
+    world: World, text: str, owner: str, due: str, phase: str = ru("phase-none")
+) -> str:
     """Add an action item or, with a phase, a milestone, and return its card."""
     await start_item(world, text, owner, due)
     return await world.presses(users.ORGANISER, phase, ru("form-send-action_item"))

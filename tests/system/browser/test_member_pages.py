@@ -59,7 +59,9 @@ async def cluster(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Wor
     await add_voters(world, 2, 3, 4, 5, 8, 9)
     await meetings.call_meeting(world)
     await absentee.send_vote(world)
-    await add_item(world, "Каталог", users.participant(9).short_name, "04.03.2026", "Инициирование")
+    await add_item(
+        world, "Каталог", users.participant(9).short_name, "04.03.2026", ru("phase-initiation")
+    )
     yield world
     await world.app.close()
 
@@ -153,20 +155,20 @@ async def test_newcomer_registers_by_email_and_web_only(
 ) -> None:
     page, participant = await open_page(None), users.participant(6)
     await page.get_by_label(ru("page-email")).fill("вера")
-    await button(page, "Получить код").click()
+    await button(page, ru("page-send-code")).click()
     await expect(page.get_by_role("alert")).to_contain_text("нет знака «@»")
     await expect(page.get_by_label(ru("page-email"))).to_have_value("вера")
     await page.get_by_label(ru("page-email")).fill(VERA)
-    await button(page, "Получить код").click()
+    await button(page, ru("page-send-code")).click()
     await expect(page.locator("main")).to_contain_text(VERA)
     mail = cluster.app.mailer
     assert isinstance(mail, FakeMailer)
     await page.locator("[name=code]").fill(find_emailed_code(mail.emails[VERA][-1].text))
-    for label in ("Войти", "Согласен(на)"):
+    for label in (ru("page-login"), ru("consent-agree")):
         await button(page, label).click()
     await page.locator("main").get_by_role("button", name=ru("menu-apply")).click()
     await page.locator("#applicant_organisation").fill(requisites_text(participant))
-    await page.get_by_label("Поставщик").check()
+    await page.get_by_label(ru("cluster-role-supplier")).check()
     await page.locator("#applicant_name").fill("Вера Полевая, директор")
     await page.locator("#applicant_phone").fill("123")
     await button(page, ru("form-send-application")).click()
@@ -190,8 +192,8 @@ async def test_invitee_sends_an_rsvp(open_page: OpenPage, site_url: str) -> None
     async with page.expect_request_finished():
         await page.clock.run_for(POLL_WAIT_MS)
     await expect(page.get_by_role("status")).to_contain_text("Ответ записан")
-    await page.get_by_role("link", name=ru("menu-button")).click()
-    await page.get_by_role("navigation").get_by_role("link", name="Собрания").click()
+    await page.get_by_role("link", name=ru("page-menu")).click()
+    await page.get_by_role("navigation").get_by_role("link", name=ru("menu-meetings")).click()
     await expect(page).to_have_url(f"{site_url}/meetings")
     await page.go_back()
     await expect(page.locator("h1")).to_have_text(meetings.TITLE)
@@ -243,13 +245,13 @@ async def test_organiser_attaches_a_file_to_an_announcement(
 ) -> None:
     page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
     menu = page.get_by_role("navigation")
-    await menu.get_by_role("link", name="Объявления").click()
+    await menu.get_by_role("link", name=ru("menu-announcements")).click()
     await button(page, ru("announcement-new")).click()
     await page.locator("#announcement_text").fill("Повестка в приложении")
     agenda = {"name": "Повестка.pdf", "mimeType": "application/pdf", "buffer": b"%PDF-1.7 agenda"}
     await page.locator("[type=file]").set_input_files([agenda])
-    await button(page, "Продолжить").click()
-    await button(page, "Отправить").click()
+    await button(page, ru("page-next")).click()
+    await button(page, ru("form-send-announcement")).click()
     await expect(page.locator("main")).to_contain_text("Повестка в приложении")
     async with page.expect_download() as file:
         await page.get_by_role("link", name="Повестка.pdf").click()

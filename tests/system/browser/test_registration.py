@@ -108,11 +108,11 @@ async def test_newcomer_applies_and_organiser_accepts(sandbox_url: str, context:
     await expect(newcomer.get_by_text("Заявка у организаторов")).to_be_visible()
 
     await expect(organiser.get_by_text("Заявка № 1: ООО «Ромашка»")).to_be_visible()
-    await _click_latest_button(organiser, "Принять")
+    await _click_latest_button(organiser, ru("application-accept"))
     await expect(organiser.get_by_text("Состояние: принята")).to_be_visible()
 
     await expect(newcomer.get_by_text("с правом голоса")).to_be_visible()
-    await _click_latest_button(newcomer, "Карточка организации")
+    await _click_latest_button(newcomer, ru("application-organisation"))
     await expect(newcomer.locator("#messages > *").last).to_contain_text("5499000272")
 
 
@@ -126,7 +126,7 @@ async def _open_in_english(context: BrowserContext, address: str) -> Page:
 async def _open_chat_and_consent(context: BrowserContext, address: str, person: int) -> Page:
     page = await context.new_page()
     await page.goto(f"{address}/?person={person}")
-    for label in ("Начать", "Согласен(на)"):
+    for label in ("Начать", ru("consent-agree")):
         await button(page, label).click()
     await expect(
         button(page, ru("menu-apply")).or_(button(page, ru("menu-tasks"))).first
@@ -136,7 +136,7 @@ async def _open_chat_and_consent(context: BrowserContext, address: str, person: 
 
 async def _describe_organisation(page: Page) -> None:
     await send_text(page, load_content(Language.RU).sample_organisation)
-    await _click_latest_button(page, "Поставщик")
+    await _click_latest_button(page, ru("cluster-role-supplier"))
 
 
 async def _enter_contact_details(page: Page) -> None:

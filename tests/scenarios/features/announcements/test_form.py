@@ -76,7 +76,7 @@ async def test_a_member_cannot_announce(cluster: World) -> None:
 async def test_everybody_reads_it_in_their_own_language(cluster: World) -> None:
     for person in (ORGANISER, BORIS):
         await cluster.says(person, "/language")
-        await cluster.presses(person, en("language-en"))
+        await cluster.presses(person, ru("language-en"))
     await compose_announcement(cluster)
     await cluster.presses(ORGANISER, en("form-send-announcement"))
     assert cluster.screen(ANNA) == NOTICE

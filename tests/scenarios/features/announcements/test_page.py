@@ -133,7 +133,15 @@ async def test_a_member_acknowledges_on_the_page(cluster: World, page: WebClient
     await announce(cluster, ru("label-announcement_confirm"))
     annas_page = await telegram_user_browser(cluster, ANNA)
     card = await annas_page.opens("/announcements/1")
-    assert not any(word in card for word in ("Изменить", "История", "Доставлено", "Кому"))
+    assert not any(
+        word in card
+        for word in (
+            ru("record-edit"),
+            ru("record-history"),
+            "Доставлено",
+            ru("label-announcement_audience"),
+        )
+    )
     assert f"Прочтение отмечено: {ANNAS_ORGANISATION}" in await annas_page.presses(
         ru("announcement-acknowledge")
     )

@@ -16,7 +16,12 @@ from tests.support.users import ORGANISER
 from tests.support.world import World
 
 MEMBER = VOTER_BASE + 1
-BALLOT_OPTIONS = {"За", "Против", "Воздержаться", "Не было в зале"}
+BALLOT_OPTIONS = {
+    ru("ballot-choice-for"),
+    ru("ballot-choice-against"),
+    ru("ballot-choice-abstain"),
+    ru("hall-absent"),
+}
 FIVE_QUESTIONS = "\n".join(f"{number}. Утвердить смету № {number}" for number in range(1, 6))
 
 
@@ -72,7 +77,10 @@ async def test_main_screens_have_at_most_six_rows_on_every_page(world: World) ->
     assert too_long == []
     picker = await read_pages(world, ORGANISER, callbacks.ShowSeat(meeting.id))
     assert len({label for rows in picker for [label] in rows[:-1]}) == 24
-    assert [rows[-1] for rows in picker[:2]] == [["Назад", "→"], ["←", "Назад", "→"]]
+    assert [rows[-1] for rows in picker[:2]] == [
+        [ru("form-back"), "→"],
+        ["←", ru("form-back"), "→"],
+    ]
 
 
 async def test_cancel_is_in_sight_on_the_card_of_a_remote_ballot(world: World) -> None:
@@ -82,4 +90,4 @@ async def test_cancel_is_in_sight_on_the_card_of_a_remote_ballot(world: World) -
 
     [rows] = await read_pages(world, ORGANISER, callbacks.ShowBallot(ballot.id))
 
-    assert any(label.startswith(("Отменить", "Отозвать")) for row in rows for label in row), rows
+    assert any(ru("record-cancel") in row for row in rows), rows

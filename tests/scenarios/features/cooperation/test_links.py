@@ -106,7 +106,7 @@ async def test_disputed_link_is_corrected_and_confirmed_by_the_other_side(cluste
 
 async def test_edit_of_a_confirmed_link_is_told_and_a_new_side_is_asked(cluster: World) -> None:
     await add_link(cluster)
-    await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): "планируется"})
+    await edit_fields(cluster, CUSTOMER, {ru("label-link_status"): ru("link-status-planned")})
     assert "1, из них действующих: 0" in await show_connectedness(cluster)
     cluster.clock.tick(minutes=11)
     await cluster.settle()
@@ -242,7 +242,7 @@ async def test_contact_hears_of_links_but_cannot_state_or_confirm_them(cluster: 
     assert SUBJECT in cluster.screen(COLLEAGUE)
     assert ru("link-confirm") not in cluster.labels(COLLEAGUE)
     await cluster.says(COLLEAGUE, "/cooperation")
-    assert ru("form-send-link") not in cluster.labels(COLLEAGUE)
+    assert ru("link-new") not in cluster.labels(COLLEAGUE)
     await (await open_link(cluster, COLLEAGUE)).send(callbacks.ConfirmLink(1, 1))
     assert await cluster.rows("SELECT state FROM links") == [("proposed",)]
 
@@ -271,6 +271,6 @@ async def test_stating_a_link_answers_the_survey(cluster: World) -> None:
 async def test_empty_cluster_offers_nothing_that_would_be_refused(world: World) -> None:
     await add_voters(world)
     assert "Подтверждённых связей: 0" in await show_connectedness(world)
-    for section in (ru("label-organisation_needs"), ru("projects")):
+    for section in (ru("needs"), ru("projects")):
         await open_section(world, ORGANISER, section)
         assert len(world.labels(ORGANISER)) == 1

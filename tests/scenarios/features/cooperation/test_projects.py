@@ -39,7 +39,7 @@ async def cluster(world: World) -> World:
 
 async def test_a_participant_is_told_once_and_can_leave(cluster: World) -> None:
     assert CERAMICS_NAME in await open_project(cluster, PACKAGING, TITLE)
-    assert not {"Выйти из проекта", "Изменить"} & {*await cluster.all_labels(PACKAGING)}
+    assert not {ru("project-leave"), ru("record-edit")} & {*await cluster.all_labels(PACKAGING)}
     await edit_fields(cluster, LEAD, {ru("label-project_budget"): "86 млн руб."})
     cluster.clock.tick(minutes=11)
     await cluster.settle()
@@ -106,7 +106,9 @@ async def test_the_passport_has_the_participants_and_the_milestones(cluster: Wor
     assert f"Проект «{TITLE}»" in card
     assert "Опытная партия" in await cluster.presses(ORGANISER, ru("action-open-project"))
     assert "Опытная партия" in await open_project(cluster, LEAD, TITLE)
-    assert not {"Удалить", "Добавить веху"} & {*await cluster.all_labels(LEAD)}
+    assert not {ru("record-delete"), ru("project-add-milestone")} & {
+        *await cluster.all_labels(LEAD)
+    }
     await cluster.presses(LEAD, ru("project-passport"))
 
     file_id = cluster.messages(LEAD)[-1]["document"]["file_id"]
@@ -139,22 +141,22 @@ async def test_a_need_on_the_card_is_listed_with_a_likely_partner(cluster: World
     await open_section(
         cluster,
         CERAMICS,
-        ru("label-organisation_needs"),
+        ru("needs"),
         ru("needs-edit", name="ООО «Приобская биокерамика»"),
     )
     await cluster.says(CERAMICS, NEED)
     await cluster.presses(CERAMICS, ru("record-save"))
 
-    needs = await open_section(cluster, CERAMICS, ru("label-organisation_needs"))
+    needs = await open_section(cluster, CERAMICS, ru("needs"))
     first = needs.split("• ")[1]
     assert NEED in first
     assert f"{PACKAGING_NAME}, Олег, 000-11-22" in first
     await change_status(cluster, CERAMICS_NAME, OrganisationStatus.FORMER)
-    assert NEED not in await open_section(cluster, PACKAGING, ru("label-organisation_needs"))
+    assert NEED not in await open_section(cluster, PACKAGING, ru("needs"))
 
 
 async def test_a_projects_need_is_listed_until_it_is_closed(cluster: World) -> None:
     await edit_fields(cluster, LEAD, {ru("label-project_needs"): NEED})
-    assert f"проект «{TITLE}»" in await open_section(cluster, PACKAGING, ru("label-project_needs"))
-    await edit_fields(cluster, LEAD, {ru("label-project_stage"): "Завершён"})
-    assert NEED not in await open_section(cluster, PACKAGING, ru("label-project_needs"))
+    assert f"проект «{TITLE}»" in await open_section(cluster, PACKAGING, ru("needs"))
+    await edit_fields(cluster, LEAD, {ru("label-project_stage"): ru("project-stage-closed")})
+    assert NEED not in await open_section(cluster, PACKAGING, ru("needs"))

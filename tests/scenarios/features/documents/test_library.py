@@ -111,8 +111,8 @@ async def test_a_draft_and_its_differences_stay_private(cluster: World):
     assert "Новый черновик от разработчика" in cluster.screen(SECOND_ORGANISER)
     await open_review(cluster)
 
-    assert "Редакция 1" not in await open_document(cluster, MEMBER)
-    assert "100" not in await cluster.presses(MEMBER, "Редакция 2")
+    assert ru("version-number", edition=1) not in await open_document(cluster, MEMBER)
+    assert "100" not in await cluster.presses(MEMBER, ru("version-number", edition=2))
     assert "Такого документа нет" in await press_old(cluster, MEMBER, callbacks.ShowVersion(1))
     changes = GetGeneratedFile(2, "document_version.changes")
     assert "Сравнения с прежней редакцией нет" in await press_old(cluster, MEMBER, changes)
@@ -122,10 +122,10 @@ async def test_a_drafter_can_neither_relabel_a_document_nor_send_it_to_everybody
     await add_document(cluster, strategy_file(), drafter=DRAFTERS_NAME)
     before = cluster.messages(MEMBER)
     await add_version(cluster, strategy_file(75), person=DRAFTER)
-    for_staff = {"Опубликовать", "Разослать на обсуждение", "Вынести на голосование"}
+    for_staff = {ru("version-publish"), ru("review-new"), ru("version-to-ballot")}
     assert not for_staff & {*await cluster.all_labels(DRAFTER)}
     await cluster.presses(DRAFTER, ru("record-edit"))
-    assert "Разослать всем" not in cluster.labels(DRAFTER)
+    assert ru("label-version_send") not in cluster.labels(DRAFTER)
     for forged in (
         EditRecord(1, "document"),
         callbacks.NewDocument(),
@@ -194,7 +194,7 @@ async def test_an_upload_is_read_after_a_restart(cluster: World, monkeypatch: py
 
 
 @pytest.mark.parametrize("is_answered", [False, True])
-@pytest.mark.parametrize("part", [(), ("Редакция 1",), (ru("review-show"),)])
+@pytest.mark.parametrize("part", [(), (ru("version-number", edition=1),), (ru("review-show"),)])
 async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
     cluster: World, part: tuple[str, ...], is_answered: bool
 ):
@@ -221,7 +221,7 @@ async def test_a_wrong_file_is_recalled_with_its_document_version_or_review(
     assert "Документов пока нет" in await cluster.says(MEMBER, "/documents")
     assert PAYROLL not in await press_old(cluster, MEMBER, callbacks.ShowReview(1))
     is_kept = (PAYROLL,) in await cluster.rows("SELECT name FROM files")
-    assert is_kept == (part == ("Замечания",))
+    assert is_kept == (part == (ru("review-show"),))
     before = cluster.messages(MEMBER)
     await wait(cluster, days=20)
     assert cluster.messages(MEMBER) == before
@@ -275,10 +275,15 @@ async def test_a_text_on_a_ballot_or_adopted_can_be_neither_removed_nor_replaced
         for name in ("document", "document_version"):
             assert "ни удалить" in await press_old(cluster, ORGANISER, RemoveRecord(1, name))
         await open_version(cluster, ORGANISER, 1)
-        hidden = {"Удалить", "Отозвать", "Вынести на голосование", "Разослать на обсуждение"}
+        hidden = {
+            ru("record-delete"),
+            ru("record-cancel"),
+            ru("version-to-ballot"),
+            ru("review-new"),
+        }
         assert not hidden & {*await cluster.all_labels(ORGANISER)}
         await cluster.presses(ORGANISER, ru("record-edit"))
-        assert ru("label-document_file") not in cluster.labels(ORGANISER)
+        assert ru("label-version_file") not in cluster.labels(ORGANISER)
         await wait_for_result(cluster)
 
 
@@ -333,7 +338,9 @@ async def test_the_ballot_can_be_held_at_a_meeting_and_adopts_with_the_signature
 async def test_the_question_of_the_ballot_cannot_be_edited(cluster: World):
     await add_pdf(cluster)
     await draft_adoption(cluster)
-    assert not {"Вопрос", "Вид"} & set(await cluster.all_labels(ORGANISER))
+    assert not {ru("label-ballot_question"), ru("label-ballot_kind")} & set(
+        await cluster.all_labels(ORGANISER)
+    )
 
 
 async def test_a_ballot_prepared_before_a_change_of_title_cannot_open(cluster: World):
@@ -380,12 +387,14 @@ async def test_voters_see_what_changed_since_the_version_they_last_saw(cluster: 
     await add_version(cluster, strategy_file(999))
     await add_version(cluster, strategy_file(75))
     await add_version(cluster, strategy_file(50))
-    assert "Редакция 3" not in await open_document(cluster, MEMBER)
+    assert ru("version-number", edition=3) not in await open_document(cluster, MEMBER)
 
     await open_version(cluster, ORGANISER, 3)
     await cluster.presses(ORGANISER, ru("version-publish"), ru("version-publish-yes"))
-    assert "Редакция 2" not in await open_document(cluster, MEMBER)
-    assert "составляет 100 75 тыс." in await cluster.presses(MEMBER, "Редакция 3")
+    assert ru("version-number", edition=2) not in await open_document(cluster, MEMBER)
+    assert "составляет 100 75 тыс." in await cluster.presses(
+        MEMBER, ru("version-number", edition=3)
+    )
 
     await draft_adoption(cluster)
     await cluster.presses(ORGANISER, ru("form-send-proposal"))

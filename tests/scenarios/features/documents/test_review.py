@@ -109,10 +109,12 @@ async def test_staff_enter_no_comments_or_a_comment_for_an_organisation(cluster:
     assert "внесли ответ" in cluster.screen(FIRST)
 
     await show_review(cluster)
-    await cluster.presses(ORGANISER, ru("call-list-button"), "Замечаний нет: ООО «Обь-Имплант»")
+    await cluster.presses(
+        ORGANISER, ru("call-list-button"), f"{ru('review-no-comments')}: ООО «Обь-Имплант»"
+    )
     assert "внесли ответ" in cluster.screen(SECOND)
     assert "2 из 3, из них без замечаний: 1" in await show_review(cluster, THIRD)
-    await cluster.presses(ORGANISER, "Отменить")
+    await cluster.presses(ORGANISER, ru("review-undo"))
     assert "1 из 3, из них без замечаний: 0" in await show_review(cluster)
 
 
@@ -187,7 +189,7 @@ async def test_a_comment_that_was_never_sent_stops_taking_messages_and_is_kept(c
 async def test_a_comment_needs_a_text_or_a_file_and_takes_a_caption(cluster: World):
     await cluster.presses(FIRST, ru("comment-new"))
     assert cluster.labels(FIRST) == [ru("form-cancel")]
-    await cluster.says(FIRST, "пропустить")
+    await cluster.says(FIRST, ru("form-skip").lower())
     reply = await cluster.presses(FIRST, ru("form-send-comment"))
     assert "Напишите замечание или приложите файл" in reply
     cluster.telegram.send_file(

@@ -229,7 +229,7 @@ async def test_a_disconnected_group_loses_its_cards_and_gets_only_recalls(
     await send_poll(cluster)
     await announce(cluster, *IN_GROUP)
     await press(cluster, ORGANISER, ShowGroupChats())
-    await cluster.presses(ORGANISER, "Отключить")
+    await cluster.presses(ORGANISER, ru("group-chat-disconnect"))
     await call_meeting(cluster)
     await wait(cluster)
     assert list_posts(cluster, group) == [NOTICE]

@@ -35,7 +35,7 @@ from tests.support.world import World
 
 IN_GROUP = (ru("label-announcement_groups"), TITLE, ru("form-complete"))
 RSVPS = "SELECT rsvp FROM seats WHERE rsvp IS NOT NULL"
-SECRET = {ru("label-ballot_procedure"): "Тайно"}
+SECRET = {ru("label-ballot_procedure"): ru("ballot-procedure-secret")}
 
 
 def list_labels(world: World, group: int) -> list[str]:
@@ -70,7 +70,7 @@ async def test_a_chat_is_edited_at_most_once_in_ten_seconds(
     cluster.telegram.rate_limits.enabled = True
     for second in range(60):
         if second < 30:
-            label = ("Буду очно", "11 марта", "Не смогу")[second % 3]
+            label = (ru("rsvp-coming"), "11 марта", ru("rsvp-not_coming"))[second % 3]
             await press_in_group(cluster, group, (ANNA, BORIS)[second % 2], label)
         cluster.clock.tick(seconds=1)
         await cluster.settle()
@@ -279,7 +279,7 @@ async def test_nothing_personal_is_ever_posted(cluster: World, group: int) -> No
     await wait(cluster)
     await wait(cluster)
     running = list_posts(cluster, group, "Тайный вопрос")
-    for label in ("Буду онлайн", "В парке", "Прочитано"):
+    for label in (ru("rsvp-online"), "В парке", ru("announcement-acknowledge")):
         await press_in_group(cluster, group, ANNA, label)
     for vote in votes:
         await assembly.cast_vote(cluster, vote.ballots[0], ANNA, "against")

@@ -10,7 +10,7 @@ import pytest
 
 from bot.features.assembly import callbacks
 from tests.support import users
-from tests.support.labels import en
+from tests.support.labels import en, ru
 from tests.support.steps import assembly, meetings, minutes, voting
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import VOTER_BASE, add_voters
@@ -61,7 +61,7 @@ async def detector(world: World) -> RussianTextDetector:
     await add_voters(world, *NUMBERS)
     for person in (ORGANISER, ANNA, VERA):
         await world.says(person, "/language")
-        await world.presses(person, en("language-en"))
+        await world.presses(person, ru("language-en"))
     return RussianTextDetector(world)
 
 
@@ -96,7 +96,7 @@ async def test_meeting_from_notice_to_minutes(detector: RussianTextDetector) -> 
     assert "1 of 2" in await press(world, ORGANISER, callbacks.ShowAttendance(1))
     world.clock.tick(hours=5)
     await press(world, ANNA, callbacks.ShowMeeting(1))
-    await world.presses(ANNA, "I am here")
+    await world.presses(ANNA, en("attendance-here-in_person"))
     await press(world, ORGANISER, callbacks.NewActionItems(1))
     await world.says(ORGANISER, "all participants — send their data — tomorrow")
     await world.execute(f"UPDATE meetings SET chair_id = {await minutes.person_id(world, ANNA)}")
@@ -126,7 +126,7 @@ async def add_milestone(world: World, title: str, due: str) -> None:
     await world.says(ORGANISER, "/roadmap")
     await world.presses(ORGANISER, en("roadmap-new"))
     owner = users.participant(MANUFACTURER).short_name
-    await world.says(ORGANISER, title, "An organisation", owner, due)
+    await world.says(ORGANISER, title, en("action-for-organisation"), owner, due)
     await world.presses(ORGANISER, en("phase-initiation"), en("form-send-action_item"))
 
 
@@ -158,7 +158,7 @@ async def test_directory_tasks_and_menus(detector: RussianTextDetector) -> None:
 async def test_meeting_change_and_cancellation(detector: RussianTextDetector) -> None:
     world, since = detector.world, message_counts(detector.world)
     await call_meeting(world, "16 March 2026 10:00")
-    await world.presses(ANNA, en("rsvp-online"), "calendar")
+    await world.presses(ANNA, en("rsvp-online"), en("meeting-calendar"))
     await world.presses(ORGANISER, en("record-edit"), en("label-meeting_start"))
     await world.says(ORGANISER, "17 March 2026 11:00")
     await world.presses(ORGANISER, en("record-save"))

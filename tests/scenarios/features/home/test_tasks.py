@@ -48,8 +48,8 @@ async def test_draft_can_be_deleted_from_tasks(world: World) -> None:
     await world.presses(users.ORGANISER, ru("meeting-new"))
     await world.says(users.ORGANISER, "Совет кластера")
     assert "черновик: созыв собрания" in await world.says(users.ORGANISER, "/desk")
-    assert world.labels(users.ORGANISER)[1:3] == [ru("form-resume"), ru("record-delete")]
-    await world.presses(users.ORGANISER, ru("form-remove"), ru("form-yes-delete"))
+    assert world.labels(users.ORGANISER)[1:3] == [ru("form-resume"), ru("task-delete")]
+    await world.presses(users.ORGANISER, ru("task-delete"), ru("form-yes-delete"))
     assert "черновик" not in await world.says(users.ORGANISER, "/desk")
 
 

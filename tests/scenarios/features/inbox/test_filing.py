@@ -106,7 +106,7 @@ async def test_reply_to_a_ballot_is_no_vote_and_offers_its_button(cluster: World
     await send_poll(cluster)
     await absentee.send_vote(cluster)
     await wait(cluster)
-    assert "Это не голос" in await reply_to_newest(cluster, ANNA, "За")
+    assert "Это не голос" in await reply_to_newest(cluster, ANNA, ru("ballot-choice-for"))
     assert "не учитывается" in await let_staff_hear(cluster)
     assert cluster.labels(ORGANISER) == [ru("inbox-answer"), ru("inbox-close"), ru("record-open")]
     assert await cluster.rows("SELECT 1 FROM votes") == []

@@ -136,7 +136,7 @@ async def test_captioned_album_and_text_are_one_item(cluster: World) -> None:
     cluster.telegram.send_album(ANNA, photos, caption="Наш новый цех")
     await cluster.settle()
     await cluster.says(ANNA, "Поставьте в рассылку")
-    await cluster.presses(ANNA, f"{SEND} (4")
+    await cluster.presses(ANNA, ru("inbox-send", count=4))
     assert "Наш новый цех\n\nПоставьте в рассылку" in await let_staff_hear(cluster)
     assert sum(bool(each.get("photo")) for each in cluster.messages(ORGANISER)) == 3
     assert len(texts(cluster, ORGANISER, "Пишет")) == 1
@@ -269,7 +269,7 @@ async def test_deleting_an_item_recalls_its_file_but_not_the_answer(cluster: Wor
     assert file_names(cluster, SECOND_ORGANISER) == ["Зарплата.pdf"]
     await answer_item(cluster, "Это не тот файл.")
     assert "Зарплата.pdf" in await open_inbox(
-        cluster, ru("label-document_file"), ru("record-delete")
+        cluster, ru("inbox-only-files", kind="document"), ru("record-delete")
     )
     await cluster.presses(ORGANISER, ru("record-delete-yes"))
     await wait(cluster)

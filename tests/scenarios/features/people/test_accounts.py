@@ -32,7 +32,7 @@ from tests.support.world import World, make_settings
 NAME, EMAIL = "Орлова Вера Павловна", "orlova@lad.example"
 OTHER_EMAIL = "vera@home.example"
 VERA, NEW_PHONE = users.APPLICANT, users.COLLEAGUE
-SIGNED_OUT = "Получить код"
+SIGNED_OUT = ru("page-send-code")
 
 
 @pytest.fixture
@@ -105,7 +105,7 @@ async def test_welcome_link_to_the_website_prefills_the_address_and_keeps_the_pa
     await vera.opens(link)
     await vera.presses(ru("page-send-code"))
     await vera.enters_code(EMAIL)
-    await vera.presses(en("language-en"), "I agree")
+    await vera.presses(ru("language-en"), en("consent-agree"))
     assert vera.url == "/participants"
     await vera.opens(link)
     assert vera.url == "/participants"
@@ -250,7 +250,7 @@ async def test_cluster_without_email_or_website_offers_neither(tmp_path: Path) -
     world.telegram.add_person("Вера", person_id=VERA)
     await world.starts(VERA, "email")
     assert "почта не настроена" in await world.presses(VERA, ru("consent-agree"))
-    assert not {"Я в списке: указать почту", "Открыть сайт"} & {*await world.all_labels(VERA)}
+    assert not {ru("menu-on-the-list"), ru("menu-website")} & {*await world.all_labels(VERA)}
     await world.presses(VERA, ru("menu-preferences"), ru("menu-account"))
     assert ru("account-add-email") not in await world.all_labels(VERA)
     await world.close()
@@ -271,4 +271,4 @@ async def test_press_that_asked_for_the_code_is_made_once_after_it(
         await vera.presses(ru("consent-agree"))
     assert "My tasks" in vera.text
     await vera.opens("/language")
-    assert "Мои задачи" in await vera.presses(ru("language-ru"))
+    assert "Мои задачи" in await vera.presses(en("language-ru"))

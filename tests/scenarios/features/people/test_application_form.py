@@ -67,7 +67,7 @@ async def test_details_sent_unasked_also_give_the_head_and_the_telephone(world: 
 async def test_application_in_english(world: World) -> None:
     await register_organisers(world)
     await world.starts(FOREIGNER)
-    await world.presses(FOREIGNER, "I agree")
+    await world.presses(FOREIGNER, en("consent-agree"))
     await world.says(FOREIGNER, ENGLISH)
     assert "Check your answers" in await world.presses(
         FOREIGNER, en("cluster-role-supplier"), en("application-me")
@@ -84,7 +84,7 @@ async def test_form_does_not_reveal_whether_an_organisation_is_known(
 
     async def apply(person: int) -> list[tuple[str, list[str]]]:
         await fill_application_until(world, "organisation", person=person)
-        answers = (first, second, "Поставщик", "Анна Новая", "8 383 000-00-02")
+        answers = (first, second, ru("cluster-role-supplier"), "Анна Новая", "8 383 000-00-02")
         seen = [(await world.says(person, text), world.labels(person)) for text in answers]
         for label in (ru("form-send-application"), ru("application-open")):
             shown = await world.presses(person, label)
@@ -101,7 +101,7 @@ async def test_name_alone_is_enough_where_identifiers_are_optional(world: World)
     await make_identifiers_optional(world)
     await start_and_consent(world, APPLICANT)
     await world.presses(APPLICANT, ru("menu-apply"))
-    await world.says(APPLICANT, "Acme Ltd", "Поставщик", "John Smith")
+    await world.says(APPLICANT, "Acme Ltd", ru("cluster-role-supplier"), "John Smith")
     assert "Не хватает кода страны" in await world.says(APPLICANT, "(415) 555-0123")
     assert "ИНН" not in await world.says(APPLICANT, "+1 (415) 555-0123")
     await world.presses(APPLICANT, ru("form-send-application"))
@@ -126,7 +126,9 @@ async def test_entrepreneur_gets_the_legal_form_from_the_inn(world: World) -> No
 async def test_corrected_name_leaves_no_typo_in_the_full_name(world: World) -> None:
     await register_organisers(world)
     await fill_application_until(world, "organisation")
-    await world.says(APPLICANT, "ООО «Ромшка», ИНН 5499000025", "Поставщик", "Анна Демидова")
+    await world.says(
+        APPLICANT, "ООО «Ромшка», ИНН 5499000025", ru("cluster-role-supplier"), "Анна Демидова"
+    )
     await world.says(APPLICANT, "8 383 000-00-02")
     await world.presses(APPLICANT, ru("label-applicant_organisation"))
     await world.says(APPLICANT, "ООО «Ромашка»")
@@ -141,7 +143,7 @@ async def test_details_can_be_pasted_later_and_replace_those_of_another_company(
     world: World,
 ) -> None:
     await fill_application_until(world, "inn")
-    await world.says(APPLICANT, TABLE, "Поставщик")
+    await world.says(APPLICANT, TABLE, ru("cluster-role-supplier"))
     assert "ОГРН: 1165499000017" in await world.says(APPLICANT, "Анна Демидова")
     await world.presses(APPLICANT, ru("label-applicant_organisation"))
     review = await world.says(APPLICANT, "ООО «Лад», ИНН 5499000025")

@@ -270,7 +270,7 @@ async def test_question_to_the_applicant_is_answered_through_the_inbox(cluster: 
 
 async def test_staff_find_pending_applications_in_the_menu(cluster: World) -> None:
     await cluster.says(ORGANISER, "/menu")
-    assert "Заявки" not in await cluster.all_labels(ORGANISER)
+    assert ru("menu-applications") not in await cluster.all_labels(ORGANISER)
     await submit_application(cluster, MAKER)
     await cluster.says(ORGANISER, "/menu")
     assert MAKER.inn in await cluster.presses(ORGANISER, ru("menu-applications"), MAKER.short_name)

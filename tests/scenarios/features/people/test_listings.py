@@ -14,7 +14,7 @@ from bot.features.people.models import ListingRole
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.demo.driver import button_label
-from tests.support.labels import ru
+from tests.support.labels import en, ru, ru_prefix
 from tests.support.records.clients import ChatClient
 from tests.support.steps.absentee import QUESTION, compose_vote, send_vote
 from tests.support.steps.counting import CountedChat
@@ -486,8 +486,8 @@ async def test_all_invitations_come_in_one_file_and_are_not_stored(cluster: Emai
         [await cluster.rows(f"SELECT * FROM {each}") for each in ("invitations", "outbox")]
     )
     await cluster.starts(FOREIGNER, kims)
-    await cluster.presses(FOREIGNER, "I agree")
-    assert f"You have joined: {LUCH}" in await cluster.presses(FOREIGNER, "this is me")
+    await cluster.presses(FOREIGNER, en("consent-agree"))
+    assert f"You have joined: {LUCH}" in await cluster.presses(FOREIGNER, en("invitation-take"))
 
 
 # The welcome
@@ -505,7 +505,9 @@ async def test_everybody_is_welcomed_once_and_the_email_proves_nothing(cluster: 
     assert LUCH in welcome
     assert "/login?email=orlova%40example.org" in welcome
     assert re.findall(r"start[=/]([\w-]+)", welcome) == ["email"]
-    assert not any("Поприветствовать" in label for label in cluster.labels(ORGANISER))
+    assert not any(
+        ru_prefix("welcome-everybody", "count") in label for label in cluster.labels(ORGANISER)
+    )
 
 
 async def test_the_welcome_is_sent_again_to_the_ticked_ones(cluster: EmailWorld) -> None:

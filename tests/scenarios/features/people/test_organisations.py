@@ -117,7 +117,9 @@ async def test_another_organisations_inn_is_refused_and_the_edit_is_kept(cluster
 async def test_members_edit_the_profile_but_not_names_or_numbers(cluster: World) -> None:
     page = await telegram_user_browser(cluster, ANNA)
     await page.opens("/participants/1")
-    assert not {"Удалить", "Статус", "Это дубль"} & {each.label for each in page.forms + page.links}
+    assert not {ru("record-delete"), ru("organisation-change-status"), ru("merge-button")} & {
+        each.label for each in page.forms + page.links
+    }
     await page.presses(ru("record-edit"))
     assert not {"organisation_short_name", "organisation_inn"} & page.input_form.inputs.keys()
     await page.submits(

@@ -11,7 +11,7 @@ from bot.app.admin.restore import restore_backup
 from bot.features.people.listings.services import move_listings_and_tasks
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.labels import en, ru
+from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.people import (
     add_colleague,
@@ -68,7 +68,7 @@ async def test_export_has_own_data_in_words_and_nobody_elses(cluster: World) -> 
 async def test_export_in_english(world: World) -> None:
     await start_and_consent(world, STRANGER)
     await world.says(STRANGER, "/language")
-    await world.presses(STRANGER, en("language-en"))
+    await world.presses(STRANGER, ru("language-en"))
     assert "Language: English" in await download_personal_data(world, STRANGER)
 
 

@@ -197,7 +197,7 @@ async def test_two_names_at_one_address_are_a_shared_mailbox(
 async def test_one_person_by_answer_or_by_initials(cluster: World, name: str) -> None:
     await paste_list(cluster, SHARED.replace("Ким Олег", name))
     if name == "Ким Олег":
-        await cluster.presses(ORGANISER, "Это один человек")
+        await cluster.presses(ORGANISER, ru("import-make-one-person"))
     await cluster.presses(ORGANISER, ru("import-confirm"))
     expected = [(firm, "Орлова Анна", "office@lad.ru", "main") for firm in ("Лад", "Луч")]
     assert await cluster.rows(PEOPLE) == expected
@@ -210,7 +210,7 @@ async def test_export_round_trips_without_changes(cluster: World) -> None:
     await import_list(cluster, make_xlsx(("Название",), (formula,)))
     await change_status(cluster, "Министерство", OrganisationStatus.VOTES)
     await cluster.says(ORGANISER, "/participants")
-    await cluster.presses(ORGANISER, ru("directory-export"), ru("menu-participants"))
+    await cluster.presses(ORGANISER, ru("directory-export"), ru("table-participants"))
     exported = last_file(cluster, ORGANISER)
     names = [row[0] for row in read_xlsx(exported)[1:]]
     assert (len(names), names[0]) == (7, formula)
@@ -229,7 +229,7 @@ async def test_layout_is_corrected_without_resending_the_file(cluster: World) ->
     )
     cluster = await cluster.restart()
     await cluster.presses(ORGANISER, change, ru("label-import_column"), "2. Где")
-    await cluster.says(ORGANISER, "Адрес")
+    await cluster.says(ORGANISER, ru("sheet-heading-address"))
     await cluster.presses(ORGANISER, ru("label-import_excluded"))
     await cluster.says(ORGANISER, "2")
     assert "Строка 2: Вузы" in await cluster.presses(ORGANISER, read)

@@ -33,7 +33,7 @@ async def test_newcomer_reads_the_consent_and_agrees(world: World) -> None:
     assert world.labels(users.STRANGER) == [
         ru("consent-agree"),
         ru("consent-refuse"),
-        en("language-en"),
+        ru("language-en"),
     ]
 
     menu = await world.presses(users.STRANGER, ru("consent-agree"))
@@ -57,9 +57,9 @@ async def test_language_defaults_to_telegrams_and_can_be_switched(
     world: World,
 ) -> None:
     assert "finds partners" in await world.starts(users.FOREIGNER)
-    assert "находит партнёров" in await world.presses(users.FOREIGNER, ru("language-ru"))
-    assert "Consent to" in await world.presses(users.FOREIGNER, en("language-en"))
-    menu = await world.presses(users.FOREIGNER, "I agree")
+    assert "находит партнёров" in await world.presses(users.FOREIGNER, en("language-ru"))
+    assert "Consent to" in await world.presses(users.FOREIGNER, ru("language-en"))
+    menu = await world.presses(users.FOREIGNER, en("consent-agree"))
     assert "no organisation yet" in menu
     assert en("menu-apply") in world.labels(users.FOREIGNER)
 
@@ -89,7 +89,7 @@ async def test_question_before_consent_shows_the_operators_address(world: World)
     assert "Организаторам можно написать, как только вы согласитесь" in answer
     assert "АО «Обской медтехнопарк», 630000, г. Новосибирск, ул. Примерная, д. 1" in answer
     await world.presses(users.STRANGER, ru("consent-agree"))
-    assert "Подать заявку" in str(world.messages(users.STRANGER))
+    assert ru("menu-apply") in str(world.messages(users.STRANGER))
 
 
 async def test_help_is_available_before_consent(world: World) -> None:
@@ -110,13 +110,13 @@ async def test_repeated_consent_creates_one_person(world: World) -> None:
 async def test_the_language_can_be_changed_at_any_time(world: World) -> None:
     await start_and_consent(world, users.STRANGER)
     await world.says(users.STRANGER, "/language")
-    assert "no organisation yet" in await world.presses(users.STRANGER, en("language-en"))
+    assert "no organisation yet" in await world.presses(users.STRANGER, ru("language-en"))
     assert "How it works" in await world.says(users.STRANGER, "/help")
 
 
 async def test_language_choice_survives_a_restart(world: World) -> None:
     await world.starts(users.STRANGER)
-    await world.presses(users.STRANGER, en("language-en"))
+    await world.presses(users.STRANGER, ru("language-en"))
     restarted = await world.restart()
-    assert "no organisation yet" in await restarted.presses(users.STRANGER, "I agree")
+    assert "no organisation yet" in await restarted.presses(users.STRANGER, en("consent-agree"))
     await restarted.app.close()

@@ -15,7 +15,7 @@ from bot.features.roadmap.callbacks import (
     ShowReport,
 )
 from bot.sandbox.demo.cluster import start_and_consent
-from tests.support.labels import ru
+from tests.support.labels import ru, ru_prefix
 from tests.support.steps.callbacks import press
 from tests.support.steps.cooperation import edit_fields
 from tests.support.steps.inbox import let_staff_hear, reply_to_newest
@@ -109,7 +109,9 @@ async def test_reported_milestone_waits_for_staff_and_is_not_reminded_of(cluster
     [news], echo = await list_messages_of_days(cluster, 3, OTHER, ORGANISER)
     assert news.startswith("Веха выполнена\nКаталог")
     assert echo == []
-    await cluster.presses(OTHER, ru("record-open"), "Отчёт", "Каталог.pdf")
+    await cluster.presses(
+        OTHER, ru("record-open"), ru_prefix("report-title", "name"), "Каталог.pdf"
+    )
     assert file_names(cluster, OTHER) == ["Каталог.pdf"]
 
 
@@ -227,7 +229,7 @@ async def test_erased_person_is_named_nowhere_and_the_organisation_keeps_the_ite
 ) -> None:
     await cluster.execute("UPDATE people SET name = 'Борис Заречный' WHERE ref = 'ref-502'")
     await press(cluster, ORGANISER, NewRoadmapItem())
-    await cluster.says(ORGANISER, "Каталог", "Человек", "Заречный", "06.03.2026")
+    await cluster.says(ORGANISER, "Каталог", ru("action-for-person"), "Заречный", "06.03.2026")
     assert "Заречный" in await cluster.presses(
         ORGANISER, ru("phase-initiation"), ru("form-send-action_item")
     )

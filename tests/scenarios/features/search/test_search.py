@@ -62,7 +62,7 @@ async def read_all_pages(world: World, person: int) -> str:
     while True:
         pages.append(world.screen(person))
         assert len(world.messages(person)[-1]["buttons"]) <= 6
-        assert any(label.startswith("Отправить") for label in world.labels(person))
+        assert SEND in world.labels(person)
         if "→" not in world.labels(person):
             return "\n".join(pages)
         await world.presses(person, "→")
@@ -221,7 +221,7 @@ async def test_search_follows_a_correction(cluster: World) -> None:
 async def test_english_words_are_stemmed_too(cluster: World) -> None:
     await send_announcement(cluster, "Two companies are voting on deliveries")
     await cluster.says(MEMBER, "/language")
-    await cluster.presses(MEMBER, en("language-en"))
+    await cluster.presses(MEMBER, ru("language-en"))
     results = await cluster.says(MEMBER, "company delivery")
     assert "Announcements: 1" in results
     assert en("inbox-send", count=1) in cluster.labels(MEMBER)

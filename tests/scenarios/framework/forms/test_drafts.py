@@ -50,7 +50,7 @@ async def test_cancel_saves_the_draft(world: World) -> None:
 async def test_draft_in_english(world: World) -> None:
     foreigner = users.FOREIGNER
     await world.starts(foreigner)
-    await world.presses(foreigner, "I agree", en("menu-apply"))
+    await world.presses(foreigner, en("consent-agree"), en("menu-apply"))
     prompt = await world.says(foreigner, "5499000025")
     assert "Organisation’s name" in prompt
     assert "draft" in await world.says(foreigner, "/cancel")
@@ -71,7 +71,7 @@ async def test_form_survives_a_restart(world: World) -> None:
     restarted = await world.restart()
     try:
         assert "телефон" in await restarted.says(APPLICANT, "Анна Демидова")
-        await restarted.says(APPLICANT, "Назад")
+        await restarted.says(APPLICANT, ru("form-back"))
         assert "Ваши ФИО" in restarted.screen(APPLICANT)
     finally:
         await restarted.app.close()
@@ -82,7 +82,7 @@ async def test_answers_sent_during_downtime_are_processed_on_startup(
 ) -> None:
     await fill_application_until(world, "role")
     await world.app.close()
-    world.telegram.say(APPLICANT, "Поставщик")
+    world.telegram.say(APPLICANT, ru("cluster-role-supplier"))
     world.telegram.say(APPLICANT, "Анна Демидова")
     restarted = await World.open(world.settings, clock=world.clock, telegram=world.telegram)
     try:
@@ -121,7 +121,9 @@ async def test_button_of_a_discarded_draft_is_out_of_date(world: World) -> None:
     )
     await world.says(APPLICANT, "/menu")
     prompt = await fill_application_until(world, "name")
-    supplier = next(b for row in choices["buttons"] for b in row if "Поставщик" in b["text"])
+    supplier = next(
+        b for row in choices["buttons"] for b in row if ru("cluster-role-supplier") in b["text"]
+    )
     world.telegram.press(APPLICANT, choices["message_id"], supplier["data"])
     await world.settle()
     assert "Эта кнопка устарела" in world.alert(APPLICANT)
@@ -139,9 +141,11 @@ async def test_revisited_answer_can_be_left_unchanged(world: World) -> None:
     prompt = await fill_application_until(world, "role")
     assert users.participant(2).inn in await world.presses(APPLICANT, ru("form-back"))
     assert await world.presses(APPLICANT, ru("form-keep")) == prompt
-    review = await world.says(APPLICANT, "Поставщик", "Анна Демидова", "+7 383 000-00-02")
+    review = await world.says(
+        APPLICANT, ru("cluster-role-supplier"), "Анна Демидова", "+7 383 000-00-02"
+    )
     assert "+7 383 000-00-02" in await world.presses(APPLICANT, ru("label-applicant_phone"))
-    assert review.endswith(await world.says(APPLICANT, "Оставить как есть"))
+    assert review.endswith(await world.says(APPLICANT, ru("form-keep")))
 
 
 async def test_form_without_answers_leaves_no_draft(world: World) -> None:
@@ -212,7 +216,10 @@ async def test_old_submit_button_shows_the_application(
     review = world.messages(APPLICANT)[-1]
     await world.presses(APPLICANT, ru("form-send-application"), ru("menu-button"))
     submit_data = next(
-        b["data"] for row in review["buttons"] for b in row if "Отправить" in b["text"]
+        b["data"]
+        for row in review["buttons"]
+        for b in row
+        if ru("form-send-application") in b["text"]
     )
     world.telegram.press(APPLICANT, review["message_id"], submit_data)
     await world.settle()
@@ -264,7 +271,7 @@ async def test_saved_draft_can_be_deleted(world: World) -> None:
     await start_and_consent(world, APPLICANT)
     await world.presses(APPLICANT, ru("menu-apply"))
     await world.says(APPLICANT, users.participant(3).inn)
-    assert "ответы сохранены в черновике" in await world.says(APPLICANT, "отмена")
+    assert "ответы сохранены в черновике" in await world.says(APPLICANT, ru("form-cancel").lower())
     assert "Удалить черновик: заявка организации?" in await world.presses(
         APPLICANT, ru("form-delete")
     )

@@ -122,7 +122,7 @@ async def test_with_other_files_the_notice_is_replaced(
         cluster,
         ru("record-edit"),
         ru("label-announcement_files"),
-        *(f"Убрать: {n}" for n in old if n not in new),
+        *(ru("files-remove", name=n) for n in old if n not in new),
     )
     await cluster.presses(ORGANISER, ru("form-complete"))
     for name in {*new} - {*old}:

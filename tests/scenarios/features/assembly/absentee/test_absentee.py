@@ -53,7 +53,10 @@ VOTERS = ANNA, BORIS, VERA, GLEB = tuple(VOTER_BASE + number for number in NUMBE
 NAMES = tuple(users.participant(number).short_name for number in NUMBERS)
 NEWCOMER = 777
 FOUR_QUESTIONS = "1. Утвердить смету\n2. Принять устав\n3. Открыть счёт\n4. Нанять бухгалтера"
-CHOICE = {ru("label-ballot_kind"): "Выбор варианта", "Варианты": "Томск\nОмск\nБарнаул"}
+CHOICE = {
+    ru("label-ballot_kind"): ru("ballot-kind-choice"),
+    ru("label-ballot_options"): "Томск\nОмск\nБарнаул",
+}
 
 
 @cached_step
@@ -308,7 +311,7 @@ async def test_author_who_represents_an_organisation_votes_on_the_card(cluster: 
 async def test_ballot_at_night_still_lasts_two_working_days(cluster: World, deadline: str):
     await wait(cluster, hours=17)  # Tuesday, 03:00
     assert "3 марта 2026 г., вторник, 09:00" in await compose_vote(cluster)
-    await answer(cluster, ru("label-absentee_opens_at"), "Сейчас")
+    await answer(cluster, ru("label-absentee_opens_at"), ru("send-time-now"))
     await answer(cluster, ru("label-absentee_open_until"), deadline)
 
     refusal = await cluster.presses(ORGANISER, ru("form-send-absentee_vote"))
@@ -389,7 +392,9 @@ async def test_recount_is_told_only_if_the_verdict_changes(cluster: World):
 
 
 async def test_mistyped_ballot_is_cancelled_and_sent_again_in_six_actions(cluster: World):
-    mistyped = await send_vote(cluster, "Взнос 500 000", {ru("label-ballot_majority"): "Две трети"})
+    mistyped = await send_vote(
+        cluster, "Взнос 500 000", {ru("label-ballot_majority"): ru("ballot-majority-two_thirds")}
+    )
     await cluster.presses(ANNA, ru("ballot-choice-for"))
     await open_vote_card(cluster, mistyped)
     staff = CountedChat(cluster, ORGANISER)
@@ -592,7 +597,7 @@ async def test_single_candidate_is_voted_for_or_against(cluster: World):
     await send_vote(
         cluster,
         "Избрать директора",
-        {ru("label-ballot_kind"): "Выбор варианта", "Варианты": "Иванов"},
+        {ru("label-ballot_kind"): ru("ballot-kind-choice"), ru("label-ballot_options"): "Иванов"},
     )
 
     assert "Иванов" in cluster.screen(ANNA)
@@ -612,13 +617,14 @@ async def test_legal_form_ballot_takes_three_actions_and_links_to_the_guide(clus
     assert staff.actions == 3
     assert cluster.labels(ANNA)[:2] == [ru("guide-option-association"), ru("guide-option-ano")]
     assert "Учредители" in await cluster.presses(ANNA, ru("guide"), ru("guide-option-fund"))
-    assert ru("form-send-proposal") not in cluster.labels(ANNA)
+    assert ru("guide-put-to-vote") not in cluster.labels(ANNA)
 
 
 async def test_legal_forms_can_be_ranked_and_narrowed(cluster: World):
     await press(cluster, ORGANISER, callbacks.NewLegalFormBallot())
     await cluster.presses(ORGANISER, ru("label-ballot_kind"), ru("ballot-kind-ranking"))
-    await answer(cluster, ru("label-ballot_options"), "АНО\nФонд\nКооператив")
+    options = [ru("guide-option-ano"), ru("guide-option-fund"), "Кооператив"]
+    await answer(cluster, ru("label-ballot_options"), "\n".join(options))
     await cluster.presses(ORGANISER, ru("form-send-proposal"))
 
     [ballot] = (await latest_vote(cluster)).ballots

@@ -113,7 +113,7 @@ async def test_a_screen_left_since_the_meeting_takes_no_notes_until_it_is_opened
     world.clock.tick(days=1)
     await world.says(ORGANISER, "Коллеги, напоминаю о взносах")
     await open_item(world, meeting)
-    await world.says(ORGANISER, "Собрания", "спасибо")
+    await world.says(ORGANISER, ru("menu-meetings"), "спасибо")
     assert await list_spoken(world, meeting) == ["", "", ""]
     await open_item(world, meeting)
     await world.says(ORGANISER, "Выступил Ким")
@@ -148,7 +148,7 @@ async def test_before_the_meeting_a_motion_is_only_drafted(world, meeting):
     await open_item(world, later)
     await world.presses(ORGANISER, ru("item-draft"))
     assert "Проект сохранён" in await world.says(ORGANISER, "Утвердить смету")
-    assert not {"Голосовать", "Единогласно"} & set(world.labels(ORGANISER))
+    assert not {ru("hall-vote"), ru("hall-unanimously")} & set(world.labels(ORGANISER))
     await send_callback(world, ORGANISER, callbacks.PutToVote(1))
     assert "ещё не началось" in world.alert(ORGANISER)
     world.clock.tick(days=3)

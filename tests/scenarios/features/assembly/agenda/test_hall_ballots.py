@@ -9,7 +9,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
-from tests.support.labels import ru
+from tests.support.labels import ru, ru_prefix
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.agenda import adopt_unanimously, move, open_hands, open_item
@@ -28,6 +28,12 @@ NAMES = {number: participant(number).short_name for number in NUMBERS}
 FIRST, SECOND = sorted(PRESENT, key=NAMES.__getitem__)[:2]
 LAST = max(PRESENT, key=NAMES.__getitem__)
 """On the second page of the chat's table."""
+UNTICK_AGAINST = ru("hall-untick", mark=ru("ballot-choice-against"))
+
+
+def row_label(label: str, number: int) -> str:
+    """Return the label of a button in an organisation's row, as the chat shows it."""
+    return f"{label}: {NAMES[number]}"
 
 
 @pytest.fixture
@@ -85,7 +91,7 @@ async def test_a_show_of_hands_with_one_against_sends_nothing(world, meeting):
     await move(world, "Ввести взносы")
     await world.presses(
         ORGANISER,
-        f"Против: {NAMES[FIRST]}",
+        row_label(ru("ballot-choice-against"), FIRST),
         ru("hall-others", count=5, choice=ru("ballot-choice-for")),
     )
     assert await read_votes(world) == all_for() | {FIRST: AGAINST}
@@ -156,12 +162,18 @@ async def test_a_vote_recorded_after_the_meeting_sends_nothing(world, meeting):
 @pytest.mark.parametrize(
     ("steps", "changes"),
     [
-        ([f"Снять «Против»: {NAMES[FIRST]}"], {}),
-        ([f"Снять «Против»: {NAMES[FIRST]}", f"Против: {NAMES[SECOND]}"], {SECOND: AGAINST}),
-        ([ru("ballot-choice-for"), f"За: {NAMES[FIRST]}"], {}),
-        ([ru("ballot-choice-abstain"), f"Воздержаться: {NAMES[FIRST]}"], {FIRST: "abstain"}),
-        ([ru("hall-absent"), f"Не было в зале: {NAMES[FIRST]}"], {FIRST: None}),
-        ([None, f"Против: {NAMES[LAST]}"], {FIRST: AGAINST, LAST: AGAINST}),
+        ([row_label(UNTICK_AGAINST, FIRST)], {}),
+        (
+            [row_label(UNTICK_AGAINST, FIRST), row_label(ru("ballot-choice-against"), SECOND)],
+            {SECOND: AGAINST},
+        ),
+        ([ru("ballot-choice-for"), row_label(ru("ballot-choice-for"), FIRST)], {}),
+        (
+            [ru("ballot-choice-abstain"), row_label(ru("ballot-choice-abstain"), FIRST)],
+            {FIRST: "abstain"},
+        ),
+        ([ru("hall-absent"), row_label(ru("hall-absent"), FIRST)], {FIRST: None}),
+        ([None, row_label(ru("ballot-choice-against"), LAST)], {FIRST: AGAINST, LAST: AGAINST}),
         ([None, ru("hall-absent")], {FIRST: AGAINST, LAST: None}),
     ],
 )
@@ -169,7 +181,7 @@ async def test_a_mis_ticked_hand_is_corrected_in_three_actions(world, meeting, s
     await move(world, "Ввести взносы")
     await world.presses(
         ORGANISER,
-        f"Против: {NAMES[FIRST]}",
+        row_label(ru("ballot-choice-against"), FIRST),
         ru("hall-others", count=5, choice=ru("ballot-choice-for")),
     )
     await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
@@ -220,7 +232,9 @@ async def test_an_amendment_is_only_minuted_and_its_motion_stays_under_the_item(
     await world.presses(ORGANISER, ru("hall-amend"))
     assert "только в протокол" in await world.says(ORGANISER, "Снизить взнос вдвое")
     assert ru("hall-amend") not in world.labels(ORGANISER)
-    assert "только в протокол" in await world.presses(ORGANISER, f"Против: {NAMES[FIRST]}")
+    assert "только в протокол" in await world.presses(
+        ORGANISER, row_label(ru("ballot-choice-against"), FIRST)
+    )
     counted = await world.presses(
         ORGANISER, ru("hall-others", count=5, choice=ru("ballot-choice-for"))
     )
@@ -326,7 +340,15 @@ async def test_on_the_web_a_hand_is_changed_in_its_row(world, meeting):
 
 
 async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, meeting):
-    choices = ("Единогласно", "Внести поправку", "Остальные", "✓", "Воздержаться", "За", "Не было")
+    choices = (
+        ru("hall-unanimously"),
+        ru("hall-amend"),
+        ru_prefix("hall-others", "count", "choice"),
+        "✓",
+        ru("ballot-choice-abstain"),
+        ru("ballot-choice-for"),
+        ru("hall-absent"),
+    )
 
     def count_rows() -> int:
         rows = world.messages(ORGANISER)[-1]["buttons"]
@@ -418,7 +440,10 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
     await chat.says("Ввести взносы")
     await chat.presses(
         *(
-            ["Против: ", ru("hall-others", count=6, choice=ru("ballot-choice-for"))]
+            [
+                f"{ru('ballot-choice-against')}: ",
+                ru("hall-others", count=6, choice=ru("ballot-choice-for")),
+            ]
             if is_one_against
             else [ru("hall-unanimously")]
         )

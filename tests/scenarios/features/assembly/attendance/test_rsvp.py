@@ -60,7 +60,7 @@ async def test_list_has_the_forecast_and_members_see_only_who_comes(
     world: World, meeting: Meeting
 ) -> None:
     await world.presses(IMPLANT, ru("rsvp-colleague"))
-    assert ru("form-send-document") in " ".join(world.labels(IMPLANT))
+    assert ru("listing-add") in world.labels(IMPLANT)
     await world.presses(CERAMICS, ru("rsvp-not_coming"))
     staff_list = await open_list(world, meeting)
     assert "Обещали быть: 1 из 3 с правом голоса. Для кворума нужно ещё 1." in staff_list
@@ -108,7 +108,7 @@ async def test_rsvp_is_taken_until_the_start(world: World, meeting: Meeting) -> 
 
 async def test_staff_enter_and_correct_a_phoned_answer(world: World, meeting: Meeting) -> None:
     await open_card(world, meeting)
-    await world.presses(ORGANISER, ru("call-list-button"), "Внести ответ: ООО «Обь-Имплант»")
+    await world.presses(ORGANISER, ru("call-list-button"), f"{ru('rsvp-enter')}: ООО «Обь-Имплант»")
     assert "Внесено организаторами" in await world.presses(ORGANISER, ru("rsvp-is-coming"))
     assert "Организаторы внесли ответ" in world.screen(IMPLANT)
     await world.presses(ORGANISER, ru("rsvp-change"), ru("rsvp-is-not_coming"))

@@ -51,7 +51,7 @@ def browser(cluster: EmailWorld) -> WebClient:
     return WebSite(cluster).new_client()
 
 
-def link(world: EmailWorld, label: str = "Буду очно") -> str:
+def link(world: EmailWorld, label: str = ru("rsvp-coming")) -> str:
     return email_links(world.mail.emails_to(ANNA_EMAIL)[0])[label]
 
 

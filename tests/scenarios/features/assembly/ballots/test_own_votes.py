@@ -15,7 +15,7 @@ from bot.features.people.models import ListingDetails, ListingRole
 from bot.framework.request import Request
 from bot.sandbox.demo.cluster import start_and_consent
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import ru, ru_prefix
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
@@ -139,7 +139,7 @@ async def test_it_gives_way_to_an_own_vote_and_never_shows_or_replaces_one(clust
         await press(cluster, account, callback)
         alerts.add(cluster.alert(account))
     assert len(alerts) == 1
-    assert "Воздержаться" not in str(cluster.messages(account)[seen:])
+    assert ru("ballot-choice-abstain") not in str(cluster.messages(account)[seen:])
     assert await cluster.rows("SELECT choice, source FROM votes") == [("abstain", "own")]
 
 
@@ -157,9 +157,9 @@ async def test_an_organiser_has_an_own_vote_for_one_organisation_only(cluster):
         await add_representative(cluster, number, ORGANISER)
     ballot = await open_remote_ballot(cluster)
     assert "внесённым" not in await vote(
-        cluster, ORGANISER, ballot, f"Голосовать: {NAME}", ru("ballot-choice-for")
+        cluster, ORGANISER, ballot, ru("ballot-vote-for", name=NAME), ru("ballot-choice-for")
     )
     assert "считается внесённым" in await cluster.presses(
-        ORGANISER, "Голосовать: ", ru("ballot-choice-for")
+        ORGANISER, ru_prefix("ballot-vote-for", "name"), ru("ballot-choice-for")
     )
     assert (await assembly.close_ballot(cluster, ballot)).awaits_signature

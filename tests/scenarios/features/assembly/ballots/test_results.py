@@ -20,7 +20,7 @@ from bot.features.assembly.operations import ballots, votes
 from bot.framework.i18n import Language
 from tests.support import users
 from tests.support.independent_recount import recount
-from tests.support.labels import en, ru
+from tests.support.labels import ru
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly
 from tests.support.steps.assembly import options
@@ -78,7 +78,7 @@ async def test_a_result_is_the_verdict_bars_and_numbers(cluster, fields, choices
     assert ("Выбор:" in result) == ("Выбор:" in expected[0])
     for account in (MEMBER, ORGANISER):
         await cluster.says(account, "/language")
-        await cluster.presses(account, en("language-en"))
+        await cluster.presses(account, ru("language-en"))
         assert "Check code" in await open_card(cluster, account, ballot)
         assert "Quorum" in await open_details(cluster, account, ballot)
 
@@ -133,7 +133,7 @@ async def test_the_details_say_who_voted_how_and_who_was_left_out(cluster):
     assert f"{NAMES[2]} · голоса нет" in details
     assert f"Сторона сделки\n• {NAMES[4]}" in details
     table = await as_organiser(cluster, lambda request: export_votes(request, Language.RU))
-    assert {row[3]: row[4] for row in table.rows}[NAMES[1]] == "Против"
+    assert {row[3]: row[4] for row in table.rows}[NAMES[1]] == ru("ballot-choice-against")
 
 
 async def test_a_hall_ballot_leads_those_who_run_it_on_until_it_is_final(cluster):
@@ -144,16 +144,18 @@ async def test_a_hall_ballot_leads_those_who_run_it_on_until_it_is_final(cluster
     async def check(text: str, staff_label: str | None) -> None:
         for account in (MEMBER, ORGANISER):
             assert text in await open_card(cluster, account, ballot)
-            labels = {"За", "Вести голосование", "Исправить подсчёт"} & {*cluster.labels(account)}
+            labels = {ru("ballot-choice-for"), ru("ballot-hold"), ru("ballot-correct-count")} & {
+                *cluster.labels(account)
+            }
             assert labels == ({staff_label} if account == ORGANISER and staff_label else set())
             assert NAMES[4] in await open_details(cluster, account, ballot)
 
-    await check("ещё не началось", "Вести голосование")
+    await check("ещё не началось", ru("ballot-hold"))
     ballot = await as_organiser(cluster, lambda request: ballots.open_ballot(request, ballot))
-    await check("бумажными бюллетенями", "Вести голосование")
+    await check("бумажными бюллетенями", ru("ballot-hold"))
     totals = PaperCount(5, 1, {"for": 4})
     await as_organiser(cluster, lambda request: votes.enter_paper_count(request, ballot, totals))
-    await check("когда подпишут протокол", "Исправить подсчёт")
+    await check("когда подпишут протокол", ru("ballot-correct-count"))
     await assembly.finalise(cluster, ballot)
     await check("Недействительных бюллетеней: 1", None)
 

@@ -231,7 +231,7 @@ async def test_a_secret_vote_asks_once_is_final_and_is_shown_to_nobody(cluster: 
         assert ru("ballot-choice-against") not in await cluster.all_labels(account)
     texts = str(cluster.messages(VOTER_2) + cluster.messages(COLLEAGUE))
     texts += await download_personal_data(cluster, VOTER_2)
-    assert "Против" not in texts
+    assert ru("ballot-choice-against") not in texts
     assert len(set(TRACKING_CODE.findall(texts))) == 1
 
 

@@ -24,7 +24,7 @@ async def cluster(world: World) -> World:
 
 
 async def test_a_typed_vote_opens_the_ballot_and_does_not_count(cluster: World) -> None:
-    await cluster.says(FIRST_MEMBER, "За")
+    await cluster.says(FIRST_MEMBER, ru("ballot-choice-for"))
     assert ru("inbox-send", count=1) in cluster.labels(FIRST_MEMBER)
     await send_vote(cluster)
     screen_text = await cluster.says(FIRST_MEMBER, "Мы за!")

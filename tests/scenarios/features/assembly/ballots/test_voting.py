@@ -172,8 +172,12 @@ async def test_a_receipt_leads_through_the_questions_of_an_absentee_vote(cluster
 async def test_a_representative_of_two_organisations_votes_for_each(cluster):
     await add_representative(cluster, 3, FIRST)
     ballot = await open_remote_ballot(cluster)
-    await vote(cluster, FIRST, ballot, f"Голосовать: {FIRST_NAME}", ru("ballot-choice-for"))
-    await cluster.presses(FIRST, f"Голосовать: {SECOND_NAME}", ru("ballot-choice-against"))
+    await vote(
+        cluster, FIRST, ballot, ru("ballot-vote-for", name=FIRST_NAME), ru("ballot-choice-for")
+    )
+    await cluster.presses(
+        FIRST, ru("ballot-vote-for", name=SECOND_NAME), ru("ballot-choice-against")
+    )
     assert await list_votes(cluster) == [(1, "for", "own"), (2, "against", "own")]
 
 
@@ -272,7 +276,9 @@ async def test_typed_words_show_the_buttons_and_cast_no_vote(cluster, text):
 
 async def test_a_reply_that_reads_like_a_vote_gets_the_buttons(cluster):
     await open_card(cluster, FIRST, await open_remote_ballot(cluster))
-    cluster.telegram.say(FIRST, "За", reply_to=cluster.messages(FIRST)[-1]["message_id"])
+    cluster.telegram.say(
+        FIRST, ru("ballot-choice-for"), reply_to=cluster.messages(FIRST)[-1]["message_id"]
+    )
     await cluster.settle()
     assert "Голос не принят" in cluster.screen(FIRST)
     assert await list_votes(cluster) == []

@@ -27,7 +27,7 @@ from tests.support.steps.voting import CONFIRM, TRACKING_CODE
 from tests.support.users import ORGANISER, STRANGER
 from tests.support.web_client import WebClient, WebSite
 
-SECRET = {ru("label-ballot_procedure"): "Тайно"}
+SECRET = {ru("label-ballot_procedure"): ru("ballot-procedure-secret")}
 
 
 @pytest.fixture
@@ -71,7 +71,7 @@ async def test_a_first_secret_vote_takes_seven_and_no_email_has_a_trace_of_it(cl
     for email in map(email_text, cluster.mail.emails_to(ANNA_EMAIL)):
         assert not TRACKING_CODE.search(email)
         assert "against" not in email
-        assert "Против" not in email
+        assert ru("ballot-choice-against") not in email
 
 
 async def test_a_link_shows_no_vote_and_offers_no_secret_choice(cluster, browser):
@@ -130,13 +130,13 @@ async def test_the_page_of_an_emailed_button_offers_it_once(cluster, browser):
     await absentee.send_vote(cluster, fields=SECRET)
     link = links(cluster)[ru("ballot-go-vote")]
     await browser.opens(link)
-    assert len(re.findall(r">\s*Проголосовать\s*<", browser.html)) == 1
+    assert len(re.findall(rf">\s*{ru('ballot-go-vote')}\s*<", browser.html)) == 1
     await browser.presses(ru("ballot-go-vote"))
     await browser.enters_code(ANNA_EMAIL)
     await browser.presses(ru("consent-agree"))
 
     await browser.opens(link)
-    assert len(re.findall(r">\s*Проголосовать\s*<", browser.html)) == 1
+    assert len(re.findall(rf">\s*{ru('ballot-go-vote')}\s*<", browser.html)) == 1
     await browser.presses(ru("ballot-go-vote"), ru("ballot-choice-against"), CONFIRM)
 
 
@@ -144,6 +144,6 @@ async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(clust
     await list_by_email(cluster, "Ким Олег", None, organisation="Луч", phone="+73830000011")
     await absentee.compose_vote(cluster, absentee.QUESTION)
 
-    await absentee.answer(cluster, ru("label-ballot_procedure"), "Тайно")
+    await absentee.answer(cluster, ru("label-ballot_procedure"), ru("ballot-procedure-secret"))
 
     assert "Не смогут проголосовать: Луч" in cluster.screen(ORGANISER)

@@ -114,9 +114,13 @@ async def test_change_of_list_is_told_only_to_those_concerned(cluster: World):
 async def test_assembly_has_editable_rules_and_cannot_be_removed(cluster: World):
     card = await open_body(cluster, ru("body-assembly"))
     assert "все участники кластера: 7, из них с правом голоса 7" in card
-    assert not {"Удалить", "Распустить", "Избрать состав"} & {*await cluster.all_labels(ORGANISER)}
+    assert not {ru("record-delete"), ru("body-cancel"), ru("body-elect")} & {
+        *await cluster.all_labels(ORGANISER)
+    }
     await cluster.presses(ORGANISER, ru("record-edit"))
-    assert not {"Название", "Состав"} & {*await cluster.all_labels(ORGANISER)}
+    assert not {ru("label-body_name"), ru("label-body_members")} & {
+        *await cluster.all_labels(ORGANISER)
+    }
     await cluster.presses(
         ORGANISER,
         ru("label-body_quorum"),

@@ -7,7 +7,7 @@ import pytest
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import FOR, Ballot, BallotKind
 from tests.support import users
-from tests.support.labels import ru
+from tests.support.labels import ru, ru_prefix
 from tests.support.steps import assembly
 from tests.support.steps.callbacks import press
 from tests.support.steps.voters import add_representative, add_voters
@@ -88,7 +88,7 @@ async def test_a_dissent_is_changed_and_withdrawn_by_its_organisation(cluster):
 
     assert "Смета не приложена" in shown
     assert REASON not in shown
-    assert "Смета" not in await cluster.presses(503, "Отозвать")
+    assert "Смета" not in await cluster.presses(503, ru_prefix("dissent-withdraw", "name"))
 
 
 async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_dissent(cluster):

@@ -228,7 +228,9 @@ async def test_a_typo_in_the_title_is_mended_quietly_at_any_stage(cluster: World
     await assembly.finalise(cluster, await assembly.close_ballot(cluster, ballot))
     await wait(cluster, days=1)
     assert TITLE in await edit_meeting(cluster, ru("label-meeting_title"), TITLE, title="собрине")
-    assert not {"Удалить", "Отменить собрание"} & set(await cluster.all_labels(ORGANISER))
+    assert not {ru("record-delete"), ru("meeting-cancel")} & set(
+        await cluster.all_labels(ORGANISER)
+    )
     assert "перенести его нельзя" in await edit_meeting(
         cluster, ru("label-meeting_start"), "1 апреля 10:00"
     ) + (cluster.alert(ORGANISER))
@@ -507,7 +509,7 @@ async def test_everyday_phrases_are_answered(cluster: World, answer: str) -> Non
 
 async def test_next_meeting_is_ones_own_and_offers_rsvps_until_the_reply(cluster: World) -> None:
     assert "пока не назначено" in await cluster.says(FIRST, "когда собрание?")
-    assert ru("form-send-meeting") not in cluster.labels(FIRST)
+    assert ru("meeting-new") not in cluster.labels(FIRST)
     await call_meeting(cluster)
     await call_meeting(cluster, title="Заседание", body=COUNCIL, when="10 марта 10:00")
     assert "Заседание" in await cluster.says(FIRST, "когда собрание?")

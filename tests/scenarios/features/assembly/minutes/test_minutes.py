@@ -200,7 +200,7 @@ async def test_changed_results_must_be_reissued(world: World, meeting: Meeting, 
     assert "нужно переиздать" in await world.presses(CHAIR, ru("minutes-sign"))
     assert ru("minutes-sign") not in world.labels(CHAIR)
     assert "переиздать протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, "Переиздать", ru("form-send-minutes_issue"))
+    await world.presses(ORGANISER, ru("task-minutes-reissue-button"), ru("form-send-minutes_issue"))
     assert "Протокол № 1 от 2 марта 2026 г., редакция 2" in world.screen(MEMBER)
     assert "новая редакция" in await force_signature(world, meeting, CHAIR, edition=1)
     assert await count_decisions(world) == 0
@@ -220,15 +220,13 @@ async def test_scan_signs_and_goes_to_the_whole_roll(world: World, meeting: Meet
     assert "Подписан на бумаге" in await upload_scan(world)
 
     assert await count_decisions(world) == 1
-    assert not any(
-        ru("task-minutes-scan-button") in label for label in await world.all_labels(ORGANISER)
-    )
+    assert ru("minutes-add-scan") not in await world.all_labels(ORGANISER)
     for account in (MEMBER, ABSENTEE):
         assert file_names(world, account) == ["скан.pdf"]
         assert "Ольга Секретарёва" in world.screen(account)
     await issue_minutes(world, meeting)
     await open_minutes(world, meeting, MEMBER)
-    await world.presses(MEMBER, ru("minutes-files"), "Скан редакции 1")
+    await world.presses(MEMBER, ru("minutes-files"), ru("minutes-edition-scan", edition=1))
     assert file_names(world, MEMBER) == ["скан.pdf"] * 2
 
 
@@ -270,7 +268,7 @@ async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meet
         "Годовое собрание",
         "Редакция 2 от 2 марта 2026 г.",
     ]
-    await world.presses(MEMBER, ru("minutes-files"), "Редакция 1")
+    await world.presses(MEMBER, ru("minutes-files"), ru("minutes-edition", edition=1))
     assert "Годовое сабрание" in text_lines(last_file(world, MEMBER))
     assert await count_decisions(world) == 1
 
@@ -354,7 +352,7 @@ async def test_editions_issued_at_night_make_one_message(world: World, meeting: 
 async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meeting: Meeting):
     await as_organiser(world, lambda request: close_meeting(request, meeting))
     assert "оформить протокол" in await world.says(ORGANISER, "/desk")
-    await world.presses(ORGANISER, ru("minutes-issue"), ru("form-send-minutes_issue"))
+    await world.presses(ORGANISER, ru("task-minutes-issue-button"), ru("form-send-minutes_issue"))
 
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     for _day in range(14):
@@ -364,7 +362,7 @@ async def test_tasks_lead_from_the_meeting_to_the_signature(world: World, meetin
     assert "Демидова Анна Павловна, +73830000001" in await world.says(ORGANISER, "/desk")
     assert "протокол" not in await world.says(MEMBER, "/desk")
     await world.says(CHAIR, "/desk")
-    await CountedChat(world, CHAIR).presses("Подписать протокол", ru("minutes-sign"))
+    await CountedChat(world, CHAIR).presses(ru("task-minutes-sign-button"), ru("minutes-sign"))
     for account in (ORGANISER, CHAIR):
         assert "протокол" not in await world.says(account, "/desk")
 
@@ -386,7 +384,10 @@ async def test_task_buttons_name_the_job_once_and_the_meeting(world: World, meet
     for each in (meeting, await hold_meeting(world, title="Совет")):
         await as_organiser(world, lambda request, each=each: close_meeting(request, each))
     assert "Совет, 2 марта 2026 г." in await world.says(ORGANISER, "/desk")
-    assert any(label.startswith("Оформить протокол: Совет") for label in world.labels(ORGANISER))
+    assert any(
+        label.startswith(f"{ru('task-minutes-issue-button')}: Совет")
+        for label in world.labels(ORGANISER)
+    )
 
 
 async def test_final_absentee_results_need_no_issue_but_may_be_signed(world: World):
@@ -427,7 +428,9 @@ async def test_absentee_vote_that_decided_nothing_is_closed_in_one_press(world: 
     await samples.close(world, vote)
 
     assert "оформить протокол" not in await world.says(ORGANISER, "/desk")
-    assert "решение не состоялось" in await world.presses(ORGANISER, "Закрыть без протокола")
+    assert "решение не состоялось" in await world.presses(
+        ORGANISER, ru("task-minutes-close-button")
+    )
     assert "протокол" not in await world.says(ORGANISER, "/desk")
     assert "подписи" not in await world.says(MEMBER, "/ballots")
     assert (await steps.load_ballot(world, ballot.id)).final_at is None

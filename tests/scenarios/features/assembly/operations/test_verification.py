@@ -215,7 +215,7 @@ async def test_a_typed_code_is_answered_after_the_count_and_never_stored(secret:
     for person, text in ((VOTER, typed), (ORGANISER, typed), (VOTER, "7kq2-m9xd-01tb")):
         assert "такого кода нет" in await secret.says(person, text)
     await assembly.close_ballot(secret, BALLOT)
-    assert (await secret.says(VOTER, f"мой код {code}")).endswith("Против")
+    assert (await secret.says(VOTER, f"мой код {code}")).endswith(ru("ballot-choice-against"))
     stored = await dump(secret)
     assert [text for text in (typed, code, "7kq2") if text in stored] == []
     assert stored.count(code.upper()) == 1

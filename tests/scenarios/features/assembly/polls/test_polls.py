@@ -48,7 +48,7 @@ async def test_three_actions_send_a_poll_and_one_press_answers_in_the_notice(clu
     assert "В зале\nВ парке" in preview
     assert "Опрашиваются 4 организации" in preview
     assert "поимённо" in preview
-    assert "Орган" not in cluster.labels(ORGANISER)
+    assert ru("label-body") not in cluster.labels(ORGANISER)
     await cluster.presses(ORGANISER, ru("form-send-poll"))
     assert "Где встретимся?" in await cluster.says(SECOND, "/desk")
     count = len(cluster.messages(FIRST))
@@ -80,7 +80,7 @@ async def test_dates_show_the_quorum_of_voters_and_open_the_meeting_form(cluster
     card = await cluster.presses(SECOND, "11 марта")
     assert "вт, 10 марта, 15:00 — 2\n" in card
     assert "ср, 11 марта — 2, кворум будет" in card
-    await cluster.presses(ORGANISER, ru("poll-close"), "Созвать: ср, 11 марта")
+    await cluster.presses(ORGANISER, ru("poll-close"), ru("poll-call-meeting", day="ср, 11 марта"))
     assert "11 марта 2026 г., среда, 10:00" in await cluster.says(
         ORGANISER, "Совет", "Зал", "Разное"
     )
@@ -263,7 +263,9 @@ async def test_representative_of_two_organisations_chooses_which_answers(cluster
     await cluster.presses(FIRST, SECOND_NAME)
     await let_cards_refresh(cluster)
     assert "✓ В парке" in cluster.labels(FIRST)
-    card = await cluster.presses(FIRST, ru("form-back"), f"За {FIRST_NAME}", "В зале")
+    card = await cluster.presses(
+        FIRST, ru("form-back"), ru("poll-answer-for", name=FIRST_NAME), "В зале"
+    )
     assert f"В зале — 1\n{FIRST_NAME}" in card
     assert f"В парке — 1\n{SECOND_NAME}" in card
 
