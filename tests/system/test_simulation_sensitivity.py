@@ -75,8 +75,7 @@ def journal_the_choice(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def hide_the_button_that_closes_a_ballot(monkeypatch: pytest.MonkeyPatch) -> None:
-    list_actions = hall_views._list_actions
-    monkeypatch.setattr(hall_views, "_list_actions", lambda *args: (list_actions(*args)[0], []))
+    monkeypatch.setattr(hall_views, "_last_row_button", lambda _ballot: None)
 
 
 def remind_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
