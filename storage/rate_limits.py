@@ -1,4 +1,9 @@
-"""Counts of recent events by address hash, which an erasure does not reset."""
+"""Counts of recent events, by the kind of limit and a key.
+
+The key says who or what is limited. An erasure does not reset these counts, so a person's address
+is hashed before it serves as a key; hence the name `address_hash`. Other keys, such as a group's
+code, are stored as they are.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The state of absentee votes, and the comparison of a ballot's roll with the previous one."""
+"""Queries for the Ballots section: absentee votes, coming agenda items and changes of a roll."""
 
 from __future__ import annotations
 

@@ -81,7 +81,7 @@ def _list_urgent_tasks(request: Request) -> list[Task]:
 
 @routes.page(callbacks.ShowMenu, permission=Permission.PUBLIC, path="/")
 def show_home(request: Request) -> Screen:
-    """Show the menu, or the greeting if the user has not registered."""
+    """Answer the Menu button: with `show_menu`, or the greeting if the user has not registered."""
     return request.app.show_home(request, None)
 
 

@@ -142,7 +142,10 @@ def _show_changed(request: Request, item: InboxItem) -> Screen:
 
 @routes.button(callbacks.SetItemClosed, refresh=show_item)
 def set_closed(request: Request, inbox_item: InboxItem, enabled: int) -> Screen:
-    """Close an item, or reopen it and take back its filings. The sender is not told."""
+    """Close an item if `enabled` is 1; otherwise reopen it and take back its filings.
+
+    The sender is not told.
+    """
     if enabled:
         services.set_state(request, inbox_item, ItemState.CLOSED)
     else:
@@ -201,7 +204,11 @@ def show_answer(request: Request, inbox_answer: InboxAnswer) -> Screen:
 
 
 def _find_topic(request: Request, topic: Topic, topic_number: int) -> Subject | None:
-    """Return the record that the user writes about; raise Refusal unless they may see it."""
+    """Return the record that the user writes about, whose id is `topic_number`.
+
+    Raises:
+        Refusal: Unless they may see it.
+    """
     if topic is Topic.GENERAL:
         return None
     subject = Subject(topic.name.lower(), topic_number)
