@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.sandbox.clock import SandboxClock
-from tests.support.sandbox_page import chat_texts, get_chat, post_action
+from tests.support.sandbox_api import chat_texts, get_chat, post_action
 from tests.support.scripted_bot import ANNA, IVAN, MARIA, NOW, make_png
 
 

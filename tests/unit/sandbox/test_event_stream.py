@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator
 import httpx
 import pytest
 
-from tests.support.sandbox_page import chat_texts, get_chat, post_action
+from tests.support.sandbox_api import chat_texts, get_chat, post_action
 from tests.support.scripted_bot import IVAN, SandboxHarness, serve_sandbox
 from tests.support.timeouts import HANG_TIMEOUT_SECONDS
 
