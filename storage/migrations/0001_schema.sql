@@ -423,7 +423,7 @@ CREATE INDEX responses_missing_by_deadline ON responses (due_at) WHERE answered_
 CREATE INDEX responses_by_person ON responses (answered_by) WHERE answered_by IS NOT NULL;
 
 -- Telegram groups and channels. Each has a row in people, so that the outbox can write to it.
--- For the columns, see bot/features/groups/models.py.
+-- For the columns, see bot/groups/models.py.
 CREATE TABLE group_chats (
     id BIGINT PRIMARY KEY REFERENCES people (id),
     title TEXT NOT NULL,
@@ -437,7 +437,7 @@ CREATE TABLE group_chats (
 -- Announcements
 -- =============================================================================
 
--- For the columns, see bot/features/announcements/models.py.
+-- For the columns, see bot/announcements/models.py.
 CREATE TABLE announcements (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     html TEXT NOT NULL,
@@ -584,7 +584,7 @@ CREATE TABLE invitations (
 );
 CREATE INDEX invitations_by_listing ON invitations (listing_id);
 
--- The activity log that members read. For the columns, see `Activity` in bot/features/people/models.py.
+-- The activity log that members read. For the columns, see `Activity` in bot/people/models.py.
 CREATE TABLE activity (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     at BIGINT NOT NULL,
@@ -1204,7 +1204,7 @@ FROM review_comments c JOIN organisations o ON o.id = c.organisation_id;
 -- The inbox
 -- =============================================================================
 
--- For the columns, see bot/features/inbox/models.py.
+-- For the columns, see bot/inbox/models.py.
 CREATE TABLE inbox_items (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     person_id BIGINT NOT NULL REFERENCES people (id),
