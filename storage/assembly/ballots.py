@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Collection, Iterable
-from dataclasses import asdict, replace
+from dataclasses import asdict, astuple, replace
 from datetime import datetime
 from typing import Any
 
@@ -13,6 +13,7 @@ from bot.features.assembly.models import (
     Ballot,
     BallotBox,
     BallotSubjectKind,
+    Bilingual,
     Option,
     PaperCount,
     RollEntry,
@@ -81,7 +82,7 @@ def _columns(ballot: Ballot) -> dict[str, object]:
     terms = params.pop("terms")
     if ballot.paper_count is not None:
         params["paper_count"] = json.dumps(params["paper_count"], sort_keys=True)
-    options = [[option.key, option.title] for option in ballot.options]
+    options = [astuple(option) for option in ballot.options]
     return {
         **params,
         **terms,
@@ -98,10 +99,19 @@ def ballot_from_row(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
         Ballot,
         row,
         terms=from_row(VotingTerms, row),
-        options=tuple(Option(key, title) for key, title in json.loads(row["options"])),
+        options=tuple(_to_option(fields) for fields in json.loads(row["options"])),
         left_out_ids=tuple(json.loads(row["left_out_ids"])),
         paper_count=paper_count,
     )
+
+
+def _to_option(stored: list[Any]) -> Option:
+    """Return an option from its fields in order. Version 1.0.0 stored only the first two."""
+    values = list(stored)
+    for index, value in enumerate(stored):
+        if isinstance(value, list):  # a hint or a resolution
+            values[index] = Bilingual(*value)
+    return Option(*values)
 
 
 def _to_roll_entry(row: Any) -> RollEntry:  # noqa: ANN401 - untyped database row

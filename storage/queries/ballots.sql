@@ -2,11 +2,11 @@
 -- Insert a prepared ballot and return its id.
 INSERT INTO ballots (
     meeting_id, agenda_item_id, question, kind, options, seats, max_marks, procedure, quorum, threshold, base, legal_force,
-    is_procedural, left_out_ids, left_out_reason, previous_id, subject_kind, subject_id, milestone_id
+    is_procedural, left_out_ids, left_out_reason, previous_id, subject_kind, subject_id, milestone_id, resolution
 )
 VALUES (
     :meeting_id, :agenda_item_id, :question, :kind, :options, :seats, :max_marks, :procedure, :quorum, :threshold, :base, :legal_force,
-    :is_procedural, :left_out_ids, :left_out_reason, :previous_id, :subject_kind, :subject_id, :milestone_id
+    :is_procedural, :left_out_ids, :left_out_reason, :previous_id, :subject_kind, :subject_id, :milestone_id, :resolution
 )
 RETURNING id;
 
@@ -18,7 +18,7 @@ UPDATE ballots SET agenda_item_id = :agenda_item_id, question = :question, corre
     left_out_ids = :left_out_ids, left_out_reason = :left_out_reason, subject_kind = :subject_kind, subject_id = :subject_id,
     opened_at = :opened_at, is_pressed = :is_pressed, paper_count = :paper_count, closed_at = :closed_at, verdict = :verdict,
     wording_version = :wording_version, final_at = :final_at, file_sha256 = :file_sha256, cancel_reason = :cancel_reason,
-    milestone_id = :milestone_id
+    milestone_id = :milestone_id, resolution = :resolution
 WHERE id = :id AND final_at IS NULL;
 
 -- name: update_ballot_correction!

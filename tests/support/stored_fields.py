@@ -11,7 +11,7 @@ from bot.app.admin.archives import Totals
 from bot.app.server.alerts import Incident
 from bot.channels.web.sessions import CodeRequest
 from bot.features.assembly.minutes.models import Content
-from bot.features.assembly.models import Option, PaperCount
+from bot.features.assembly.models import Bilingual, Option, PaperCount
 from bot.features.assembly.polls.models import DroppedAnswer, PollOption
 from bot.features.documents.word.rules import Comparison
 from bot.features.inbox.filing import _Undo
@@ -38,7 +38,7 @@ STORED_CLASSES = {
     "polls.options": PollOption,
 }
 """By the place where they are stored. The classes inside them are found by their annotations."""
-STORED_AS_ARRAYS = {Option, CodeRequest, PollOption}
+STORED_AS_ARRAYS = {Option, Bilingual, CodeRequest, PollOption}
 """Dataclasses whose fields are stored by position, as those of every named tuple are."""
 
 

@@ -32,6 +32,8 @@ LEGAL_FORM_KEYS = (
     "other",
 )
 """The option keys of the ready-made ballot on the legal form."""
+WINNER_PLACE = "___"
+"""Stands for the options that win, in the resolution of a choice."""
 UNDISCLOSED = "secret"
 """The placeholder that is stored with the voter of a secret ballot, instead of the choice."""
 
@@ -354,10 +356,22 @@ class BallotSubjectKind(StrEnum):
 
 
 @dataclass(frozen=True)
+class Bilingual:
+    """Ready-made words that are stored with a ballot. Each reader sees their own language."""
+
+    ru: str
+    en: str
+
+
+@dataclass(frozen=True)
 class Option:
     key: str
     """A number, or the id of what it stands for, such as an organisation or a legal form."""
     title: str
+    hint: Bilingual | None = None
+    """One line that stands beside the option and helps to choose."""
+    resolution: Bilingual | None = None
+    """What is resolved if this option wins."""
 
 
 @dataclass(frozen=True)
@@ -385,6 +399,8 @@ class Ballot:
     kind: BallotKind = BallotKind.MOTION
     options: tuple[Option, ...] = ()
     """Its options, without the built-in choices; empty for a motion."""
+    resolution: str | None = None
+    """What a choice resolves, with WINNER_PLACE for the winners. An option's own comes first."""
     seats: int = 1
     """How many options win; 0 if they are only put in order."""
     max_marks: int = 1
@@ -443,6 +459,11 @@ class Ballot:
     def is_for_or_against(self) -> bool:
         """Whether it is a motion, or has a single candidate."""
         return len(self.options) <= 1
+
+    @property
+    def is_election(self) -> bool:
+        """Whether its winners take seats in a body."""
+        return self.subject_kind is BallotSubjectKind.BODY
 
     @property
     def is_on_legal_form(self) -> bool:

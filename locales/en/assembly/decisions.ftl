@@ -3,6 +3,11 @@
 resolution-proposal = To adopt the proposal: “{ $question }”
 resolution-with-winners = { $text }: { $winners }.
 resolution-answer = On the question “{ $question }”, to choose: { $winners }.
+resolution-elect = On the question “{ $question }”, to elect: { $winners }.
+in-own-language = { "en" ->
+        [en] { $en }
+       *[ru] { $ru }
+    }
 resolution-corrected = { $text } (Editorial correction: { $correction })
 
 decisions = Decisions

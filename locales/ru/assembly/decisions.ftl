@@ -3,6 +3,11 @@
 resolution-proposal = Принять предложение: «{ $question }»
 resolution-with-winners = { $text }: { $winners }.
 resolution-answer = По вопросу «{ $question }» выбрать: { $winners }.
+resolution-elect = По вопросу «{ $question }» избрать: { $winners }.
+in-own-language = { "ru" ->
+        [en] { $en }
+       *[ru] { $ru }
+    }
 resolution-corrected = { $text } (Редакционная поправка: { $correction })
 
 decisions = Решения

@@ -226,6 +226,7 @@ def next_round(ballot: Ballot, outcome: Outcome) -> Ballot:
         question=ballot.correction or ballot.question,
         kind=ballot.kind,
         options=options,
+        resolution=ballot.resolution,
         seats=seats,
         max_marks=max_marks,
         procedure=ballot.procedure,

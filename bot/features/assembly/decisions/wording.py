@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from bot.features.assembly.models import Decision
+from bot.features.assembly.models import WINNER_PLACE, Ballot, Bilingual, Decision, Option
 from bot.framework.screen import Text
 from bot.lib.vocabulary.ballots import (
     LEADING_VERB_PATTERN,
@@ -49,6 +49,27 @@ def resolution(question: str, winners: Sequence[str] = ()) -> Text:
     if statement:
         return Text.of("resolution-with-winners", text=statement.removesuffix("."), winners=names)
     return Text.of("resolution-answer", question=question, winners=names)
+
+
+def bilingual_text(words: Bilingual) -> Text:
+    return Text.of("in-own-language", ru=words.ru, en=words.en)
+
+
+def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
+    """Return what a ballot resolves if these options win; `winners` is empty for a motion.
+
+    The minutes, the register and the ballot's card all take their words from here. A resolution
+    that was stored with the option or the ballot comes first. Otherwise the question is used.
+    """
+    titles = [option.title for option in winners]
+    if len(winners) == 1 and winners[0].resolution:
+        return bilingual_text(winners[0].resolution)
+    if winners and ballot.resolution:
+        return Text.of("as-is", text=ballot.resolution.replace(WINNER_PLACE, "; ".join(titles)))
+    if not winners or starts_with_verb(ballot.question):
+        return resolution(ballot.question, titles)
+    key = "resolution-elect" if ballot.is_election else "resolution-answer"
+    return Text.of(key, question=ballot.question, winners="; ".join(titles))
 
 
 def decision_text(decision: Decision) -> Text:

@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple, get_args
 from bot.features.assembly.counting.ballot_file import digest, file_sha256, write_ballot_file
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.models import Ballot, BallotBox, Vote
+from bot.features.assembly.models import Ballot, BallotBox, Bilingual, Vote
 
 if TYPE_CHECKING:
     from bot.framework.request import Context
@@ -58,6 +58,20 @@ def _describe_definition_1(ballot: Ballot, box: BallotBox) -> object:
     return [words, rules, effect, origin, roll, ballot.left_out_reason]
 
 
+def _describe_definition_2(ballot: Ballot, box: BallotBox) -> object:
+    """Add the resolutions and the hints to format 1."""
+    options = []
+    for option in ballot.options:
+        options.append([_describe_words(option.hint), _describe_words(option.resolution)])
+    return [_describe_definition_1(ballot, box), ballot.resolution, options]
+
+
+def _describe_words(words: Bilingual | None) -> object:
+    if words is None:
+        return None
+    return {"ru": words.ru, "en": words.en}
+
+
 def _describe_vote_1(vote: Vote) -> object:
     return {
         "organisation_id": vote.organisation_id,
@@ -70,7 +84,10 @@ def _describe_vote_1(vote: Vote) -> object:
     }
 
 
-FORMATS = {1: CommitmentFormat(_describe_definition_1, _describe_vote_1)}
+FORMATS = {
+    1: CommitmentFormat(_describe_definition_1, _describe_vote_1),
+    2: CommitmentFormat(_describe_definition_2, _describe_vote_1),
+}
 """By number. A released format never changes: to commit to another field, add the next one.
 
 New commitments use the highest number, and each old one is checked in the format that it names.
