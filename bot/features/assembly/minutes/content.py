@@ -12,7 +12,9 @@ from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot
 from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.counting.rules import count_box
+from bot.features.assembly.minutes.clauses import add_resolutions
 from bot.features.assembly.minutes.models import (
+    FORMAT,
     Assignment,
     Attendance,
     Content,
@@ -58,7 +60,8 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         zone = ZoneInfo(previous.time_zone)
     voter_count = sum(seat.votes for seat in seats)
 
-    return Content(
+    content = Content(
+        format=FORMAT,
         cluster=context.app.cluster_name,
         time_zone=zone.key,
         body=body.name,
@@ -78,6 +81,7 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         sections=_list_sections(context, meeting, results),
         dissents=tuple(list_dissents(context, meeting.id, results)),
     )
+    return add_resolutions(content, previous, final_texts={})
 
 
 def _list_sections(

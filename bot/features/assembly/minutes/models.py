@@ -13,6 +13,9 @@ from datetime import date, datetime
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Outcome, VoteSource
 from bot.features.people.models import PowerOfAttorney
 
+FORMAT = 2
+"""The `Content.format` of new editions."""
+
 
 @dataclass(frozen=True)
 class Participant:
@@ -90,12 +93,47 @@ class Assignment:
 
 
 @dataclass(frozen=True)
+class Resolution:
+    """A numbered clause of the minutes: what a ballot adopted, or what was typed without one."""
+
+    clause: str
+    """Its number, such as "2.1", which is the same in all editions."""
+    ballot_id: int | None = None
+    """The ballot that adopted it, among the results of its section; None if it was typed."""
+    text: str = ""
+    """The words of a typed one. Once it is final, they are those that were signed."""
+    correction: str | None = None
+    """An editorial correction, which stands beside a typed one that is final."""
+
+    @property
+    def is_typed(self) -> bool:
+        return self.ballot_id is None
+
+
+@dataclass(frozen=True)
 class Section:
     """An agenda item with what came of it."""
 
     item: AgendaItem
     results: tuple[Result, ...] = ()
     assignments: tuple[Assignment, ...] = ()
+    resolutions: tuple[Resolution, ...] = ()
+    """The voted ones in the order of voting, and then the typed ones. Format 1 has none."""
+    last_clause: int = 0
+    """The highest number that any edition has given under this item, so that none is used again."""
+
+    @property
+    def typed_texts(self) -> dict[str, str]:
+        """The typed resolutions by clause, as the notes had them: with any correction made."""
+        texts = {}
+        for resolution in self.resolutions:
+            if resolution.is_typed:
+                texts[resolution.clause] = resolution.correction or resolution.text
+        return texts
+
+    def get_result(self, ballot_id: int) -> Result:
+        [result] = [result for result in self.results if result.ballot.id == ballot_id]
+        return result
 
     @property
     def was_considered(self) -> bool:
@@ -108,6 +146,8 @@ class Section:
 class Content:
     """Everything that minutes print."""
 
+    format: int = 1
+    """1 in the editions of version 1.0.0, which did not number their resolutions; else FORMAT."""
     cluster: str
     time_zone: str
     """A key of the tz database, so that a later change of the cluster's moves no time."""
@@ -137,6 +177,15 @@ class Content:
     @property
     def results(self) -> list[Result]:
         return [result for section in self.sections for result in section.results]
+
+    @property
+    def resolutions(self) -> list[Resolution]:
+        return [resolution for section in self.sections for resolution in section.resolutions]
+
+    @property
+    def has_quorum(self) -> bool:
+        """Whether enough voters took part. Even a body without a quorum rule needs one voter."""
+        return self.voter_count >= max(self.quorum, 1)
 
     @property
     def plain_text(self) -> str:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 
 from bot.features.assembly.counting.choices import selected_keys, winning_options
-from bot.features.assembly.decisions.wording import resolution, starts_with_verb
-from bot.features.assembly.minutes.models import Result
+from bot.features.assembly.decisions.wording import resolution, starts_with_verb, voted_resolution
+from bot.features.assembly.minutes.models import Resolution, Result, Section
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -123,6 +124,17 @@ def resolution_text(result: Result) -> Text:
     is_election = ballot.subject_kind is BallotSubjectKind.BODY
     key = "minutes-resolved-elect" if is_election else "resolution-answer"
     return Text.of(key, question=question, winners="; ".join(winners))
+
+
+def clause_text(section: Section, resolution: Resolution) -> Text:
+    """Return the words of a resolution, without its number and any correction."""
+    if resolution.ballot_id is None:
+        return Text.of("as-is", text=with_full_stop(resolution.text))
+    result = section.get_result(resolution.ballot_id)
+    ballot = replace(result.ballot, question=_printed_question(result.ballot))
+    if result.outcome.verdict is Verdict.ORDERED:
+        return Text.of("minutes-resolved-order", question=ballot.question, order=_order(result))
+    return voted_resolution(ballot, winning_options(ballot, result.outcome))
 
 
 def _order(result: Result) -> str:

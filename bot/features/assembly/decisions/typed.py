@@ -1,0 +1,106 @@
+"""Finds the resolutions in what was typed under "Decided", and follows them through edits."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from difflib import SequenceMatcher
+
+from bot.features.assembly.decisions.wording import starts_with_verb
+from bot.features.assembly.models import AgendaItem
+
+MIN_SIMILARITY = 0.6
+"""The share of its letters that a resolution must keep to count as reworded, and not replaced."""
+_MAX_EXACT_CHARS = 2000
+"""Longer texts are compared roughly, because the exact way takes quadratic time."""
+
+_BULLET = r"[-–—•*]\s+"
+_LIST_MARK = re.compile(rf"{_BULLET}|\w{{1,2}}[.)]\s+")
+"""A dash, a bullet, or a number or letter with a full stop or a bracket."""
+
+
+def split_resolutions(item: AgendaItem) -> list[str]:
+    """Return the resolutions that were typed under an item: as a rule, one for each line.
+
+    The lines of a list stay with the line that introduces it with a colon. The secretary's own
+    numbers and bullets are dropped from the others, because the minutes number them.
+    """
+    own_mark = re.compile(rf"^(?:{_BULLET}|[0-9]{{1,2}}[.)]\s+|{item.number}\.[0-9]{{1,2}}\.\s+)")
+    resolutions: list[list[str]] = []
+    for untrimmed in item.decided.splitlines():
+        line = untrimmed.strip()
+        if not line:
+            continue
+        if resolutions and _continues(resolutions[-1], line):
+            resolutions[-1].append(line)
+        else:
+            resolutions.append([own_mark.sub("", line)])
+    return [_capitalise("\n".join(lines)) for lines in resolutions]
+
+
+def _continues(lines: Sequence[str], line: str) -> bool:
+    """Return whether a line belongs to the resolution that has these lines so far."""
+    if lines[-1].endswith((":", ",")):
+        return True
+    is_list = len(lines) > 1 and lines[0].endswith(":")
+    if not is_list:
+        return False
+    if _LIST_MARK.match(lines[1]):
+        return _describe_mark(line) == _describe_mark(lines[1])
+    begins_anew = lines[-1].endswith(".") or _LIST_MARK.match(line) or starts_with_verb(line)
+    return lines[-1].endswith(";") or not begins_anew
+
+
+def _describe_mark(line: str) -> str | None:
+    """Return the style of a line's list mark, such as "0)" for "12)"; None if it has none."""
+    mark = _LIST_MARK.match(line)
+    if mark is None:
+        return None
+    without_numbers = re.sub(r"[0-9]+", "0", mark[0].strip())
+    return re.sub(r"[^\W0-9]+", "a", without_numbers)
+
+
+def _capitalise(text: str) -> str:
+    """Begin a text with a capital, unless its first word is a name such as "iPhone"."""
+    first_word = text.split(maxsplit=1)[0]
+    if not first_word.islower():
+        return text
+    return text[0].upper() + text[1:]
+
+
+def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[int, str]:
+    """Find which of the present texts are earlier resolutions, as they were or reworded.
+
+    Args:
+        earlier: The earlier words, by the number of their clause.
+
+    Returns:
+        {index in `texts`: clause}. A text that is missing from it is a new resolution.
+    """
+    clauses: dict[int, str] = {}
+    unmatched = dict(earlier)
+    for clause, words in earlier.items():
+        for index, text in enumerate(texts):
+            if text == words and index not in clauses:
+                clauses[index] = clause
+                del unmatched[clause]
+                break
+
+    pairs = []
+    for clause, words in unmatched.items():
+        for index, text in enumerate(texts):
+            if index not in clauses:
+                pairs.append((_similarity(words, text), index, clause))
+    for similarity, index, clause in sorted(pairs, key=lambda pair: -pair[0]):
+        if similarity >= MIN_SIMILARITY and index not in clauses and clause in unmatched:
+            clauses[index] = clause
+            del unmatched[clause]
+    return clauses
+
+
+def _similarity(old: str, new: str) -> float:
+    """Return a number from 0 to 1. A text that only adds to the old one counts as the same."""
+    if old.rstrip(".") in new:
+        return 1.0
+    is_long = max(len(old), len(new)) > _MAX_EXACT_CHARS
+    return SequenceMatcher(None, old.casefold(), new.casefold(), autojunk=is_long).ratio()

@@ -1,0 +1,79 @@
+"""Numbers the resolutions of minutes, so that a clause keeps its number in later editions."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+
+from bot.features.assembly.decisions.typed import match_resolutions, split_resolutions
+from bot.features.assembly.minutes.models import Content, Resolution, Section
+from bot.features.assembly.minutes.wording import is_resolution
+
+
+def add_resolutions(
+    content: Content, previous: Content | None, final_texts: Mapping[str, str]
+) -> Content:
+    """Return the content with the numbered resolutions of each section.
+
+    What was typed under "Decided" gives resolutions only at a meeting with a quorum.
+
+    Args:
+        previous: The last edition.
+        final_texts: The signed words of the typed resolutions that are final, by clause.
+    """
+    earlier_sections = {}
+    if previous:
+        earlier_sections = {section.item.id: section for section in previous.sections}
+
+    sections = []
+    for section in content.sections:
+        earlier = earlier_sections.get(section.item.id, Section(section.item))
+        typed_texts = []
+        if content.has_quorum and not content.is_remote:
+            typed_texts = split_resolutions(section.item)
+        resolutions = _list_voted(section, earlier) + _list_typed(typed_texts, earlier, final_texts)
+        sections.append(_number_new(section, resolutions, earlier.last_clause))
+    return replace(content, sections=tuple(sections))
+
+
+def _list_voted(section: Section, earlier: Section) -> list[Resolution]:
+    """Return what the section's ballots adopted. A resolution that is new has no number yet."""
+    clauses = {resolution.ballot_id: resolution.clause for resolution in earlier.resolutions}
+    resolutions = []
+    for result in section.results:
+        if is_resolution(result):
+            resolutions.append(Resolution(clauses.get(result.ballot.id, ""), result.ballot.id))
+    return resolutions
+
+
+def _list_typed(
+    texts: Sequence[str], earlier: Section, final_texts: Mapping[str, str]
+) -> list[Resolution]:
+    """Return the typed resolutions. One that is new has no number yet."""
+    clauses = match_resolutions(earlier.typed_texts, texts)
+    resolutions = []
+    for index, text in enumerate(texts):
+        clause = clauses.get(index, "")
+        signed_text = final_texts.get(clause, text)
+        if text == signed_text:
+            resolutions.append(Resolution(clause, text=text))
+        else:
+            resolutions.append(Resolution(clause, text=signed_text, correction=text))
+
+    # No edit of the notes or of the attendance can take a final resolution out of the minutes.
+    for resolution in earlier.resolutions:
+        if resolution.clause in final_texts and resolution.clause not in clauses.values():
+            resolutions.append(resolution)
+    return resolutions
+
+
+def _number_new(section: Section, resolutions: Sequence[Resolution], last_clause: int) -> Section:
+    """Return the section with these resolutions, numbering the new ones after `last_clause`."""
+    numbered = []
+    for resolution in resolutions:
+        if resolution.clause:
+            numbered.append(resolution)
+        else:
+            last_clause += 1
+            numbered.append(replace(resolution, clause=f"{section.item.number}.{last_clause}"))
+    return replace(section, resolutions=tuple(numbered), last_clause=last_clause)
