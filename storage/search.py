@@ -102,8 +102,8 @@ def _join(*lines: str | None) -> str:
 
 
 def _list_titles(options: str) -> list[str]:
-    """Return the titles in a stored list of options, which is JSON: [[key, title], ...]."""
-    return [title for _key, title in json.loads(options)]
+    """Return the titles in a stored list of options, which is JSON: [[key, title, ...], ...]."""
+    return [title for _key, title, *_others in json.loads(options)]
 
 
 def _to_day(microseconds: int, zone: ZoneInfo) -> str:

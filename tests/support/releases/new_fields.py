@@ -36,9 +36,12 @@ def add_field_to_every_stored_class(monkeypatch: pytest.MonkeyPatch) -> None:
 def _add_field(monkeypatch: pytest.MonkeyPatch, cls: type) -> None:
     """Change the class itself: a subclass would not reach the modules that have imported it."""
     old_init = cls.__init__
+    old_count = len(dataclasses.fields(cls))
 
     def init(self: object, *args: object, added_later: str = DEFAULT, **kwargs: object) -> None:
-        old_init(self, *args, **kwargs)
+        if len(args) > old_count:  # the class is stored as an array
+            added_later = args[old_count]
+        old_init(self, *args[:old_count], **kwargs)
         object.__setattr__(self, NEW_FIELD, added_later)
 
     monkeypatch.setattr(cls, "__init__", init)
