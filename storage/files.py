@@ -130,6 +130,10 @@ class FileRepository(Repository):
         """Return whether any of these files is lost or rejected."""
         return bool(self._sql.value("has_any_file_failed", refs=json.dumps(references)))
 
+    def has_any_pending(self, references: Sequence[str]) -> bool:
+        """Return whether any of these files still waits for its download."""
+        return bool(self._sql.value("is_any_file_pending", refs=json.dumps(references)))
+
     def find(self, reference: str, *, channel: str) -> FileRecord | None:
         """Return a file with its id on `channel`, or None if it is unknown."""
         return self._sql.find("find_file", FileRecord, reference=reference, channel=channel)

@@ -81,6 +81,10 @@ class JournalRepository(Repository):
         """Return the entries with this `ballot` detail, oldest first."""
         return self._sql.list_of("list_ballot_journal_entries", _parse_entry, ballot_id=ballot_id)
 
+    def list_typed_decisions(self) -> list[JournalEntry]:
+        """Return the entries that registered a typed resolution. Scans the journal."""
+        return self._sql.list_of("list_typed_decision_journal_entries", _parse_entry)
+
     def find_last_restore_hash(self) -> str | None:
         """Return the hash of the latest "database restored" entry. Scans the journal."""
         entry_hash: str | None = self._sql.value("find_last_restore_hash")

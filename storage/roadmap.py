@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict
 from datetime import date
 
-from bot.features.roadmap.models import ActionItem, Citation, Report
+from bot.features.roadmap.models import ActionItem, Report
 from storage.sql import Repository
 
 
@@ -61,10 +61,6 @@ class ActionItemRepository(Repository):
     def list_to_tell(self) -> list[ActionItem]:
         """Return the published items that are open, or of whose end nobody has been told."""
         return self._sql.list_of("list_action_items_to_tell", ActionItem)
-
-    def find_citation(self, decision_id: int) -> Citation | None:
-        """Return what the card of a milestone says about the decision that completed it."""
-        return self._sql.find("find_decision_citation", Citation, id=decision_id)
 
     def add_report(self, report: Report) -> int:
         columns = asdict(report) | {"is_entered": int(report.is_entered)}

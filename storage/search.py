@@ -23,19 +23,12 @@ class SearchRepository(Repository):
     def list_of_meetings(
         self, zone: ZoneInfo, body_names: Mapping[int, str], guest_id: int | None, *, is_staff: bool
     ) -> Iterator[Entry]:
-        """Yield decisions, meetings, minutes and ballots: all, or those of one guest's meetings."""
+        """Yield meetings, minutes and ballots: all, or those of one guest's meetings."""
         if guest_id is None:
             guest_id = _ALL_MEETINGS
-        yield from self._list_decisions(guest_id)
         yield from self._list_meetings(zone, guest_id)
         yield from self._list_minutes(zone, body_names, guest_id)
         yield from self._list_ballots(zone, guest_id, is_staff=is_staff)
-
-    def _list_decisions(self, guest_id: int) -> Iterator[Entry]:
-        rows = self._sql.all("list_searched_decisions", guest_id=guest_id)
-        for decision_id, day, number, question, correction, winners in rows:
-            text = _join(correction, winners)
-            yield Entry(Kind.DECISION, decision_id, question, text, day, number)
 
     def _list_meetings(self, zone: ZoneInfo, guest_id: int) -> Iterator[Entry]:
         rows = self._sql.all("list_searched_meetings", guest_id=guest_id)

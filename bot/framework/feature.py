@@ -17,7 +17,7 @@ from bot.framework.policies import ObjectIds, Policy
 from bot.framework.problems import Problem
 from bot.framework.records.models import Subject
 from bot.framework.request import Context, JobContext, Request
-from bot.framework.screen import Button, Screen, Text
+from bot.framework.screen import Button, Row, Screen, Text
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
@@ -326,6 +326,12 @@ class Feature:
 
     ballot_subjects: Mapping[BallotSubjectKind, BallotSubject] = field(default_factory=dict)
     """The objects of other features that ballots can decide on, by `Ballot.subject_kind`."""
+
+    citations: Mapping[str, Callable[[Context, int], Row]] = field(default_factory=dict)
+    """Refer to an object of another feature, such as a decision, by its type and given its id.
+
+    The row's title is the citation, and its link opens the object.
+    """
 
     participant_card: tuple[SubjectHandler, ...] = ()
     """Give blocks and buttons for another participant's public card, given its id."""

@@ -67,7 +67,7 @@ dossier-status = { $status ->
 dossier-bodies = Bodies
 dossier-assembly-members = Members: all participants of the cluster. Observers attend without a vote.
 dossier-members = Members:
-dossier-elected = Members, elected by decision { $number }:
+dossier-elected = Members, as elected ({ $source }):
 dossier-column-member = Organisation
 
 dossier-roadmap = Road map
@@ -107,9 +107,9 @@ dossier-minutes = No. { $number }
 dossier-omitted-minutes = The minutes of absentee votes that adopted no decision are not enclosed.
 
 dossier-decisions = Decisions
-dossier-column-source = Number, date and body
+dossier-column-source = Recorded in
 dossier-column-decision = Decision
-dossier-repealed = REPEALED by decision { $number }
+dossier-repealed = REPEALED ({ $source })
 
 dossier-annexes = Annexes
 dossier-annex-minutes = Minutes No. { $number } of { $day } ({ $body })
@@ -119,6 +119,6 @@ dossier-scan = { $count ->
    *[other] — scan { $number }
 }
 dossier-with-scan = with a copy of the signed paper
-dossier-adopted = (as adopted by decision No. { $number } of { $day })
-dossier-no-longer-in-force = (as adopted by decision No. { $number } of { $day }; no longer in force)
+dossier-adopted = (as adopted: { $source })
+dossier-no-longer-in-force = (as adopted: { $source }; no longer in force)
 dossier-sent-separately = { $title }: submitted separately

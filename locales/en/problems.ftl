@@ -16,6 +16,7 @@ problem-database-unusable = The database cannot be used. If it is unreachable, c
 problem-database-blocked = The database does not respond ({ $detail }). Free disk space, and close any other program that writes to it. If that does not help, save the log and restart the bot; if the file is gone, restore a backup.
 problem-journal-broken = Entry { $entry } of the journal was changed after the fact. Stop the bot, preserve the data folder and compare it with your backups.
 problem-ballot-altered = Ballot No. { $number } differs from the journal: { $parts }. Preserve the data folder and compare it with your backups. Unless the result is final, cancel the ballot and hold it again.
+problem-decisions-altered = Decisions that were taken without a vote differ from the journal (records: { $ids }). Preserve the data folder, and compare the register of decisions with the signed minutes and your backups.
 problem-files-lost = Stored files are missing or corrupt ({ $count }). Take them from the folder “files” of an older backup.
 problem-erasures-unknown = A backup was restored without its erasure log, so people who were erased after it may be back. Put the file “erased” from the old backups folder beside the archive and restore again. If it is lost, let the organisers erase those people again, and delete { $marker }
 problem-backup-missing = There is no backup. The running bot makes one every day; start it, or run “veche backup”.

@@ -13,6 +13,7 @@ search-needs = Needs:
 
 search-kind-section = Sections
 search-kind-participant = Participants
+search-typed-decision = { $source }, without a vote
 search-kind-decision = Decisions
 search-kind-document = Documents
 search-kind-project = Projects

@@ -67,7 +67,7 @@ dossier-status = { $status ->
 dossier-bodies = Органы кластера
 dossier-assembly-members = Состав: все участники кластера. Наблюдатели участвуют без права голоса.
 dossier-members = Состав:
-dossier-elected = Состав избран решением { $number }:
+dossier-elected = Состав избран ({ $source }):
 dossier-column-member = Организация
 
 dossier-roadmap = Дорожная карта
@@ -107,9 +107,9 @@ dossier-minutes = № { $number }
 dossier-omitted-minutes = Протоколы заочных голосований, по итогам которых решения не приняты, не прилагаются.
 
 dossier-decisions = Принятые решения
-dossier-column-source = Номер, дата, орган
+dossier-column-source = Где записано
 dossier-column-decision = Решение
-dossier-repealed = ОТМЕНЕНО решением { $number }
+dossier-repealed = ОТМЕНЕНО ({ $source })
 
 dossier-annexes = Приложения
 dossier-annex-minutes = Протокол № { $number } от { $day } ({ $body })
@@ -119,6 +119,6 @@ dossier-scan = { $count ->
    *[other] — скан { $number }
 }
 dossier-with-scan = с копией подписанного экземпляра
-dossier-adopted = (в редакции, принятой решением № { $number } от { $day })
-dossier-no-longer-in-force = (в редакции, принятой решением № { $number } от { $day }; редакция утратила силу)
+dossier-adopted = (принятая редакция: { $source })
+dossier-no-longer-in-force = (принятая редакция: { $source }; больше не действует)
 dossier-sent-separately = { $title } — представляется отдельно

@@ -13,6 +13,7 @@ search-needs = Ищет:
 
 search-kind-section = Разделы
 search-kind-participant = Участники
+search-typed-decision = { $source }, без голосования
 search-kind-decision = Решения
 search-kind-document = Документы
 search-kind-project = Проекты

@@ -5,16 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import date
+from functools import partial
+from typing import Any
 
-from bot.features.assembly.models import Decision, Dissent
-from storage.sql import Repository
+from bot.features.assembly.models import Ballot, Decision, Dissent
+from storage.assembly.ballots import ballot_from_row
+from storage.sql import Repository, from_row
 
 
 class DecisionRepository(Repository):
     def add(self, ballot_id: int, decided_on: date, winners: Sequence[str]) -> int:
-        """Register a decision under the next number of its year, and return its id.
+        """Register what a ballot adopted under the next number of its year, and return its id.
 
-        `winners` are the titles of the options that won.
+        `winners` are the lines of `Decision.winners`.
         """
         decision_id = self._sql.value(
             "insert_decision",
@@ -25,31 +28,74 @@ class DecisionRepository(Repository):
         )
         return int(decision_id)
 
+    def add_typed(self, agenda_item_id: int, decided_on: date, *, clause: str, text: str) -> int:
+        """Register a resolution that was typed without a ballot, and return its id."""
+        decision_id = self._sql.value(
+            "insert_typed_decision",
+            year=decided_on.year,
+            agenda_item_id=agenda_item_id,
+            decided_on=decided_on,
+            clause=clause,
+            text=text,
+        )
+        return int(decision_id)
+
+    def save_citation(self, decision_id: int, minutes_day: date, clause: str) -> None:
+        self._sql.change(
+            "update_decision_citation", id=decision_id, minutes_day=minutes_day, clause=clause
+        )
+
+    def save_correction(self, decision_id: int, correction: str | None) -> None:
+        self._sql.change("update_decision_correction", id=decision_id, correction=correction)
+
     def save_repeal(self, decision_id: int, repealed_by_id: int | None) -> None:
         self._sql.change("update_decision_repeal", id=decision_id, repealed_by_id=repealed_by_id)
 
     def get(self, decision_id: int) -> Decision:
-        return self._sql.get("find_decision", Decision, "button-expired", id=decision_id)
+        return self._sql.get("find_decision", self._with_ballot, "button-expired", id=decision_id)
 
     def find_for_ballot(self, ballot_id: int) -> Decision | None:
-        return self._sql.find("find_decision_of_ballot", Decision, ballot_id=ballot_id)
+        return self._sql.find("find_decision_of_ballot", self._with_ballot, ballot_id=ballot_id)
+
+    def list_typed(self, meeting_id: int) -> list[Decision]:
+        """Return the final resolutions that were typed at a meeting, oldest first."""
+        to_decision = partial(from_row, Decision, ballot=None)
+        return self._sql.list_of("list_typed_decisions", to_decision, meeting_id=meeting_id)
+
+    def list_typed_of_all_meetings(self) -> list[Decision]:
+        to_decision = partial(from_row, Decision, ballot=None)
+        return self._sql.list_of("list_all_typed_decisions", to_decision)
 
     def list_all(self) -> list[Decision]:
         """Return the whole register, the latest first."""
-        return self._sql.list_of("list_decisions", Decision)
+        ballots: dict[int, Ballot] = {}
+        for ballot in self._sql.list_of("list_ballots_of_decisions", ballot_from_row):
+            ballots[ballot.id] = ballot
+        return self._sql.list_of(
+            "list_decisions",
+            lambda row: from_row(Decision, row, ballot=ballots.get(row["ballot_id"])),
+        )
+
+    def _with_ballot(self, row: Any) -> Decision:  # noqa: ANN401 - untyped database row
+        ballot = None
+        if row["ballot_id"] is not None:
+            ballot = self._sql.find("find_ballot", ballot_from_row, id=row["ballot_id"])
+        return from_row(Decision, row, ballot=ballot)
 
 
 class DissentRepository(Repository):
     def save(self, dissent: Dissent) -> None:
-        self._sql.change("upsert_dissent", **asdict(dissent))
+        """Add a dissent in place of the organisation's earlier one to the same thing."""
+        self.delete(dissent)
+        self._sql.change("insert_dissent", **asdict(dissent))
 
-    def delete(self, ballot_id: int, organisation_id: int) -> None:
-        self._sql.change("delete_dissent", ballot_id=ballot_id, organisation_id=organisation_id)
+    def delete(self, dissent: Dissent) -> None:
+        self._sql.change("delete_dissent", **asdict(dissent))
 
     def list_all(self) -> list[Dissent]:
-        """Return the dissents to all ballots, oldest first."""
+        """Return all dissents, oldest first."""
         return self._sql.list_of("list_all_dissents", Dissent)
 
     def list_for_meeting(self, meeting_id: int) -> list[Dissent]:
-        """Return the dissents to any of a meeting's ballots, oldest first."""
+        """Return the dissents to a meeting's ballots and typed resolutions, oldest first."""
         return self._sql.list_of("list_dissents_of_meeting", Dissent, meeting_id=meeting_id)

@@ -10,7 +10,7 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from bot.features.assembly.minutes.models import Content, Edition, Participant
+from bot.features.assembly.minutes.models import AwaitedScan, Content, Edition, Participant
 from bot.features.assembly.models import Meeting
 from storage.assembly.meetings import meeting_from_row
 from storage.people.listings import power_from_row
@@ -33,6 +33,21 @@ class MinutesRepository(Repository):
     def save_signature(self, edition: Edition) -> None:
         """Save an edition's signature and the scan of its signed paper."""
         self._sql.change("update_minutes_signature", **asdict(edition))
+
+    def save_awaited_scan(self, edition: Edition, scan: AwaitedScan | None) -> None:
+        """Remember the scan for whose files an edition waits; None forgets it."""
+        params = {"references": None, "sender_id": None} if scan is None else asdict(scan)
+        self._sql.change(
+            "update_awaited_scan", meeting_id=edition.meeting_id, edition=edition.edition, **params
+        )
+
+    def find_awaited_scan(self, edition: Edition) -> AwaitedScan | None:
+        return self._sql.find(
+            "find_awaited_scan",
+            lambda row: AwaitedScan(row["awaited_scan"], row["awaited_scan_by"]),
+            meeting_id=edition.meeting_id,
+            edition=edition.edition,
+        )
 
     def find_next_number(self, body_id: int, year: int) -> int:
         return int(self._sql.value("find_next_minutes_number", body_id=body_id, year=year))

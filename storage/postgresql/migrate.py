@@ -3,6 +3,9 @@
 Each migration is translated from SQLite's file, except for its triggers, which are written twice.
 The first one is preceded by `prelude.sql` and followed by `triggers.sql`. A later one is followed
 by the file of the same name in `storage/migrations/postgresql/`, if there is one.
+
+SQLite changes a constraint by dropping the table and creating it again. Such a migration is not
+translated at all: PostgreSQL's file takes its place.
 """
 
 from __future__ import annotations
@@ -18,7 +21,7 @@ from storage.migrate import (
     list_migrations,
 )
 from storage.postgresql.adapter import Adapter
-from storage.postgresql.schema import changes_triggers, translate
+from storage.postgresql.schema import changes_triggers, rebuilds_table, translate
 
 _PRELUDE_PATH = Path(__file__).with_name("prelude.sql")
 _TRIGGERS_PATH = Path(__file__).with_name("triggers.sql")
@@ -80,11 +83,13 @@ def _read_script(version: int, path: Path) -> str:
     """Return a migration in PostgreSQL's dialect.
 
     Raises:
-        FileNotFoundError: If it changes a trigger in SQLite only.
+        FileNotFoundError: If it changes a trigger or rebuilds a table in SQLite only.
     """
     sqlite_script = path.read_text(encoding="utf-8")
-    parts = [translate(sqlite_script)]
     own_path = path.parent / "postgresql" / path.name
+    if rebuilds_table(sqlite_script):
+        return own_path.read_text(encoding="utf-8")
+    parts = [translate(sqlite_script)]
     if version == 1:
         parts.insert(0, _PRELUDE_PATH.read_text(encoding="utf-8"))
         parts.append(_TRIGGERS_PATH.read_text(encoding="utf-8"))

@@ -42,6 +42,13 @@ def changes_triggers(script: str) -> bool:
     return any(statement.startswith(_TRIGGER_STATEMENTS) for statement in split_statements(script))
 
 
+def rebuilds_table(script: str) -> bool:
+    """Return whether an SQLite script drops a table and then creates one of the same name."""
+    return bool(
+        re.search(r"^DROP TABLE (\w+);.*^CREATE TABLE \1\b", script, re.MULTILINE | re.DOTALL)
+    )
+
+
 def _translate_table(table: str, sql: str) -> tuple[str, list[str]]:
     """Return the statement without its foreign keys, and the statements that add them."""
     if "AUTOINCREMENT" in sql:

@@ -4,29 +4,69 @@ INSERT INTO decisions (year, number, ballot_id, decided_on, winners)
 VALUES (:year, 1 + COALESCE((SELECT MAX(d.number) FROM decisions d WHERE d.year = :year), 0), :ballot_id, :decided_on, :winners)
 RETURNING id;
 
+-- name: insert_typed_decision$
+-- Insert a resolution that was typed without a ballot, and return its id.
+INSERT INTO decisions (year, number, agenda_item_id, decided_on, winners, clause, text)
+VALUES (
+    :year, 1 + COALESCE((SELECT MAX(d.number) FROM decisions d WHERE d.year = :year), 0), :agenda_item_id, :decided_on, '',
+    :clause, :text
+)
+RETURNING id;
+
+-- name: update_decision_citation!
+-- Record where the latest edition of the minutes has a decision.
+UPDATE decisions SET minutes_day = :minutes_day, clause = :clause WHERE id = :id;
+
+-- name: update_decision_correction!
+-- Set the editorial correction of a typed decision. That of a voted one is its ballot's.
+UPDATE decisions SET correction = :correction WHERE id = :id;
+
 -- name: update_decision_repeal!
 -- Record which decision repealed this one. NULL takes a mistaken repeal back.
 UPDATE decisions SET repealed_by_id = :repealed_by_id WHERE id = :id;
 
 -- name: find_decision^
 -- Find one entry of the register of decisions.
-SELECT * FROM worded_decisions WHERE id = :id;
+SELECT * FROM cited_decisions WHERE id = :id;
 
 -- name: find_decision_of_ballot^
 -- Find a ballot's decision; no row unless the ballot is final and adopted something.
-SELECT * FROM worded_decisions WHERE ballot_id = :ballot_id;
+SELECT * FROM cited_decisions WHERE ballot_id = :ballot_id;
+
+-- name: list_typed_decisions
+-- List the decisions that were typed at a meeting, oldest first.
+SELECT c.* FROM agenda_items i JOIN decisions d ON d.agenda_item_id = i.id JOIN cited_decisions c ON c.id = d.id
+WHERE i.meeting_id = :meeting_id ORDER BY d.id;
+
+-- name: list_all_typed_decisions
+-- List the decisions that were typed at any meeting.
+-- Full scan: only for `journal verify`.
+SELECT * FROM cited_decisions WHERE ballot_id IS NULL;
+
+-- name: list_ballots_of_decisions
+-- List the ballots that have a decision.
+-- Full scan: the register is shown and searched whole.
+SELECT b.* FROM decisions d JOIN ballots b ON b.id = d.ballot_id;
 
 -- name: list_decisions
 -- List all decisions, the latest first.
 -- Full scan: the register is shown and searched whole.
-SELECT * FROM worded_decisions ORDER BY decided_on DESC, id DESC;
+SELECT * FROM cited_decisions ORDER BY decided_on DESC, id DESC;
 
 -- name: list_dissents_of_meeting
--- List the dissents to a meeting's ballots, oldest first.
-SELECT d.*, r.name AS organisation FROM ballots b
-JOIN dissents d ON d.ballot_id = b.id
-JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
-WHERE b.meeting_id = :meeting_id ORDER BY d.at, d.ballot_id, d.organisation_id;
+-- List the dissents to a meeting's ballots and typed resolutions, oldest first.
+SELECT * FROM (
+    SELECT d.*, r.name AS organisation FROM ballots b
+    JOIN dissents d ON d.ballot_id = b.id
+    JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
+    WHERE b.meeting_id = :meeting_id
+    UNION ALL
+    SELECT d.*, COALESCE(s.name, o.short_name) FROM agenda_items i
+    JOIN dissents d ON d.agenda_item_id = i.id
+    JOIN organisations o ON o.id = d.organisation_id
+    LEFT JOIN seats s ON s.meeting_id = i.meeting_id AND s.organisation_id = d.organisation_id
+    WHERE i.meeting_id = :meeting_id
+) named ORDER BY at, COALESCE(ballot_id, 0), COALESCE(agenda_item_id, 0), organisation_id;
 
 -- name: list_all_dissents
 -- List all dissents, oldest first.
@@ -35,13 +75,13 @@ SELECT d.*, r.name AS organisation FROM dissents d
 JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
 ORDER BY d.at, d.ballot_id, d.organisation_id;
 
--- name: upsert_dissent!
--- Save a dissent in place of the organisation's earlier one to the same ballot.
-INSERT INTO dissents (ballot_id, organisation_id, text, author_id, is_entered, at)
-VALUES (:ballot_id, :organisation_id, :text, :author_id, :is_entered, :at)
-ON CONFLICT (ballot_id, organisation_id) DO UPDATE
-SET text = excluded.text, author_id = excluded.author_id, is_entered = excluded.is_entered, at = excluded.at;
+-- name: insert_dissent!
+-- Insert a dissent to a ballot or to the typed resolutions of an agenda item.
+INSERT INTO dissents (ballot_id, agenda_item_id, organisation_id, text, author_id, is_entered, at)
+VALUES (:ballot_id, :agenda_item_id, :organisation_id, :text, :author_id, :is_entered, :at);
 
 -- name: delete_dissent!
 -- Delete a dissent. Minutes that printed it keep their copy.
-DELETE FROM dissents WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id;
+DELETE FROM dissents
+WHERE (ballot_id = :ballot_id AND organisation_id = :organisation_id)
+    OR (agenda_item_id = :agenda_item_id AND organisation_id = :organisation_id);

@@ -40,6 +40,10 @@ UPDATE files SET state = :state WHERE id = :id AND state = 'pending';
 -- Return whether any file in the JSON array :refs is lost or rejected.
 SELECT EXISTS (SELECT 1 FROM files WHERE reference IN (SELECT value FROM json_each(:refs)) AND state IN ('lost', 'rejected'));
 
+-- name: is_any_file_pending$
+-- Return whether any file in the JSON array :refs has not been downloaded yet.
+SELECT EXISTS (SELECT 1 FROM files WHERE reference IN (SELECT value FROM json_each(:refs)) AND state = 'pending');
+
 -- name: find_file^
 -- Find a file by its reference, with its id on the given channel or ''.
 SELECT f.*, COALESCE(r.channel_file_id, '') AS channel_file_id FROM files f

@@ -23,6 +23,11 @@ SELECT hash FROM journal WHERE entry LIKE '{"action":"database restored",%' ORDE
 -- List the entries about a ballot, in order.
 SELECT id, entry FROM journal WHERE ballot_id = :ballot_id ORDER BY id;
 
+-- name: list_typed_decision_journal_entries
+-- List the entries that registered a typed resolution, in order.
+-- Full scan: only for `journal verify`.
+SELECT id, entry FROM journal WHERE entry LIKE '{"action":"typed decision registered",%' ORDER BY id;
+
 -- name: list_journal_ballot_ids
 -- List every ballot that the journal or the table of ballots knows.
 -- Full scan: only for `journal verify`.

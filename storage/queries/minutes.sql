@@ -15,6 +15,15 @@ SET signed_at = :signed_at, signed_by = :signed_by, signer_name = :signer_name,
     scan = :scan, scanned_by = :scanned_by, scanner_name = :scanner_name
 WHERE meeting_id = :meeting_id AND edition = :edition;
 
+-- name: update_awaited_scan!
+-- Set or clear the scan whose files are still being downloaded.
+UPDATE minutes SET awaited_scan = :references, awaited_scan_by = :sender_id WHERE meeting_id = :meeting_id AND edition = :edition;
+
+-- name: find_awaited_scan^
+-- Find the scan for whose files an edition waits; no row if there is none.
+SELECT awaited_scan, awaited_scan_by FROM minutes
+WHERE meeting_id = :meeting_id AND edition = :edition AND awaited_scan IS NOT NULL;
+
 -- name: find_next_minutes_number$
 -- Return the next number for minutes, counting from 1 within a body and a year.
 SELECT COALESCE(MAX(number), 0) + 1 FROM minutes WHERE body_id = :body_id AND year = :year;

@@ -52,10 +52,6 @@ ORDER BY due, id;
 SELECT * FROM action_items_with_assignees
 WHERE published_on IS NOT NULL AND (state = 'open' OR state <> COALESCE(notified_stage, '')) ORDER BY due, id;
 
--- name: find_decision_citation^
--- Find a decision's number, date and ballot, for the card of the milestone that it completed.
-SELECT number, decided_on, ballot_id FROM decisions WHERE id = :id;
-
 -- name: insert_report$
 -- Insert a report on an action item and return its id.
 INSERT INTO reports (action_item_id, organisation_id, html, files, is_entered, at)

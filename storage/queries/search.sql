@@ -19,14 +19,6 @@ WHERE NOT EXISTS (SELECT 1 FROM minutes later WHERE later.meeting_id = n.meeting
     AND (:guest_id = 0 OR m.id IN (SELECT meeting_id FROM meeting_guests WHERE person_id = :guest_id))
 ORDER BY n.meeting_id DESC;
 
--- name: list_searched_decisions
--- Repealed ones too.
--- Full scan: a search reads everything.
-SELECT d.id, d.decided_on, d.number, b.question, b.correction, d.winners
-FROM decisions d JOIN ballots b ON b.id = d.ballot_id
-WHERE (:guest_id = 0 OR b.meeting_id IN (SELECT meeting_id FROM meeting_guests WHERE person_id = :guest_id))
-ORDER BY d.id DESC;
-
 -- name: list_searched_ballots
 -- One that has become a decision is found as that. An absentee vote is for staff only until it is sent.
 -- Full scan: a search reads everything.

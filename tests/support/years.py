@@ -9,6 +9,7 @@ from functools import cache
 from random import Random
 
 from bot.features.assembly.minutes import services as minutes
+from bot.features.assembly.minutes import signing
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import ASSEMBLY_ID, FOR, AgendaItem, Ballot, Meeting
 from bot.features.assembly.operations import attendance, ballots, votes
@@ -129,7 +130,8 @@ def _hold(secretary: Request, chair: Request, texts: _Texts) -> None:
         ballot = ballots.open_ballot(secretary, store.ballots.add(ballot))
         ballots.close_ballot(secretary, votes.enter_hands(secretary, ballot, hands))
     minutes.issue(secretary, store.meetings.get(meeting.id), asked_id=chair.actor.id, counters=None)
-    minutes.sign(chair, store.meetings.get(meeting.id), 1, fingerprint([]))
+    content = store.minutes.load_content(store.minutes.find_latest(meeting.id))
+    signing.sign(chair, store.meetings.get(meeting.id), 1, fingerprint(content, []))
     today = secretary.today.isoformat()
     for item_id in item_ids:
         _insert(

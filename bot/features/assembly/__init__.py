@@ -34,6 +34,10 @@ document to adopt.
 Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built.
 Whoever issued an edition cannot sign it.
 
+Every resolution of an edition is a numbered clause, by which its decision is cited. One that was
+typed under an agenda item has no ballot. It needs a quorum, and enters the register when the
+minutes are signed (`minutes/register.py`).
+
 Ballots and the journal
 -----------------------
 

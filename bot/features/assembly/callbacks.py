@@ -479,8 +479,20 @@ class WithdrawDissent(Callback, tag="undissent"):
     acting_for: int
 
 
+class AddItemDissent(Callback, tag="dissentitem"):
+    """Dissent from what was resolved without a vote under an agenda item."""
+
+    agenda_item_id: int
+    acting_for: int
+
+
+class WithdrawItemDissent(Callback, tag="undissentitem"):
+    agenda_item_id: int
+    acting_for: int
+
+
 class ChooseDissent(Callback, tag="dissentto"):
-    """Ask which of a meeting's ballots the dissent is about."""
+    """Ask which of a meeting's ballots or typed resolutions the dissent is about."""
 
     minutes_id: int
 

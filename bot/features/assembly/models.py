@@ -242,7 +242,7 @@ class AgendaItem:
     heard: str = ""
     spoke: str = ""
     decided: str = ""
-    """What was agreed without a vote. It is minuted, and does not enter the register."""
+    """The resolutions that were typed without a ballot, as a rule one on each line."""
 
 
 @dataclass(frozen=True)
@@ -626,28 +626,43 @@ class Outcome:
 
 @dataclass(frozen=True)
 class Decision:
-    """An entry of the register, with the words of its ballot."""
+    """An entry of the register: a final resolution, voted on or typed without a ballot."""
 
     id: int
     year: int
     number: int
-    """Its number within the year, counted across all bodies."""
-    ballot_id: int
+    """Its number within the year, across all bodies. The journal has it; people never see it."""
     meeting_id: int
+    agenda_item_id: int
     body_id: int
+    body: str | None
+    """The name of the body; None for the general assembly."""
     decided_on: date
-    question: str
-    correction: str | None
+    ballot: Ballot | None
+    """The ballot that adopted it, which has its words; None if it was typed."""
     winners: str
-    """The titles of the options that won, one on each line; "" for a motion."""
+    """The titles of the options that won, one on each line; "" for a motion or a typed one.
+
+    If the ballot only put its options in order, each line has those that share a place.
+    """
+    text: str | None
+    """The words of a typed one, as they were signed."""
+    correction: str | None
+    """An editorial correction, which stands beside the words of a typed one."""
     repealed_by_id: int | None
+    minutes_number: int | None
+    """The number of its minutes. Like their date and the clause, it is None before the issue."""
+    minutes_day: date | None
+    clause: str | None
+    """Such as "2.1". Minutes of version 1.0.0 have no clauses, so it is only the item's number."""
 
 
 @dataclass(frozen=True)
 class Dissent:
-    """An organisation's objection to a ballot or its result."""
+    """An organisation's objection to a ballot, or to what was resolved without one."""
 
-    ballot_id: int
+    ballot_id: int | None
+    """None if it is to the typed resolutions of `agenda_item_id`."""
     organisation_id: int
     organisation: str
     """Its name on the roll."""
@@ -656,3 +671,9 @@ class Dissent:
     is_entered: bool
     """Whether staff entered it for the organisation."""
     at: datetime
+    agenda_item_id: int | None = None
+
+    def is_about(self, subject: Ballot | AgendaItem) -> bool:
+        if isinstance(subject, Ballot):
+            return self.ballot_id == subject.id
+        return self.agenda_item_id == subject.id

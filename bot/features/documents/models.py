@@ -113,7 +113,7 @@ class AdoptedDocument:
     title: str
     file: str
     """The reference of the adopted file."""
-    decision_number: int
+    decision_id: int
     decided_on: date
     is_in_force: bool
     """False once a later version is adopted or the decision is repealed."""

@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 
+from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.minutes.files import IssuedMinutes, list_valid_minutes
 from bot.features.assembly.models import Body, Decision
 from bot.features.cooperation import connectedness, exports
@@ -231,6 +232,7 @@ def _document_annexes(context: Context, period: Period, translate: Translate) ->
     annexes = []
     for document in documents:
         key = "dossier-adopted" if document.is_in_force else "dossier-no-longer-in-force"
-        remark = translate(key, number=str(document.decision_number), day=document.decided_on)
+        decision = context.store.decisions.get(document.decision_id)
+        remark = translate(key, source=decision_source(decision))
         annexes.append(Annex(document.title, [files[document.file]], remark))
     return annexes

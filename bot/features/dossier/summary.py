@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.features.assembly.decisions.wording import decision_number, decision_text
+from bot.features.assembly.decisions.wording import decision_source, decision_text
 from bot.features.assembly.minutes.files import IssuedMinutes
 from bot.features.assembly.views import body_name
 from bot.features.cooperation import connectedness
@@ -190,7 +190,9 @@ class Summary:
     def _bodies(self) -> Iterator[Block]:
         contents = self.contents
         decisions_by_ballot = {
-            decision.ballot_id: decision for decision in contents.decisions.values()
+            decision.ballot.id: decision
+            for decision in contents.decisions.values()
+            if decision.ballot
         }
         for body in contents.bodies:
             member_rows = []
@@ -206,7 +208,7 @@ class Summary:
                 continue
             if body.election_id in decisions_by_ballot:
                 election = decisions_by_ballot[body.election_id]
-                introduction = self._translate("dossier-elected", number=decision_number(election))
+                introduction = self._translate("dossier-elected", source=decision_source(election))
             else:
                 introduction = self._translate("dossier-members")
             yield paragraph(name, introduction, keep_with_next=True)
@@ -297,7 +299,6 @@ class Summary:
 
     def _decisions(self) -> list[Block]:
         contents = self.contents
-        body_names = {body.id: body_name(body) for body in contents.bodies}
         rows = []
         for decision in contents.decisions.values():
             if decision.decided_on not in contents.period:
@@ -305,8 +306,8 @@ class Summary:
             repeal_note = None
             if decision.repealed_by_id in contents.decisions:
                 repeal = contents.decisions[decision.repealed_by_id]
-                repeal_note = self._translate("dossier-repealed", number=decision_number(repeal))
-            source = self._plain(decision_number(decision), body_names[decision.body_id])
+                repeal_note = self._translate("dossier-repealed", source=decision_source(repeal))
+            source = self._plain(decision_source(decision))
             rows.append((source, self._plain(repeal_note, decision_text(decision))))
         if not rows:
             return []

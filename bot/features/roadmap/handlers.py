@@ -284,7 +284,7 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     reports = _list_readable_reports(request, item)
     decision = None
     if item.decision_id:
-        decision = request.store.action_items.find_citation(item.decision_id)
+        decision = request.app.features.citations["decision"](request, item.decision_id)
 
     blocks: list[Block] = [views.item_facts(item, decision, request.today)]
     if not item.published_on:
@@ -295,8 +295,7 @@ def show_action_item(request: Request, action_item: ActionItem) -> Screen:
     if request.actor.is_organiser and item.published_on:
         buttons += views.state_buttons(item, Place.CARD)
     if decision:
-        ballot = request.app.features.record_types["ballot"].show(decision.ballot_id)
-        buttons.append(Button(Text("action-open-decision"), ballot))
+        buttons.append(Button(Text("action-open-decision"), decision.link))
     if item.project_id:
         project = request.app.features.record_types["project"].show(item.project_id)
         buttons.append(Button(Text("action-open-project"), project))

@@ -139,12 +139,3 @@ class Report:
     at: datetime
     organisation: str = ""
     """The name of the organisation. Read only."""
-
-
-@dataclass(frozen=True)
-class Citation:
-    """The number and date of a decision, and the ballot that made it."""
-
-    number: int
-    decided_on: date
-    ballot_id: int

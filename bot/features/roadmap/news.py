@@ -181,13 +181,22 @@ def take_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
 
     The caller must send it: the items count as told.
     """
+    items = _list_open_of_meeting(context, meeting_id)
+    _mark_notified(context, [item for item in items if item.notified_stage is None])
+    return describe_for_minutes(context, meeting_id)
+
+
+def _list_open_of_meeting(context: Context, meeting_id: int) -> list[ActionItem]:
     of_meeting = context.store.action_items.list_for_meeting(meeting_id)
-    items = [item for item in of_meeting if item.is_open and not item.is_milestone]
+    return [item for item in of_meeting if item.is_open and not item.is_milestone]
+
+
+def describe_for_minutes(context: Context, meeting_id: int) -> dict[int, Text]:
+    """Return the paragraphs of `take_for_minutes` as they are now, and mark nothing as told."""
     by_person = defaultdict(list)
-    for item in items:
+    for item in _list_open_of_meeting(context, meeting_id):
         for person_id in _list_assignee_ids(context, item):
             by_person[person_id].append(item)
-    _mark_notified(context, [item for item in items if item.notified_stage is None])
     return {
         person_id: views.news_paragraph(Event.ASSIGNED, assigned_items)
         for person_id, assigned_items in by_person.items()

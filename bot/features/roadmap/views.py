@@ -9,7 +9,7 @@ from textwrap import shorten
 
 from bot.features.roadmap import callbacks
 from bot.features.roadmap.labels import PHASE_LABELS, STAGE_LABELS
-from bot.features.roadmap.models import ActionItem, Citation, Report, Stage, State
+from bot.features.roadmap.models import ActionItem, Report, Stage, State
 from bot.features.roadmap.rules import Event
 from bot.framework.chat_layout import shorten_label
 from bot.framework.records.callbacks import EditRecord
@@ -104,11 +104,11 @@ def phase_text(item: ActionItem) -> Text | None:
     return None
 
 
-def item_facts(item: ActionItem, decision: Citation | None, today: date) -> Facts:
-    """Return the facts on an item's card. `decision` is the one that completed it, if any."""
+def item_facts(item: ActionItem, decision: Row | None, today: date) -> Facts:
+    """Return the facts on an item's card. `decision` cites the one that completed it, if any."""
     citation = None
     if decision:
-        citation = Text.of("decision-number", number=str(decision.number), on=decision.decided_on)
+        citation = decision.title
     return Facts(
         {
             "action-state": status(item, today),

@@ -38,7 +38,7 @@ def _open_section(request: Request, text: str, sections: list[Section]) -> Scree
 
 
 def _results(request: Request, text: str, sections: list[Section]) -> Screen:
-    return views.results_screen(text, services.search(request, text, sections), sections)
+    return views.results_screen(request, text, services.search(request, text, sections), sections)
 
 
 def answer_text(request: Request, message: FreeMessage) -> Screen | None:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from bot.features.assembly.decisions.wording import decision_text
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.search import rules
 from bot.features.search.models import Entry, Kind
 from bot.features.search.sections import Section, list_names
 from bot.features.search.views import KIND_TEXT_KEYS
+from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 
@@ -37,6 +39,7 @@ def _list_records(request: Request) -> Iterator[Entry]:
     body_names = {body.id: body.name or assembly_name for body in request.store.bodies.list_all()}
     if request.has_permission(Permission.SEE_MEETINGS):
         guest_id = None if is_insider else request.actor.id
+        yield from _list_decisions(request, guest_id)
         yield from repository.list_of_meetings(zone, body_names, guest_id, is_staff=is_staff)
     if is_insider:
         own_ids = [organisation.id for organisation in request.list_own_organisations()]
@@ -44,6 +47,24 @@ def _list_records(request: Request) -> Iterator[Entry]:
         yield from repository.list_shared(zone)
         yield from repository.list_announcements(zone, own_ids, is_staff=is_staff)
         yield from repository.list_documents(request.list_acting_ids(), is_staff=is_staff)
+
+
+def _list_decisions(request: Request, guest_id: int | None) -> Iterator[Entry]:
+    """Yield the decisions, repealed ones too: all, or those of one guest's meetings.
+
+    A decision is found by its words as the register shows them, and by its ballot's question.
+    """
+    decisions = request.store.decisions.list_all()
+    if guest_id is not None:
+        meeting_ids = request.store.meetings.list_ids_of_guest(guest_id)
+        decisions = [decision for decision in decisions if decision.meeting_id in meeting_ids]
+    for decision in decisions:
+        words = in_user_language(request, decision_text(decision))
+        ballot_words = ""
+        if decision.ballot:
+            ballot_words = f"{decision.ballot.question}\n{decision.winners}"
+        day = decision.decided_on.isoformat()
+        yield Entry(Kind.DECISION, decision.id, words, ballot_words, day, decision.minutes_number)
 
 
 def _list_participants(request: Request) -> Iterator[Entry]:

@@ -9,6 +9,7 @@ from textwrap import shorten
 
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly import callbacks as assembly
+from bot.features.assembly.decisions.wording import decision_source
 from bot.features.cooperation.callbacks import ShowProject
 from bot.features.documents.callbacks import ShowDocument
 from bot.features.home.views import menu_button
@@ -18,6 +19,7 @@ from bot.features.search.models import Entry, Hit, Kind
 from bot.features.search.rules import Results
 from bot.features.search.sections import Section
 from bot.framework.callbacks import Callback
+from bot.framework.request import Context
 from bot.framework.screen import Block, Heading, Row, Screen, Table, Text, screen
 from bot.lib.parsing.matching import Term, find_passage
 from bot.lib.parsing.text_folding import fold_case
@@ -54,7 +56,9 @@ KIND_TEXT_KEYS = {
 }
 
 
-def results_screen(text: str, results: Results, sections: Sequence[Section]) -> Screen:
+def results_screen(
+    context: Context, text: str, results: Results, sections: Sequence[Section]
+) -> Screen:
     """Group the hits with the most words by kind, and then the others likewise."""
     if text:
         heading = Heading(Text.of("search-heading", words=_shorten(text)))
@@ -69,7 +73,7 @@ def results_screen(text: str, results: Results, sections: Sequence[Section]) -> 
         if hit.entry.kind is Kind.SECTION:
             return Row(hit.entry.title, link=sections[hit.entry.id].callback)
         terms = [term for term in results.terms if term.word in hit.words_in_text]
-        return _row(hit.entry, terms)
+        return _row(context, hit.entry, terms)
 
     best_word_count = results.hits[0].word_count
     best = [hit for hit in results.hits if hit.word_count == best_word_count]
@@ -114,7 +118,7 @@ def _shorten(text: str) -> str:
     return shortened
 
 
-def _row(entry: Entry, terms: Sequence[Term]) -> Row:
+def _row(context: Context, entry: Entry, terms: Sequence[Term]) -> Row:
     day = date.fromisoformat(entry.day) if entry.day else None
     title = _shorten(entry.title or entry.text)
     link = CARD_CALLBACKS[entry.kind](entry.id)
@@ -123,8 +127,11 @@ def _row(entry: Entry, terms: Sequence[Term]) -> Row:
         minutes = Text.of("search-minutes", number=str(entry.number), day=day)
         return Row(minutes, [title, quote], link)
     if entry.kind is Kind.DECISION:
-        number = Text.of("decision-number", number=str(entry.number), on=day)
-        return Row(title, [number, quote], link)
+        decision = context.store.decisions.get(entry.id)
+        source = decision_source(decision)
+        if decision.ballot is None and title != entry.title:  # the mark was cut off with the end
+            source = Text.of("search-typed-decision", source=source)
+        return Row(title, [source, quote], link)
     return Row(title, [day, quote], link)
 
 

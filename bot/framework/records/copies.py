@@ -282,6 +282,16 @@ def _update_copies_of_existing(
     return _update(context, record, [copy for copy in copies if may_need_change(copy)], build)
 
 
+def edit_messages(
+    context: Context, subject: Subject, copies: Sequence[Copy], build: Callable[[Copy], Screen]
+) -> None:
+    """Make these messages about something that is no record show what `build` gives.
+
+    One that is too long to edit is sent again, and one that is being sent stays as it is.
+    """
+    _update(context, subject, copies, build)
+
+
 def _update(
     context: Context, record: Record, copies: Sequence[Copy], build: Callable[[Copy], Screen | None]
 ) -> list[Copy]:

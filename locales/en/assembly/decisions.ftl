@@ -8,14 +8,22 @@ in-own-language = { "en" ->
         [en] { $en }
        *[ru] { $ru }
     }
+resolution-order = On the question “{ $question }”, to adopt this order: { $order }.
+resolution-typed = { $text } (Without a vote.)
 resolution-corrected = { $text } (Editorial correction: { $correction })
 
 decisions = Decisions
-decisions-none = No decisions yet. They appear here when the result of a ballot is final.
-decision-number = No. { $number } of { $on }
-decision-title = Decision { $number }
-decision-button = Decision No. { $number }
-decision-source = { $number }, { $body }
+decisions-none = No decisions yet. They appear here when the result of a ballot is final, or minutes are signed.
+decision-in-clause = minutes No. { $number } of { $day }, clause { $clause }
+decision-in-item = minutes No. { $number } of { $day }, item { $clause }
+decision-dated = decision of { $day }
+decision-of-body = { $body }, { $source }
+decision-by-words = “{ $words }”, { $source }
+decision-recorded = Recorded in
+decision-no-minutes = the minutes are not issued yet
+decision-date = Date
+decision-title = Decision
+decision-button = Decision in the register
 decision-body = Taken by
 decision-legal-force = Legal force
 decision-force-advisory = advisory
@@ -25,12 +33,14 @@ decision-ballot = Ballot
 decision-extract = Extract from the minutes
 decision-minutes = Minutes
 
+decision-typed-is-final = Resolution { $clause } is signed, so it cannot be removed or replaced: “{ $text }” Mend a typo in these words, and the correction will stand beside them. Add a new resolution on a line of its own.
 decision-repealed = repealed
 decision-repealed-by = Repealed by decision
 decision-repealing = The repealing decision
 decision-repeal = Mark as repealed
-decision-repeal-sure = <b>Was this decision repealed by decision { $number }?</b>
+decision-repeal-sure = <b>Was the decision repealed by this one?</b>
     { $text }
+    { $source }
 decision-undo-repeal = Remove the repeal mark
 form-name-repeal = repeal of a decision
 form-send-repeal = Mark as repealed
@@ -38,19 +48,23 @@ question-repealed_by = <b>Which decision repealed it?</b>
 label-repealed_by = Repealed by decision
 
 table-decisions = Decisions
-table-decision-number = Number
+table-decision-number = Minutes
 table-decision-date = Date
 table-decision-body = Taken by
 table-decision-text = Decision
 table-decision-repealed-by = Repealed by decision
 
 dissent-button = Dissent
-dissent-to-which = From which ballot?
-dissent-to-nothing = Nothing was put to a vote here. Send any remark on the minutes to the organisers.
+dissent-to-which = What do you disagree with?
+dissent-to-nothing = Nothing was resolved or put to a vote here. Send any remark on the minutes to the organisers.
 form-name-dissent = dissent
 question-dissent =
     <b>What do you disagree with, and why?</b>
     All participants will see your dissent, and so will whoever signs the minutes.
+form-name-item_dissent = dissent
+question-item_dissent = { question-dissent }
+dissent-to-typed = { $title } (resolved without a vote)
+dissent-to-item-is-own = { $name } has recorded its own dissent. Only those who already represented it then can change it.
 dissent-saved = The dissent is recorded.
 dissent-notice = Dissent on “{ $question }”
 dissent-line = <b>Dissent of { $name }:</b> { $text }

@@ -78,6 +78,7 @@ meeting-agenda-how-to-correct = To correct one agenda item, send “2. Topic —
 meeting-agenda-no-such-number = This list has no item { $number }. Use a number from 1 to { $count }.
 meeting-agenda-last-item = This is the only item on the agenda. Add another one first.
 meeting-agenda-not-a-correction = The agenda is unchanged. To correct it, send “2. New text”, “remove 2, 3” or “+ New topic”. To replace all of it, start with the line “Agenda:”.
+meeting-agenda-is-numbered = The minutes are issued, and decisions are cited by the numbers of their items. Keep the items in their order, and add a new one at the end.
 meeting-agenda-item-in-use = The item “{ $title }” has notes, ballots or action items, so it cannot be removed here. Put it back on the agenda; an item can be deleted on its own page.
 
 meeting-notice-title = Invitation for { $day }: { $title }

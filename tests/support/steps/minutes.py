@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.minutes.models import Content
 from bot.features.assembly.models import Meeting
 from bot.lib.address import telegram_address
 from tests.support.labels import ru
@@ -20,6 +21,13 @@ async def person_id(world: World, account: int) -> int:
 
 async def open_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:
     return await press(world, account, callbacks.ShowMinutes(meeting.id))
+
+
+async def load_content(world: World, meeting: Meeting) -> Content:
+    """Return what the latest edition says."""
+    return await world.app.database.read(
+        lambda store: store.minutes.load_content(store.minutes.find_latest(meeting.id))
+    )
 
 
 async def issue_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:

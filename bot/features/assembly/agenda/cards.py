@@ -41,7 +41,7 @@ MAX_CHAT_NOTES_CHARS = 700
 _SECTION_LABELS = {
     rules.NoteSection.HEARD: Text("label-item_heard"),
     rules.NoteSection.SPOKE: Text("label-item_spoke"),
-    rules.NoteSection.DECIDED: Text("label-item_decided"),
+    rules.NoteSection.DECIDED: Text("item-decided-heading"),
 }
 
 

@@ -7,6 +7,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly.agenda import forms, rules
+from bot.features.assembly.decisions.typed import check_keeps_final
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.framework.forms.engine import Answers
 from bot.framework.records import copies
@@ -87,7 +88,8 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     Its first notes mark it as considered, unless they are written before the meeting.
 
     Raises:
-        Refusal: If an item on which there was a vote would count as not considered.
+        Refusal: If an item on which there was a vote would count as not considered, or a
+            typed resolution that is final would be gone.
     """
     meeting = get_meeting(request, item)
     edited = forms.apply_answers(item, answers)
@@ -98,6 +100,7 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
     was_voted_on = any(ballot.opened_at and not ballot.cancel_reason for ballot in ballots)
     if was_voted_on and not edited.is_reached:
         raise Refusal("item-was-voted-on")
+    check_keeps_final(request, edited)
     request.store.agenda.update(edited)
     copies.update_copies(request, meeting)
 

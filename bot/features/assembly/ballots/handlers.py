@@ -40,7 +40,7 @@ _HOOKS = Feature(
     message_handlers=(typed.answer_typed_vote,),
     exports={"votes": details.export_votes},
     problems=(verification.find_altered_results,),
-    integrity_checks=(verification.find_altered_ballots,),
+    integrity_checks=(verification.find_altered_ballots, verification.find_altered_typed_decisions),
 )
 
 FEATURE = merge_features([routes.feature(hooks=_HOOKS), voting.routes.feature()])

@@ -1,4 +1,4 @@
-"""Reports ballots that differ from the journal."""
+"""Reports ballots and typed decisions that differ from the journal."""
 
 from __future__ import annotations
 
@@ -14,6 +14,17 @@ def find_altered_ballots(context: Context) -> list[Problem]:
     """Compare every ballot with the journal, whose hash chain is trusted here."""
     ids = {*context.store.journal.list_ballot_ids(), *context.store.ballots.list_opened_ids()}
     return _find_problems(context, sorted(ids))
+
+
+def find_altered_typed_decisions(context: Context) -> list[Problem]:
+    try:
+        altered_ids = integrity.list_altered_typed_ids(context.store)
+    except (ValueError, LookupError):  # a row or an entry is damaged
+        return [Problem(Text.of("problem-decisions-altered", ids="?"))]
+    if not altered_ids:
+        return []
+    ids = ", ".join(map(str, altered_ids))
+    return [Problem(Text.of("problem-decisions-altered", ids=ids))]
 
 
 def find_altered_results(context: Context) -> list[Problem]:

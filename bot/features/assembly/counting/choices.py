@@ -59,3 +59,12 @@ def winning_options(ballot: Ballot, outcome: Outcome) -> tuple[Option, ...]:
         return ballot.options if FOR in outcome.winners else ()
     by_key = {option.key: option for option in ballot.options}
     return tuple(by_key[key] for key in outcome.winners)
+
+
+def list_places(ballot: Ballot, outcome: Outcome) -> list[str]:
+    """Return the titles of the options by place, best first. Those that share one are joined."""
+    titles = {option.key: option.title for option in ballot.options}
+    places = []
+    for keys in outcome.order:
+        places.append(", ".join(titles[key] for key in keys))
+    return places

@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from bot.features.assembly import callbacks
-from bot.features.assembly.decisions.views import dissent_text, list_dissents
-from bot.features.assembly.models import Ballot, Dissent, Meeting, VoteSource
+from bot.features.assembly.decisions.views import dissent_text, list_dissents, list_item_roll_ids
+from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
 from bot.features.assembly.operations.votes import find_source
 from bot.features.assembly.views import show_meeting
 from bot.framework.acting import Acting, ActingFor
+from bot.framework.callbacks import Callback
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.questions import single_question_form
 from bot.framework.messages import MessageKind
 from bot.framework.permissions import Permission
+from bot.framework.records import access
 from bot.framework.records.models import Audience, Subject
 from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
@@ -21,11 +25,11 @@ from bot.lib.refusal import Refusal
 
 MAX_DISSENT_CHARS = 1000
 DISSENT_FORM = single_question_form("dissent", paragraph_parser(MAX_DISSENT_CHARS))
+ITEM_DISSENT_FORM = replace(DISSENT_FORM, name="item_dissent")
 
 
 def _has_dissent(context: Context, _person_id: int, subject: Subject) -> bool:
-    ballot = context.store.ballots.get(subject.id)
-    return bool(list_dissents(context, ballot.meeting_id, ballot.id))
+    return bool(list_dissents(context, access.load(context, subject)))
 
 
 DISSENT = MessageKind("dissent", before_send=_has_dissent)
@@ -37,31 +41,97 @@ def _list_roll_ids(request: Request, ballot: Ballot) -> list[int]:
     return [entry.organisation_id for entry in request.store.votes.list_roll(ballot.id)]
 
 
+def _list_item_roll_ids(request: Request, agenda_item: AgendaItem) -> list[int]:
+    return list_item_roll_ids(request, agenda_item)
+
+
 _ON_ROLL = Acting(among=_list_roll_ids)
+_ON_MEETING_ROLL = Acting(among=_list_item_roll_ids)
 
 
 @routes.page(callbacks.ChooseDissent)
-def choose_ballot(request: Request, minutes: Meeting) -> Screen:
-    all_ballots = request.store.ballots.list_for_meeting(minutes.id)
-    ballots = [ballot for ballot in all_ballots if ballot.opened_at]
-    prompt = Text("dissent-to-which") if ballots else Text("dissent-to-nothing")
-
-    def to_row(ballot: Ballot) -> Row:
-        return Row(ballot.question, link=callbacks.AddDissent(ballot.id, 0))
-
+def choose_subject(request: Request, minutes: Meeting) -> Screen:
+    rows = []
+    for ballot in request.store.ballots.list_for_meeting(minutes.id):
+        if ballot.opened_at:
+            rows.append(Row(ballot.question, link=callbacks.AddDissent(ballot.id, 0)))
+    for item in request.store.agenda.list_for(minutes.id):
+        if list_item_roll_ids(request, item):
+            title = Text.of("dissent-to-typed", title=item.title)
+            rows.append(Row(title, link=callbacks.AddItemDissent(item.id, 0)))
+    prompt = Text("dissent-to-which") if rows else Text("dissent-to-nothing")
     return screen(
         Heading(Text("dissent-button")),
         prompt,
-        Table(ballots, to_row),
+        Table(rows, lambda row: row),
         buttons=[Button(Text("form-back"), show_meeting(minutes)).as_back()],
         source=callbacks.ChooseDissent(minutes.id),
     )
 
 
-def show_ballot(request: Request, ballot: Ballot) -> Screen:
-    """Show the ballot's card through its route, since this package may not import `ballots`."""
-    callback = callbacks.ShowBallot(ballot.id)
+def _show(request: Request, callback: Callback) -> Screen:
+    """Show a card through its route, since this package may not import `ballots` or `minutes`."""
     return request.app.routes[type(callback)].handler(request, callback)
+
+
+def _find_dissent(
+    context: Context, subject: Ballot | AgendaItem, organisation_id: int
+) -> Dissent | None:
+    for dissent in list_dissents(context, subject):
+        if dissent.organisation_id == organisation_id:
+            return dissent
+    return None
+
+
+def _new_dissent(request: Request, acting_for: ActingFor, answers: Answers) -> Dissent:
+    """Return the dissent of a submitted form, without what it is about."""
+    return Dissent(
+        ballot_id=None,
+        organisation_id=acting_for.organisation_id,
+        organisation=acting_for.name,
+        text=answers["text"],
+        author_id=request.actor.id,
+        is_entered=acting_for.is_entered,
+        at=request.now,
+    )
+
+
+def _announce(
+    request: Request, dissent: Dissent, subject: Ballot | AgendaItem, *, key: str
+) -> None:
+    """Tell the organisation's people, the meeting's chair and secretary, and staff."""
+    store = request.store
+    if isinstance(subject, Ballot):
+        question = subject.question
+        show: Callback = callbacks.ShowBallot(subject.id)
+    else:
+        question = subject.title
+        show = callbacks.ShowMinutes(subject.meeting_id)
+    meeting = store.meetings.get(subject.meeting_id)
+    officers = (meeting.chair_id, meeting.secretary_id)
+    officer_ids = [person_id for person_id in officers if person_id is not None]
+    audience = Audience([dissent.organisation_id], [*officer_ids, *store.organisers.list_ids()])
+    notice = screen(
+        Heading(Text.of("dissent-notice", question=question)),
+        dissent_text(dissent),
+        buttons=[Button(Text("record-open"), show)],
+    )
+    request.notify_all(
+        store.copies.list_addressees(audience),
+        notice,
+        kind=DISSENT,
+        key=key,
+        about=subject,
+        exclude_id=request.actor.id,
+        not_before=request.app.calendar.next_sending_time(request.now),
+    )
+
+
+# To a ballot
+
+
+def show_ballot(request: Request, ballot: Ballot) -> Screen:
+    return _show(request, callbacks.ShowBallot(ballot.id))
 
 
 def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> Dissent | None:
@@ -73,9 +143,7 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
     Raises:
         Refusal: If the user may not change it.
     """
-    dissents = list_dissents(request, ballot.meeting_id, ballot.id)
-    dissents_by_organisation = {dissent.organisation_id: dissent for dissent in dissents}
-    dissent = dissents_by_organisation.get(organisation_id)
+    dissent = _find_dissent(request, ballot, organisation_id)
     if dissent is None or dissent.is_entered or dissent.author_id == request.actor.id:
         return dissent
     box = request.store.votes.load_box(ballot)
@@ -100,54 +168,88 @@ def prefill_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> 
 def save_dissent(
     request: Request, ballot: Ballot, acting_for: ActingFor, answers: Answers
 ) -> Screen:
-    """Save a dissent, replacing the organisation's earlier one.
-
-    The organisation's people, the meeting's chair and secretary, and staff are told.
-    """
-    store = request.store
+    """Save a dissent, replacing the organisation's earlier one."""
     organisation_id = acting_for.organisation_id
     _find_changeable(request, ballot, organisation_id)
-    dissent = Dissent(
-        ballot_id=ballot.id,
-        organisation_id=organisation_id,
-        organisation=acting_for.name,
-        text=answers["text"],
-        author_id=request.actor.id,
-        is_entered=acting_for.is_entered,
-        at=request.now,
-    )
-    store.dissents.save(dissent)
+    dissent = replace(_new_dissent(request, acting_for, answers), ballot_id=ballot.id)
+    request.store.dissents.save(dissent)
     key = request.audit("dissent saved", ballot=ballot.id, organisation=organisation_id)
-
-    meeting = store.meetings.get(ballot.meeting_id)
-    officers = (meeting.chair_id, meeting.secretary_id)
-    officer_ids = [person_id for person_id in officers if person_id is not None]
-    audience = Audience([organisation_id], [*officer_ids, *store.organisers.list_ids()])
-    notice = screen(
-        Heading(Text.of("dissent-notice", question=ballot.question)),
-        dissent_text(dissent),
-        buttons=[Button(Text("record-open"), callbacks.ShowBallot(ballot.id))],
-    )
-    request.notify_all(
-        store.copies.list_addressees(audience),
-        notice,
-        kind=DISSENT,
-        key=key,
-        about=ballot,
-        exclude_id=request.actor.id,
-        not_before=request.app.calendar.next_sending_time(request.now),
-    )
+    _announce(request, dissent, ballot, key=key)
     return show_ballot(request, ballot).prepend(Text("dissent-saved"))
 
 
 @routes.button(callbacks.WithdrawDissent, refresh=show_ballot, acting=_ON_ROLL)
 def withdraw_dissent(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
-    if _find_changeable(request, ballot, acting_for.organisation_id):
-        request.store.dissents.delete(ballot.id, acting_for.organisation_id)
+    if dissent := _find_changeable(request, ballot, acting_for.organisation_id):
+        request.store.dissents.delete(dissent)
         request.audit(
             "dissent withdrawn", ballot=ballot.id, organisation=acting_for.organisation_id
         )
     return show_ballot(request, ballot).prepend(Text("dissent-withdrawn"))
+
+
+# To what was resolved without a vote
+
+
+def show_minutes(request: Request, agenda_item: AgendaItem) -> Screen:
+    return _show(request, callbacks.ShowMinutes(agenda_item.meeting_id))
+
+
+def _find_changeable_on_item(
+    request: Request, item: AgendaItem, organisation_id: int
+) -> Dissent | None:
+    """Do what `_find_changeable` does, where there is no ballot to say whose vote would be own.
+
+    Apart from its author, a dissent can be changed by those who were listed when it was written,
+    unless they are staff.
+    """
+    dissent = _find_dissent(request, item, organisation_id)
+    if dissent is None or dissent.is_entered or dissent.author_id == request.actor.id:
+        return dissent
+    for listing in request.store.listings.list_for_person(request.actor.id):
+        is_colleague = (
+            listing.organisation_id == organisation_id and listing.listed_at <= dissent.at
+        )
+        if is_colleague and not request.actor.is_organiser:
+            return dissent
+    raise Refusal("dissent-to-item-is-own", name=dissent.organisation)
+
+
+def prefill_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor
+) -> Answers:
+    dissent = _find_changeable_on_item(request, agenda_item, acting_for.organisation_id)
+    return {"text": dissent.text} if dissent else {}
+
+
+@routes.form(
+    callbacks.AddItemDissent,
+    ITEM_DISSENT_FORM,
+    refresh=show_minutes,
+    initial=prefill_item_dissent,
+    acting=_ON_MEETING_ROLL,
+)
+def save_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor, answers: Answers
+) -> Screen:
+    organisation_id = acting_for.organisation_id
+    _find_changeable_on_item(request, agenda_item, organisation_id)
+    dissent = replace(_new_dissent(request, acting_for, answers), agenda_item_id=agenda_item.id)
+    request.store.dissents.save(dissent)
+    key = request.audit("dissent saved", agenda_item=agenda_item.id, organisation=organisation_id)
+    _announce(request, dissent, agenda_item, key=key)
+    return show_minutes(request, agenda_item).prepend(Text("dissent-saved"))
+
+
+@routes.button(callbacks.WithdrawItemDissent, refresh=show_minutes, acting=_ON_MEETING_ROLL)
+def withdraw_item_dissent(
+    request: Request, agenda_item: AgendaItem, acting_for: ActingFor
+) -> Screen:
+    organisation_id = acting_for.organisation_id
+    if dissent := _find_changeable_on_item(request, agenda_item, organisation_id):
+        request.store.dissents.delete(dissent)
+        request.audit("dissent withdrawn", agenda_item=agenda_item.id, organisation=organisation_id)
+    return show_minutes(request, agenda_item).prepend(Text("dissent-withdrawn"))
 
 
 FEATURE = routes.feature()

@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions import dissents, views
-from bot.features.assembly.decisions.wording import decision_number, decision_text
+from bot.features.assembly.decisions.wording import citation, decision_source, decision_text
 from bot.features.assembly.models import ASSEMBLY_ID, Decision, LegalForce
 from bot.features.assembly.operations.votes import load_accessible_box
 from bot.features.assembly.views import body_name, show_meeting
 from bot.framework.feature import Feature, merge_features
 from bot.framework.forms.engine import Answers, Form
-from bot.framework.forms.questions import pick, picked_ids
+from bot.framework.forms.questions import in_user_language, pick, picked_ids
 from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
@@ -27,6 +28,7 @@ from bot.framework.screen import (
     Status,
     Table,
     Text,
+    Value,
     screen,
 )
 from bot.lib.reports import spreadsheet_writer
@@ -52,15 +54,11 @@ routes = Routes(Permission.SEE_MEETINGS)
 @routes.page(callbacks.ShowDecisions, permission=Permission.READ, path="/decisions")
 def show_decisions(request: Request) -> Screen:
     decisions = request.store.decisions.list_all()
-    names = {body.id: body_name(body) for body in request.store.bodies.list_all()}
 
     def to_row(decision: Decision) -> Row:
-        source = Text.of(
-            "decision-source", number=decision_number(decision), body=names[decision.body_id]
-        )
         repealed = Status(Text("decision-repealed"), "bad") if decision.repealed_by_id else None
         link = callbacks.ShowDecision(decision.id)
-        return Row(decision_text(decision), [source, repealed], link=link)
+        return Row(decision_text(decision), [decision_source(decision), repealed], link=link)
 
     content: Block = Table(decisions, to_row) if decisions else Text("decisions-none")
     return screen(
@@ -77,58 +75,90 @@ def show_decisions(request: Request) -> Screen:
 @routes.page(callbacks.ShowDecision, path="/decisions/{}")
 def show_decision(request: Request, decision: Decision) -> Screen:
     store = request.store
-    ballot = store.ballots.get(decision.ballot_id)
+    ballot = decision.ballot
     meeting = store.meetings.get(decision.meeting_id)
-    facts = {
+    facts: dict[str, Value] = {
         "decision-body": body_name(store.bodies.get(decision.body_id)),
-        "decision-legal-force": _LEGAL_FORCE_LABELS[ballot.terms.legal_force],
+        "decision-date": decision.decided_on,
+        "decision-recorded": _minutes_and_clause(decision),
     }
-    buttons: list[Button | None] = [
-        Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id)),
-        Button(Text("decision-minutes"), callbacks.ShowMinutes(meeting.id)),
-    ]
-    if store.minutes.find_latest(meeting.id):
-        get_extract = callbacks.GetExtract(ballot.agenda_item_id)
+    buttons: list[Button | None] = []
+    if ballot:
+        facts["decision-legal-force"] = _LEGAL_FORCE_LABELS[ballot.terms.legal_force]
+        buttons.append(Button(Text("decision-ballot"), callbacks.ShowBallot(ballot.id)))
+    buttons.append(Button(Text("decision-minutes"), callbacks.ShowMinutes(meeting.id)))
+    if decision.clause:
+        get_extract = callbacks.GetExtract(decision.agenda_item_id)
         buttons.append(Button(Text("decision-extract"), get_extract))
     if decision.repealed_by_id is not None:
         repealing = store.decisions.get(decision.repealed_by_id)
-        facts["decision-repealed-by"] = decision_number(repealing)
+        facts["decision-repealed-by"] = citation(request, repealing)
         buttons.append(Button(Text("decision-repealing"), callbacks.ShowDecision(repealing.id)))
-    buttons += views.dissent_buttons(request, ballot, load_accessible_box(request, ballot))
+
+    if ballot:
+        dissent_lines = views.dissent_blocks(request, ballot)
+        buttons += views.dissent_buttons(request, ballot, load_accessible_box(request, ballot))
+    else:
+        item = store.agenda.get(decision.agenda_item_id)
+        dissent_lines = views.dissent_blocks(request, item)
+        buttons += views.item_dissent_buttons(request, item)
+
     if request.actor.is_organiser:
         buttons.append(_repeal_button(request, decision))
     may_read_register = request.has_permission(Permission.READ)
     back = callbacks.ShowDecisions() if may_read_register else show_meeting(meeting)
     buttons.append(Button(Text("form-back"), back).as_back())
     return screen(
-        Heading(Text.of("decision-title", number=decision_number(decision))),
+        Heading(Text("decision-title")),
         decision_text(decision),
         Facts(facts),
-        *views.dissent_blocks(request, ballot),
+        *dissent_lines,
         buttons=buttons,
         source=callbacks.ShowDecision(decision.id),
     )
 
 
+def _minutes_and_clause(decision: Decision) -> Text:
+    """Return where a decision is recorded, for a place that gives its date and body already."""
+    if decision.clause is None:
+        return Text("decision-no-minutes")
+    return decision_source(replace(decision, body=None))
+
+
+def cite_decision(context: Context, decision_id: int) -> Row:
+    decision = context.store.decisions.get(decision_id)
+    return Row(citation(context, decision), link=callbacks.ShowDecision(decision.id))
+
+
 def _repeal_button(request: Request, decision: Decision) -> Button | None:
     if decision.repealed_by_id:
         return Button(Text("decision-undo-repeal"), callbacks.UndoRepeal(decision.id))
-    if _list_later_decisions(request, decision.id):
+    if _list_repealing(request, decision):
         return Button(Text("decision-repeal"), callbacks.RepealDecision(decision.id))
     return None
 
 
-def _list_later_decisions(context: Context, decision_id: int) -> dict[int, str]:
-    """Return {id: label} of the decisions that can repeal this one, the latest first.
+def _list_repealing(context: Context, decision: Decision) -> list[Decision]:
+    """Return the decisions that can repeal this one, the latest first.
 
-    Those are the later decisions of the same body or of the general assembly.
+    Those are the later decisions of the same body or of the general assembly. What was voted on
+    can only be repealed by another vote.
     """
-    decision = context.store.decisions.get(decision_id)
-    labels = {}
+    candidates = []
     for other in context.store.decisions.list_all():
         is_later = (other.decided_on, other.id) > (decision.decided_on, decision.id)
-        if is_later and other.body_id in {decision.body_id, ASSEMBLY_ID}:
-            labels[other.id] = f"{other.number}/{other.year}: {other.question}"
+        is_strong_enough = other.ballot is not None or decision.ballot is None
+        if is_later and is_strong_enough and other.body_id in {decision.body_id, ASSEMBLY_ID}:
+            candidates.append(other)
+    return candidates
+
+
+def _list_later_decisions(context: Context, decision_id: int) -> dict[int, str]:
+    """Return {id: label} of the decisions that can repeal this one."""
+    labels = {}
+    for other in _list_repealing(context, context.store.decisions.get(decision_id)):
+        words = in_user_language(context, decision_text(other))
+        labels[other.id] = f"{other.decided_on:%d.%m.%Y}: {' '.join(words.split())}"
     return labels
 
 
@@ -138,7 +168,7 @@ REPEAL_FORM = Form("repeal", (pick(REPEALED_BY, subject_options=_list_later_deci
 def describe_repeal(request: Request, answers: Answers) -> Text:
     [repealed_by_id] = picked_ids(answers[REPEALED_BY])
     later = request.store.decisions.get(repealed_by_id)
-    return Text.of("decision-repeal-sure", number=decision_number(later), text=decision_text(later))
+    return Text.of("decision-repeal-sure", text=decision_text(later), source=decision_source(later))
 
 
 @routes.form(
@@ -174,12 +204,13 @@ def export_decisions(context: Context, language: Language) -> spreadsheet_writer
         text = translate(decision_text(decision))
         repealed_by = ""
         if decision.repealed_by_id is not None:
-            repealed_by = translate(decision_number(decisions[decision.repealed_by_id]))
-        rows.append((str(decision.number), decision.decided_on, body, text, repealed_by))
+            repealed_by = translate(citation(context, decisions[decision.repealed_by_id]))
+        source = translate(_minutes_and_clause(decision))
+        rows.append((source, decision.decided_on, body, text, repealed_by))
     header = tuple(translate(column) for column in _EXPORT_COLUMNS)
     title = translate(Text("table-decisions"))
     return spreadsheet_writer.Table(title, header, tuple(rows), context.local_now)
 
 
-_HOOKS = Feature(exports={"decisions": export_decisions})
+_HOOKS = Feature(exports={"decisions": export_decisions}, citations={"decision": cite_decision})
 FEATURE = merge_features([routes.feature(hooks=_HOOKS), dissents.FEATURE])

@@ -8,6 +8,8 @@ from difflib import SequenceMatcher
 
 from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.models import AgendaItem
+from bot.framework.request import Context
+from bot.lib.refusal import Refusal
 
 MIN_SIMILARITY = 0.6
 """The share of its letters that a resolution must keep to count as reworded, and not replaced."""
@@ -104,3 +106,21 @@ def _similarity(old: str, new: str) -> float:
         return 1.0
     is_long = max(len(old), len(new)) > _MAX_EXACT_CHARS
     return SequenceMatcher(None, old.casefold(), new.casefold(), autojunk=is_long).ratio()
+
+
+def check_keeps_final(context: Context, item: AgendaItem) -> None:
+    """Raise Refusal if an edited item's notes have lost a typed resolution that is final.
+
+    Its words may be mended, and the next edition then prints the correction beside them.
+    """
+    final_texts = {}
+    for decision in context.store.decisions.list_typed(item.meeting_id):
+        if decision.agenda_item_id == item.id:
+            final_texts[str(decision.clause)] = str(decision.correction or decision.text)
+    if not final_texts:
+        return
+    before = split_resolutions(context.store.agenda.get(item.id))
+    kept_clauses = set(match_resolutions(final_texts, split_resolutions(item)).values())
+    for clause in match_resolutions(final_texts, before).values():
+        if clause not in kept_clauses:
+            raise Refusal("decision-typed-is-final", clause=clause, text=final_texts[clause])

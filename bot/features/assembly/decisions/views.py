@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import Ballot, BallotBox, Dissent
+from bot.features.assembly.models import AgendaItem, Ballot, BallotBox, Dissent
+from bot.framework.callbacks import Callback
 from bot.framework.request import Context, Request
 from bot.framework.screen import Button, Text
 
 
-def list_dissents(context: Context, meeting_id: int, ballot_id: int) -> list[Dissent]:
-    dissents = context.store.dissents.list_for_meeting(meeting_id)
-    return [dissent for dissent in dissents if dissent.ballot_id == ballot_id]
+def list_dissents(context: Context, subject: Ballot | AgendaItem) -> list[Dissent]:
+    """Return the dissents to a ballot, or to what was resolved without one under an item."""
+    dissents = context.store.dissents.list_for_meeting(subject.meeting_id)
+    return [dissent for dissent in dissents if dissent.is_about(subject)]
 
 
 def dissent_text(dissent: Dissent) -> Text:
@@ -18,10 +22,8 @@ def dissent_text(dissent: Dissent) -> Text:
     return Text.of(key, name=dissent.organisation, text=dissent.text)
 
 
-def dissent_blocks(context: Context, ballot: Ballot) -> list[Text]:
-    return [
-        dissent_text(dissent) for dissent in list_dissents(context, ballot.meeting_id, ballot.id)
-    ]
+def dissent_blocks(context: Context, subject: Ballot | AgendaItem) -> list[Text]:
+    return [dissent_text(dissent) for dissent in list_dissents(context, subject)]
 
 
 def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Button]:
@@ -31,16 +33,44 @@ def dissent_buttons(request: Request, ballot: Ballot, box: BallotBox) -> list[Bu
     user's part of the ballot box, from `load_accessible_box`.
     """
     roll_ids = {entry.organisation_id for entry in box.roll}
+    add = callbacks.AddDissent(ballot.id, 0)
+    return _list_buttons(request, ballot, roll_ids, add, callbacks.WithdrawDissent)
+
+
+def item_dissent_buttons(request: Request, item: AgendaItem) -> list[Button]:
+    """Return the same buttons for what was resolved without a vote under an agenda item."""
+    roll_ids = set(list_item_roll_ids(request, item))
+    add = callbacks.AddItemDissent(item.id, 0)
+    return _list_buttons(request, item, roll_ids, add, callbacks.WithdrawItemDissent)
+
+
+def list_item_roll_ids(context: Context, agenda_item: AgendaItem) -> list[int]:
+    """Return who can dissent from an item's typed resolutions: the voters of its meeting.
+
+    Members learn of such resolutions from the minutes, so nobody can until those are issued.
+    """
+    if not (agenda_item.decided and context.store.minutes.find_latest(agenda_item.meeting_id)):
+        return []
+    seats = context.store.seats.list_for(agenda_item.meeting_id)
+    return [seat.organisation_id for seat in seats if seat.votes]
+
+
+def _list_buttons(
+    request: Request,
+    subject: Ballot | AgendaItem,
+    roll_ids: set[int],
+    add: Callback,
+    withdraw: Callable[[int, int], Callback],
+) -> list[Button]:
     own_ids = roll_ids & set(request.list_acting_ids())
     is_staff = request.actor.is_organiser
     if not (own_ids or (roll_ids and is_staff)):
         return []
-    buttons = [Button(Text("dissent-button"), callbacks.AddDissent(ballot.id, 0))]
-    for dissent in list_dissents(request, ballot.meeting_id, ballot.id):
+    buttons = [Button(Text("dissent-button"), add)]
+    for dissent in list_dissents(request, subject):
         if dissent.organisation_id in own_ids or (is_staff and dissent.is_entered):
             label = Text.of("dissent-withdraw", name=dissent.organisation)
-            withdraw = callbacks.WithdrawDissent(ballot.id, dissent.organisation_id)
-            buttons.append(Button(label, withdraw))
+            buttons.append(Button(label, withdraw(subject.id, dissent.organisation_id)))
     return buttons
 
 
@@ -50,5 +80,4 @@ def decision_button(context: Context, ballot: Ballot) -> Button | None:
     decision = context.store.decisions.find_for_ballot(ballot.id)
     if decision is None:
         return None
-    label = Text.of("decision-button", number=str(decision.number))
-    return Button(label, callbacks.ShowDecision(decision.id))
+    return Button(Text("decision-button"), callbacks.ShowDecision(decision.id))

@@ -1,17 +1,23 @@
-"""Turns an adopted ballot into the text of a resolution, for the register and the minutes."""
+"""The words of a resolution, and the citation of a decision, wherever they are shown."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from datetime import date
+from textwrap import shorten
 
-from bot.features.assembly.models import WINNER_PLACE, Ballot, Bilingual, Decision, Option
-from bot.framework.screen import Text
+from bot.features.assembly.models import WINNER_PLACE, Ballot, Bilingual, Decision, Option, Verdict
+from bot.framework.request import Context
+from bot.framework.screen import ShortDate, Text
 from bot.lib.vocabulary.ballots import (
     LEADING_VERB_PATTERN,
     QUESTION_START_PATTERN,
     RESOLUTION_START_PATTERN,
 )
+
+MAX_CITED_CHARS = 80
+"""How much of its words cites a decision that has no minutes yet."""
 
 _QUESTION_START = re.compile(QUESTION_START_PATTERN, re.IGNORECASE)
 _RESOLUTION_START = re.compile(RESOLUTION_START_PATTERN, re.IGNORECASE)
@@ -72,13 +78,67 @@ def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
     return Text.of(key, question=ballot.question, winners="; ".join(titles))
 
 
-def decision_text(decision: Decision) -> Text:
-    """Return the words that were voted on, with any editorial correction beside them."""
-    text = resolution(decision.question, decision.winners.splitlines())
-    if decision.correction:
-        return Text.of("resolution-corrected", text=text, correction=decision.correction)
+def ordering_resolution(question: str, places: Sequence[str]) -> Text:
+    """Return what a ballot resolves if it only puts its options in order, as "1) A; 2) B, C"."""
+    numbered = [f"{number}) {titles}" for number, titles in enumerate(places, 1)]
+    return Text.of("resolution-order", question=question, order="; ".join(numbered))
+
+
+def typed_resolution(text: str, correction: str | None) -> Text:
+    """Return a resolution that was typed without a ballot, marked so, and with any correction."""
+    if not text.endswith((".", "!", "?", "…")):
+        text = f"{text.rstrip(';,:')}."
+    return _with_correction(Text.of("resolution-typed", text=text), correction)
+
+
+def _with_correction(text: Text, correction: str | None) -> Text:
+    if correction:
+        return Text.of("resolution-corrected", text=text, correction=correction)
     return text
 
 
-def decision_number(decision: Decision) -> Text:
-    return Text.of("decision-number", number=str(decision.number), on=decision.decided_on)
+def decision_text(decision: Decision) -> Text:
+    """Return the words that were voted on or signed, with any editorial correction beside them."""
+    ballot = decision.ballot
+    if ballot is None:
+        return typed_resolution(decision.text or "", decision.correction)
+    titles = decision.winners.splitlines()
+    if ballot.verdict is Verdict.ORDERED:
+        return _with_correction(ordering_resolution(ballot.question, titles), ballot.correction)
+    options = {option.title: option for option in ballot.options}
+    winners = [options.get(title, Option("", title)) for title in titles]
+    return _with_correction(voted_resolution(ballot, winners), ballot.correction)
+
+
+def decision_source(decision: Decision) -> Text:
+    """Say where a decision comes from, for a line that stands beside its words.
+
+    That is its minutes and clause, as in "minutes No. 3 of 19.03.2027, clause 1.1", or its date
+    until they are issued. Any body but the general assembly is named.
+    """
+    if decision.clause is None or decision.minutes_day is None:
+        source = Text.of("decision-dated", day=_in_digits(decision.decided_on))
+    else:
+        is_clause = "." in decision.clause
+        source = Text.of(
+            "decision-in-clause" if is_clause else "decision-in-item",
+            number=str(decision.minutes_number),
+            day=_in_digits(decision.minutes_day),
+            clause=decision.clause,
+        )
+    if decision.body:
+        return Text.of("decision-of-body", source=source, body=decision.body)
+    return source
+
+
+def citation(context: Context, decision: Decision) -> Text:
+    """Return how other records refer to a decision: as `decision_source`, or by words and date."""
+    if decision.clause is not None:
+        return decision_source(decision)
+    words = context.app.in_default_language(decision_text(decision))
+    excerpt = shorten(words, MAX_CITED_CHARS, placeholder="…").removesuffix(".")
+    return Text.of("decision-by-words", words=excerpt, source=decision_source(decision))
+
+
+def _in_digits(day: date) -> ShortDate:
+    return ShortDate(day, "dd.MM.y")

@@ -198,12 +198,17 @@ def _save_agenda(request: Request, meeting: Meeting, stored: str) -> None:
     """Make the meeting's items match the agenda that the form has stored as text.
 
     Raises:
-        Refusal: If an item with notes, ballots or action items would be deleted.
+        Refusal: If an item with notes, ballots or action items would be deleted, or an item of
+            issued minutes would get another number: decisions are cited by it.
     """
     repository = request.store.agenda
     old_items = repository.list_for(meeting.id)
     is_late = any(copy.may_have_arrived for copy in copies.list_notices(request, meeting))
     items = rules.merge_agenda(old_items, decode_agenda(stored), is_late=is_late)
+    if request.store.minutes.find_latest(meeting.id):
+        old_numbers = {item.id: item.number for item in old_items}
+        if any(item.id and item.number != old_numbers[item.id] for item in items):
+            raise Refusal("meeting-agenda-is-numbered")
     kept_ids = {item.id for item in items}
     removed_items = [item for item in old_items if item.id not in kept_ids]
     for item in removed_items:

@@ -15,5 +15,8 @@ final at once gets its minutes automatically, and they need no signature.
 * `wording`: the sentences that state a decision and its numbers, for screens and files alike.
 * `document`, `files`: the layout of the Word files, and their names.
 * `typos`: finds a typo in the records that the minutes print, and mends it there.
-* `forms`, `views`, `services`, `handlers`: questions, screens, operations and routes.
+* `clauses`: numbers the resolutions. `register`: enters the typed ones, and cites all by clause.
+* `summary`: the list of resolutions that members are sent, and that stands above Sign.
+* `services`, `signing`, `notices`: issuing, signing, and the messages about both.
+* `forms`, `views`, `handlers`: questions, screens and routes.
 """

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.features.assembly.decisions.typed import match_resolutions, split_resolutions
-from bot.features.assembly.minutes.models import Content, Resolution, Section
+from bot.features.assembly.minutes.models import FORMAT, Content, Resolution, Section
 from bot.features.assembly.minutes.wording import is_resolution
 
 
@@ -22,7 +22,7 @@ def add_resolutions(
         final_texts: The signed words of the typed resolutions that are final, by clause.
     """
     earlier_sections = {}
-    if previous:
+    if previous and previous.format == FORMAT:
         earlier_sections = {section.item.id: section for section in previous.sections}
 
     sections = []
@@ -32,8 +32,33 @@ def add_resolutions(
         if content.has_quorum and not content.is_remote:
             typed_texts = split_resolutions(section.item)
         resolutions = _list_voted(section, earlier) + _list_typed(typed_texts, earlier, final_texts)
-        sections.append(_number_new(section, resolutions, earlier.last_clause))
+        sections.append(_number_new(section, resolutions, earlier))
     return replace(content, sections=tuple(sections))
+
+
+def list_resolutions(content: Content) -> list[tuple[Section, Resolution]]:
+    """Return all that an edition resolves.
+
+    An edition of version 1.0.0 has no clauses, so its resolutions get the numbers of their items.
+    """
+    pairs = []
+    for section in content.sections:
+        resolutions = list(section.resolutions)
+        if content.format < FORMAT:
+            resolutions = _list_unnumbered(section)
+        pairs += [(section, resolution) for resolution in resolutions]
+    return pairs
+
+
+def _list_unnumbered(section: Section) -> list[Resolution]:
+    number = str(section.item.number)
+    resolutions = []
+    for result in section.results:
+        if is_resolution(result):
+            resolutions.append(Resolution(number, result.ballot.id))
+    if section.item.decided:
+        resolutions.append(Resolution(number, text=section.item.decided))
+    return resolutions
 
 
 def _list_voted(section: Section, earlier: Section) -> list[Resolution]:
@@ -67,13 +92,18 @@ def _list_typed(
     return resolutions
 
 
-def _number_new(section: Section, resolutions: Sequence[Resolution], last_clause: int) -> Section:
-    """Return the section with these resolutions, numbering the new ones after `last_clause`."""
+def _number_new(section: Section, resolutions: Sequence[Resolution], earlier: Section) -> Section:
+    """Return the section with these resolutions, giving the new ones the next unused numbers.
+
+    The item keeps its number too, although an absentee vote may have lost a question before it.
+    """
+    item = replace(section.item, number=earlier.item.number)
+    last_clause = earlier.last_clause
     numbered = []
     for resolution in resolutions:
         if resolution.clause:
             numbered.append(resolution)
         else:
             last_clause += 1
-            numbered.append(replace(resolution, clause=f"{section.item.number}.{last_clause}"))
-    return replace(section, resolutions=tuple(numbered), last_clause=last_clause)
+            numbered.append(replace(resolution, clause=f"{item.number}.{last_clause}"))
+    return replace(section, item=item, resolutions=tuple(numbered), last_clause=last_clause)

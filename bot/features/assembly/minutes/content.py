@@ -30,6 +30,9 @@ from bot.features.roadmap.models import ActionItem
 from bot.framework.request import Context
 from bot.lib.parsing.person_names import surname_with_initials
 
+_OLD_EXCERPT_CHARS = 200
+"""How much of a resolution version 1.0.0 showed above its Sign button."""
+
 
 def collect(context: Context, meeting: Meeting, previous: Content | None = None) -> Content:
     """Return the content as the records stand. It writes nothing.
@@ -79,9 +82,15 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         attendance=tuple(_to_attendance(seat, people) for seat in seats),
         guests=people.list_guests(guest_ids),
         sections=_list_sections(context, meeting, results),
-        dissents=tuple(list_dissents(context, meeting.id, results)),
     )
-    return add_resolutions(content, previous, final_texts={})
+    content = add_resolutions(content, previous, list_final_texts(context, meeting.id))
+    return replace(content, dissents=tuple(list_dissents(context, meeting.id, content)))
+
+
+def list_final_texts(context: Context, meeting_id: int) -> dict[str, str]:
+    """Return the signed words of a meeting's typed resolutions that are final, by clause."""
+    decisions = context.store.decisions.list_typed(meeting_id)
+    return {str(decision.clause): str(decision.text) for decision in decisions}
 
 
 def _list_sections(
@@ -121,17 +130,34 @@ def list_results(context: Context, meeting: Meeting) -> list[Result]:
     return [_to_result(context, ballot, box) for ballot, box in _load_counted(context, meeting)]
 
 
-def list_dissents(context: Context, meeting_id: int, results: Sequence[Result]) -> list[Dissent]:
-    """Return the dissents to these results as they stand, oldest first."""
-    ballot_ids = {result.ballot.id for result in results}
-    dissents = context.store.dissents.list_for_meeting(meeting_id)
-    return [dissent for dissent in dissents if dissent.ballot_id in ballot_ids]
+def list_dissents(context: Context, meeting_id: int, content: Content) -> list[Dissent]:
+    """Return the dissents to the content's results and typed resolutions as they stand now."""
+    ballot_ids = {result.ballot.id for result in content.results}
+    item_ids = {section.item.id for section in content.sections if section.item.decided}
+    dissents = []
+    for dissent in context.store.dissents.list_for_meeting(meeting_id):
+        if dissent.ballot_id in ballot_ids or dissent.agenda_item_id in item_ids:
+            dissents.append(dissent)
+    return dissents
 
 
-def fingerprint(dissents: Sequence[Dissent]) -> int:
-    """Return a number that changes when a dissent is added, reworded or withdrawn."""
-    fields = [(dissent.ballot_id, dissent.organisation_id, dissent.text) for dissent in dissents]
-    return crc32(repr(fields).encode())
+def fingerprint(content: Content, dissents: Sequence[Dissent]) -> int:
+    """Return a number for what a signer is shown, which the Sign button carries.
+
+    It changes when a dissent is added, reworded or withdrawn. It also covers what the messages of
+    version 1.0.0 left out, typed resolutions and the ends of long questions, so that a button of
+    that version signs only if its message said everything.
+    """
+    shown: list[object] = []
+    for dissent in dissents:
+        shown.append((dissent.ballot_id, dissent.organisation_id, dissent.text))
+    for section in content.sections:
+        if section.item.decided:
+            shown.append(section.item.decided)
+    for result in content.results:
+        if len(result.ballot.question) > _OLD_EXCERPT_CHARS:
+            shown.append(result.ballot.question)
+    return crc32(repr(shown).encode())
 
 
 def _load_counted(context: Context, meeting: Meeting) -> list[tuple[Ballot, BallotBox]]:

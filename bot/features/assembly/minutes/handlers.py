@@ -8,10 +8,11 @@ from zlib import crc32
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
-from bot.features.assembly.minutes import files, forms, services, signers, typos, views
+from bot.features.assembly.minutes import files, forms, services, signers, signing, typos, views
 from bot.features.assembly.minutes.content import collect, minutes_date
 from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.minutes.state import MinutesState, load_state
+from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
+from bot.features.assembly.minutes.summary import excerpt
 from bot.features.assembly.minutes.wording import is_printed_corrected
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.policies import runs_meeting
@@ -170,15 +171,26 @@ def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text
             question = mark_if_procedural(ballot, short_question(ballot))
             lines.append(Text.of("minutes-will-cover", question=question))
 
+    lines += _describe_typed(content)
+
     skipped = [
         str(section.item.number) for section in content.sections if not section.was_considered
     ]
     if skipped:
         lines.append(Text.of("minutes-skipped", numbers=", ".join(skipped), count=len(skipped)))
-    needs_signature = not (minutes.is_remote and state.is_all_final)
-    if needs_signature and not answers.get(forms.SIGNER):
+    if needs_signature(request, state, content) and not answers.get(forms.SIGNER):
         lines.append(Text("minutes-nobody-asked"))
     return Text.of("lines", lines=tuple(lines))
+
+
+def _describe_typed(content: Content) -> list[Text]:
+    """Quote the typed resolutions as they will be numbered, or say that there was no quorum."""
+    lines = []
+    for clause, text in content.typed_texts.items():
+        lines.append(Text.of("minutes-will-resolve", clause=clause, text=excerpt(text)))
+    if not content.has_quorum and any(section.item.decided for section in content.sections):
+        lines.append(Text("minutes-will-not-resolve"))
+    return lines
 
 
 def _describe_effects(request: Request, state: MinutesState, content: Content) -> list[Text]:
@@ -312,12 +324,12 @@ def close_without_minutes(request: Request, minutes: Meeting) -> Screen:
 
 @routes.button(callbacks.SignMinutes, refresh=show_minutes)
 def sign(request: Request, minutes: Meeting, number: int, fingerprint: int) -> Screen:
-    services.sign(request, minutes, number, seen_dissents=fingerprint)
+    signing.sign(request, minutes, number, seen=fingerprint)
     return show_minutes(request, minutes)
 
 
 def check_takes_scan(request: Request, minutes: Meeting, number: int) -> Answers:
-    services.get_scannable(load_state(request, minutes), number)
+    signing.get_scannable(load_state(request, minutes), number)
     return {}
 
 
@@ -335,7 +347,7 @@ def describe_scan(request: Request, answers: Answers) -> Text:
 )
 def submit_scan(request: Request, minutes: Meeting, number: int, answers: Answers) -> Screen:
     references = dict.fromkeys([answers[forms.SCAN], *answers.get(forms.PAGES, "").split()])
-    services.add_scan(request, minutes, number, " ".join(references))
+    signing.add_scan(request, minutes, number, " ".join(references))
     return show_minutes(request, minutes)
 
 
@@ -377,7 +389,11 @@ def list_tasks(request: Request) -> list[Task]:
         if services.is_asked_to_sign(request, state, request.actor.id):
             task = _task(request, meeting, _Duty.SIGN, callbacks.ShowMinutes(meeting.id))
             tasks.append(replace(task, priority=PRIORITY_AT_RISK))
-        elif may_issue and (issuer_task := _find_issuer_task(request, state)):
+        elif (
+            may_issue
+            and not state.awaited_scan
+            and (issuer_task := _find_issuer_task(request, state))
+        ):
             tasks.append(issuer_task)
     return tasks
 
@@ -435,7 +451,10 @@ def _find_phone(request: Request, person_id: int) -> str | None:
 
 FEATURE = routes.feature(
     hooks=Feature(
-        jobs={services.REMIND_JOB: services.remind_signer},
+        jobs={
+            services.REMIND_JOB: services.remind_signer,
+            signing.SCAN_JOB: signing.take_awaited_scan,
+        },
         tasks=(list_tasks,),
     )
 )

@@ -183,6 +183,18 @@ class Content:
         return [resolution for section in self.sections for resolution in section.resolutions]
 
     @property
+    def typed_texts(self) -> dict[str, str]:
+        """`Section.typed_texts` of all sections."""
+        texts = {}
+        for section in self.sections:
+            texts.update(section.typed_texts)
+        return texts
+
+    @property
+    def officer_ids(self) -> set[int | None]:
+        return {officer.person_id for officer in (self.chair, self.secretary) if officer}
+
+    @property
     def has_quorum(self) -> bool:
         """Whether enough voters took part. Even a body without a quorum rule needs one voter."""
         return self.voter_count >= max(self.quorum, 1)
@@ -218,10 +230,20 @@ class Content:
         return _without_corrections(self.results) == _without_corrections(results)
 
     def differs_in_substance(self, other: Content) -> bool:
-        """Return whether the results differ, or the organisations that took part."""
+        """Return whether the resolutions or results differ, or the organisations that took part."""
         if _participant_ids(self) != _participant_ids(other):
             return True
-        return not self.has_same_results(other.results)
+        return not self.has_same_resolutions(other)
+
+    def has_same_resolutions(self, other: Content) -> bool:
+        """Return whether no result or resolution is added, dropped, reworded or corrected."""
+        if not self.has_same_results(other.results) or self.typed_texts != other.typed_texts:
+            return False
+        return _list_corrections(self) == _list_corrections(other)
+
+
+def _list_corrections(content: Content) -> dict[int, str | None]:
+    return {result.ballot.id: result.ballot.correction for result in content.results}
 
 
 def _participant_ids(content: Content) -> set[int]:
@@ -235,6 +257,15 @@ def _without_corrections(results: list[Result]) -> dict[int, Result]:
         ballot = replace(result.ballot, correction=None)
         by_ballot_id[ballot.id] = replace(result, ballot=ballot)
     return by_ballot_id
+
+
+@dataclass(frozen=True)
+class AwaitedScan:
+    """A scan of the signed paper that is no signature yet, as its files are still downloading."""
+
+    references: str
+    """The references of its files, separated by spaces."""
+    sender_id: int
 
 
 @dataclass(frozen=True, kw_only=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.minutes.state import MinutesState
+from bot.features.assembly.minutes.state import MinutesState, needs_signature
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.policies import runs_meeting
 from bot.features.people.models import Listing
@@ -97,8 +97,7 @@ def propose(context: Context, state: MinutesState, content: Content) -> int | No
         preferred_ids = [*earlier_ids, chair_id]
     else:
         preferred_ids = [chair_id, *earlier_ids]
-    needs_signature = not (content.is_remote and state.is_all_final)
-    if needs_signature:
+    if needs_signature(context, state, content):
         preferred_ids += [voter.attendee.person_id for voter in content.voters if voter.attendee]
         preferred_ids += candidates
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.features.assembly.minutes.content import list_results
-from bot.features.assembly.minutes.models import Content, Edition, Result
+from bot.features.assembly.minutes.content import collect, list_results
+from bot.features.assembly.minutes.models import FORMAT, AwaitedScan, Content, Edition, Result
 from bot.features.assembly.models import Ballot, Meeting, Stage, Verdict
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
@@ -29,6 +29,9 @@ class MinutesState:
     """The results of the counted ballots, as they stand."""
     has_scan: bool
     """Whether the edition has a scan. One whose download failed does not count."""
+    awaited_scan: AwaitedScan | None = None
+    has_other_typed: bool = False
+    """Whether the edition is unsigned, and a new one would have other typed resolutions."""
 
     @property
     def open_ballot(self) -> Ballot | None:
@@ -59,7 +62,9 @@ class MinutesState:
 
     @property
     def is_outdated(self) -> bool:
-        """Whether a result was corrected, cancelled or added after the issue."""
+        """Whether a result or an unsigned resolution was changed or added after the issue."""
+        if self.has_other_typed:
+            return True
         return self.content is not None and not self.content.has_same_results(self.results)
 
     @property
@@ -70,7 +75,7 @@ class MinutesState:
     def is_news(self, new_content: Content) -> bool:
         """Return whether an edition with this content must go to everybody.
 
-        The first one must, and so must one with other results or other attendance.
+        The first one must, and so must one with other resolutions, results or attendance.
         """
         return self.content is None or new_content.differs_in_substance(self.content)
 
@@ -92,8 +97,13 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
     edition = context.store.minutes.find_latest(meeting.id)
     content = None
     has_scan = False
+    awaited_scan = None
+    has_other_typed = False
     if edition:
         content = context.store.minutes.load_content(edition)
+        awaited_scan = context.store.minutes.find_awaited_scan(edition)
+        if not edition.is_signed:
+            has_other_typed = _has_other_typed(context, meeting, content)
         if edition.scan:
             has_scan = not context.store.files.has_any_failed(edition.scan.split())
     return MinutesState(
@@ -103,4 +113,33 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
         ballots=context.store.ballots.list_for_meeting(meeting.id),
         results=list_results(context, meeting),
         has_scan=has_scan,
+        awaited_scan=awaited_scan,
+        has_other_typed=has_other_typed,
     )
+
+
+def _has_other_typed(context: Context, meeting: Meeting, content: Content) -> bool:
+    """Return whether an edit of the notes or the attendance has changed the typed resolutions."""
+    if meeting.is_remote or content.format < FORMAT:
+        return False
+    items = context.store.agenda.list_for(meeting.id)
+    if not (content.typed_texts or any(item.decided for item in items)):
+        return False
+    return collect(context, meeting, content).typed_texts != content.typed_texts
+
+
+def needs_signature(context: Context, state: MinutesState, content: Content) -> bool:
+    """Return whether an edition with this content would have to be signed.
+
+    Only that of an absentee vote need not, while all its results were final at once, no edition
+    has been signed, and the resolutions read as they did in the first edition.
+    """
+    if not (state.meeting.is_remote and state.is_all_final):
+        return True
+    editions = context.store.minutes.list_editions(state.meeting.id)
+    if any(edition.is_signed for edition in editions):
+        return True
+    if not editions:
+        return False
+    first = context.store.minutes.load_content(editions[-1])
+    return not content.has_same_resolutions(first)

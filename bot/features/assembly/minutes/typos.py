@@ -7,6 +7,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, TypeVar
 
+from bot.features.assembly.decisions.typed import check_keeps_final
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Option, Seat
 from bot.features.assembly.operations import ballots
 from bot.framework.request import Context
@@ -110,7 +111,9 @@ def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:
     meeting = _mend_record(meeting, wrong, right)
     store.meetings.update(meeting)
     for item in store.agenda.list_for(meeting.id):
-        store.agenda.update(_mend_record(item, wrong, right))
+        mended = _mend_record(item, wrong, right)
+        check_keeps_final(context, mended)
+        store.agenda.update(mended)
     seats = [_mend_record(seat, wrong, right) for seat in store.seats.list_for(meeting.id)]
     store.seats.save(meeting.id, seats)
     for ballot in list_mended_ballots(context, meeting, wrong, right):

@@ -5,17 +5,18 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
-from textwrap import shorten
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots.views import mark_if_procedural
+from bot.features.assembly.decisions.views import item_dissent_buttons
 from bot.features.assembly.minutes import signers, wording
 from bot.features.assembly.minutes.content import collect, fingerprint, list_dissents
-from bot.features.assembly.minutes.models import Content, Edition, Result
+from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
+from bot.features.assembly.minutes.summary import MAX_REFERENCE_CHARS, excerpt, summarise
 from bot.features.assembly.models import Dissent, Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
+from bot.framework.callbacks import Callback
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.request import Request
 from bot.framework.screen import (
@@ -31,11 +32,6 @@ from bot.framework.screen import (
     Value,
     screen,
 )
-
-MAX_EXCERPT_CHARS = 200
-"""How much of a question or a dissent a screen shows. The Word file has all of it."""
-MAX_REFERENCE_CHARS = 60
-"""How much of a question is quoted merely to say which one is meant."""
 
 _FILE_IN_LANGUAGE_TEXT_KEYS = {Language.RU: "minutes-in-ru", Language.EN: "minutes-in-en"}
 
@@ -67,8 +63,9 @@ def issue_button(state: MinutesState) -> Button:
     return Button(label, callbacks.IssueMinutes(state.meeting.id))
 
 
-def _sign_button(edition: Edition, dissents: Sequence[Dissent]) -> Button:
-    callback = callbacks.SignMinutes(edition.meeting_id, edition.edition, fingerprint(dissents))
+def _sign_button(edition: Edition, content: Content, dissents: Sequence[Dissent]) -> Button:
+    seen = fingerprint(content, dissents)
+    callback = callbacks.SignMinutes(edition.meeting_id, edition.edition, seen)
     return Button(Text("minutes-sign"), callback)
 
 
@@ -77,42 +74,35 @@ def _scan_button(edition: Edition) -> Button:
     return Button(Text("minutes-get-scan"), callback)
 
 
-def _dissent_button(meeting_id: int, results: Sequence[Result]) -> Button:
-    if len(results) == 1:
-        return Button(Text("dissent-button"), callbacks.AddDissent(results[0].ballot.id, 0))
+def _dissent_button(meeting_id: int, content: Content) -> Button | None:
+    """Return the button that leads to the only thing to dissent from, or else asks which."""
+    targets: list[Callback] = []
+    for section in content.sections:
+        targets += [callbacks.AddDissent(result.ballot.id, 0) for result in section.results]
+        if section.item.decided:
+            targets.append(callbacks.AddItemDissent(section.item.id, 0))
+    if not targets:
+        return None
+    if len(targets) == 1:
+        return Button(Text("dissent-button"), targets[0])
     return Button(Text("dissent-button"), callbacks.ChooseDissent(meeting_id))
 
 
-def _excerpt(text: str, limit: int = MAX_EXCERPT_CHARS) -> str:
-    return shorten(text, limit, placeholder="…")
+def _withdraw_buttons(request: Request, content: Content) -> list[Button]:
+    """Return those that withdraw a dissent to typed resolutions, which have no ballot's card."""
+    buttons = []
+    for section in content.sections:
+        for button in item_dissent_buttons(request, section.item):
+            if isinstance(button.callback, callbacks.WithdrawItemDissent):
+                buttons.append(button)
+    return buttons
 
 
-def _result_row(result: Result, results: Sequence[Result]) -> Row:
-    """Return a ballot's question and numbers or, after a choice among options, its resolution."""
-    ballot = result.ballot
-    details = [wording.correction_note(ballot), wording.numbers_line(result, results)]
-    is_last_round = not wording.has_next_round(result, results)
-    if wording.is_resolution(result) and len(ballot.options) > 1 and is_last_round:
-        return Row(wording.resolution_text(result), details)
-    question = _excerpt(wording.question_text(ballot))
-    return Row(mark_if_procedural(ballot, question), details)
-
-
-def _results_and_dissents(results: Sequence[Result], dissents: Sequence[Dissent]) -> list[Block]:
-    """Return two tables. The dissents come first, so that a signer finds them on the first page."""
-    questions = {result.ballot.id: result.ballot.question for result in results}
-
-    def dissent_row(dissent: Dissent) -> Row:
-        question = _excerpt(questions[dissent.ballot_id], MAX_REFERENCE_CHARS)
-        author = Text.of("minutes-dissent-by", name=dissent.organisation, question=question)
-        return Row(author, [_excerpt(dissent.text)])
-
-    return [
-        Table(dissents, dissent_row, caption=Text.of("minutes-dissents", count=len(dissents))),
-        Table(
-            results, lambda result: _result_row(result, results), caption=Text("minutes-results")
-        ),
-    ]
+def _signature_line(edition: Edition) -> Text:
+    """Say who signed an edition, or who uploaded the signed paper."""
+    if edition.signed_by:
+        return Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
+    return Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
 
 
 def _status_line(request: Request, state: MinutesState, edition: Edition) -> Text:
@@ -121,10 +111,10 @@ def _status_line(request: Request, state: MinutesState, edition: Edition) -> Tex
         return Text.of("minutes-line-cancelled", reason=state.meeting.cancel_reason)
     if state.is_outdated:
         return Text("minutes-are-outdated")
-    if edition.signed_by:
-        return Text.of("minutes-line-signed", name=edition.signer_name, at=edition.signed_at)
-    if edition.scan:
-        return Text.of("minutes-line-scanned", name=edition.scanner_name, at=edition.signed_at)
+    if edition.is_signed:
+        return _signature_line(edition)
+    if state.awaited_scan:
+        return Text("minutes-line-awaiting-scan")
     if edition.asked_id is not None:
         return Text.of("minutes-line-asked", name=request.store.people.get(edition.asked_id).name)
     key = "minutes-line-paper" if edition.needs_signature else "minutes-line-automatic"
@@ -161,7 +151,9 @@ def _obstacle_part(request: Request, state: MinutesState) -> Screen:
 def _draft_screen(request: Request, state: MinutesState) -> Screen:
     meeting = state.meeting
     is_runner = runs_meeting(request, meeting)
-    dissents = list_dissents(request, meeting.id, state.results)
+    content = collect(request, meeting)
+    if not is_runner:
+        content = _without_typed(content)
     obstacle = _obstacle_part(request, state)
 
     buttons = []
@@ -176,16 +168,26 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
         Heading(heading),
         Text.of("as-is", text=meeting.title),
         *obstacle.blocks,
-        *_results_and_dissents(state.results, dissents),
+        *summarise(content, content.dissents),
         buttons=buttons,
     )
+
+
+def _without_typed(content: Content) -> Content:
+    """Leave out what was typed as decided: members read a meeting's notes once they are issued."""
+    sections = []
+    for section in content.sections:
+        voted = tuple(resolution for resolution in section.resolutions if not resolution.is_typed)
+        item = replace(section.item, decided="")
+        sections.append(replace(section, item=item, resolutions=voted))
+    return replace(content, sections=tuple(sections))
 
 
 def _issued_screen(
     request: Request, state: MinutesState, edition: Edition, content: Content
 ) -> Screen:
     meeting = state.meeting
-    dissents = list_dissents(request, meeting.id, content.results)
+    dissents = list_dissents(request, meeting.id, content)
     may_issue = _may_issue_now(request, state)
     is_edited = may_issue and state.is_current and _is_edited(request, meeting, content)
     obstacle = _obstacle_part(request, state) if state.is_outdated else screen()
@@ -198,12 +200,12 @@ def _issued_screen(
     if is_edited:
         blocks.append(Text("minutes-line-edited"))
     blocks += obstacle.blocks
-    blocks += _results_and_dissents(content.results, dissents)
+    blocks += summarise(content, dissents)
 
     sign = None
     is_signable = state.is_current and not edition.is_signed
     if is_signable and signers.may_sign(request, request.actor.person_id, edition, content):
-        sign = _sign_button(edition, dissents)
+        sign = _sign_button(edition, content, dissents)
 
     if may_issue and (is_edited or state.is_outdated):
         primary = issue_button(state)
@@ -241,8 +243,10 @@ def _issued_buttons(
     if state.is_current and not state.has_scan and runs_meeting(request, meeting):
         add_scan = callbacks.AddMinutesScan(meeting.id, edition.edition)
         buttons.append(Button(Text("minutes-add-scan"), add_scan))
-    if is_voter and content.results:
-        buttons.append(_dissent_button(meeting.id, content.results))
+    dissent = _dissent_button(meeting.id, content)
+    if is_voter and dissent:
+        buttons.append(dissent)
+    buttons += _withdraw_buttons(request, content)
     buttons.append(Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id)))
     if may_issue:
         buttons.append(issue_button(state))
@@ -252,6 +256,8 @@ def _issued_buttons(
 def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
     """Return whether a new edition would read differently, apart from later dissents."""
     current = collect(request, meeting, content)
+    if content.format < FORMAT:  # it lacks fields that a new edition has, whatever was edited
+        return current.plain_text != content.plain_text or current.attendance != content.attendance
     return replace(current, cluster=content.cluster, dissents=content.dissents) != content
 
 
@@ -318,7 +324,7 @@ def files_screen(request: Request, editions: Sequence[Edition]) -> Screen:
     for section in content.sections:
         item = section.item
         if item.id in existing_item_ids:
-            label = f"{item.number}. {_excerpt(item.title)}"
+            label = f"{item.number}. {excerpt(item.title)}"
             extract_rows.append(Row(label, link=callbacks.GetExtract(item.id)))
 
     edition_rows = []
@@ -370,9 +376,11 @@ def notice(edition: Edition, content: Content) -> Screen:
         Heading(title(edition, content.day)),
         _subject_line(content),
         _typo_line(edition),
-        *_results_and_dissents(content.results, content.dissents),
+        *summarise(content, content.dissents),
     )
-    if content.results and edition.needs_signature:
+    if edition.is_signed:
+        return message.append(_signature_line(edition))
+    if edition.needs_signature and (content.results or content.resolutions):
         return message.append(Text("minutes-final-when-signed"))
     return message
 
@@ -382,10 +390,11 @@ def notice_buttons(
 ) -> list[Button]:
     buttons = []
     if is_asked:
-        buttons.append(_sign_button(edition, content.dissents).as_primary())
+        buttons.append(_sign_button(edition, content, content.dissents).as_primary())
     buttons.append(file_button(edition.meeting_id, language))
-    if may_dissent and content.results:
-        buttons.append(_dissent_button(edition.meeting_id, content.results))
+    dissent = _dissent_button(edition.meeting_id, content)
+    if may_dissent and dissent:
+        buttons.append(dissent)
     buttons.append(open_button(edition.meeting_id, "record-open"))
     return buttons
 
@@ -398,7 +407,7 @@ def list_entered(content: Content) -> dict[int, Text]:
             name = attendance.attendee.name if attendance.attendee else None
             lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
     for result in content.results:
-        question = _excerpt(result.ballot.question, MAX_REFERENCE_CHARS)
+        question = excerpt(result.ballot.question, MAX_REFERENCE_CHARS)
         for vote in result.votes:
             if vote.choice and vote.is_entered:
                 choice = wording.choice_text(result.ballot, vote.choice)

@@ -57,6 +57,10 @@ def remove_attendance(context: Context, meeting: Meeting, seats: Sequence[Seat])
     ids = {seat.organisation_id for seat in seats}
     if not ids:
         return
+    if store.decisions.list_typed(meeting.id):  # they were resolved by those who were there
+        for seat in seats:
+            if seat.votes:
+                raise Refusal("attendance-is-final", name=seat.name)
     for ballot in store.ballots.list_for_meeting(meeting.id):
         box = store.votes.load_box(ballot)
         present = [entry for entry in box.roll if entry.is_present and entry.organisation_id in ids]

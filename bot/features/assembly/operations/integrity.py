@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal, NamedTuple, get_args
 
 from bot.features.assembly.counting.ballot_file import digest, file_sha256, write_ballot_file
-from bot.features.assembly.counting.choices import winning_options
+from bot.features.assembly.counting.choices import list_places, winning_options
 from bot.features.assembly.counting.rules import count_box
-from bot.features.assembly.models import Ballot, BallotBox, Bilingual, Vote
+from bot.features.assembly.models import Ballot, BallotBox, Bilingual, Decision, Verdict, Vote
 
 if TYPE_CHECKING:
     from bot.framework.request import Context
@@ -156,6 +156,29 @@ def commit_decision(context: Context, ballot: Ballot) -> None:
     context.audit("decision registered", ballot=ballot.id, decision_sha256=sha256)
 
 
+def commit_typed_decision(context: Context, decision: Decision) -> None:
+    """Journal the clause, date and words under which a typed resolution was registered."""
+    sha256 = _hash_typed_decision(decision)
+    context.audit("typed decision registered", decision=decision.id, sha256=sha256)
+
+
+def _hash_typed_decision(decision: Decision) -> str:
+    place = [decision.agenda_item_id, decision.clause]
+    return digest([place, decision.decided_on.isoformat(), decision.text])
+
+
+def list_altered_typed_ids(store: Store) -> list[int]:
+    """Return the ids of the typed decisions that differ from the journal, or are missing."""
+    committed = {}
+    for entry in store.journal.list_typed_decisions():
+        committed[entry.details["decision"]] = entry.details["sha256"]
+    stored = {}
+    for decision in store.decisions.list_typed_of_all_meetings():
+        stored[decision.id] = _hash_typed_decision(decision)
+    differing = committed.items() ^ stored.items()
+    return sorted({decision_id for decision_id, _sha256 in differing})
+
+
 def find_mismatches(store: Store, ballot_id: int) -> list[str]:
     """Return the parts of a ballot that differ from the journal, or ["data"] if it is unreadable.
 
@@ -228,8 +251,12 @@ def _has_committed_votes(ballot: Ballot, box: BallotBox, committed: dict[int, _C
 
 
 def list_registered_titles(ballot: Ballot, box: BallotBox) -> list[str] | None:
-    """Return the winners' titles ([] for a motion), or None if nothing enters the register."""
+    """Return the lines of `Decision.winners`, or None if nothing enters the register."""
     outcome = count_box(ballot, box)
-    if ballot.is_procedural or not outcome.winners:
+    if ballot.is_procedural:
+        return None
+    if outcome.verdict is Verdict.ORDERED:
+        return list_places(ballot, outcome)
+    if not outcome.winners:
         return None
     return [option.title for option in winning_options(ballot, outcome)]

@@ -49,7 +49,7 @@ async def test_the_register_words_decisions_as_statements_and_omits_procedure(cl
 
     assert "Утвердить план работы." in shown
     assert "По вопросу «Где провести форум?» выбрать: Омск." in shown
-    assert "№ 2" in shown
+    assert "решение от 02.03.2026" in shown
     assert "Перейти" not in shown
 
 
@@ -66,7 +66,7 @@ async def test_a_decision_is_repealed_only_by_a_later_one_of_its_body_or_the_ass
     assert "Отменить взнос" in await cluster.presses(users.ORGANISER, ru("decision-repeal"))
     shown = await cluster.presses(users.ORGANISER, ru("form-send-repeal"))
 
-    assert "Отменено решением: № 4" in shown
+    assert "Отменено решением: «Отменить взнос», решение от 02.03.2026" in shown
     assert "отменено" in await press(cluster, 503, callbacks.ShowDecisions())
     assert "Отменено" not in await cluster.presses(users.ORGANISER, ru("decision-undo-repeal"))
 

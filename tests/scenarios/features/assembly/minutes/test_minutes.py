@@ -29,6 +29,7 @@ from tests.support.steps.documents import last_file
 from tests.support.steps.emails import ANNA_EMAIL, email_links, open_email_world
 from tests.support.steps.minutes import (
     issue_minutes,
+    load_content,
     open_minutes,
     person_id,
     read_minutes,
@@ -61,7 +62,8 @@ async def count_decisions(world: World) -> int:
 
 async def force_signature(world: World, meeting: Meeting, account: int, edition: int = 1) -> str:
     """Press the button that the chair would get, and return the refusal."""
-    shown = await press(world, account, callbacks.SignMinutes(meeting.id, edition, fingerprint([])))
+    seen = fingerprint(await load_content(world, meeting), [])
+    shown = await press(world, account, callbacks.SignMinutes(meeting.id, edition, seen))
     return f"{world.alert(account)} {shown}"
 
 
@@ -240,12 +242,61 @@ async def test_scan_that_is_rejected_after_it_was_sent_can_be_sent_anew(
     await world.presses(ORGANISER, ru("form-send-minutes_scan"))
     await wait(world, seconds=5)
     assert "«фото.pdf» не принят" in world.screen(ORGANISER)
+    await wait(world, minutes=1)
+    assert await count_decisions(world) == 0
+    assert await world.rows("SELECT signed_at FROM minutes") == [(None,)]
+    assert file_names(world, MEMBER) == []
 
     await open_minutes(world, meeting)
     await upload_scan(world)
     await wait(world)
     assert file_names(world, MEMBER)[-1] == "скан.pdf"
     assert await count_decisions(world) == 1
+
+
+async def send_slow_scan(world: World) -> str:
+    """Send a scan whose download fails at first, and is tried again a few seconds later."""
+    await world.presses(ORGANISER, ru("minutes-add-scan"))
+    world.telegram.faults.add(Fault("unreachable", method="getFile"))
+    await world.sends_file(ORGANISER, "скан.pdf", file_content("скан.pdf"), mime="application/pdf")
+    return await world.presses(ORGANISER, ru("form-send-minutes_scan"))
+
+
+async def test_scan_signs_only_once_its_file_has_arrived(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+
+    assert ru("minutes-line-awaiting-scan") in await send_slow_scan(world)
+    assert await count_decisions(world) == 0
+    assert file_names(world, MEMBER) == []
+
+    await wait(world, seconds=5)
+    await wait(world, seconds=5)
+    assert await count_decisions(world) == 1
+    assert file_names(world, MEMBER) == ["скан.pdf"]
+    assert "Ольга Секретарёва" in world.screen(MEMBER)
+
+
+async def test_awaited_scan_does_not_sign_a_later_edition(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await send_slow_scan(world)
+
+    await issue_minutes(world, meeting)
+    await wait(world, minutes=1)
+
+    assert await count_decisions(world) == 0
+
+
+async def test_signature_appears_in_the_notices_that_were_sent(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    assert ru("minutes-final-when-signed") in world.screen(MEMBER)
+
+    await world.presses(CHAIR, ru("minutes-sign"))
+    await wait(world)
+
+    for account in (MEMBER, ABSENTEE):
+        assert "Подписан: Демидова Анна Павловна" in world.screen(account)
+        assert ru("minutes-final-when-signed") not in world.screen(account)
+    assert not any(ru("minutes-you-are-asked") in text for text in texts(world, CHAIR))
 
 
 async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meeting: Meeting):

@@ -254,7 +254,8 @@ async def test_amendment_is_printed_before_its_motion(world: World, pause_minute
     await steps.close_ballot(world, motion)
 
     shown = await issue_minutes(world, meeting)
-    assert shown.index("Снизить вдвое (поправка") < shown.index("Ввести взнос")
+    assert "1.1. Ввести взнос." in shown
+    assert "• Снизить вдвое (поправка" in shown
     lines = await read_minutes(world, meeting)
     assert lines.index("ПРЕДЛОЖЕНО: Снизить вдвое.") < lines.index("РЕШИЛИ: Ввести взнос.")
 
@@ -278,7 +279,9 @@ async def test_election_has_its_rounds_and_ends_with_all_the_elected(world: Worl
         enter_paper_count(request, second, PaperCount(7, 1, {"A": 1, "B": 5}))
 
     await as_organiser(world, hold_both_rounds)
-    assert "Избрать совет: Лад; Обь." in await issue_minutes(world, meeting)
+    shown = await issue_minutes(world, meeting)
+    assert "1.1. Избрать совет: Лад." in shown
+    assert "1.2. Избрать совет: Обь." in shown
 
     assert lines_after(await read_minutes(world, meeting), "О плане работы", 4) == [
         "ПРЕДЛОЖЕНО: Избрать совет.",

@@ -1,0 +1,284 @@
+"""Every resolution is shown to its signer, numbered, registered and cited, voted on or not."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.app.admin.checks import verify_journal
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import BallotKind, Meeting
+from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.roll import list_seats
+from bot.framework.records.callbacks import EditRecord
+from bot.lib.refusal import Refusal
+from tests.support import engines
+from tests.support.labels import ru, ru_prefix
+from tests.support.samples import minutes as samples
+from tests.support.samples.minutes import CHAIR, hold_meeting, take_notes, vote_by_hands
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly as steps
+from tests.support.steps.agenda import list_items, open_item
+from tests.support.steps.callbacks import press
+from tests.support.steps.dossier import download_dossier
+from tests.support.steps.minutes import issue_minutes, open_minutes, read_minutes, sign_minutes
+from tests.support.steps.people import as_organiser
+from tests.support.steps.records import texts, wait
+from tests.support.steps.voters import add_representative
+from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+MEMBER = CHAIR + 1
+FEE = "Взнос 500 000 руб. с каждого"
+MARKED_FEE = f"{FEE}. (Без голосования.)"
+CITED_FEE = "протокол № 1 от 02.03.2026, п. 2.1"
+
+
+@pytest.fixture
+@cached_step
+async def meeting(world: World) -> Meeting:
+    """Seven of eight came, voted on the first item, and typed a resolution under the second."""
+    await samples.add_members(world)
+    held = await hold_meeting(world, "О плане работы", "О взносах")
+    await vote_by_hands(world, held, "Утвердить план", "+++++++")
+    await open_item(world, held, 2)
+    await world.says(ORGANISER, "Решили: взнос 500 000 руб. с каждого")
+    return held
+
+
+async def read_register(world: World) -> str:
+    return await press(world, MEMBER, callbacks.ShowDecisions())
+
+
+async def issue_and_sign(world: World, meeting: Meeting) -> None:
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, CHAIR)
+    await wait(world)
+
+
+async def edit_decided(world: World, meeting: Meeting, text: str) -> str:
+    item = (await list_items(world, meeting))[1]
+    await press(world, ORGANISER, EditRecord(item.id, "agenda_item"))
+    await world.presses(ORGANISER, ru("label-item_decided"))
+    await world.says(ORGANISER, text)
+    shown = await world.presses(ORGANISER, ru("record-save"))
+    return f"{world.alert(ORGANISER)} {shown}"
+
+
+async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
+    world: World, meeting: Meeting
+):
+    await issue_minutes(world, meeting)
+    for account in (CHAIR, MEMBER):
+        assert "1.1. Утвердить план." in world.screen(account)
+        assert f"2.1. {MARKED_FEE}" in world.screen(account)
+    assert FEE not in await read_register(world)
+
+    await world.presses(CHAIR, ru("minutes-sign"))
+
+    assert f"{MARKED_FEE}\n{CITED_FEE}" in await read_register(world)
+    assert "Утвердить план.\nпротокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
+    assert f"{MARKED_FEE}\n{CITED_FEE}" in await world.says(MEMBER, "взносы")
+    dossier = await download_dossier(world)
+    assert MARKED_FEE in dossier.lines
+    assert CITED_FEE in dossier.lines
+
+
+async def test_members_do_not_read_typed_resolutions_before_the_issue(
+    world: World, meeting: Meeting
+):
+    assert MARKED_FEE in await open_minutes(world, meeting)
+    assert "500 000" not in await open_minutes(world, meeting, MEMBER)
+
+
+async def test_without_a_quorum_nothing_typed_is_a_decision(world: World):
+    await samples.add_members(world)
+    thin = await hold_meeting(world, present=3)
+    await take_notes(world, thin, 1, decided=FEE)
+
+    assert ru("minutes-will-not-resolve") in await press(
+        world, ORGANISER, callbacks.IssueMinutes(thin.id)
+    )
+    await issue_minutes(world, thin)
+    assert f"{ru('minutes-without-quorum')}\n\n{FEE}" in world.screen(CHAIR)
+    await world.presses(CHAIR, ru("minutes-sign"))
+
+    assert await world.rows("SELECT id FROM decisions") == []
+
+
+async def test_sign_follows_the_last_part_of_a_long_list(world: World, meeting: Meeting):
+    resolutions = [
+        f"Решение {number}: {'очень длинное, ' * 25}конец {number}" for number in range(40)
+    ]
+    await take_notes(world, meeting, 2, decided="\n".join(resolutions))
+    await issue_minutes(world, meeting)
+    await wait(world, minutes=1)
+
+    for _way in ("the notice", "the screen"):
+        messages = world.messages(CHAIR)
+        signable_id = world.find_message_with_button(CHAIR, ru("minutes-sign"))
+        assert signable_id == messages[-1]["message_id"]
+        assert "reply_markup" not in messages[-2]
+        shown = " ".join(" ".join(texts(world, CHAIR)[-6:]).split())
+        assert [text for text in resolutions if text not in shown] == []
+        await open_minutes(world, meeting, CHAIR)
+
+    browser = await telegram_user_browser(world, CHAIR)
+    await browser.opens(f"/minutes/{meeting.id}")
+    assert browser.text.index("конец 39") < browser.text.index(ru("minutes-sign"))
+
+
+async def test_long_voted_resolution_is_not_shortened(world: World, meeting: Meeting):
+    question = f"Утвердить {'подробный ' * 40}план и взнос в миллион"
+    await vote_by_hands(world, meeting, question, "+++++++")
+
+    await issue_minutes(world, meeting)
+
+    assert question in world.screen(CHAIR)
+
+
+async def test_clauses_keep_their_numbers_and_none_is_used_again(world: World, meeting: Meeting):
+    await take_notes(world, meeting, 2, decided=f"{FEE}\nСобраться в мае\nНанять юриста")
+    await issue_minutes(world, meeting)
+    await take_notes(world, meeting, 2, decided="Открыть счёт\nСобраться в июне")
+    await issue_minutes(world, meeting)
+    await take_notes(world, meeting, 2, decided="Собраться в июне\nИздать каталог")
+
+    shown = await issue_minutes(world, meeting)
+
+    assert "2.2. Собраться в июне." in shown
+    assert "2.5. Издать каталог." in shown
+    assert "2.1." not in shown
+
+
+@pytest.mark.parametrize("decided", ["", f"{FEE}\nНанять юриста", "Взнос 50 000 руб. с каждого"])
+async def test_edition_with_other_resolutions_is_signed_again_and_goes_to_all(
+    world: World, meeting: Meeting, decided: str
+):
+    await issue_minutes(world, meeting)
+    await take_notes(world, meeting, 2, decided=decided)
+    await world.presses(CHAIR, ru("minutes-sign"))
+    assert await world.rows("SELECT id FROM decisions") == []
+
+    await issue_minutes(world, meeting)
+
+    assert "редакция 2" in world.screen(MEMBER)
+    assert ru("minutes-you-are-asked") in world.screen(CHAIR)
+
+
+async def test_correction_stands_beside_a_signed_resolution(world: World, meeting: Meeting):
+    await issue_and_sign(world, meeting)
+    await open_minutes(world, meeting)
+    await world.presses(ORGANISER, ru("minutes-fix-typo"))
+    await world.says(ORGANISER, "500 000", "50 000")
+    await world.presses(ORGANISER, ru("form-send-minutes_typo"))
+    corrected = f"{MARKED_FEE} (Редакционная поправка: Взнос 50 000 руб. с каждого)"
+
+    assert f"2.1. {corrected}" in world.screen(MEMBER)
+    assert "поправка" not in await read_register(world)
+    await sign_minutes(world, meeting, CHAIR)
+    assert f"{corrected}\n{CITED_FEE}" in await read_register(world)
+    assert len(await world.rows("SELECT id FROM decisions")) == 2
+
+
+async def test_signed_resolution_cannot_be_taken_out(world: World, meeting: Meeting):
+    await issue_and_sign(world, meeting)
+
+    assert "Решение 2.1 уже подписано" in await edit_decided(world, meeting, "Нанять юриста")
+    with pytest.raises(Refusal, match="attendance-is-final"):
+        await as_organiser(
+            world, lambda r: attendance.remove_attendance(r, meeting, list_seats(r, meeting, [7]))
+        )
+
+    await take_notes(world, meeting, 2, decided="")
+    assert f"2.1. {MARKED_FEE}" in await issue_minutes(world, meeting)
+
+
+async def test_items_of_issued_minutes_keep_their_order(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+
+    await press(world, ORGANISER, EditRecord(meeting.id, "meeting"))
+    await world.presses(ORGANISER, ru("label-meeting_agenda"))
+    await world.says(ORGANISER, "1. О взносах\n2. О плане работы")
+    shown = await world.presses(ORGANISER, ru("record-save"))
+
+    assert ru("meeting-agenda-is-numbered") in f"{world.alert(ORGANISER)} {shown}"
+    assert [item.title for item in await list_items(world, meeting)][1] == "О взносах"
+
+
+async def test_typed_decision_repeals_only_a_typed_one(world: World, meeting: Meeting):
+    await issue_and_sign(world, meeting)
+    later = await hold_meeting(world)
+    await take_notes(world, later, 1, decided="Отменить прежние решения")
+    await issue_and_sign(world, later)
+    voted_id, typed_id = 1, 2
+
+    await press(world, ORGANISER, callbacks.ShowDecision(voted_id))
+    assert ru("decision-repeal") not in await world.all_labels(ORGANISER)
+    await press(world, ORGANISER, callbacks.ShowDecision(typed_id))
+    shown = await world.presses(ORGANISER, ru("decision-repeal"), ru("form-send-repeal"))
+
+    assert "Отменено решением: протокол № 2 от 02.03.2026, п. 1.1" in shown
+
+
+async def test_citation_names_a_body_other_than_the_assembly(world: World):
+    await samples.add_members(world)
+    council = await hold_meeting(world, body_id=await steps.add_body(world, "Совет", [1, 2, 3]))
+    await take_notes(world, council, 1, decided=FEE)
+
+    await issue_and_sign(world, council)
+
+    assert "Совет, протокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
+
+
+async def test_adopted_order_is_a_decision_too(world: World):
+    await samples.add_members(world)
+    held = await hold_meeting(world)
+    options = steps.options("Сайт", "Выставка")
+    ballot = await steps.add_ballot(
+        world, held, "Что важнее?", kind=BallotKind.RANKING, options=options, seats=0, max_marks=2
+    )
+    await steps.enter_hands(world, ballot, dict.fromkeys(range(1, 8), "BA"))
+    await steps.close_ballot(world, ballot)
+
+    await issue_and_sign(world, held)
+
+    assert "очерёдность: 1) Выставка; 2) Сайт." in await read_register(world)
+
+
+async def test_member_dissents_from_a_typed_resolution(world: World, meeting: Meeting):
+    reason = "Об этом взносе не говорили"
+    await issue_minutes(world, meeting)
+    await world.presses(MEMBER, ru("dissent-button"), ru("dissent-to-typed", title="О взносах"))
+    await world.says(MEMBER, reason)
+
+    item = (await list_items(world, meeting))[1]
+    world.clock.tick(minutes=1)
+    await add_representative(world, 2, 777)
+    for account in (ORGANISER, 777):
+        await press(world, account, callbacks.WithdrawItemDissent(item.id, 2))
+    assert reason in await world.presses(CHAIR, ru("minutes-sign"))
+    assert await world.rows("SELECT id FROM decisions") == []
+
+    await issue_and_sign(world, meeting)
+    assert any(reason in line for line in await read_minutes(world, meeting))
+    assert reason in await press(world, MEMBER, callbacks.ShowDecision(2))
+    assert reason not in await world.presses(MEMBER, ru_prefix("dissent-withdraw", "name"))
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "UPDATE decisions SET text = 'Взнос 5 руб.' WHERE ballot_id IS NULL",
+        "UPDATE decisions SET clause = '2.7' WHERE ballot_id IS NULL",
+        "DELETE FROM decisions WHERE ballot_id IS NULL",
+    ],
+)
+async def test_altered_typed_decision_is_found(world: World, meeting: Meeting, change: str):
+    await issue_and_sign(world, meeting)
+    assert verify_journal(world.settings) == []
+
+    engines.current.tamper(world.settings.database_path, change)
+
+    [problem] = verify_journal(world.settings)
+    assert problem.text.key == "problem-decisions-altered"
