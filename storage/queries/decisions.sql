@@ -40,7 +40,6 @@ WHERE i.meeting_id = :meeting_id ORDER BY d.id;
 
 -- name: list_all_typed_decisions
 -- List the decisions that were typed at any meeting.
--- Full scan: only for `journal verify`.
 SELECT * FROM cited_decisions WHERE ballot_id IS NULL;
 
 -- name: list_ballots_of_decisions
@@ -55,18 +54,17 @@ SELECT * FROM cited_decisions ORDER BY decided_on DESC, id DESC;
 
 -- name: list_dissents_of_meeting
 -- List the dissents to a meeting's ballots and typed resolutions, oldest first.
-SELECT * FROM (
-    SELECT d.*, r.name AS organisation FROM ballots b
-    JOIN dissents d ON d.ballot_id = b.id
-    JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
-    WHERE b.meeting_id = :meeting_id
-    UNION ALL
-    SELECT d.*, COALESCE(s.name, o.short_name) FROM agenda_items i
-    JOIN dissents d ON d.agenda_item_id = i.id
-    JOIN organisations o ON o.id = d.organisation_id
-    LEFT JOIN seats s ON s.meeting_id = i.meeting_id AND s.organisation_id = d.organisation_id
-    WHERE i.meeting_id = :meeting_id
-) named ORDER BY at, COALESCE(ballot_id, 0), COALESCE(agenda_item_id, 0), organisation_id;
+SELECT d.*, r.name AS organisation FROM ballots b
+JOIN dissents d ON d.ballot_id = b.id
+JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
+WHERE b.meeting_id = :meeting_id
+UNION ALL
+SELECT d.*, COALESCE(s.name, o.short_name) FROM agenda_items i
+JOIN dissents d ON d.agenda_item_id = i.id
+JOIN organisations o ON o.id = d.organisation_id
+LEFT JOIN seats s ON s.meeting_id = i.meeting_id AND s.organisation_id = d.organisation_id
+WHERE i.meeting_id = :meeting_id
+ORDER BY at, ballot_id, agenda_item_id, organisation_id;
 
 -- name: list_all_dissents
 -- List all dissents, oldest first.

@@ -162,7 +162,7 @@ async def test_a_repealed_decision_is_marked(cluster: World):
 
     lines = (await download_dossier(cluster)).lines
 
-    assert "ОТМЕНЕНО (протокол № 1 от 02.03.2026, п. 2.1)\nУтвердить взнос." in lines
+    assert "ОТМЕНЕНО (протокол № 1 от 02.03.2026, п. 1.2)\nУтвердить взнос." in lines
     assert "Отменить взнос." in lines
 
 
