@@ -23,6 +23,18 @@ class Style(StrEnum):
     CELL = "Cell"
     GAP = "Gap"
     SIGNATURE = "Signature"
+    MINUTES_TITLE = "MinutesTitle"
+    DATE_LINE = "DateLine"
+    """The text after a tab stands at the right margin."""
+    SHORT_FACT = "ShortFact"
+    """As FACT, for short labels."""
+    NUMBERED_ITEM = "NumberedItem"
+    """A heading whose number is part of the text, and is followed by a tab."""
+    RESOLUTION = "Resolution"
+    """A paragraph whose number is part of the text, and is followed by a tab."""
+    RESOLUTION_TEXT = "ResolutionText"
+    """A further paragraph of a RESOLUTION."""
+    NOTE = "Note"
 
 
 @dataclass(frozen=True)
@@ -65,6 +77,9 @@ class Column:
     relative_width: int
     is_filled_by_hand: bool = False
     """Whether to show the column even if empty, and leave room for handwriting."""
+    is_centred: bool = False
+    has_notes: bool = False
+    """Whether the lines of a cell after its first are in smaller type."""
 
 
 @dataclass(frozen=True)
@@ -73,6 +88,11 @@ class Table:
 
     columns: tuple[Column, ...]
     rows: tuple[tuple[str, ...], ...]
+    has_bold_header: bool = False
+    bold_row_count: int = 0
+    """How many of the first rows are bold, such as the winners of a ballot."""
+    is_kept_together: bool = False
+    """Whether it stays on one page. Only for a short table."""
 
     def visible_column_indexes(self) -> list[int]:
         """Return the columns that have any content or are to be filled in by hand."""

@@ -20,6 +20,7 @@ from docx.enum.text import WD_ALIGN_PARAGRAPH
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls, qn
 from docx.shared import Emu, Mm, Pt
+from docx.table import Table as DocxTable
 from docx.text.paragraph import Paragraph as DocxParagraph
 from docx.text.run import Run
 from lxml.etree import Element, SubElement
@@ -51,6 +52,7 @@ MAX_UNSPLIT_ROW_CHARS = 1_000
 MAX_PROPERTY_CHARS = 255
 """Word's limit for the title and author properties."""
 
+CELL_NOTE_SIZE = Pt(9)
 HANDWRITING_ROW_HEIGHT = Mm(9)
 PORTRAIT_PICTURE_SIZE = (TEXT_WIDTH, Mm(235))
 LANDSCAPE_PICTURE_SIZE = (Mm(252), Mm(155))
@@ -190,8 +192,10 @@ def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> Non
     table.autofit = False
     for index in visible:
         table.add_column(Mm(TEXT_WIDTH.mm * block.columns[index].relative_width / total_width))
-    for cell in table.rows[0].cells:
+    for cell, index in zip(table.rows[0].cells, visible, strict=True):
         _set_style(cell.paragraphs[0], Style.CELL)
+        if block.columns[index].is_centred:
+            cell.paragraphs[0].alignment = WD_ALIGN_PARAGRAPH.CENTER
         cell.paragraphs[0].add_run()
     header = [column.header for column in block.columns]
     visible_rows = []
@@ -201,12 +205,39 @@ def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> Non
     if any(block.columns[index].is_filled_by_hand for index in visible):
         for row in table.rows[1:]:
             row.height = HANDWRITING_ROW_HEIGHT
+    _format_cells(table, block)
+    _keep_rows_together(table, block, precedes_signature=precedes_signature)
+
+
+def _keep_rows_together(table: DocxTable, block: Table, *, precedes_signature: bool) -> None:
     rows_kept_with_next = {0}
+    if block.is_kept_together:
+        rows_kept_with_next.update(range(len(block.rows)))
     if precedes_signature:
         rows_kept_with_next.add(len(block.rows))
     for index in rows_kept_with_next:
         for cell in table.rows[index].cells:
             cell.paragraphs[0].paragraph_format.keep_with_next = True
+
+
+def _format_cells(table: DocxTable, block: Table) -> None:
+    """Make the header and the leading rows bold, and the notes in cells small, as `block` asks."""
+    bold_rows = list(table.rows[1 : block.bold_row_count + 1])
+    if block.has_bold_header:
+        bold_rows.append(table.rows[0])
+    for row in bold_rows:
+        for cell in row.cells:
+            cell.paragraphs[0].runs[0].bold = True
+
+    for position, index in enumerate(block.visible_column_indexes()):
+        if not block.columns[index].has_notes:
+            continue
+        for cell in table.column_cells(position):
+            docx_paragraph = cell.paragraphs[0]
+            first_line, _, note = docx_paragraph.text.partition("\n")
+            if note:
+                docx_paragraph.runs[0].text = first_line
+                docx_paragraph.add_run(f"\n{note}").font.size = CELL_NOTE_SIZE
 
 
 def _fill_last_table(file: DocxFile, rows: list[list[str]]) -> None:
