@@ -57,6 +57,7 @@ from bot.runtime.workers.account_messages import AccountMessageWorker, SendToAdd
 from bot.runtime.workers.base import Worker, wake_workers_when_due
 from bot.runtime.workers.cleanup import CleanupWorker
 from bot.runtime.workers.file_download import FileDownloadWorker
+from bot.runtime.workers.minutes_files import MinutesFileWorker
 from bot.runtime.workers.monitor import Monitor
 from bot.runtime.workers.scheduler import Scheduler
 from bot.runtime.workers.upload_reading import UploadReadingWorker
@@ -82,6 +83,7 @@ class App:
     live_card_updater: LiveCardUpdater
     cleanup: CleanupWorker
     upload_reader: UploadReadingWorker
+    minutes_writer: MinutesFileWorker
     telegram_startup: TelegramStartup
     settings: Settings
     now: Callable[[], datetime]
@@ -117,7 +119,7 @@ class App:
             workers.append(self.email_outbox)
         workers += [*self.account_messengers, self.scheduler, self.cleanup, self.upload_reader]
         workers.append(Monitor(self.database, self.context, self.metrics, now=self.now))
-        workers += [self.file_fetcher, *extra_workers]
+        workers += [self.file_fetcher, self.minutes_writer, *extra_workers]
         self.workers[:] = workers
         if use_polling:
             receiving = self.update_receiver.poll(self.telegram_sender, stop)
@@ -275,6 +277,7 @@ def build_app(
         live_card_updater=live_cards,
         cleanup=cleanup,
         upload_reader=UploadReadingWorker(database, context, files.read_fetched, now=now),
+        minutes_writer=MinutesFileWorker(database, context, files, now=now),
         telegram_startup=TelegramStartup(sender, updates, context, commands, settings),
         settings=settings,
         now=now,

@@ -126,6 +126,23 @@ class FileStore:
         await self.save(new_file, content)
         return reference
 
+    async def add_generated(
+        self, name: str, content: bytes, attach: Callable[[Store, str], None]
+    ) -> None:
+        """Save a shared file that the bot has made.
+
+        `attach` gets the new reference in the transaction that registers the file, so that a crash
+        leaves no file that belongs to nothing.
+        """
+        reference = f"document:{LOCAL_FILE_PREFIX}{secrets.token_hex(16)}"
+        new_file = NewFile(reference, name, len(content), self._now())
+
+        def record(store: Store, digest: str) -> None:
+            store.files.mark_stored(new_file, digest)
+            attach(store, reference)
+
+        await self._write(content, record)
+
     async def save(self, new_file: NewFile, content: bytes) -> None:
         """Register a file together with its content."""
         await self._write(content, lambda store, digest: store.files.mark_stored(new_file, digest))

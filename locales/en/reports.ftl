@@ -5,7 +5,6 @@ doc-language = en-GB
 doc-column-number = No.
 doc-column-organisation = Organisation
 doc-column-person = Representative
-doc-column-authority = Authority
 
 doc-column-who = Responsible
 doc-column-due = Due

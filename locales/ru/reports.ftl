@@ -5,7 +5,6 @@ doc-language = ru-RU
 doc-column-number = №
 doc-column-organisation = Организация
 doc-column-person = Представитель
-doc-column-authority = Полномочия
 
 doc-column-who = Ответственный
 doc-column-due = Срок

@@ -35,6 +35,10 @@ class MeetingRepository(Repository):
     def update(self, meeting: Meeting) -> None:
         self._sql.change("update_meeting", **asdict(meeting))
 
+    def save_real_times(self, meeting: Meeting) -> None:
+        """Save `began_at`, `ended_at` and `last_business_at`, which `update` leaves alone."""
+        self._sql.change("update_meeting_real_times", **asdict(meeting))
+
     def delete(self, meeting_id: int) -> None:
         """Delete a meeting with its agenda, seats and guests. Delete its ballots first."""
         self._sql.change("delete_agenda", meeting_id=meeting_id)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Collection
 from dataclasses import asdict
+from datetime import datetime
 from functools import cache
 from typing import Any
 
@@ -12,9 +13,10 @@ from pydantic import TypeAdapter
 
 from bot.features.assembly.minutes.models import AwaitedScan, Content, Edition, Participant
 from bot.features.assembly.models import Meeting
+from bot.lib.parsing.person_names import is_full_name
 from storage.assembly.meetings import meeting_from_row
 from storage.people.listings import power_from_row
-from storage.sql import Repository, from_row
+from storage.sql import Repository, from_optional_micros, from_row
 
 
 class MinutesRepository(Repository):
@@ -78,6 +80,46 @@ class MinutesRepository(Repository):
             editions.append((edition, content))
         return editions
 
+    def list_without_files(self, language_count: int) -> list[Edition]:
+        """Return the editions whose Word file is not yet stored in every language."""
+        return self._sql.list_of(
+            "list_minutes_without_files", _edition_from_row, languages=language_count
+        )
+
+    def find_file_digest(self, edition: Edition, language: str) -> str | None:
+        """Return the SHA-256 of an edition's Word file; None until it has been stored."""
+        digest: str | None = self._sql.value(
+            "find_minutes_file_digest",
+            meeting_id=edition.meeting_id,
+            edition=edition.edition,
+            language=language,
+        )
+        return digest
+
+    def list_file_digests(self, language: str) -> dict[tuple[int, int], str]:
+        """Return the SHA-256 of each stored Word file in a language, by (meeting id, edition)."""
+        rows = self._sql.all("list_minutes_file_digests", language=language)
+        return {(row["meeting_id"], row["edition"]): row["sha256"] for row in rows}
+
+    def add_file(self, edition: Edition, language: str, reference: str) -> None:
+        self._sql.change(
+            "insert_minutes_file",
+            meeting_id=edition.meeting_id,
+            edition=edition.edition,
+            language=language,
+            file=reference,
+        )
+
+    def find_printed_until(self, edition: Edition) -> datetime | None:
+        """Return the time of the last signature or dissent before the upgrade from 1.0.0.
+
+        It is None for an edition that was issued after the upgrade.
+        """
+        micros = self._sql.value(
+            "find_minutes_printed_until", meeting_id=edition.meeting_id, edition=edition.edition
+        )
+        return from_optional_micros(micros)
+
     def list_unfinished_meetings(self) -> list[Meeting]:
         """Return the closed meetings whose minutes are still to be issued, reissued or signed."""
         return self._sql.list_of("list_meetings_with_unfinished_minutes", meeting_from_row)
@@ -92,7 +134,9 @@ class MinutesRepository(Repository):
         """
         people: dict[int, dict[int | None, Participant]] = {}
         for row in self._sql.all("list_minutes_participants", ids=json.dumps(list(person_ids))):
-            listed = from_row(Participant, row, power=power_from_row(row, scan=None))
+            listed = from_row(
+                Participant, row, name=_choose_name(row), power=power_from_row(row, scan=None)
+            )
             by_organisation = people.setdefault(row["person_id"], {})
             by_organisation.setdefault(row["organisation_id"], listed)
             by_organisation.setdefault(None, Participant(listed.person_id, listed.name))
@@ -102,6 +146,14 @@ class MinutesRepository(Repository):
 @cache
 def _content_adapter() -> TypeAdapter[Content]:
     return TypeAdapter(Content)
+
+
+def _choose_name(row: Any) -> str | None:  # noqa: ANN401 - untyped database row
+    """Return the first full name among the listed, the person's own and the one for minutes."""
+    for column in ("name", "own_name", "full_name"):
+        if is_full_name(row[column]):
+            return str(row[column])
+    return row["name"] or None
 
 
 def _edition_from_row(row: Any) -> Edition:  # noqa: ANN401 - untyped database row

@@ -97,6 +97,10 @@ class PersonRepository(Repository):
     def rename(self, person_id: int, name: str | None) -> None:
         self._sql.change("update_person_name", id=person_id, name=name)
 
+    def set_full_name(self, person_id: int, full_name: str) -> None:
+        """Remember the name for minutes. The person's own name stays as it is."""
+        self._sql.change("update_person_full_name", id=person_id, full_name=full_name)
+
     def set_language(self, person_id: int, language: str) -> None:
         self._sql.change("update_person_language", id=person_id, language=language)
 

@@ -39,7 +39,7 @@ ERASURE: dict[tuple[str, str], str | None] = {
     ("organisers", "person_id"): _SET_ENDED_AT,
     ("outbox", "mentions_id"): _BLANK_MESSAGE,
     ("outbox", "person_id"): DELETE,
-    ("people", "id"): "name = NULL, erased_at = COALESCE(erased_at, :now)",
+    ("people", "id"): "name = NULL, full_name = NULL, erased_at = COALESCE(erased_at, :now)",
     ("text_targets", "person_id"): DELETE,
 }
 """What the erasure of a person does to the rows that name them.

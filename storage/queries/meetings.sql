@@ -4,11 +4,15 @@ INSERT INTO meetings (ref, body_id, is_remote, title, starts_at, ends_at, files)
 VALUES (:ref, :body_id, :is_remote, :title, :starts_at, :ends_at, '') RETURNING id;
 
 -- name: update_meeting!
--- Overwrite every column of a meeting that can change.
+-- Overwrite every column of a meeting that can change, apart from its real times.
 UPDATE meetings SET body_id = :body_id, title = :title, starts_at = :starts_at, ends_at = :ends_at, place = :place,
     link = :link, files = :files, chair_id = :chair_id, secretary_id = :secretary_id, current_item_id = :current_item_id,
     called_at = :called_at, closed_at = :closed_at, quorum = :quorum, cancel_reason = :cancel_reason
 WHERE id = :id;
+
+-- name: update_meeting_real_times!
+-- Save when a meeting really began and ended. update_meeting leaves these columns alone.
+UPDATE meetings SET began_at = :began_at, ended_at = :ended_at, last_business_at = :last_business_at WHERE id = :id;
 
 -- name: delete_meeting!
 -- Delete a meeting. Its agenda, seats and guests must be deleted first.

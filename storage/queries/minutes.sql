@@ -76,8 +76,36 @@ ORDER BY m.starts_at, m.id;
 -- name: list_minutes_participants
 -- Return a row for each listing of the people in the JSON array :ids, present listings first. Somebody who was never
 -- listed gets one row without an organisation.
-SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, r.organisation_id, o.short_name AS organisation, r.position,
-    r.power_number, r.power_date, r.power_until
+SELECT p.id AS person_id, COALESCE(r.name, p.name) AS name, p.name AS own_name, p.full_name,
+    r.organisation_id, o.short_name AS organisation, r.position, r.power_number, r.power_date, r.power_until
 FROM people p LEFT JOIN listings r ON r.person_id = p.id LEFT JOIN organisations o ON o.id = r.organisation_id
 WHERE p.id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
 ORDER BY p.id, r.ended_at IS NOT NULL, r.id;
+
+-- name: list_minutes_without_files
+-- List the editions that have fewer stored files than there are languages, the latest issue first.
+-- Full scan: there are a few dozen editions a year.
+SELECT meeting_id, edition, body_id, year, number, issued_at, issued_by, needs_signature, signer_ids, asked_id, typo,
+    signed_at, signed_by, signer_name, scan, scanned_by, scanner_name
+FROM minutes n
+WHERE (SELECT COUNT(*) FROM minutes_files f WHERE f.meeting_id = n.meeting_id AND f.edition = n.edition) < :languages
+ORDER BY issued_at DESC, meeting_id, edition;
+
+-- name: find_minutes_file_digest$
+-- Return the hash of an edition's Word file, or NULL if it has not been stored yet.
+SELECT f.sha256 FROM minutes_files n JOIN files f ON f.reference = n.file
+WHERE n.meeting_id = :meeting_id AND n.edition = :edition AND n.language = :language;
+
+-- name: list_minutes_file_digests
+-- List the hashes of the stored Word files of all editions in one language.
+-- Full scan: the dossier has all minutes.
+SELECT n.meeting_id, n.edition, f.sha256 FROM minutes_files n JOIN files f ON f.reference = n.file
+WHERE n.language = :language;
+
+-- name: insert_minutes_file!
+-- Record an edition's Word file. The primary key refuses a second one.
+INSERT INTO minutes_files (meeting_id, edition, language, file) VALUES (:meeting_id, :edition, :language, :file);
+
+-- name: find_minutes_printed_until$
+-- Return the time up to which an edition of version 1.0.0 prints its signature and later dissents.
+SELECT printed_until FROM minutes WHERE meeting_id = :meeting_id AND edition = :edition;

@@ -81,6 +81,10 @@ VALUES (:person_id, :version, :language, :sha256, :agreed_at);
 -- Set the display name.
 UPDATE people SET name = :name WHERE id = :id;
 
+-- name: update_person_full_name!
+-- Remember the name that minutes print for a person whose own name is not a full one.
+UPDATE people SET full_name = :full_name WHERE id = :id AND erased_at IS NULL;
+
 -- name: update_person_language!
 -- Set the interface language.
 UPDATE people SET language = :language WHERE id = :id;

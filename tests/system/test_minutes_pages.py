@@ -37,4 +37,4 @@ async def test_four_items_take_two_pages_before_the_appendices(world: World, tmp
         body_pages = next(i for i, page in enumerate(pages) if APPENDIX[language] in page)
         assert body_pages <= 2
         assert LAST_DECISION in " ".join(pages[:body_pages])
-        assert "Демидова А. П." in pages[body_pages - 1]
+        assert "Демидова Анна Павловна" in pages[body_pages - 1]

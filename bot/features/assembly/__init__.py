@@ -31,8 +31,8 @@ enters the decision in the register and closes the milestone that the ballot nam
 the result to the ballot's subject (`Feature.ballot_subjects`): a body to fill, or a version of a
 document to adopt.
 
-Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built.
-Whoever issued an edition cannot sign it.
+Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built
+and stored once. Whoever issued an edition cannot sign it.
 
 Every resolution of an edition is a numbered clause, by which its decision is cited. One that was
 typed under an agenda item has no ballot. It needs a quorum, and enters the register when the

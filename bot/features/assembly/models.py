@@ -163,6 +163,12 @@ class Meeting:
     """When the notice was sent; None before that, and if it was recorded after the event."""
     closed_at: datetime | None = None
     """When its roll was fixed."""
+    began_at: datetime | None = None
+    """When it really began, if that is known. `starts_at` is the plan; see `operations.times`."""
+    ended_at: datetime | None = None
+    """When it really ended, if that is known."""
+    last_business_at: datetime | None = None
+    """When it last took a note, went on to an item, or opened or counted a ballot."""
     quorum: QuorumRule | None = None
     """The body's rule when the meeting was closed; None before."""
     cancel_reason: str | None = None
@@ -170,6 +176,13 @@ class Meeting:
     @property
     def is_remote(self) -> bool:
         return False
+
+    @property
+    def held_at(self) -> datetime:
+        """The moment whose day is the date of a hall meeting's minutes and decisions."""
+        if self.began_at:
+            return self.began_at
+        return min(self.starts_at, self.closed_at or self.starts_at)
 
     def stage(self, now: datetime) -> Stage:
         """Return the stage at `now`.

@@ -212,7 +212,7 @@ def _minutes_annexes(
             body=issued.content.body or translate("body-assembly"),
         )
         references = issued.edition.scan.split()
-        files = [AnnexFile("minutes.docx", issued.render_minutes)]
+        files = [AnnexFile("minutes.docx", issued.read_file)]
         for number, reference in enumerate(references, 1):
             note = translate("dossier-scan", number=number, count=len(references))
             files.append(replace(scans[reference], note=note))

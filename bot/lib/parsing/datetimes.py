@@ -101,10 +101,13 @@ def parse_future_datetime(
     return _require_future(phrase, day, resolve_datetime(phrase, day, at))
 
 
-def parse_period(text: str, now: datetime, zone: ZoneInfo) -> tuple[datetime, datetime | None]:
+def parse_period(
+    text: str, now: datetime, zone: ZoneInfo, *, default_day: date | None = None
+) -> tuple[datetime, datetime | None]:
     """Parse «17 марта с 10:00 до 16:00» to (start, end) in `zone`; the end is None if not given.
 
-    The start may be in the past: a date without a year is the nearest one in either direction.
+    The start may be in the past: a date without a year is the nearest one in either direction. A
+    time without a date is on `default_day`, or else today.
 
     Raises:
         Refusal: As `parse_future_datetime` does, and if the end is not later on the same day.
@@ -116,7 +119,7 @@ def parse_period(text: str, now: datetime, zone: ZoneInfo) -> tuple[datetime, da
     )
     if _is_minutes_from_now(tokens):
         return _resolve_minutes_from_now(phrase, cleaned=cleaned), None
-    day, start_time = _resolve_day_and_time(phrase, cleaned=cleaned)
+    day, start_time = _resolve_day_and_time(phrase, cleaned=cleaned, default_day=default_day)
     end_time = _parse_end_time(tokens, start_time)
     start = resolve_datetime(phrase, day, start_time)
     if end_time is None:
@@ -124,8 +127,10 @@ def parse_period(text: str, now: datetime, zone: ZoneInfo) -> tuple[datetime, da
     return start, resolve_datetime(phrase, day, end_time)
 
 
-def _resolve_day_and_time(phrase: DatePhrase, *, cleaned: str) -> tuple[date, time]:
-    day = resolve_date(phrase) or _today_if_time_only(phrase)
+def _resolve_day_and_time(
+    phrase: DatePhrase, *, cleaned: str, default_day: date | None = None
+) -> tuple[date, time]:
+    day = resolve_date(phrase) or default_day or _today_if_time_only(phrase)
     if day is None:
         raise Refusal("date-shape", typed=cleaned)
     if phrase.time_of_day is None:

@@ -38,6 +38,7 @@ GENERIC_HEAD_LABEL = re.compile(GENERIC_HEAD_LABELS, re.IGNORECASE)
 """Labels that introduce the head of an organisation without naming a position."""
 
 _PATRONYMIC = re.compile(rf"\w+(?:{PATRONYMIC_ENDINGS})", re.IGNORECASE)
+_NAME_WORD = re.compile(r"[^\W\d_]+(?:[-'’ʼ][^\W\d_]+)*\.?")
 
 
 @dataclass(frozen=True)
@@ -101,6 +102,21 @@ def split_name_and_position(text: str) -> NameAndPosition:
     if is_one_word and _CAPITALISED_WORDS.fullmatch(f"{first} {second}"):  # "Smith, John"
         return NameAndPosition(normalise_text(stripped))
     return NameAndPosition(normalise_text(first), normalise_text(second))
+
+
+def is_full_name(name: str | None) -> bool:
+    """Return whether a paper can print a name: «Ольга Орлова» or «Орлова О. П.».
+
+    A first name alone, «Оля К.» and nicknames such as "olya_77" are not full. Words such as "van"
+    may begin with a small letter, but do not count.
+    """
+    words = (name or "").replace(".", ". ").replace(",", " ").split()
+    if not all(_NAME_WORD.fullmatch(word) for word in words):
+        return False
+    capitalised = [word.rstrip(".") for word in words if not word.islower()]
+    initial_count = sum(len(word) == 1 for word in capitalised)
+    word_count = len(capitalised) - initial_count
+    return word_count > 1 or (word_count == 1 and initial_count > 1)
 
 
 def surname_with_initials(name: str) -> str:

@@ -5,6 +5,7 @@
 * `account_messages`: sends codes and notices to one exact address.
 * `file_download`: fetches the files that were sent through Telegram.
 * `upload_reading`, `spreadsheet_process`: parse spreadsheets and Word files in subprocesses.
+* `minutes_files`: builds the Word files of each edition of minutes, and stores them.
 * `cleanup`: cancels needless receipts and deletes expired data.
 * `monitor`: finds the problems for `/readyz` and the metrics, so that neither waits for a query.
 * `watchdog`: ends a hung process, and reports jumps of the clock.

@@ -2,26 +2,44 @@
 
 minutes-doc-title = { $number ->
         [draft] DRAFT MINUTES
-       *[other] MINUTES No. { $number }
+       *[other] MINUTES
     }
-minutes-doc-extract = EXTRACT FROM MINUTES No. { $number }
+minutes-doc-extract = EXTRACT FROM THE MINUTES
+minutes-doc-of-absentee-vote = of an absentee vote
+minutes-doc-number = { $number ->
+        [draft] No. ___
+       *[other] No. { $number }
+    }
 minutes-doc-draft = Draft, not for signature
 minutes-doc-edition = Edition { $edition }, issued on { $day }
 minutes-doc-assembly = General Assembly
-minutes-doc-when = Date and time
-minutes-doc-when-value = { $day }, { $hours }
+minutes-doc-when = Time
 minutes-doc-where = Venue
+minutes-hours = { $first }–{ $last }
+minutes-hours-began = began at { $time }
+minutes-hours-ended = ended at { $time }
+minutes-day-and-time = { $day }, { $time }
+minutes-period = { $first }, to { $last }
 minutes-doc-online = online
-minutes-doc-form = Procedure
-minutes-doc-form-absentee = absentee vote
 minutes-doc-period = Voting period
-minutes-doc-period-value = { $first_day }, { $first_time }, to { $last_day }, { $last_time }
+minutes-doc-way = Way of voting
+minutes-doc-way-value = { $way ->
+        [secret] secret
+        [both] open by name and secret
+       *[open] open, by name
+    }, in electronic form (Veche)
+minutes-doc-notice = Notice
+minutes-doc-notice-sent = sent on { $at }
+minutes-doc-recorded-afterwards = not sent through Veche: the meeting was recorded afterwards
+minutes-doc-counted-from-bot = { $names }, from the records of Veche
+minutes-doc-secretary-and-counter = Secretary, counter of votes
+minutes-doc-quorum-needed = The quorum is { $count }.
+minutes-doc-legal-form-item = The legal form of the cluster's specialised organisation
 minutes-doc-chair = Chair
 minutes-doc-secretary = Secretary
 minutes-doc-signer = For the members
 minutes-doc-post = { $position }, { $name }
 minutes-doc-counters = Votes counted by
-minutes-doc-counted-by-bot = Veche, automatically
 minutes-doc-turnout = { $count } of the { $eligible } voting { $eligible ->
         [one] organisation
        *[other] organisations
@@ -31,15 +49,17 @@ minutes-doc-turnout = { $count } of the { $eligible } voting { $eligible ->
     } represented{ $online ->
         [0] {""}
        *[other] , { $online } of them online
-    }{ $list ->
+    }{ $appendices ->
         [0] {""}
+        [1] {" "}(see the appendix)
        *[other] {" "}(Appendix 1)
     }.
 minutes-doc-turnout-remote = { $count } of the { $eligible } voting { $eligible ->
         [one] organisation
        *[other] organisations
-    } took part{ $list ->
+    } took part{ $appendices ->
         [0] {""}
+        [1] {" "}(see the appendix)
        *[other] {" "}(Appendix 1)
     }.
 minutes-doc-turnout-withheld = Fewer organisations voted than the quorum requires.
@@ -51,20 +71,83 @@ minutes-doc-quorum = { $count ->
 minutes-doc-no-quorum = There was no quorum.
 minutes-doc-without-vote = In attendance without a vote: { $names }.
 minutes-doc-agenda = AGENDA
-minutes-doc-agenda-remote = QUESTIONS PUT TO THE VOTE
 minutes-doc-question = Question { $number }
 minutes-doc-item = Item { $number }
 minutes-doc-late = { $title } (added after the notice)
 
 minutes-doc-not-considered = This item was not considered.
-minutes-doc-heard = Report:
-minutes-doc-speaker-alone = The item was presented by { $name }.
+minutes-doc-heard = HEARD:
 minutes-doc-speaker = Presented by { $name }.
-minutes-doc-spoke = Discussion:
-minutes-doc-decided = Resolved:
-minutes-doc-agreed = Agreed without a vote:
-minutes-doc-moved = Proposed:
-minutes-doc-assigned = Action:
+minutes-doc-spoke = DISCUSSED:
+minutes-doc-decided = RESOLVED:
+minutes-doc-agreed = RESOLVED (without a vote):
+minutes-doc-assigned = ASSIGNED:
+minutes-doc-understanding = Those present agreed:
+minutes-doc-understanding-note = There was no quorum, so this understanding is not a decision.
+minutes-doc-voted = VOTED
+minutes-doc-in-secret = by secret ballot
+minutes-doc-on-paper = by secret ballot on paper
+minutes-doc-on-question = on the question: “{ $question }”
+minutes-doc-on-motion = on the motion “{ $question }”
+minutes-doc-earlier-round = The { $round ->
+        [2] first
+       *[other] previous
+    } round is recorded in minutes No. { $number } of { $day }.
+minutes-doc-earlier-round-day = The { $round ->
+        [2] first
+       *[other] previous
+    } round ended on { $day }.
+minutes-doc-seats = Places: { $seats }; options: { $options }; ballots cast: { $cast }.
+minutes-doc-seats-election = Seats: { $seats }; candidates: { $options }; ballots cast: { $cast }.
+minutes-doc-papers = Papers issued: { $issued }; spoilt: { $invalid }.
+minutes-doc-column-option = Option
+minutes-doc-column-candidate = Candidate
+minutes-doc-column-votes = Votes
+minutes-doc-column-first-preferences = First preferences
+minutes-doc-column-place = Place
+minutes-doc-column-chosen = Chosen
+minutes-doc-column-elected = Elected
+minutes-doc-column-day = Date
+minutes-doc-column-note = Note
+minutes-doc-choice-for = For
+minutes-doc-choice-against = Against
+minutes-doc-choice-abstain = Abstained
+minutes-doc-choice-against_all = Against all
+minutes-doc-none-each = 0 each
+minutes-doc-yes = yes
+minutes-doc-no = no
+minutes-doc-to-next-round = next round
+minutes-doc-needed = A decision requires { $threshold ->
+        [two_thirds] at least two thirds of the votes
+        [three_quarters] at least three quarters of the votes
+        [unanimous] all the votes
+       *[majority] more than half of the votes
+    } of { $base ->
+        [eligible] the organisations entitled to vote
+       *[participating] those taking part
+    }, that is, at least { $count }.
+minutes-doc-needed-to-elect = Election requires at least { $count } { $count ->
+        [one] vote
+       *[other] votes
+    }.
+minutes-doc-by-most-votes = The most votes decide; the number needed is { $count }.
+minutes-doc-by-schulze = The order is found by the Schulze method, which compares the options in pairs.
+minutes-doc-seats-left = { $count ->
+        [0] All seats are filled.
+       *[other] Seats left vacant: { $count }.
+    }
+minutes-doc-tie-for-seats = These received equal votes: { $options }. Seats left vacant: { $count }.
+minutes-doc-second-round = No option received the required number of votes. These options go to a second round: { $options }.
+minutes-doc-no-majority = No option received the required number of votes. No decision was taken.
+minutes-doc-against-all = The majority voted against all options. No decision was taken.
+minutes-doc-tie = The votes were tied. No decision was taken.
+minutes-doc-vote-no-quorum = There was no quorum. The vote did not take effect.
+minutes-doc-founding-note = { $subject ->
+        [it] It
+       *[named] The choice of a legal form
+    } does not replace the decision to found the legal entity, which the founders take separately and unanimously (Article 50.1 of the Civil Code of the Russian Federation).
+minutes-doc-vote-turnout = Taking part: { $count }; the quorum is { $quorum }.
+minutes-doc-withheld = The votes are not disclosed.
 minutes-doc-assignment = { $text } ({ $assignee }, by { $due }).
 minutes-doc-everybody = all members
 minutes-doc-no-decision = No decision was taken.
@@ -72,29 +155,35 @@ minutes-doc-correction = Editorial correction: { $text }.
 minutes-doc-as-voted = Note: a typo has been corrected; at the vote the text read “{ $text }”.
 minutes-doc-left-out = Not entitled to vote on this question: { $names }. Reason: { $reason }.
 minutes-doc-away = Attended the meeting, but not present for this vote: { $names }.
-minutes-doc-dissent = Dissent of { $name }:
+minutes-doc-dissent = Dissent
+minutes-doc-dissent-text = ({ $name }): “{ $text }”.
 
-minutes-doc-force-advisory = The decisions are advisory.
+minutes-doc-force-advisory = { $count ->
+        [1] The decision is
+       *[other] The decisions are
+    } advisory.
 minutes-doc-force-founding_preparatory = Founding decisions are drawn up separately and signed by all the founders.
-minutes-doc-force-statutory = The decisions were taken in accordance with the charter.
 minutes-doc-appendices = { $count ->
         [one] Appendix
        *[other] Appendices
     }: { $names }.
-minutes-doc-automatic = The results follow from votes that the members cast themselves. These minutes were drawn up automatically and need no signature.
 minutes-doc-signed = The minutes were signed in Veche by { $name } on { $day }.
 minutes-doc-signed-on-paper = The minutes were signed on paper; the scan was received on { $day }.
 minutes-doc-unsigned = The minutes have not been signed yet.
 minutes-doc-extract-true = Certified as a true extract.
 
-minutes-doc-appendix = Appendix { $index }
+minutes-doc-appendix = { $count ->
+        [1] Appendix
+       *[other] Appendix { $index }
+    }
     { $number ->
         [draft] to the draft minutes
        *[other] to Minutes No. { $number }
     } of { $day }
+minutes-doc-list-and-votes = List of participants and record of votes by name
 minutes-doc-list = Attendance list
 minutes-doc-list-remote = List of those who voted
-minutes-doc-power = power of attorney
+minutes-doc-power = Power of attorney
 minutes-doc-power-number = No. { $number }
 minutes-doc-power-date = dated { $day }
 minutes-doc-power-expired = (expired)
@@ -110,16 +199,16 @@ minutes-doc-vote-cancelled = { $subject } (ballot cancelled):
 minutes-doc-column-choice = Vote
 minutes-doc-column-count = Total
 minutes-doc-column-organisations = Organisations
-minutes-doc-not-voting = did not vote
+minutes-doc-not-voting = Did not vote
 minutes-doc-entered-mark = * Entered by an organiser, or treated as such (for example, cast under an expired power of attorney).
-minutes-doc-code = ballot { $number }, { $code }
+minutes-doc-code = item { $number }, { $code }
+minutes-doc-codes = Check codes: { $codes }.
+minutes-doc-only-code = Check code: { $code }.
 minutes-doc-provenance = { $source ->
         [own] The members cast their own votes in Veche.
         [entered] The votes were entered in Veche at the count.
        *[mixed] Votes cast by members in Veche: { $own }; entered at the count: { $entered }.
-    } Check codes: { $codes }.
-minutes-doc-late-dissents = Dissents received after the minutes were issued
-minutes-doc-late-dissent = { $name }, on item { $number }, { $day }:
+    }
 
 # A ballot's decision and its line of numbers, on paper and on the screen.
 
@@ -131,10 +220,14 @@ minutes-choice-for = for
 minutes-choice-against = against
 minutes-choice-abstain = abstained
 minutes-choice-against_all = against all
-minutes-resolved-elect = On the question “{ $question }”, to elect { $winners }.
 minutes-resolved-order = On the question “{ $question }”, to adopt this order: { $order }.
 minutes-tally = { $choice } – { $votes }
-minutes-round = Round { $number }.
+minutes-round = { $number ->
+        [1] First round.
+        [2] Second round.
+        [3] Third round.
+       *[other] Round { $number }.
+    }
 minutes-seats = Seats to fill: { $count }.
 minutes-round-winners = Chosen in this round: { $names }.
 minutes-not-voting = did not vote – { $count }

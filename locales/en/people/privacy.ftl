@@ -67,6 +67,7 @@ data-table-journal = Technical journal
 data-table-others = How many other records refer to you
 
 data-column-name = Name
+data-column-full_name = Full name for minutes
 data-column-language = Language
 data-column-address = Email or Telegram ID
 data-column-version = Version

@@ -2,34 +2,53 @@
 
 minutes-doc-title = { $number ->
         [draft] ПРОЕКТ ПРОТОКОЛА
-       *[other] ПРОТОКОЛ № { $number }
+       *[other] ПРОТОКОЛ
     }
-minutes-doc-extract = ВЫПИСКА ИЗ ПРОТОКОЛА № { $number }
+minutes-doc-extract = ВЫПИСКА ИЗ ПРОТОКОЛА
+minutes-doc-of-absentee-vote = заочного голосования
+minutes-doc-number = { $number ->
+        [draft] № ___
+       *[other] № { $number }
+    }
 minutes-doc-draft = Проект, не для подписания
 minutes-doc-edition = Редакция { $edition } от { $day }
 minutes-doc-assembly = Общее собрание участников
-minutes-doc-when = Дата и время
-minutes-doc-when-value = { $day }, { $hours }
-minutes-doc-where = Место проведения
+minutes-doc-when = Время
+minutes-doc-where = Место
+minutes-hours = { $first }–{ $last }
+minutes-hours-began = начало в { $time }
+minutes-hours-ended = окончание — { $time }
+minutes-day-and-time = { $day }, { $time }
+minutes-period = с { $first }, по { $last }
 minutes-doc-online = дистанционно
-minutes-doc-form = Форма проведения
-minutes-doc-form-absentee = заочное голосование
-minutes-doc-period = Срок голосования
-minutes-doc-period-value = с { $first_day }, { $first_time }, по { $last_day }, { $last_time }
+minutes-doc-period = Приём голосов
+minutes-doc-way = Способ голосования
+minutes-doc-way-value = { $way ->
+        [secret] тайное
+        [both] открытое поимённое и тайное
+       *[open] открытое поимённое
+    }, в электронной форме (система Veche)
+minutes-doc-notice = Извещение
+minutes-doc-notice-sent = направлено { $at }
+minutes-doc-recorded-afterwards = через систему Veche не направлялось: собрание внесено после его проведения
+minutes-doc-counted-from-bot = { $names }, по данным системы Veche
+minutes-doc-secretary-and-counter = Секретарь, подсчёт голосов
+minutes-doc-quorum-needed = Для кворума требуется не менее { $count }.
+minutes-doc-legal-form-item = Об организационно-правовой форме специализированной организации кластера
 minutes-doc-chair = Председатель
 minutes-doc-secretary = Секретарь
 minutes-doc-signer = От участников
 minutes-doc-post = { $position } { $name }
 minutes-doc-counters = Подсчёт голосов
-minutes-doc-counted-by-bot = автоматически, в системе Veche
 minutes-doc-turnout = Присутствовали представители { $count } из { $eligible } { $eligible ->
         [one] организации
        *[other] организаций
     } с правом голоса{ $online ->
         [0] {""}
        *[other] , из них дистанционно — { $online }
-    }{ $list ->
+    }{ $appendices ->
         [0] {""}
+        [1] {" "}(приложение)
        *[other] {" "}(приложение № 1)
     }.
 minutes-doc-turnout-remote = В голосовании { $count ->
@@ -38,8 +57,9 @@ minutes-doc-turnout-remote = В голосовании { $count ->
     } участие { $count } из { $eligible } { $eligible ->
         [one] организации
        *[other] организаций
-    } с правом голоса{ $list ->
+    } с правом голоса{ $appendices ->
         [0] {""}
+        [1] {" "}(приложение)
        *[other] {" "}(приложение № 1)
     }.
 minutes-doc-turnout-withheld = В голосовании приняло участие меньше организаций, чем требуется для кворума.
@@ -51,20 +71,83 @@ minutes-doc-quorum = { $count ->
 minutes-doc-no-quorum = Кворум отсутствует.
 minutes-doc-without-vote = Без права голоса присутствовали: { $names }.
 minutes-doc-agenda = ПОВЕСТКА ДНЯ
-minutes-doc-agenda-remote = ВОПРОСЫ, ПОСТАВЛЕННЫЕ НА ГОЛОСОВАНИЕ
 minutes-doc-question = По вопросу { $number }
 minutes-doc-item = По вопросу { $number }
 minutes-doc-late = { $title } (включён в повестку дополнительно)
 
 minutes-doc-not-considered = Вопрос не рассматривался.
 minutes-doc-heard = СЛУШАЛИ:
-minutes-doc-speaker-alone = Сообщение по вопросу повестки дня. Докладчик — { $name }.
 minutes-doc-speaker = Докладчик — { $name }.
 minutes-doc-spoke = ВЫСТУПИЛИ:
 minutes-doc-decided = РЕШИЛИ:
 minutes-doc-agreed = РЕШИЛИ (без голосования):
-minutes-doc-moved = ПРЕДЛОЖЕНО:
 minutes-doc-assigned = ПОРУЧИЛИ:
+minutes-doc-understanding = Присутствовавшие договорились:
+minutes-doc-understanding-note = Кворум отсутствовал, поэтому эта договорённость не является решением.
+minutes-doc-voted = ГОЛОСОВАЛИ
+minutes-doc-in-secret = тайно
+minutes-doc-on-paper = тайно, бюллетенями
+minutes-doc-on-question = по вопросу: «{ $question }»
+minutes-doc-on-motion = по предложению «{ $question }»
+minutes-doc-earlier-round = Итоги { $round ->
+        [2] первого
+       *[other] предыдущего
+    } тура — в протоколе № { $number } от { $day }.
+minutes-doc-earlier-round-day = { $round ->
+        [2] Первый
+       *[other] Предыдущий
+    } тур завершился { $day }.
+minutes-doc-seats = Мест — { $seats }, вариантов — { $options }, подано бюллетеней — { $cast }.
+minutes-doc-seats-election = Мест — { $seats }, кандидатов — { $options }, подано бюллетеней — { $cast }.
+minutes-doc-papers = Выдано бюллетеней — { $issued }, недействительных — { $invalid }.
+minutes-doc-column-option = Вариант
+minutes-doc-column-candidate = Кандидат
+minutes-doc-column-votes = Голосов
+minutes-doc-column-first-preferences = Первых предпочтений
+minutes-doc-column-place = Место
+minutes-doc-column-chosen = Выбран
+minutes-doc-column-elected = Избрание
+minutes-doc-column-day = Дата
+minutes-doc-column-note = Примечание
+minutes-doc-choice-for = За
+minutes-doc-choice-against = Против
+minutes-doc-choice-abstain = Воздержались
+minutes-doc-choice-against_all = Против всех
+minutes-doc-none-each = по 0
+minutes-doc-yes = да
+minutes-doc-no = нет
+minutes-doc-to-next-round = следующий тур
+minutes-doc-needed = Для принятия решения { $threshold ->
+        [two_thirds] требуется не менее двух третей голосов
+        [three_quarters] требуется не менее трёх четвертей голосов
+        [unanimous] требуется единогласие
+       *[majority] требуется более половины голосов
+    } { $base ->
+        [eligible] всех организаций с правом голоса
+       *[participating] участвовавших
+    }, то есть не менее { $count }.
+minutes-doc-needed-to-elect = Для избрания требуется не менее { $count } { $count ->
+        [one] голоса
+       *[other] голосов
+    }.
+minutes-doc-by-most-votes = Решение принимается по наибольшему числу голосов; требуется не менее { $count }.
+minutes-doc-by-schulze = Места определены по методу Шульце, попарным сравнением вариантов.
+minutes-doc-seats-left = { $count ->
+        [0] Заполнены все места.
+       *[other] Незаполненных мест — { $count }.
+    }
+minutes-doc-tie-for-seats = Поровну голосов получили: { $options }. Незаполненных мест — { $count }.
+minutes-doc-second-round = Ни один вариант не получил необходимого числа голосов. Во второй тур выходят варианты: { $options }.
+minutes-doc-no-majority = Ни один вариант не получил необходимого числа голосов. Решение не принято.
+minutes-doc-against-all = Большинство голосов подано против всех вариантов. Решение не принято.
+minutes-doc-tie = Голоса разделились поровну. Решение не принято.
+minutes-doc-vote-no-quorum = Кворум отсутствует. Голосование не состоялось.
+minutes-doc-founding-note = { $subject ->
+        [it] Оно
+       *[named] Выбор организационно-правовой формы
+    } не заменяет решения об учреждении юридического лица, которое учредители принимают отдельно и единогласно (статья 50.1 Гражданского кодекса Российской Федерации).
+minutes-doc-vote-turnout = Участвовали — { $count }, для кворума требуется не менее { $quorum }.
+minutes-doc-withheld = Голоса не оглашаются.
 minutes-doc-assignment = { $text }. Ответственный — { $assignee }, срок — { $due }.
 minutes-doc-everybody = каждый участник
 minutes-doc-no-decision = Решение по вопросу не принималось.
@@ -72,29 +155,35 @@ minutes-doc-correction = Редакционная поправка: { $text }.
 minutes-doc-as-voted = Примечание: исправлена опечатка; при голосовании было записано «{ $text }».
 minutes-doc-left-out = К голосованию по этому вопросу не допускались: { $names }. Основание: { $reason }.
 minutes-doc-away = Из участников заседания во время этого голосования отсутствовали: { $names }.
-minutes-doc-dissent = Особое мнение { $name }:
+minutes-doc-dissent = Особое мнение
+minutes-doc-dissent-text = ({ $name }): «{ $text }».
 
-minutes-doc-force-advisory = Решения носят рекомендательный характер.
+minutes-doc-force-advisory = { $count ->
+        [1] Решение носит
+       *[other] Решения носят
+    } рекомендательный характер.
 minutes-doc-force-founding_preparatory = Решения об учреждении оформляются отдельно и подписываются всеми учредителями.
-minutes-doc-force-statutory = Решения приняты в порядке, установленном уставом.
 minutes-doc-appendices = { $count ->
         [one] Приложение
        *[other] Приложения
     }: { $names }.
-minutes-doc-automatic = Итоги определены голосами, которые участники подали сами. Протокол составлен автоматически и подписи не требует.
 minutes-doc-signed = Протокол подписан в системе Veche { $day }: { $name }.
 minutes-doc-signed-on-paper = Протокол подписан на бумаге; скан получен { $day }.
 minutes-doc-unsigned = Протокол ещё не подписан.
 minutes-doc-extract-true = Выписка верна.
 
-minutes-doc-appendix = Приложение № { $index }
+minutes-doc-appendix = { $count ->
+        [1] Приложение
+       *[other] Приложение № { $index }
+    }
     { $number ->
         [draft] к проекту протокола
        *[other] к протоколу № { $number }
     } от { $day }
+minutes-doc-list-and-votes = Список участников и результаты поимённого голосования
 minutes-doc-list = Список присутствовавших
 minutes-doc-list-remote = Список участников голосования
-minutes-doc-power = доверенность
+minutes-doc-power = Доверенность
 minutes-doc-power-number = № { $number }
 minutes-doc-power-date = от { $day }
 minutes-doc-power-expired = (срок истёк)
@@ -110,16 +199,16 @@ minutes-doc-vote-cancelled = { $subject } (голосование отменен
 minutes-doc-column-choice = Голос
 minutes-doc-column-count = Всего
 minutes-doc-column-organisations = Организации
-minutes-doc-not-voting = не голосовали
+minutes-doc-not-voting = Не голосовали
 minutes-doc-entered-mark = * Голос внесён организатором или приравнен к внесённому (например, подан по истёкшей доверенности).
-minutes-doc-code = № { $number } — { $code }
+minutes-doc-code = вопрос { $number } — { $code }
+minutes-doc-codes = Контрольные коды голосований: { $codes }.
+minutes-doc-only-code = Контрольный код голосования: { $code }.
 minutes-doc-provenance = { $source ->
         [own] Голоса поданы самими участниками в системе Veche.
         [entered] Голоса внесены в систему Veche при подсчёте.
        *[mixed] Голосов, поданных участниками в системе Veche, — { $own }, внесённых при подсчёте — { $entered }.
-    } Контрольные коды голосований: { $codes }.
-minutes-doc-late-dissents = Особые мнения, поступившие после оформления протокола
-minutes-doc-late-dissent = { $name }, по вопросу { $number }, { $day }:
+    }
 
 # A ballot's decision and its line of numbers, on paper and on the screen.
 
@@ -131,7 +220,6 @@ minutes-choice-for = «за»
 minutes-choice-against = «против»
 minutes-choice-abstain = «воздержались»
 minutes-choice-against_all = «против всех»
-minutes-resolved-elect = По вопросу «{ $question }» избрать: { $winners }.
 minutes-resolved-order = По вопросу «{ $question }» установить очерёдность: { $order }.
 minutes-tally = { $choice } — { $votes }
 minutes-round = { $number ->

@@ -67,6 +67,7 @@ data-table-journal = Технический журнал
 data-table-others = Сколько ещё записей связано с вами
 
 data-column-name = Имя или название
+data-column-full_name = Полное имя для протоколов
 data-column-language = Язык
 data-column-address = Почта или номер в Telegram
 data-column-version = Версия

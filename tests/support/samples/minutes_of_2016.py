@@ -37,24 +37,29 @@ def assert_docx_matches_reference(content: bytes) -> None:
     body, *appendices = re.split(r"\nПриложение № \d\nк протоколу № 1 от 5 июля 2016 г.\n", text)
     expected = REFERENCE_MINUTES["expected"]
     turnout = f"{expected['registered_voting']} из {expected['eligible']} организаций"
-    assert f"ПРОТОКОЛ № {REFERENCE_MINUTES['number']}\n" in body
-    assert "5 июля 2016 г., 10:00–12:30 (НСК)" in body
+    assert f"5 июля 2016 г.\t№ {REFERENCE_MINUTES['number']}\n" in body
+    assert "Время\t10:00–12:30 (НСК)" in body
     assert f"{turnout} с правом голоса, из них дистанционно — {expected['online']}" in body
     assert "Кворум имеется." in body
     [without_vote] = re.findall("Без права голоса присутствовали: .*", body)
     for name in ("ЦКР НСО (демо)", "Минпромторг НСО (демо)", "Минэкономразвития НСО (демо)"):
         assert name in without_vote
 
-    sections = dict(enumerate(body.split("\nСЛУШАЛИ: ")[1:], 1))
+    sections = dict(enumerate(body.split("\nДокладчик — ")[1:], 1))
     for number, line in enumerate(AGENDA.splitlines(), 1):
         title, speaker, _minutes = line.split(" — ")
-        assert f"{title}\nСЛУШАЛИ: " in body
-        assert f"Докладчик — {speaker}." in sections[number]
+        assert f"{number}.\t{title}\nДокладчик — {speaker}." in body
     for number, (resolution, votes) in reference_resolutions().items():
-        assert (f"Голосовали: {votes}" if votes else f"РЕШИЛИ: {resolution}") in sections[number]
+        if votes:
+            assert f"ГОЛОСОВАЛИ: {votes}" in sections[number]
+        else:
+            assert f"РЕШИЛИ (без голосования):\n{number}.1.\t{resolution}" in sections[number]
     for ballot in MEETING_BALLOTS:
-        resolution = f"РЕШИЛИ: {ballot.question.rstrip('?')}.\n{ballot.vote_line}"
-        assert resolution in sections[ballot.item]
+        numbers = ballot.vote_line.replace("Голосовали", "ГОЛОСОВАЛИ")
+        numbers = numbers.replace(" Решение", "( Для принятия решения .*)? Решение")
+        words = re.escape(ballot.question.rstrip("?"))
+        pattern = rf"{numbers}.*\n(.*\n)?РЕШИЛИ:\n{ballot.item}\.\d\.\t{words}\."
+        assert re.search(pattern, sections[ballot.item])
     for assignee, action, due in reference_action_items():
         day = format_date(date.fromisoformat(due), "d MMMM y 'г'.", locale="ru")
         name = assignee.replace("Все участники", "каждый участник")

@@ -370,7 +370,9 @@ class Actions:
     # Minutes
 
     def issue(self, user: int, meeting: Meeting) -> None:
-        reply = self.cluster.fill_in(user, callbacks.IssueMinutes(meeting.id), {})
+        offices = ("secretary", "chair", "signer")  # «Человек 7» is not a full name
+        names = {f"minutes_{office}_name": "Анна Орлова" for office in offices}
+        reply = self.cluster.fill_in(user, callbacks.IssueMinutes(meeting.id), names)
         if not self._agree(reply, self.model.issue(user, meeting)):
             return
         query = "SELECT asked_id FROM latest_minutes WHERE meeting_id = ?"

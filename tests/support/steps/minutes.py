@@ -13,6 +13,12 @@ from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
 from tests.support.world import World
 
+FULL_NAMES = {
+    "question-minutes_secretary_name": "Писарева Вера Ильинична",
+    "question-minutes_chair_name": "Главин Олег Петрович",
+    "question-minutes_signer_name": "Подписнов Иван Львович",
+}
+
 
 async def person_id(world: World, account: int) -> int:
     address = telegram_address(account)
@@ -30,9 +36,18 @@ async def load_content(world: World, meeting: Meeting) -> Content:
     )
 
 
+async def give_full_names(world: World, account: int = ORGANISER) -> None:
+    """Answer the issue form's questions about officers: «Человек 501» is not a full name."""
+    for key, name in FULL_NAMES.items():
+        prompt = ru(key).partition("?")[0].removeprefix("<b>")
+        if prompt in world.screen(account):
+            await world.says(account, name)
+
+
 async def issue_minutes(world: World, meeting: Meeting, account: int = ORGANISER) -> str:
     """Issue or reissue them with the defaults, which ask the chair to sign."""
     await press(world, account, callbacks.IssueMinutes(meeting.id))
+    await give_full_names(world, account)
     return await world.presses_keys(account, "form-send-minutes_issue")
 
 

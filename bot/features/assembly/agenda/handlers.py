@@ -10,6 +10,7 @@ from bot.features.assembly.agenda.parser import MAX_AGENDA_ITEMS
 from bot.features.assembly.models import AgendaItem, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current, make_current
 from bot.features.assembly.operations.meetings import close_meeting
+from bot.features.assembly.operations.times import record_business, record_finish
 from bot.features.assembly.policies import PART_POLICY
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, FreeMessage
@@ -141,7 +142,8 @@ def warn_of_finishing(request: Request, meeting: Meeting) -> Confirmation:
 
 @routes.button(callbacks.FinishMeeting, refresh=show_meeting, confirm=warn_of_finishing)
 def finish_meeting(request: Request, meeting: Meeting) -> Screen:
-    return show_meeting(request, close_meeting(request, meeting)).prepend(Text("item-finished"))
+    meeting = close_meeting(request, record_finish(request, meeting))
+    return show_meeting(request, meeting).prepend(Text("item-finished"))
 
 
 # Notes
@@ -172,6 +174,7 @@ def take_note(request: Request, callback: callbacks.AddNote, message: FreeMessag
         text = f"{message.forwarded_from}: {text}"
     noted = replace(rules.add_note(item, _parse_note(text)), is_reached=True)
     request.store.agenda.update(noted)
+    record_business(request, item.meeting_id)
     undo = callbacks.UndoNote(item.id, rules.notes_digest(noted), rules.notes_lengths(item))
     reply = replace(cards.item_screen(request, noted), live=None)  # a refresh would drop "Undo"
     reply = reply.prepend_buttons(Button(Text("item-note-undo"), undo).as_option())

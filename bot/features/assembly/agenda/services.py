@@ -9,6 +9,7 @@ from datetime import timedelta
 from bot.features.assembly.agenda import forms, rules
 from bot.features.assembly.decisions.typed import check_keeps_final
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
+from bot.features.assembly.operations.times import record_business
 from bot.framework.forms.engine import Answers
 from bot.framework.records import copies
 from bot.framework.records.declaration import type_of
@@ -102,6 +103,8 @@ def save_edit(request: Request, item: AgendaItem, answers: Answers) -> None:
         raise Refusal("item-was-voted-on")
     check_keeps_final(request, edited)
     request.store.agenda.update(edited)
+    if is_first_note and request.now >= meeting.starts_at:  # earlier notes are preparation
+        record_business(request, meeting.id)
     copies.update_copies(request, meeting)
 
 

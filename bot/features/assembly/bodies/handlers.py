@@ -161,7 +161,7 @@ def show_body_meetings(request: Request, body: Body) -> Screen:
     minutes_numbers = {edition.meeting_id: edition.number for edition in editions}
 
     def to_row(meeting: Meeting) -> Row:
-        held_at = meeting.ends_at if meeting.is_remote else meeting.starts_at
+        held_at = meeting.ends_at if meeting.is_remote else meeting.held_at
         number = minutes_numbers.get(meeting.id)
         kind = Text("body-absentee-vote") if meeting.is_remote else None
         minutes = Text.of("body-meeting-minutes", number=str(number)) if number else None

@@ -19,6 +19,7 @@ from bot.features.assembly.meetings.rules import GuestLine
 from bot.features.assembly.models import OVERRUN, Guest, Meeting, Stage
 from bot.features.assembly.operations import meetings
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.times import follow_edit
 from bot.features.people.listings.services import find_or_add_person, find_other_holder
 from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
@@ -112,7 +113,8 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     One that was closed without having begun opens again if it gets a new date or body.
 
     Raises:
-        Refusal: If it would end before it starts, or has begun and would move to a future day.
+        Refusal: If it would end before it starts, has begun and would move to a future day, or has
+            signed minutes and would move to another day.
     """
     meeting = forms.from_answers(answers, old)
     if meeting.ends_at <= meeting.starts_at:  # two editors have changed one of them each
@@ -122,6 +124,8 @@ def save_edit(request: Request, old: Meeting, answers: Answers) -> None:
     is_new_day = day != _local_day(request, old)
     if has_begun and is_new_day and day > request.today:
         raise Refusal("meeting-has-begun")
+    if meeting.starts_at != old.starts_at:
+        meetings.check_may_be_dated(request, old, meeting.starts_at)
     is_postponed = meeting.starts_at != old.starts_at and meeting.ends_at > request.now
     if not has_begun and (is_postponed or meeting.body_id != old.body_id):
         meeting = replace(meeting, closed_at=None, quorum=None)
@@ -177,6 +181,7 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     if meeting.called_at is None and not meeting.closed_at and meeting.ends_at > request.now:
         meeting = replace(meeting, called_at=request.now)
     request.store.meetings.update(meeting)
+    follow_edit(request, meeting, old, has_end=bool(answers[forms.END]))
     _save_agenda(request, meeting, answers[AGENDA])
     _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
     if meeting.called_at is None:

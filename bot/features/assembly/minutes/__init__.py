@@ -1,8 +1,8 @@
 """The minutes of meetings and absentee votes: issuing, signing and reissuing them.
 
 Issuing the minutes gives them a number and freezes their `Content`, as JSON, in an `Edition`. The
-Word files are built from that content whenever somebody asks for one, so a later change to the
-meeting does not alter them. A correction is a new edition with the same number.
+Word files, one for each language, are built from that content and stored once, so nothing that
+happens later alters them. A correction is a new edition with the same number.
 
 Signing an edition, by a press or by a scan of the paper, makes its results final. Whoever issued an
 edition cannot sign it, since a decision needs two people. An absentee vote whose results were all
@@ -13,7 +13,9 @@ final at once gets its minutes automatically, and they need no signature.
 * `state`: compares the latest edition with the records, and finds what prevents an issue.
 * `signers`: who may issue, who may sign, and whom to propose as the signer.
 * `wording`: the sentences that state a decision and its numbers, for screens and files alike.
-* `document`, `files`: the layout of the Word files, and their names.
+* `document`, `voting_part`, `appendices`, `phrases`: the layout of the Word files.
+* `files`: an edition's stored file, drafts and extracts. `release_1_0`: the words of old editions.
+* `officers`: asks for the full names of those who sign.
 * `typos`: finds a typo in the records that the minutes print, and mends it there.
 * `clauses`: numbers the resolutions. `register`: enters the typed ones, and cites all by clause.
 * `summary`: the list of resolutions that members are sent, and that stands above Sign.

@@ -18,17 +18,19 @@ from bot.features.assembly.minutes.models import (
     Assignment,
     Attendance,
     Content,
+    EarlierRound,
     NamedVote,
     Participant,
     Result,
     Section,
 )
 from bot.features.assembly.models import Ballot, BallotBox, Dissent, Meeting, Seat
-from bot.features.assembly.operations.ballots import count
+from bot.features.assembly.operations.ballots import count, decision_date
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.roadmap.models import ActionItem
 from bot.framework.request import Context
-from bot.lib.parsing.person_names import surname_with_initials
+from bot.lib.parsing.person_names import is_full_name
+from bot.lib.work_calendar import MIN_LEAD_TIME
 
 _OLD_EXCERPT_CHARS = 200
 """How much of a resolution version 1.0.0 showed above its Sign button."""
@@ -55,12 +57,19 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
     signer_name = None
     counters = None
     if previous:
-        secretary = secretary or previous.secretary
+        secretary = secretary or _find_previous_secretary(context, previous)
         signer_name = previous.signer_name
         counters = previous.counters
     zone = context.app.zone
     if previous and previous.starts_at == meeting.starts_at:
         zone = ZoneInfo(previous.time_zone)
+    notified_at = _find_notice_time(context, meeting)
+    country: str | None = context.app.cluster.get().country
+    legal_force = body.terms.legal_force
+    if previous and previous.format > 1:  # later changes of the settings do not reach back
+        notified_at = previous.notified_at
+        country = previous.country
+        legal_force = previous.legal_force
     voter_count = sum(seat.votes for seat in seats)
 
     content = Content(
@@ -73,6 +82,11 @@ def collect(context: Context, meeting: Meeting, previous: Content | None = None)
         starts_at=meeting.starts_at,
         ends_at=_end_time(meeting),
         day=minutes_date(meeting, zone),
+        notified_at=notified_at,
+        began_at=meeting.began_at,
+        ended_at=meeting.ended_at,
+        country=country,
+        legal_force=legal_force,
         place=meeting.place,
         chair=people.find_officer(meeting.chair_id),
         secretary=secretary,
@@ -109,20 +123,47 @@ def _list_sections(
     return tuple(sections)
 
 
-def _end_time(meeting: Meeting) -> datetime:
-    """Return when the meeting was closed if that was early, and otherwise its announced end.
+def _find_previous_secretary(context: Context, previous: Content) -> Participant | None:
+    """Return the secretary of the last edition, with the full name if it has been given since."""
+    secretary = previous.secretary
+    if secretary and secretary.person_id and not is_full_name(secretary.name):
+        name = name_person(context, secretary.person_id).name
+        return replace(secretary, name=name or secretary.name)
+    return secretary
 
-    A late closing says nothing about when the meeting ended.
+
+def _find_notice_time(context: Context, meeting: Meeting) -> datetime | None:
+    """Return when the notice went out; None if the meeting was recorded after the event.
+
+    The notice of a meeting waits for the end of quiet hours, unless that would be too late.
     """
-    if meeting.closed_at and meeting.starts_at < meeting.closed_at < meeting.ends_at:
+    if meeting.called_at is None or meeting.is_remote:
+        return meeting.called_at
+    send_at = context.app.calendar.next_sending_time(meeting.called_at)
+    if meeting.starts_at - MIN_LEAD_TIME < send_at:
+        return meeting.called_at
+    return send_at
+
+
+def _end_time(meeting: Meeting) -> datetime:
+    """Return when an absentee vote was closed if that was early, and otherwise its deadline.
+
+    Votes are refused after the deadline, even if the job that closes the vote runs late.
+    """
+    if meeting.closed_at and meeting.starts_at <= meeting.closed_at < meeting.ends_at:
         return meeting.closed_at
     return meeting.ends_at
 
 
 def minutes_date(meeting: Meeting, zone: ZoneInfo) -> date:
-    """Return the day of a meeting, or the last day of an absentee vote."""
-    moment = _end_time(meeting) if meeting.is_remote else meeting.starts_at
+    """Return the day on which a meeting began, or the last day of an absentee vote."""
+    moment = _end_time(meeting) if meeting.is_remote else meeting.held_at
     return moment.astimezone(zone).date()
+
+
+def name_person(context: Context, person_id: int) -> Participant:
+    """Return a person with only their name, as minutes print it: the full one if it is known."""
+    return context.store.minutes.list_participants([person_id])[person_id][None]
 
 
 def list_results(context: Context, meeting: Meeting) -> list[Result]:
@@ -188,7 +229,20 @@ def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
         present_ids=tuple(sorted(entry.organisation_id for entry in box.roll if entry.is_present)),
         round_number=len(earlier_rounds) + 1,
         earlier_winners=tuple(earlier_winners),
+        earlier_round=_find_earlier_round(context, ballot),
     )
+
+
+def _find_earlier_round(context: Context, ballot: Ballot) -> EarlierRound | None:
+    if ballot.previous_id is None:
+        return None
+    previous = context.store.ballots.get(ballot.previous_id)
+    if previous.meeting_id == ballot.meeting_id:
+        return None
+    edition = context.store.minutes.find_latest(previous.meeting_id)
+    if edition is None:
+        return EarlierRound(decision_date(context, previous), minutes_number=None)
+    return EarlierRound(context.store.minutes.load_content(edition).day, edition.number)
 
 
 def _list_named_votes(ballot: Ballot, box: BallotBox) -> tuple[NamedVote, ...]:
@@ -199,7 +253,9 @@ def _list_named_votes(ballot: Ballot, box: BallotBox) -> tuple[NamedVote, ...]:
     for entry in box.voters:
         vote = box.votes.get(entry.organisation_id)
         if vote:
-            votes.append(NamedVote(entry.organisation_id, entry.name, vote.choice, vote.source))
+            votes.append(
+                NamedVote(entry.organisation_id, entry.name, vote.choice, vote.source, vote.at)
+            )
         elif entry.is_present:
             votes.append(NamedVote(entry.organisation_id, entry.name, choice=None, source=None))
     return tuple(votes)
@@ -262,8 +318,7 @@ def _name_assignee(action_item: ActionItem) -> str | None:
     """Return "person, organisation", or a dash if it has neither; None if it is for everybody."""
     if action_item.is_for_everybody:
         return None
-    person = surname_with_initials(action_item.person) if action_item.person else None
-    return ", ".join(name for name in (person, action_item.organisation) if name) or "—"
+    return ", ".join(name for name in (action_item.person, action_item.organisation) if name) or "—"
 
 
 class _People:

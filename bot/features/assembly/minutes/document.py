@@ -1,55 +1,51 @@
-"""The layout of minutes and of an extract from them in Word."""
+"""The layout of minutes and of an extract from them in Word.
+
+An edition's file is made of its frozen content, its number and the date of its issue. Nothing that
+comes later is in it: not the signature, not a scan, not a dissent.
+"""
 
 from __future__ import annotations
 
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
 from functools import cached_property
-from zoneinfo import ZoneInfo
 
-from bot.features.assembly.counting.ballot_file import check_code
-from bot.features.assembly.counting.choices import selected_keys
+from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.minutes import wording
+from bot.features.assembly.minutes.appendices import Appendices
 from bot.features.assembly.minutes.models import (
     Assignment,
-    Attendance,
     Content,
     Edition,
-    NamedVote,
     Participant,
+    Resolution,
     Result,
     Section,
 )
-from bot.features.assembly.models import (
-    BUILT_IN_CHOICES,
-    Ballot,
-    BallotKind,
-    Dissent,
-    LegalForce,
-    Verdict,
-    VoteSource,
+from bot.features.assembly.minutes.phrases import (
+    BLANK,
+    Phrases,
+    lower_first,
+    one_line,
+    upper_first,
 )
-from bot.features.people.models import PowerOfAttorney
-from bot.framework.i18n import Language, Translator
-from bot.framework.screen import Text
-from bot.lib.parsing.person_names import surname_with_initials
-from bot.lib.reports import layout
-from bot.lib.reports.docx_model import Block, Paragraph, Strong, Style, fact, heading, paragraph
-from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
+from bot.features.assembly.minutes.release_1_0 import wording as wording_1_0
+from bot.features.assembly.minutes.voting_part import VotingPart
+from bot.features.assembly.models import LEGAL_FORM_KEYS, Dissent, LegalForce, Verdict
+from bot.framework.i18n import Language
+from bot.lib.reports import layout, render_process
+from bot.lib.reports.docx_model import (
+    Block,
+    Document,
+    Paragraph,
+    Strong,
+    Style,
+    heading,
+    paragraph,
+)
 
-_CAPITALISED_RUSSIAN = re.compile(f"[{CYRILLIC_UPPER}][{CYRILLIC_LOWER}]")
-"""The start of a Russian word with a capital letter, as opposed to an abbreviation."""
-
-_UNMARKED_SOURCES = {None, VoteSource.OWN, VoteSource.HAND}
-"""The votes that the record of names prints without an asterisk."""
-
-_LEGAL_FORCE_TEXT_KEYS = {
-    LegalForce.ADVISORY: "minutes-doc-force-advisory",
-    LegalForce.FOUNDING_PREPARATORY: "minutes-doc-force-founding_preparatory",
-    LegalForce.STATUTORY: "minutes-doc-force-statutory",
-}
+_NEW_ENTITY_KEYS = set(LEGAL_FORM_KEYS) - {"existing_organisation"}
+"""The legal forms whose choice means that a legal entity is to be founded."""
 
 
 @dataclass(frozen=True)
@@ -59,171 +55,180 @@ class MinutesDocument:
     content: Content
     edition: Edition | None
     """The edition that it prints; None for a draft."""
-    late_dissents: Sequence[Dissent]
-    """The dissents that were added or reworded after the issue."""
     language: Language
 
-    @property
-    def zone(self) -> ZoneInfo:
-        return ZoneInfo(self.content.time_zone)
-
     @cached_property
-    def translator(self) -> Translator:
-        return Translator(self.zone)
+    def phrases(self) -> Phrases:
+        return Phrases(self.content, self.language)
 
     def render_minutes(self) -> bytes:
         """Return the DOCX file; raise RenderError if it cannot be written."""
         content = self.content
-        blocks = [*self._details(), *self._turnout(has_list=True), *self._agenda()]
-
-        item_paragraphs = []
+        appendices = Appendices(self.phrases).list_by_title()
+        blocks: list[Block] = [*self._facts(), *self._turnout(len(appendices)), *self._agenda()]
         for section in content.sections:
-            item_paragraphs.append(self._item_heading(section))
-            item_paragraphs += self._section(section, content.dissents)
-        blocks += item_paragraphs[:-1]
+            blocks += self._item_heading(section)
+            blocks += self._section(section, content.dissents)
 
         # The signatures must not stand on a page of their own, so everything from the last
         # paragraph of the last item on is kept together with them.
-        appendices = self._list_appendices()
-        closing = item_paragraphs[-1:]
-        closing.append(paragraph(style=Style.GAP))
-        closing += self._legal_force(content.results)
+        closing = [blocks.pop(), paragraph(style=Style.GAP), *self._legal_force(content.sections)]
         if appendices:
-            closing.append(self._appendix_names(appendices))
-        blocks += [replace(block, keep_with_next=True) for block in closing]
+            closing.append(self._appendix_names(list(appendices)))
+        for block in closing:
+            if isinstance(block, Paragraph):
+                blocks.append(replace(block, keep_with_next=True))
+            else:
+                blocks.append(block)
         blocks += self._signatures()
 
-        if self.late_dissents:  # the text above does not name this appendix, which came after it
-            title = self._translate("minutes-doc-late-dissents")
-            appendices[title] = [self._late_dissent(dissent) for dissent in self.late_dissents]
-        for number, (title, appendix) in enumerate(appendices.items(), 1):
-            reference = self._translate("minutes-doc-appendix", index=number, **self._reference())
+        for index, (title, appendix) in enumerate(appendices.items(), 1):
+            reference = self._translate(
+                "minutes-doc-appendix",
+                index=index,
+                count=len(appendices),
+                number=self._number(),
+                day=content.day,
+            )
             blocks += [paragraph(reference, style=Style.ANNEX), paragraph(title, style=Style.TITLE)]
             blocks += appendix
-        return self._render(self._translate("minutes-doc-title", **self._reference()), blocks)
+        return self._render(self._translate("minutes-doc-title", number=self._number()), blocks)
 
-    def render_extract(self, section: Section) -> bytes:
-        """Return the DOCX file of one item, for the secretary to certify."""
+    def render_extract(self, section: Section, present_dissents: Sequence[Dissent]) -> bytes:
+        """Return the DOCX file of one item, for the secretary to certify.
+
+        Unlike the minutes it is built anew each time, so it can say whether they are signed, and
+        print the dissents that came after their issue.
+        """
         content = self.content
         dissents = {}
-        for dissent in (*content.dissents, *self.late_dissents):  # the later wording wins
-            dissents[dissent.ballot_id, dissent.organisation_id] = dissent
+        for dissent in (*content.dissents, *present_dissents):  # the later wording wins
+            dissents[dissent.ballot_id, dissent.agenda_item_id, dissent.organisation_id] = dissent
         blocks = [
-            *self._details(),
-            *self._turnout(has_list=False),
-            paragraph(self._numbered_title(section), style=Style.ITEM, is_numbered=False),
-            *self._section(section, [*dissents.values()]),
+            *self._facts(),
+            *self._turnout(appendix_count=0),
+            _numbered(section.item.number, self._title(section), Style.NUMBERED_ITEM),
+            *self._section(section, list(dissents.values())),
             paragraph(style=Style.GAP),
-            *self._legal_force(section.results),
-            paragraph(self._signature_status() or self._translate("minutes-doc-unsigned")),
+            *self._legal_force([section]),
+            *self._signature_status(),
             paragraph(self._translate("minutes-doc-extract-true")),
             self._signature_line("minutes-doc-secretary", content.secretary),
         ]
-        return self._render(self._translate("minutes-doc-extract", **self._reference()), blocks)
+        return self._render(self._translate("minutes-doc-extract"), blocks)
 
     def _translate(self, key: str, /, **values: object) -> str:
-        return self._plain_text(Text.of(key, **values))
+        return self.phrases.translate(key, **values)
 
-    def _plain_text(self, text: Text) -> str:
-        return self.translator.to_plain_text(text, self.language)
-
-    def _day(self, instant: datetime) -> date:
-        return instant.astimezone(self.zone).date()
-
-    def _describe(self, person: Participant | None) -> str:
-        """Return a person's name, position and organisation, or as much of that as is known.
-
-        In Russian a position begins with a small letter, and an organisation follows it directly:
-        «Иванов Иван, директор ООО «Лад»» ("Ivan Ivanov, director of Lad Ltd"). A name that begins
-        with an ordinary word would have to be declined for that, so it is set off by a comma.
-        """
-        if person is None:
-            return ""
-        position = person.position
-        organisation = person.organisation
-        if position and _CAPITALISED_RUSSIAN.match(position):
-            position = _lower_first(position)
-        if position and organisation and not _CAPITALISED_RUSSIAN.match(organisation):
-            post = self._translate("minutes-doc-post", position=position, name=organisation)
-            parts = [person.name, post]
-        else:
-            parts = [person.name, position, organisation]
-        return ", ".join(part for part in parts if part)
-
-    def _reference(self) -> dict[str, object]:
-        """Return the variables with which a message names these minutes."""
-        number = str(self.edition.number) if self.edition else "draft"
-        return {"number": number, "day": self.content.day}
+    def _number(self) -> str:
+        return str(self.edition.number) if self.edition else "draft"
 
     def _render(self, title: str, blocks: Sequence[Block]) -> bytes:
+        """Put the head above the blocks, and write the file."""
         content = self.content
         edition = self.edition
         body = content.body or self._translate("minutes-doc-assembly")
         subtitles = []
-        # An absentee vote's title is only the beginning of its first question.
-        if not content.is_remote and content.title != body:
+        if content.is_remote:
+            subtitles.append(self._translate("minutes-doc-of-absentee-vote"))
+        elif content.title != body:
             subtitles.append(content.title)
         if edition is None:
             subtitles.append(self._translate("minutes-doc-draft"))
         elif edition.edition > 1:
-            day = self._day(edition.issued_at)
+            day = self.phrases.day(edition.issued_at)
             subtitles.append(
                 self._translate("minutes-doc-edition", edition=edition.edition, day=day)
             )
-        head = [paragraph(text, style=Style.SUBTITLE) for text in subtitles]
-        return layout.render_document(
-            title,
-            [*head, paragraph(style=Style.GAP), *blocks],
-            self.translator.for_language(self.language),
+        day_text = self._translate("as-is", text=content.day)
+        number = self._translate("minutes-doc-number", number=self._number())
+
+        head = [
+            paragraph(Strong(content.cluster), style=Style.SUBTITLE),
+            paragraph(body, style=Style.SUBTITLE),
+            paragraph(title, style=Style.MINUTES_TITLE),
+        ]
+        head += [paragraph(subtitle, style=Style.SUBTITLE) for subtitle in subtitles]
+        head.append(paragraph(f"{day_text}\t{number}", style=Style.DATE_LINE))
+        document = Document(
+            (*head, *blocks),
+            title=f"{title} {number}",
             author=content.cluster,
+            language=self._translate("doc-language"),
             created_on=content.day,
-            above_title=(content.cluster, body),
         )
+        return render_process.render(document)
 
     # The opening part
 
-    def _details(self) -> list[Block]:
-        """Return the facts under the title: when, where, who presided and who counted."""
+    def _facts(self) -> list[Paragraph]:
+        """Return the labelled lines under the title. One whose value is not known is left out."""
         content = self.content
+        phrases = self.phrases
         facts = {}
         if content.is_remote:
-            facts["minutes-doc-form"] = self._translate("minutes-doc-form-absentee")
             facts["minutes-doc-period"] = self._translate(
-                "minutes-doc-period-value",
-                first_day=self._day(content.starts_at),
-                first_time=f"{content.starts_at.astimezone(self.zone):%H:%M}",
-                last_day=content.day,
-                last_time=self.translator.format_time_range(content.ends_at, None, self.language),
+                "minutes-period",
+                first=phrases.day_and_time(content.starts_at, has_zone=False),
+                last=phrases.day_and_time(content.ends_at),
             )
+            facts["minutes-doc-way"] = self._way_of_voting()
         else:
-            hours = self.translator.format_time_range(
-                content.starts_at, content.ends_at, self.language
-            )
-            when = self._translate("minutes-doc-when-value", day=content.day, hours=hours)
-            facts["minutes-doc-when"] = when
+            if hours := wording.hours_text(content, phrases.translator, self.language):
+                facts["minutes-doc-when"] = phrases.plain(hours)
             facts["minutes-doc-where"] = content.place or self._translate("minutes-doc-online")
-        facts["minutes-doc-chair"] = self._describe(content.chair)
-        facts["minutes-doc-secretary"] = self._describe(content.secretary)
+        facts["minutes-doc-notice"] = self._notice()
+        if content.chair:
+            facts["minutes-doc-chair"] = phrases.describe(content.chair)
+        if content.secretary and not self._is_counted_by_absentee_secretary():
+            facts["minutes-doc-secretary"] = phrases.describe(content.secretary)
         if content.results:
             facts["minutes-doc-counters"] = self._counters()
-        return [fact(self._translate(key), text) for key, text in facts.items() if text]
+
+        lines = []
+        for key, text in facts.items():
+            if text:
+                label = Strong(self._translate(key))
+                lines.append(paragraph(label, f"\t{text}", style=Style.SHORT_FACT))
+        return lines
+
+    def _way_of_voting(self) -> str:
+        secrecies = {result.ballot.is_secret for result in self.content.results}
+        if len(secrecies) > 1:
+            way = "both"
+        elif True in secrecies:
+            way = "secret"
+        else:
+            way = "open"
+        return self._translate("minutes-doc-way-value", way=way)
+
+    def _notice(self) -> str:
+        content = self.content
+        if content.notified_at:
+            return self._translate(
+                "minutes-doc-notice-sent", at=self.phrases.day_and_time(content.notified_at)
+            )
+        if content.format == 1 or content.is_remote:  # not known, or not sent yet
+            return ""
+        return self._translate("minutes-doc-recorded-afterwards")
+
+    def _is_counted_by_absentee_secretary(self) -> bool:
+        return self.content.is_remote and not self.content.counters
 
     def _counters(self) -> str:
-        """Return who counted the votes: as typed, else the secretary in a hall, else the bot."""
+        """Return who counted the votes: as typed, or else the secretary. It is never the bot."""
         content = self.content
-        if content.counters:
-            return content.counters
-        if content.secretary and not content.is_remote:
-            return content.secretary.name or ""
-        return self._translate("minutes-doc-counted-by-bot")
+        names = content.counters or self.phrases.name(content.secretary) or BLANK
+        if content.is_remote:
+            return self._translate("minutes-doc-counted-from-bot", names=names)
+        return names
 
-    def _turnout(self, *, has_list: bool) -> Iterator[Block]:
-        """Yield who took part. With `has_list`, refer to the attendance list in the appendix."""
+    def _turnout(self, appendix_count: int) -> list[Paragraph]:
+        """Return who took part, with a reference to the first appendix if there is one."""
         content = self.content
-        yield paragraph(style=Style.GAP)
+        gap = paragraph(style=Style.GAP)
         if content.is_turnout_withheld:
-            yield paragraph(self._translate("minutes-doc-turnout-withheld"))
-            return
+            return [gap, paragraph(self._translate("minutes-doc-turnout-withheld"))]
 
         came = [attendance for attendance in content.attendance if attendance.took_part]
         key = "minutes-doc-turnout-remote" if content.is_remote else "minutes-doc-turnout"
@@ -232,16 +237,20 @@ class MinutesDocument:
             count=content.voter_count,
             eligible=len(content.voters),
             online=sum(attendance.is_online for attendance in came if attendance.votes),
-            list=int(has_list and bool(came)),
+            appendices=appendix_count if came else 0,
         )
-        yield paragraph(turnout, " ", self._quorum())
+        sentences = [turnout]
+        if content.quorum:
+            sentences.append(self._translate("minutes-doc-quorum-needed", count=content.quorum))
+        sentences.append(self._quorum())
+        paragraphs = [gap, paragraph(" ".join(sentences))]
 
         without_vote = [attendance.name for attendance in came if not attendance.votes]
-        without_vote += [self._describe(guest) for guest in content.guests]
+        without_vote += [self.phrases.describe(guest) for guest in content.guests]
         if without_vote:
-            yield paragraph(
-                self._translate("minutes-doc-without-vote", names="; ".join(without_vote))
-            )
+            names = "; ".join(without_vote)
+            paragraphs.append(paragraph(self._translate("minutes-doc-without-vote", names=names)))
+        return paragraphs
 
     def _quorum(self) -> str:
         """Say whether there was a quorum.
@@ -255,396 +264,222 @@ class MinutesDocument:
                 if section.results[-1].outcome.verdict is Verdict.NO_QUORUM:
                     inquorate.append(str(section.item.number))
         are_all_inquorate = bool(inquorate) and len(inquorate) == len(content.sections)
-        if content.voter_count < content.quorum or are_all_inquorate:
+        if not content.has_quorum or are_all_inquorate:
             return self._translate("minutes-doc-no-quorum")
         return self._translate(
             "minutes-doc-quorum", count=len(inquorate), numbers=", ".join(inquorate)
         )
 
-    def _agenda(self) -> Iterator[Block]:
-        content = self.content
-        if content.sections:
-            key = "minutes-doc-agenda-remote" if content.is_remote else "minutes-doc-agenda"
-            yield heading(self._translate(key))
-        for section in content.sections:
-            if content.is_remote:  # one that was never counted leaves a gap in the numbers
-                yield paragraph(wording.with_full_stop(self._numbered_title(section)))
-            else:
-                yield paragraph(wording.with_full_stop(self._title(section)), style=Style.LIST)
+    def _agenda(self) -> list[Paragraph]:
+        paragraphs = []
+        for section in self.content.sections:
+            title = self._title(section)
+            if section.item.is_late and not self.content.is_remote:
+                title = self._translate("minutes-doc-late", title=title.rstrip("."))
+            line = wording.with_full_stop(title)
+            paragraphs.append(_numbered(section.item.number, line, Style.RESOLUTION))
+        if not paragraphs:
+            return []
+        return [heading(self._translate("minutes-doc-agenda")), *paragraphs]
 
     def _title(self, section: Section) -> str:
-        item = section.item
-        if self.content.is_remote:
-            return " ".join(wording.question_text(section.results[-1].ballot).split())
-        if item.is_late:
-            return self._translate("minutes-doc-late", title=item.title.rstrip("."))
-        return item.title
-
-    def _numbered_title(self, section: Section) -> str:
-        return f"{section.item.number}. {self._title(section)}"
+        if not self.content.is_remote:
+            return section.item.title
+        ballot = section.results[-1].ballot
+        if ballot.is_on_legal_form:
+            return self._translate("minutes-doc-legal-form-item")
+        return one_line(wording.question_text(ballot))
 
     # Agenda items
 
-    def _item_heading(self, section: Section) -> Paragraph:
-        if self.content.is_remote:
-            title = self._translate("minutes-doc-question", number=section.item.number)
-            return paragraph(title, style=Style.ITEM, is_numbered=False)
-        return paragraph(section.item.title, style=Style.ITEM)
+    def _item_heading(self, section: Section) -> list[Paragraph]:
+        """Return the heading of an item. An absentee question can be long, and is left out."""
+        if not self.content.is_remote:
+            return [_numbered(section.item.number, section.item.title, Style.NUMBERED_ITEM)]
+        if len(self.content.sections) == 1:
+            return [paragraph(style=Style.GAP)]
+        title = self._translate("minutes-doc-question", number=section.item.number)
+        return [paragraph(title, style=Style.NUMBERED_ITEM)]
 
-    def _section(self, section: Section, dissents: Sequence[Dissent]) -> Iterator[Paragraph]:
-        """Yield what was reported, said, voted on, agreed and assigned under one item."""
+    def _section(self, section: Section, dissents: Sequence[Dissent]) -> list[Block]:
+        """Return what was reported, said, voted on, resolved and assigned under one item."""
         item = section.item
-        if not section.was_considered:
-            yield paragraph(self._translate("minutes-doc-not-considered"))
-            return
-        yield from self._labelled("minutes-doc-heard", self._heard(section))
-        yield from self._labelled("minutes-doc-spoke", item.spoke)
+        if not (section.was_considered or section.resolutions):
+            return [paragraph(self._translate("minutes-doc-not-considered"))]
+        blocks: list[Block] = []
+        if item.speaker:
+            blocks.append(paragraph(self._translate("minutes-doc-speaker", name=item.speaker)))
+        blocks += self._labelled("minutes-doc-heard", item.heard)
+        blocks += self._labelled("minutes-doc-spoke", item.spoke)
         for result in section.results:
-            yield from self._result(result, section.results)
+            blocks += VotingPart(self.phrases, section, result, self._title(section)).list_blocks()
+            blocks += self._voted_resolution(section, result)
             for dissent in dissents:
                 if dissent.ballot_id == result.ballot.id:
-                    yield self._dissent(dissent)
-        decided_key = "minutes-doc-agreed" if section.results else "minutes-doc-decided"
-        yield from self._labelled(decided_key, item.decided)
+                    blocks.append(self._dissent(dissent))
+        blocks += self._typed_resolutions(section)
+        for dissent in dissents:
+            if dissent.ballot_id is None and dissent.agenda_item_id == item.id:
+                blocks.append(self._dissent(dissent))
         assignments = [self._assignment(assignment) for assignment in section.assignments]
-        yield from self._labelled("minutes-doc-assigned", "\n".join(assignments))
-        if not (section.results or item.decided or section.assignments):
-            yield paragraph(self._translate("minutes-doc-no-decision"))
+        blocks += self._labelled("minutes-doc-assigned", "\n".join(assignments))
+        if not (section.results or section.resolutions or item.decided or section.assignments):
+            blocks.append(paragraph(self._translate("minutes-doc-no-decision")))
+        return blocks
 
-    def _heard(self, section: Section) -> str:
-        """Return the notes of the report, followed by who presented it."""
-        item = section.item
-        sentences = []
-        if item.heard:
-            sentences.append(wording.with_full_stop(item.heard))
-        if item.speaker:
-            key = "minutes-doc-speaker" if item.heard else "minutes-doc-speaker-alone"
-            sentences.append(self._translate(key, name=item.speaker))
-        return " ".join(sentences)
+    def _label(self, key: str) -> Paragraph:
+        return paragraph(Strong(self._translate(key)), keep_with_next=True)
 
-    def _labelled(
-        self, label_key: str, text: str, *, keep_with_next: bool = False
-    ) -> list[Paragraph]:
-        """Return a text under a bold label; nothing if the text is empty.
-
-        Each line gets its own paragraph, because justified text would stretch a line before a
-        break.
-        """
-        lines = [line.strip() for line in text.splitlines() if line.strip()]
+    def _labelled(self, label_key: str, text: str) -> list[Paragraph]:
+        """Return a text with a bold label; nothing if the text is empty."""
+        lines = [wording.with_full_stop(line) for line in _split_lines(text)]
         if not lines:
             return []
-        bold = Strong(self._translate(label_key))
         if len(lines) == 1:
-            line = wording.with_full_stop(lines[0])
-            return [paragraph(bold, f" {line}", keep_with_next=keep_with_next)]
-        paragraphs = [paragraph(wording.with_full_stop(line)) for line in lines]
-        return [paragraph(bold, keep_with_next=True), *paragraphs]
+            return [paragraph(Strong(self._translate(label_key)), f" {lines[0]}")]
+        return [self._label(label_key), *(paragraph(line) for line in lines)]
 
-    def _result(self, result: Result, results: Sequence[Result]) -> Iterator[Paragraph]:
-        """Yield the paragraphs of one ballot. `results` are all those of its agenda item.
+    def _voted_resolution(self, section: Section, result: Result) -> list[Paragraph]:
+        """Return "Resolved" with the clause that a ballot adopted; nothing if it adopted none."""
+        if self.content.format == 1:
+            return self._resolution_of_1_0(section, result)
+        for resolution in section.resolutions:
+            if resolution.ballot_id == result.ballot.id:
+                return [self._label("minutes-doc-decided"), *self._clause(section, resolution)]
+        return []
 
-        A single ballot begins with its resolution or, if it decided nothing, with what was
-        proposed. Several rounds have one proposal before the first, and one resolution after the
-        last.
-        """
-        ballot = result.ballot
-        is_round = wording.is_round(result, results)
-        is_later_round = is_round and any(
-            other.ballot.id == ballot.previous_id for other in results
-        )
-        if wording.is_resolution(result) and not is_round:
-            yield from self._resolution(result, keep_with_next=True)
-        elif not is_later_round:
-            question = wording.question_text(ballot)
-            yield from self._labelled("minutes-doc-moved", question, keep_with_next=True)
-
-        yield paragraph(self._plain_text(wording.numbers_line(result, results)))
-        if note := wording.correction_note(ballot):
-            yield paragraph(self._plain_text(note))
-        if result.left_out:
-            names = "; ".join(result.left_out)
-            yield paragraph(
-                self._translate("minutes-doc-left-out", names=names, reason=ballot.left_out_reason)
-            )
-        if away := self._list_away(result):
-            yield paragraph(self._translate("minutes-doc-away", names="; ".join(away)))
-
-        if is_round and not wording.has_next_round(result, results):
-            # Those who won earlier rounds are elected even if the last round elected nobody.
-            is_valid = not ballot.cancel_reason and not ballot.is_procedural
-            has_earlier_winners = is_later_round and is_valid and bool(result.earlier_winners)
-            if wording.is_resolution(result) or has_earlier_winners:
-                yield from self._resolution(result)
-
-    def _resolution(self, result: Result, *, keep_with_next: bool = False) -> list[Paragraph]:
-        text = self._plain_text(wording.resolution_text(result))
-        return self._labelled("minutes-doc-decided", text, keep_with_next=keep_with_next)
-
-    def _list_away(self, result: Result) -> list[str]:
-        """Return the names of the voters that came to the meeting and missed this vote."""
-        if self.content.is_remote:
+    def _resolution_of_1_0(self, section: Section, result: Result) -> list[Paragraph]:
+        """Quote in an extract the words of an edition of version 1.0.0, which had no clauses."""
+        if wording.has_next_round(result, section.results):
             return []
-        names = []
-        for voter in self.content.voters:
-            was_away = voter.took_part and voter.organisation_id not in result.present_ids
-            if was_away and voter.name not in result.left_out:
-                names.append(voter.name)
-        return names
+        ballot = result.ballot
+        has_earlier_winners = result.earlier_winners and not ballot.cancel_reason
+        if not (wording.is_resolution(result) or has_earlier_winners):
+            return []
+        words = self.phrases.plain(wording_1_0.resolution_text(result))
+        return self._labelled("minutes-doc-decided", words)
+
+    def _typed_resolutions(self, section: Section) -> list[Paragraph]:
+        """Return what was typed under "Decided". Without a quorum it is no decision."""
+        decided = section.item.decided
+        if self.content.format == 1:
+            return self._labelled("minutes-doc-agreed", decided)
+        paragraphs = []
+        for resolution in section.resolutions:
+            if resolution.is_typed:
+                paragraphs += self._clause(section, resolution)
+        if paragraphs:
+            return [self._label("minutes-doc-agreed"), *paragraphs]
+        if not decided.strip():
+            return []
+        note = paragraph(self._translate("minutes-doc-understanding-note"))
+        return [*self._labelled("minutes-doc-understanding", decided), note]
+
+    def _clause(self, section: Section, resolution: Resolution) -> list[Paragraph]:
+        """Return a numbered resolution, in bold if it is all that an absentee vote was about."""
+        words = self.phrases.plain(wording.clause_text(section, resolution))
+        first_line, *other_lines = _split_lines(words)
+        if resolution.correction:
+            correction = self._translate("minutes-doc-correction", text=resolution.correction)
+            other_lines += _split_lines(correction)
+
+        is_only_subject = self.content.is_remote and len(self.content.sections) == 1
+        if is_only_subject and not other_lines:
+            number = f"{resolution.clause}.\t"
+            return [paragraph(number, Strong(first_line), style=Style.RESOLUTION)]
+        paragraphs = [_numbered(resolution.clause, first_line, Style.RESOLUTION)]
+        return paragraphs + [paragraph(line, style=Style.RESOLUTION_TEXT) for line in other_lines]
 
     def _dissent(self, dissent: Dissent) -> Paragraph:
-        label = self._translate("minutes-doc-dissent", name=dissent.organisation)
-        return _dissent_paragraph(label, dissent)
+        text = self.phrases.inside_quotes(one_line(dissent.text))
+        if not text.endswith(".."):
+            text = text.removesuffix(".")  # the full stop follows the closing quotation mark
+        quote = self._translate("minutes-doc-dissent-text", name=dissent.organisation, text=text)
+        return paragraph(Strong(self._translate("minutes-doc-dissent")), f" {quote}")
 
     def _assignment(self, assignment: Assignment) -> str:
         return self._translate(
             "minutes-doc-assignment",
-            text=assignment.text[0].upper() + assignment.text[1:],
+            text=upper_first(assignment.text),
             assignee=assignment.assignee or self._translate("minutes-doc-everybody"),
             due=assignment.due,
         )
 
     # The closing part
 
-    def _legal_force(self, results: Sequence[Result]) -> list[Paragraph]:
-        resolutions = [result for result in results if wording.is_resolution(result)]
-        forces = {result.ballot.terms.legal_force for result in resolutions}
-        return [
-            paragraph(self._translate(_LEGAL_FORCE_TEXT_KEYS[force])) for force in sorted(forces)
-        ]
+    def _legal_force(self, sections: Sequence[Section]) -> list[Paragraph]:
+        """Return the limits of these items' decisions. Minutes never claim any legal force."""
+        forces = []
+        founds_entity = False
+        for section in sections:
+            for result in section.results:
+                if wording.is_resolution(result):
+                    forces.append(result.ballot.terms.legal_force)
+                    winners = winning_options(result.ballot, result.outcome)
+                    founds_entity |= any(option.key in _NEW_ENTITY_KEYS for option in winners)
+            for resolution in section.resolutions:
+                if resolution.is_typed:
+                    forces.append(self.content.legal_force)
 
-    def _appendix_names(self, titles: Iterable[str]) -> Paragraph:
+        sentences = []
+        if LegalForce.ADVISORY in forces:
+            sentences.append(self._translate("minutes-doc-force-advisory", count=len(forces)))
+        if LegalForce.FOUNDING_PREPARATORY in forces:
+            sentences.append(self._translate("minutes-doc-force-founding_preparatory"))
+        if founds_entity and self.content.country == "RU":
+            subject = "it" if forces == [LegalForce.ADVISORY] else "named"
+            sentences.append(self._translate("minutes-doc-founding-note", subject=subject))
+        if not sentences:
+            return []
+        return [paragraph(" ".join(sentences))]
+
+    def _appendix_names(self, titles: Sequence[str]) -> Paragraph:
         """Return the sentence that lists the appendices, with numbers if there are several."""
-        names = [_lower_first(title) for title in titles]
+        names = [lower_first(title) for title in titles]
         if len(names) > 1:
             names = [f"{number}) {name}" for number, name in enumerate(names, 1)]
         text = self._translate("minutes-doc-appendices", names="; ".join(names), count=len(names))
         return paragraph(text)
 
-    def _signatures(self) -> Iterator[Block]:
-        """Yield the lines to sign on, and then how the minutes were signed.
-
-        Minutes that await a signature say nothing of it, since this very file may be signed on
-        paper.
-        """
+    def _signatures(self) -> list[Paragraph]:
+        """Return the lines to sign on. All minutes have them, since any may be signed on paper."""
         content = self.content
-        status = self._signature_status()
-        if self.edition is None or self.edition.needs_signature:
-            # An officer who is not named gets an empty line, unless somebody else is to sign.
-            if content.chair or not content.signer_name:
-                yield self._signature_line("minutes-doc-chair", content.chair)
-            if content.secretary or not content.signer_name:
-                yield self._signature_line("minutes-doc-secretary", content.secretary)
-            if content.signer_name:
-                signer = Participant(None, content.signer_name)
-                yield self._signature_line("minutes-doc-signer", signer)
-            yield paragraph(style=Style.GAP, keep_with_next=bool(status))
-        if status:
-            yield paragraph(status)
+        secretary_key = "minutes-doc-secretary"
+        if self._is_counted_by_absentee_secretary():
+            secretary_key = "minutes-doc-secretary-and-counter"
+        lines = [
+            self._signature_line("minutes-doc-chair", content.chair),
+            self._signature_line(secretary_key, content.secretary),
+        ]
+        if content.counters and content.results:
+            role = self._translate("minutes-doc-counters")
+            lines.append(layout.signature_line(role, content.counters))
+        if content.signer_name:
+            signer = Participant(None, content.signer_name)
+            lines.append(self._signature_line("minutes-doc-signer", signer))
+        return [*lines, paragraph(style=Style.GAP)]
 
     def _signature_line(self, role_key: str, person: Participant | None) -> Paragraph:
-        name = surname_with_initials(person.name or "") if person else ""
+        name = self.phrases.name(person) or BLANK
         return layout.signature_line(self._translate(role_key), name)
 
-    def _signature_status(self) -> str:
+    def _signature_status(self) -> list[Paragraph]:
+        """Say in an extract how the minutes were signed, or that they still await a signature."""
         edition = self.edition
         if edition is None or edition.awaits_signature:
-            return ""
+            return [paragraph(self._translate("minutes-doc-unsigned"))]
         if edition.signed_at is None:
-            return self._translate("minutes-doc-automatic")
+            return []
         key = "minutes-doc-signed" if edition.signed_by else "minutes-doc-signed-on-paper"
-        return self._translate(key, name=edition.signer_name, day=self._day(edition.signed_at))
-
-    # Appendices
-
-    def _list_appendices(self) -> dict[str, list[Block]]:
-        """Return the blocks of each appendix that is not empty, by its title."""
-        content = self.content
-        appendices = {}
-        attendance_list = list(self._attendance_list())
-        if attendance_list:
-            key = "minutes-doc-list-remote" if content.is_remote else "minutes-doc-list"
-            appendices[self._translate(key)] = attendance_list
-        named_votes = list(self._named_votes())
-        if named_votes:
-            appendices[self._translate("minutes-doc-named-votes")] = named_votes
-
-        last_appendix = named_votes or attendance_list
-        if last_appendix and content.results:
-            last_appendix.append(paragraph(style=Style.GAP))
-            last_appendix.append(self._provenance())
-        return appendices
-
-    def _attendance_list(self) -> Iterator[Block]:
-        content = self.content
-        came = [attendance for attendance in content.attendance if attendance.took_part]
-        if not came or content.is_turnout_withheld:
-            return
-        came.sort(key=lambda attendance: not attendance.votes)  # observers last
-        widths = {
-            "doc-column-number": 8,
-            "doc-column-organisation": 38,
-            "doc-column-person": 42,
-            "doc-column-authority": 34,
-        }
-        rows = []
-        for number, attendance in enumerate(came, 1):
-            rows.append((str(number), *self._attendance_row(attendance)))
-        yield layout.translated_table(widths, rows, self.translator.for_language(self.language))
-
-        absent = [voter.name for voter in content.voters if not voter.took_part]
-        if absent:
-            key = "minutes-doc-absent-remote" if content.is_remote else "minutes-doc-absent"
-            yield paragraph(self._translate(key, names="; ".join(absent)))
-
-    def _attendance_row(self, attendance: Attendance) -> tuple[str, str, str]:
-        """Return the organisation, its attendee with any notes, and the attendee's authority."""
-        name = ""
-        authority = ""
-        if attendance.attendee:
-            name = self._describe(replace(attendance.attendee, organisation=None))
-            if attendance.attendee.power:
-                authority = self._describe_power(attendance.attendee.power)
-
-        notes = []
-        if not attendance.votes:
-            notes.append(self._translate("minutes-doc-note-observer"))
-        if attendance.is_online:
-            notes.append(self._translate("minutes-doc-note-online"))
-        if attendance.has_left:
-            notes.append(self._translate("minutes-doc-note-left"))
-        note = ", ".join(notes)
-
-        if name and note:
-            return attendance.name, f"{name} ({note})", authority
-        return attendance.name, name or note, authority
-
-    def _describe_power(self, power: PowerOfAttorney) -> str:
-        words = [self._translate("minutes-doc-power")]
-        if power.number:
-            words.append(self._translate("minutes-doc-power-number", number=power.number))
-        if power.issued:
-            words.append(self._translate("minutes-doc-power-date", day=power.issued))
-        if power.is_expired(self.content.day):
-            words.append(self._translate("minutes-doc-power-expired"))
-        return " ".join(words)
-
-    def _named_votes(self) -> Iterator[Block]:
-        """Yield a table for each open ballot, and a footnote if any name has an asterisk."""
-        has_marked_vote = False
-        for section in self.content.sections:
-            for result in section.results:
-                if result.votes:
-                    yield self._vote_caption(section, result)
-                    yield self._vote_table(result)
-                if any(vote.source not in _UNMARKED_SOURCES for vote in result.votes):
-                    has_marked_vote = True
-        if has_marked_vote:
-            yield paragraph(self._translate("minutes-doc-entered-mark"), style=Style.CELL)
-
-    def _vote_caption(self, section: Section, result: Result) -> Paragraph:
-        """Return a line such as "Item 2, round 1:", followed by the question."""
-        subject_key = "minutes-doc-question" if self.content.is_remote else "minutes-doc-item"
-        subject = self._translate(subject_key, number=section.item.number)
-        if wording.is_round(result, section.results):
-            subject = self._translate(
-                "minutes-doc-round", subject=subject, number=result.round_number
-            )
-        key = "minutes-doc-vote-cancelled" if result.ballot.cancel_reason else "minutes-doc-vote"
-        label = Strong(self._translate(key, subject=subject))
-        question = " ".join(wording.question_text(result.ballot).split())
-        return paragraph(label, f" {wording.with_full_stop(question)}", keep_with_next=True)
-
-    def _vote_table(self, result: Result) -> Block:
-        choice_width = 46 if result.ballot.kind is BallotKind.RANKING else 26
-        widths = {
-            "minutes-doc-column-choice": choice_width,
-            "minutes-doc-column-count": 10,
-            "minutes-doc-column-organisations": 90 - choice_width,
-        }
-        translate = self.translator.for_language(self.language)
-        return layout.translated_table(widths, self._vote_rows(result), translate)
-
-    def _vote_rows(self, result: Result) -> list[tuple[str, str, str]]:
-        """Return a row for each choice that was made: its label, its count and the voters' names.
-
-        In a ranking, each whole order is one choice. Those who did not vote come last.
-        """
-        ballot = result.ballot
-        labels = {key: self._choice_label(ballot, key) for key in ballot.keys}
-        votes_by_label: dict[str, list[NamedVote]] = {label: [] for label in labels.values()}
-        for vote in sorted(result.votes, key=lambda vote: vote.choice is None):
-            marks = [labels[key] for key in selected_keys(ballot, vote.choice or "")]
-            if not marks:
-                marks = [self._translate("minutes-doc-not-voting")]
-            elif ballot.kind is BallotKind.RANKING:
-                marks = [" → ".join(marks)]
-            for mark in marks:
-                votes_by_label.setdefault(mark, []).append(vote)
-
-        rows = []
-        for label, votes in votes_by_label.items():
-            if votes:
-                names = "; ".join(_marked_name(vote) for vote in votes)
-                rows.append((label, str(len(votes)), names))
-        return rows
-
-    def _choice_label(self, ballot: Ballot, key: str) -> str:
-        if key in BUILT_IN_CHOICES:
-            return self._plain_text(wording.choice_text(ballot, key))
-        return wording.list_titles(ballot, [key])
-
-    def _provenance(self) -> Paragraph:
-        """Return the line that counts the own and the entered votes, and gives the check codes."""
-        results = self.content.results
-        codes = []
-        for result in results:
-            code = check_code(result.ballot.file_sha256 or "")
-            codes.append(
-                self._translate("minutes-doc-code", number=str(result.ballot.id), code=code)
-            )
-
-        published = [result for result in results if not result.outcome.is_withheld]
-        own_count = sum(result.own_count for result in results)
-        entered_count = sum(result.outcome.voted for result in published) - own_count
-        if not entered_count:
-            source = "own"
-        elif own_count:
-            source = "mixed"
-        else:
-            source = "entered"
-        text = self._translate(
-            "minutes-doc-provenance",
-            source=source,
-            own=own_count,
-            entered=entered_count,
-            codes="; ".join(codes),
-        )
-        return paragraph(text, style=Style.CELL)
-
-    def _late_dissent(self, dissent: Dissent) -> Paragraph:
-        item_numbers = {}
-        for section in self.content.sections:
-            for result in section.results:
-                item_numbers[result.ballot.id] = section.item.number
-        label = self._translate(
-            "minutes-doc-late-dissent",
-            name=dissent.organisation,
-            number=item_numbers[dissent.ballot_id],
-            day=self._day(dissent.at),
-        )
-        return _dissent_paragraph(label, dissent)
+        day = self.phrases.day(edition.signed_at)
+        return [paragraph(self._translate(key, name=edition.signer_name, day=day))]
 
 
-def _dissent_paragraph(label: str, dissent: Dissent) -> Paragraph:
-    text = wording.with_full_stop(" ".join(dissent.text.split()))
-    return paragraph(Strong(label), f" {text}")
+def _numbered(number: int | str, text: str, style: Style) -> Paragraph:
+    """Return a paragraph with this very number: Word's own numbering cannot have gaps."""
+    return paragraph(f"{number}.\t{text}", style=style)
 
 
-def _marked_name(vote: NamedVote) -> str:
-    if vote.source in _UNMARKED_SOURCES:
-        return vote.name
-    return f"{vote.name}*"
-
-
-def _lower_first(text: str) -> str:
-    return text[0].lower() + text[1:]
+def _split_lines(text: str) -> list[str]:
+    """Return the lines of a text. Each gets a paragraph, or justifying would stretch it."""
+    return [line.strip() for line in text.splitlines() if line.strip()]

@@ -1,18 +1,37 @@
-"""The Word files of minutes, which are built on demand from an edition's frozen content."""
+"""The Word files of minutes: an edition's stored file, a draft and an extract.
+
+`MinutesFileWorker` stores an edition's files a moment after the issue. Until then a download builds
+the file in the same way. That gives the same bytes, because the file depends only on what the issue
+froze.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable
+from dataclasses import dataclass, replace
 from functools import partial
+from hashlib import sha256
 
 from bot.features.assembly.minutes.content import collect
 from bot.features.assembly.minutes.document import MinutesDocument
 from bot.features.assembly.minutes.models import Content, Edition
-from bot.features.assembly.models import Dissent, Meeting
+from bot.features.assembly.minutes.release_1_0 import document as document_1_0
+from bot.features.assembly.models import Meeting
 from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import LazyFile
 from bot.lib.refusal import Refusal
+from bot.lib.reports.render_process import RenderError
+
+
+@dataclass(frozen=True)
+class IssuedMinutes:
+    """An edition with its content and its Word file in one language."""
+
+    edition: Edition
+    content: Content
+    read_file: Callable[[], bytes | None]
+    """Returns the file, or None if it is lost. It blocks, and does not use the store."""
 
 
 def minutes_file(context: Context, edition: Edition, language: Language) -> LazyFile:
@@ -22,18 +41,82 @@ def minutes_file(context: Context, edition: Edition, language: Language) -> Lazy
     """
     content = context.store.minutes.load_content(edition)
     name = _translate_name(context, "minutes-file-name", content, edition, language)
-    return LazyFile(name, _document(context, content, edition, language).render_minutes)
+    digest = context.store.minutes.find_file_digest(edition, language.value)
+    issued = _load_issued(context, edition, content, language, digest)
+
+    def read() -> bytes:
+        file = issued.read_file()
+        if file is None:
+            raise RenderError
+        return file
+
+    return LazyFile(name, read)
+
+
+def list_valid_minutes(context: Context, language: Language) -> list[IssuedMinutes]:
+    """Return each meeting's latest edition that awaits no signature, the earliest meeting first."""
+    digests = context.store.minutes.list_file_digests(language.value)
+    issued = []
+    for edition, content in context.store.minutes.list_valid():
+        digest = digests.get((edition.meeting_id, edition.edition))
+        issued.append(_load_issued(context, edition, content, language, digest))
+    return issued
+
+
+def _load_issued(
+    context: Context, edition: Edition, content: Content, language: Language, digest: str | None
+) -> IssuedMinutes:
+    """Return an edition with the way to its file; `digest` is that of the stored file, if any."""
+    read_content = context.app.read_file_content
+    render = MinutesDocument(content, edition, language).render_minutes
+    if digest:
+        read = partial(_read_stored, read_content, digest, render)
+        return IssuedMinutes(edition, content, read)
+    if content.format == 1:
+        render = _document_of_1_0(context, edition, content, language).render_minutes
+    return IssuedMinutes(edition, content, render)
+
+
+def _read_stored(
+    read_content: Callable[[str], bytes | None], digest: str, render: Callable[[], bytes]
+) -> bytes | None:
+    """Return a stored file. If it is lost, a new rendering serves only if it is the very same."""
+    stored = read_content(digest)
+    if stored is not None:
+        return stored
+    rendered = render()
+    if sha256(rendered).hexdigest() == digest:
+        return rendered
+    return None
+
+
+def _document_of_1_0(
+    context: Context, edition: Edition, content: Content, language: Language
+) -> document_1_0.MinutesDocument:
+    """Return an edition of version 1.0.0 with the signature and dissents it had at the upgrade."""
+    printed_until = context.store.minutes.find_printed_until(edition) or edition.issued_at
+    if edition.signed_at and edition.signed_at > printed_until:
+        edition = replace(edition, signed_at=None, signed_by=None)
+
+    ballot_ids = {result.ballot.id for result in content.results}
+    late_dissents = []
+    for dissent in context.store.dissents.list_for_meeting(edition.meeting_id):
+        is_late = dissent.ballot_id in ballot_ids and dissent not in content.dissents
+        if is_late and dissent.at <= printed_until:
+            late_dissents.append(dissent)
+    return document_1_0.MinutesDocument(content, edition, late_dissents, language)
 
 
 def draft_file(context: Context, meeting: Meeting, language: Language) -> LazyFile:
     content = collect(context, meeting)
     name = _translate_name(context, "minutes-file-draft", content, None, language)
-    return LazyFile(name, _document(context, content, None, language).render_minutes)
+    return LazyFile(name, MinutesDocument(content, None, language).render_minutes)
 
 
 def extract_file(context: Context, edition: Edition, item_id: int, language: Language) -> LazyFile:
     """Return the extract of one agenda item; raise Refusal if the edition does not have it."""
     content = context.store.minutes.load_content(edition)
+    dissents = context.store.dissents.list_for_meeting(edition.meeting_id)
     for section in content.sections:
         if section.item.id == item_id:
             name = _translate_name(
@@ -44,42 +127,9 @@ def extract_file(context: Context, edition: Edition, item_id: int, language: Lan
                 language,
                 item=section.item.number,
             )
-            document = _document(context, content, edition, language)
-            return LazyFile(name, partial(document.render_extract, section))
+            document = MinutesDocument(content, edition, language)
+            return LazyFile(name, partial(document.render_extract, section, dissents))
     raise Refusal("minutes-lack-item")
-
-
-class IssuedMinutes(MinutesDocument):
-    """Minutes that are not a draft, and so always have an edition."""
-
-    edition: Edition
-
-
-def list_valid_minutes(context: Context, language: Language) -> list[IssuedMinutes]:
-    """Return each meeting's latest edition that awaits no signature, the earliest meeting first."""
-    dissents = context.store.dissents.list_all()
-    documents = []
-    for edition, content in context.store.minutes.list_valid():
-        late_dissents = _filter_late(dissents, content)
-        documents.append(IssuedMinutes(content, edition, late_dissents, language))
-    return documents
-
-
-def _filter_late(dissents: Iterable[Dissent], content: Content) -> list[Dissent]:
-    """Return the dissents to the content's results that it does not print as they now read."""
-    ballot_ids = {result.ballot.id for result in content.results}
-    relevant = [dissent for dissent in dissents if dissent.ballot_id in ballot_ids]
-    return [dissent for dissent in relevant if dissent not in content.dissents]
-
-
-def _document(
-    context: Context, content: Content, edition: Edition | None, language: Language
-) -> MinutesDocument:
-    late_dissents = []
-    if edition:
-        dissents = context.store.dissents.list_for_meeting(edition.meeting_id)
-        late_dissents = _filter_late(dissents, content)
-    return MinutesDocument(content, edition, late_dissents, language)
 
 
 def _translate_name(

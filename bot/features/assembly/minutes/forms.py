@@ -2,19 +2,45 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from dataclasses import replace
+from datetime import UTC, datetime, timedelta
+from typing import cast
+from zoneinfo import ZoneInfo
+
 from bot.features.assembly.minutes import signers
 from bot.features.assembly.minutes.content import collect
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Form
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Suggestions, Widget
 from bot.framework.request import Context
-from bot.lib.parsing.text import line_parser
+from bot.framework.screen import Text
+from bot.lib.parsing.datetimes import parse_period
+from bot.lib.parsing.person_names import is_full_name
+from bot.lib.parsing.text import line_parser, name_parser
+from bot.lib.refusal import Refusal
 
+MAX_NAME_CHARS = 100
+MAX_NIGHT_MEETING = timedelta(hours=12)
+"""An end such as "00:30" is on the day after the beginning, if the meeting is then no longer."""
 MAX_LINE_CHARS = 300
 
 SIGNER = "minutes_signer"
 COUNTERS = "minutes_counters"
 TELL = "minutes_tell"
 """Whether to send a new edition to everybody, although its results and attendance are the same."""
+
+BEGAN = "minutes_began"
+ENDED = "minutes_ended"
+"""Corrections of the recorded times, in UTC in ISO format; "" keeps what was recorded."""
+HELD_AT = "minutes_held_at"
+"""Not a question: `Meeting.held_at`, which gives the day to a time that is typed without one."""
+
+CHAIR_NAME = "minutes_chair_name"
+SECRETARY_NAME = "minutes_secretary_name"
+SIGNER_NAME = "minutes_signer_name"
+"""The full names of officers. Each is asked only if no full name of that person is known."""
+NAMED_SIGNER = "minutes_named_signer"
+"""Not a question: the id of the person whose name SIGNER_NAME asks for."""
 
 WRONG = "minutes_wrong"
 RIGHT = "minutes_right"
@@ -29,13 +55,105 @@ def _list_signers(context: Context, meeting_id: int) -> dict[int, str]:
     return signers.list_candidates(context, meeting, collect(context, meeting))
 
 
+def known_name_key(question_key: str) -> str:
+    """Return the entry of the answers with the short name of the person whom a question means."""
+    return f"{question_key}_known"
+
+
+def _parse_full_name(text: str) -> str:
+    name = name_parser(MAX_NAME_CHARS)(text)
+    if not is_full_name(name):
+        raise Refusal("minutes-name-not-full")
+    return name
+
+
+def _name_question(key: str, *, optional: bool) -> Question:
+    def quote_known_name(answers: Answers) -> Suggestions:
+        if name := answers.get(known_name_key(key)):
+            return Suggestions(hint=Text.of("minutes-name-known", name=name))
+        return Suggestions()
+
+    question = questions.text_question(key, _parse_full_name, optional=optional)
+    return replace(question, suggest=quote_known_name)
+
+
+def _is_signer_being_named(answers: Answers) -> bool:
+    """Return False once another signer is chosen, who must not get the name of the first."""
+    return bool(answers.get(SIGNER)) and answers.get(NAMED_SIGNER) == answers.get(SIGNER)
+
+
+def read_time(answers: Answers, key: str) -> datetime | None:
+    if stored := answers.get(key):
+        return datetime.fromisoformat(stored)
+    return None
+
+
+def _parse_times(
+    text: str, context: ParseContext, on_day_of: datetime | None
+) -> tuple[datetime, datetime | None]:
+    """Return a stored or typed time and, if the text is a period, its end."""
+    with suppress(ValueError, OverflowError):
+        stored = datetime.fromisoformat(text)
+        if stored.tzinfo:
+            return stored.astimezone(UTC), None
+    zone = cast("ZoneInfo", context.now.tzinfo)
+    day = (on_day_of or context.now).astimezone(zone).date()
+    return parse_period(text, context.now, zone, default_day=day)
+
+
+def _store_time(at: datetime, context: ParseContext) -> str:
+    if at > context.now:
+        raise Refusal("minutes-time-in-future", at=at)
+    return at.astimezone(UTC).isoformat()
+
+
+def _apply_began(text: str, context: ParseContext) -> dict[str, str]:
+    """Return the answers for a typed beginning. A period such as "10:05–11:40" gives both times."""
+    began_at, ended_at = _parse_times(text, context, read_time(context.answers, HELD_AT))
+    answers = {BEGAN: _store_time(began_at, context)}
+    if ended_at:
+        answers[ENDED] = _store_time(ended_at, context)
+    return answers
+
+
+def _parse_ended(text: str, context: ParseContext) -> str:
+    began_at = read_time(context.answers, BEGAN) or read_time(context.answers, HELD_AT)
+    first, second = _parse_times(text, context, began_at)
+    ended_at = second or first
+    if began_at and ended_at < began_at:
+        next_day = ended_at + timedelta(days=1)
+        if began_at < next_day <= began_at + MAX_NIGHT_MEETING:
+            ended_at = next_day
+    return _store_time(ended_at, context)
+
+
+_BEGAN_QUESTION = Question(
+    BEGAN,
+    lambda text, context: _apply_began(text, context)[BEGAN],
+    parse_many=_apply_began,
+    widget=Widget.DATETIME,
+    display=datetime.fromisoformat,
+    optional=True,
+    default="",
+)
+_ENDED_QUESTION = replace(_BEGAN_QUESTION, key=ENDED, parse=_parse_ended, parse_many=None)
+
 _parse_line = line_parser(MAX_LINE_CHARS)
 _SIGNER_QUESTION = questions.pick(SIGNER, subject_options=_list_signers, optional=True)
 _TELL_QUESTION = questions.switch(TELL, default=False)
 
 ISSUE_FORM = Form(
     "minutes_issue",
-    (_SIGNER_QUESTION, questions.optional_text(COUNTERS, _parse_line), _TELL_QUESTION),
+    (
+        _name_question(SECRETARY_NAME, optional=False),
+        _name_question(CHAIR_NAME, optional=True),
+        _SIGNER_QUESTION,
+        replace(_name_question(SIGNER_NAME, optional=True), when=_is_signer_being_named),
+        _BEGAN_QUESTION,
+        _ENDED_QUESTION,
+        questions.optional_text(COUNTERS, _parse_line),
+        _TELL_QUESTION,
+    ),
     is_irreversible=True,
 )
 TYPO_FORM = Form(

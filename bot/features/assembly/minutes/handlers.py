@@ -5,16 +5,28 @@ from __future__ import annotations
 from dataclasses import replace
 from enum import Enum, auto
 from zlib import crc32
+from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
-from bot.features.assembly.minutes import files, forms, services, signers, signing, typos, views
+from bot.features.assembly.minutes import (
+    files,
+    forms,
+    officers,
+    services,
+    signers,
+    signing,
+    typos,
+    views,
+)
 from bot.features.assembly.minutes.content import collect, minutes_date
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.assembly.minutes.summary import excerpt
-from bot.features.assembly.minutes.wording import is_printed_corrected
+from bot.features.assembly.minutes.wording import hours_text, is_printed_corrected
 from bot.features.assembly.models import Meeting
+from bot.features.assembly.operations import times
+from bot.features.assembly.operations.meetings import check_may_be_dated
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import body_name
 from bot.features.home.views import menu_button
@@ -24,7 +36,7 @@ from bot.framework.forms import engine
 from bot.framework.forms.engine import HIDDEN_KEY, PRESET_KEY, Answers, Draft
 from bot.framework.forms.questions import YES
 from bot.framework.forms.services import save_and_show_step
-from bot.framework.i18n import Language
+from bot.framework.i18n import Language, Translator
 from bot.framework.permissions import Permission
 from bot.framework.records import access
 from bot.framework.records.editing import cancel_record
@@ -131,38 +143,81 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
 
 
 def default_answers(request: Request, minutes: Meeting) -> Answers:
-    """Propose a signer; refuse if nothing can be issued."""
+    """Propose a signer, and ask only for missing names; refuse if nothing can be issued."""
     state = load_state(request, minutes)
     services.check_may_issue(request, state)
     content = collect(request, minutes, state.content)
-    signer_id = signers.propose(request, state, content) or ""
-    hidden = []
+    signer_id = signers.propose(request, state, content)
+    unnamed = officers.list_unnamed(request, content, signer_id)
+    hidden = [key for key in (forms.SECRETARY_NAME, forms.CHAIR_NAME) if key not in unnamed]
+    if minutes.is_remote:
+        hidden += [forms.BEGAN, forms.ENDED]
     if not content.results:
         hidden.append(forms.COUNTERS)
     if state.is_news(content):
         hidden.append(forms.TELL)  # everybody is told anyway
     return {
-        forms.SIGNER: str(signer_id),
+        forms.SIGNER: str(signer_id or ""),
         forms.COUNTERS: content.counters or "",
+        forms.HELD_AT: minutes.held_at.isoformat(),
+        **officers.describe_unnamed(unnamed),
         HIDDEN_KEY: " ".join(hidden),
         PRESET_KEY: _describe_state(state),
     }
 
 
 def _describe_state(state: MinutesState) -> str:
-    """Return what changes with each edition and each result, to notice what happened meanwhile."""
+    """Return what changes with each edition, result and officer, to notice a change meanwhile."""
     edition_number = state.edition.edition if state.edition else 0
     results = [(result.ballot.file_sha256, result.ballot.is_procedural) for result in state.results]
-    return f"{edition_number} {crc32(repr(results).encode())}"
+    officer_ids = f"{state.meeting.chair_id} {state.meeting.secretary_id}"
+    return f"{edition_number} {crc32(repr(results).encode())} {officer_ids}"
+
+
+def _with_times(request: Request, meeting: Meeting, answers: Answers) -> Meeting:
+    """Return the meeting with the times that the minutes will state."""
+    return times.as_issued(
+        meeting,
+        request.now,
+        began_at=forms.read_time(answers, forms.BEGAN),
+        ended_at=forms.read_time(answers, forms.ENDED),
+    )
+
+
+def check_times(request: Request, draft: Draft, answer: str) -> None:
+    """Refuse an end before the beginning, and another day for minutes that have been signed."""
+    if not answer:
+        return
+    meeting = _with_times(request, request.store.meetings.get(draft.subject), draft.answers)
+    if meeting.began_at is None:
+        return
+    check_may_be_dated(request, meeting, meeting.began_at)
+    if meeting.ended_at and meeting.ended_at < meeting.began_at.replace(second=0, microsecond=0):
+        raise Refusal("date-end-early")
+
+
+def _describe_times(request: Request, content: Content) -> Text:
+    """Say which times the minutes will state, and how to supply one that is not known."""
+    translator = Translator(ZoneInfo(content.time_zone))
+    hours = hours_text(content, translator, request.language)
+    if hours is None:
+        return Text.of("minutes-will-state-no-times", day=content.day)
+    line = Text.of("minutes-will-state-times", day=content.day, hours=hours)
+    if content.began_at is None:
+        return Text.of("minutes-beginning-unknown", line=line)
+    if content.ended_at is None:
+        return Text.of("minutes-end-unknown", line=line)
+    return line
 
 
 def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text:
     """Say what the issue will do, and name the gaps that the signer would notice."""
     state = load_state(request, minutes)
-    content = collect(request, minutes, state.content)
+    content = collect(request, _with_times(request, minutes, answers), state.content)
     lines = _describe_effects(request, state, content)
 
     if not minutes.is_remote:
+        lines.append(_describe_times(request, content))
         lines.append(Text.of("minutes-turnout", count=content.voter_count, of=len(content.voters)))
         if not content.chair:
             lines.append(Text("minutes-no-chair"))
@@ -221,15 +276,19 @@ def _show_if_changed(request: Request, meeting: Meeting, answers: Answers) -> Sc
     return show_minutes(request, meeting).prepend(Text("minutes-changed-meanwhile"))
 
 
+def _read_signer_id(answers: Answers) -> int | None:
+    if signer := answers.get(forms.SIGNER):
+        return int(signer)
+    return None
+
+
 def _issue(
     request: Request, meeting: Meeting, answers: Answers, *, counters: str | None, typo: str | None
 ) -> Screen:
-    signer = answers.get(forms.SIGNER)
-    asked_id = int(signer) if signer else None
     services.issue(
         request,
         meeting,
-        asked_id=asked_id,
+        asked_id=_read_signer_id(answers),
         counters=counters,
         tells_everybody=answers.get(forms.TELL) == YES,
         typo=typo,
@@ -245,19 +304,23 @@ def _issue(
     refresh=show_minutes,
     initial=default_answers,
     preview=describe_issue,
+    checks={forms.BEGAN: check_times, forms.ENDED: check_times},
 )
 def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     if changed := _show_if_changed(request, minutes, answers):
         return changed
+    content = collect(request, minutes, load_state(request, minutes).content)
+    officers.save_names(request, content, _read_signer_id(answers), answers)
+    meeting = _with_times(request, minutes, answers)
+    request.store.meetings.save_real_times(meeting)
     counters = answers.get(forms.COUNTERS) or None
-    return _issue(request, minutes, answers, counters=counters, typo=None)
+    return _issue(request, meeting, answers, counters=counters, typo=None)
 
 
 def default_typo_answers(request: Request, minutes: Meeting) -> Answers:
     _get_edition(request, minutes.id)  # refuses minutes that have not been issued
-    answers = dict(default_answers(request, minutes))
-    del answers[forms.COUNTERS]
-    return answers
+    answers = default_answers(request, minutes)
+    return {key: answers[key] for key in (forms.SIGNER, HIDDEN_KEY, PRESET_KEY)}
 
 
 def check_typo_exists(request: Request, draft: Draft, wrong: str) -> Screen | None:

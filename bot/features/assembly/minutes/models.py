@@ -10,7 +10,14 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 
-from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Outcome, VoteSource
+from bot.features.assembly.models import (
+    AgendaItem,
+    Ballot,
+    Dissent,
+    LegalForce,
+    Outcome,
+    VoteSource,
+)
 from bot.features.people.models import PowerOfAttorney
 
 FORMAT = 2
@@ -55,10 +62,21 @@ class NamedVote:
     choice: str | None
     """As in `Vote.choice`; None if it was in the hall and did not vote."""
     source: VoteSource | None
+    at: datetime | None = field(default=None, compare=False)
+    """When it was cast or entered; None without a vote, and in format 1."""
 
     @property
     def is_entered(self) -> bool:
         return self.source is not None and not self.source.is_pressed
+
+
+@dataclass(frozen=True)
+class EarlierRound:
+    """Where to find a round that was held at another meeting or absentee vote."""
+
+    day: date
+    minutes_number: int | None
+    """None if its minutes have not been issued."""
 
 
 @dataclass(frozen=True)
@@ -80,6 +98,8 @@ class Result:
     round_number: int = 1
     earlier_winners: tuple[str, ...] = field(default=(), compare=False)
     """The titles of the options that won in its earlier rounds, which are results of their own."""
+    earlier_round: EarlierRound | None = field(default=None, compare=False)
+    """The round before it, unless that is in the same minutes."""
 
 
 @dataclass(frozen=True)
@@ -156,9 +176,21 @@ class Content:
     title: str
     is_remote: bool
     starts_at: datetime
+    """When an absentee vote opened. For a meeting it is the plan, which is not printed."""
     ends_at: datetime
+    """When an absentee vote closed. For a meeting it is not printed."""
     day: date
-    """The date of the minutes: that of the meeting, or the last day of an absentee vote."""
+    """The date of the minutes: the day on which the meeting began, or an absentee vote closed."""
+    notified_at: datetime | None = None
+    """When the notice went out; None if the meeting was recorded afterwards, and in format 1."""
+    began_at: datetime | None = None
+    """When a meeting really began; None if that is not known."""
+    ended_at: datetime | None = None
+    """When a meeting really ended; None if that is not known."""
+    country: str | None = None
+    """The cluster's country, such as "RU", whose law the minutes may cite."""
+    legal_force: LegalForce = LegalForce.ADVISORY
+    """That of the body, for typed resolutions. A ballot has its own."""
     place: str | None = None
     chair: Participant | None = None
     secretary: Participant | None = None

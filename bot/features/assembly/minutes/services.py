@@ -7,8 +7,8 @@ from datetime import datetime
 from hashlib import sha256
 
 from bot.features.assembly.minutes import notices, register, signers, views
-from bot.features.assembly.minutes.content import collect
-from bot.features.assembly.minutes.models import Content, Edition, Participant
+from bot.features.assembly.minutes.content import collect, name_person
+from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
@@ -73,8 +73,8 @@ def issue(
             ballots.check_is_intact(request, ballot)
     meeting = close_meeting(request, meeting)
     content = replace(collect(request, meeting, state.content), counters=counters)
-    if not (content.secretary or meeting.is_remote):
-        content = replace(content, secretary=Participant(request.actor.id, request.actor.name))
+    if not content.secretary:
+        content = replace(content, secretary=name_person(request, request.actor.id))
     content = replace(content, signer_name=_name_other_signer(request, content, asked_id))
     edition = _add_edition(request, state, content, asked_id=asked_id, typo=typo)
 
@@ -90,7 +90,7 @@ def _name_other_signer(context: Context, content: Content, asked_id: int | None)
     """Return the name of the person asked to sign, unless they are the chair or the secretary."""
     if not asked_id or asked_id in content.officer_ids:
         return None
-    return context.store.people.get(asked_id).name
+    return name_person(context, asked_id).name
 
 
 def issue_automatically(context: Context, meeting: Meeting) -> None:

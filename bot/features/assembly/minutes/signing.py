@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly.minutes import notices, register, signers
-from bot.features.assembly.minutes.content import fingerprint, list_dissents
+from bot.features.assembly.minutes.content import fingerprint, list_dissents, name_person
 from bot.features.assembly.minutes.models import AwaitedScan, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
 from bot.features.assembly.models import Meeting
@@ -46,7 +46,8 @@ def sign(request: Request, meeting: Meeting, number: int, seen: int) -> None:
     if fingerprint(content, list_dissents(request, meeting.id, content)) != seen:
         raise Refusal("minutes-have-new-dissent")
     actor = request.actor
-    edition = replace(edition, signed_at=request.now, signed_by=actor.id, signer_name=actor.name)
+    name = name_person(request, actor.id).name
+    edition = replace(edition, signed_at=request.now, signed_by=actor.id, signer_name=name)
     request.audit("minutes signed", meeting=meeting.id, edition=number)
     _save_signature(request, state, edition, content)
     notices.tell_issuer(request, edition, content)

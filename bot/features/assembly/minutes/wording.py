@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from zoneinfo import ZoneInfo
 
 from bot.features.assembly.counting.choices import selected_keys, winning_options
-from bot.features.assembly.decisions.wording import resolution, starts_with_verb, voted_resolution
-from bot.features.assembly.minutes.models import Resolution, Result, Section
+from bot.features.assembly.decisions.wording import voted_resolution
+from bot.features.assembly.minutes.models import Content, Resolution, Result, Section
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -16,11 +17,11 @@ from bot.features.assembly.models import (
     FOR,
     Ballot,
     BallotKind,
-    BallotSubjectKind,
     Threshold,
     ThresholdBase,
     Verdict,
 )
+from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 
 _CHOICE_LABELS = {
@@ -110,22 +111,6 @@ def question_text(ballot: Ballot) -> str:
     return question
 
 
-def resolution_text(result: Result) -> Text:
-    """Return the words of a decision, with the options that won in this and earlier rounds."""
-    ballot = result.ballot
-    outcome = result.outcome
-    question = _printed_question(ballot)
-    winners = list(result.earlier_winners)
-    winners += [option.title for option in winning_options(ballot, outcome)]
-    if outcome.verdict is Verdict.ORDERED:
-        return Text.of("minutes-resolved-order", question=question, order=_order(result))
-    if not winners or starts_with_verb(question):
-        return resolution(question, winners)
-    is_election = ballot.subject_kind is BallotSubjectKind.BODY
-    key = "minutes-resolved-elect" if is_election else "resolution-answer"
-    return Text.of(key, question=question, winners="; ".join(winners))
-
-
 def clause_text(section: Section, resolution: Resolution) -> Text:
     """Return the words of a resolution, without its number and any correction."""
     if resolution.ballot_id is None:
@@ -173,10 +158,10 @@ def _numbers(result: Result) -> Text:
         return Text("minutes-withheld")
     if ballot.is_for_or_against:
         kind = BallotKind.MOTION
-        tallies = join(_list_tallies(result), "minutes-comma")
+        tallies = join(list_tallies(result), "minutes-comma")
     else:
         kind = ballot.kind
-        tallies = join(_list_tallies(result), "minutes-semicolon")
+        tallies = join(list_tallies(result), "minutes-semicolon")
     issued = ballot.paper_count.issued if ballot.paper_count else 0
     return Text.of(
         "minutes-numbers",
@@ -189,7 +174,7 @@ def _numbers(result: Result) -> Text:
     )
 
 
-def _list_tallies(result: Result) -> list[Text]:
+def list_tallies(result: Result) -> list[Text]:
     """Return the votes for each choice, with the leading option first, and who did not vote."""
     ballot = result.ballot
     outcome = result.outcome
@@ -219,19 +204,19 @@ def _verdict_text(result: Result) -> Text:
     if outcome.verdict is Verdict.TIE:
         return Text.of("minutes-tie", names=list_titles(ballot, outcome.tied))
 
-    verdict = _adoption_text(result)
+    verdict = adoption_text(result)
     if ballot.kind is BallotKind.RANKING and not ballot.is_for_or_against:
         is_stated = is_resolution(result) and outcome.verdict is Verdict.ORDERED
         key = "minutes-ranked" if is_stated else "minutes-ranked-order"
         verdict = Text.of(key, verdict=verdict, order=_order(result))
-    elif _is_majority_in_doubt(result):
+    elif is_majority_in_doubt(result):
         verdict = Text.of("minutes-needed", verdict=verdict, count=outcome.needed)
-    if empty_seats := _count_empty_seats(result):
+    if empty_seats := count_empty_seats(result):
         verdict = Text.of("minutes-seats-left", verdict=verdict, count=empty_seats)
     return Text.of("minutes-sentence", text=verdict)
 
 
-def _adoption_text(result: Result) -> Text:
+def adoption_text(result: Result) -> Text:
     """Say whether a ballot that reached a verdict was adopted, and whether unanimously."""
     outcome = result.outcome
     if outcome.verdict is Verdict.NOT_ADOPTED:
@@ -244,14 +229,14 @@ def _adoption_text(result: Result) -> Text:
     return Text.of(key, verdict=variant)
 
 
-def _count_empty_seats(result: Result) -> int:
+def count_empty_seats(result: Result) -> int:
     """Return the seats for which no option qualified, in a ballot that filled the others."""
     if result.ballot.has_selection and result.outcome.verdict is Verdict.ADOPTED:
         return result.ballot.seats - len(result.outcome.winners)
     return 0
 
 
-def _is_majority_in_doubt(result: Result) -> bool:
+def is_majority_in_doubt(result: Result) -> bool:
     """Return whether a reader needs to be told how many votes it took.
 
     They do if the majority is not the ordinary one, if the choice with the most votes still failed,
@@ -266,4 +251,31 @@ def _is_majority_in_doubt(result: Result) -> bool:
     )
     has_most_votes = outcome.leader_votes == max(outcome.tallies.values())
     has_leader_failed = has_most_votes and outcome.verdict is Verdict.NOT_ADOPTED
-    return not is_ordinary or has_leader_failed or _count_empty_seats(result) > 0
+    return not is_ordinary or has_leader_failed or count_empty_seats(result) > 0
+
+
+def hours_text(content: Content, translator: Translator, language: Language) -> Text | None:
+    """Return when a meeting really began and ended, as far as that is known; None if neither is.
+
+    The translator must have the time zone of the content.
+    """
+    zone = ZoneInfo(content.time_zone)
+    began_at = content.began_at
+    ended_at = content.ended_at
+    if ended_at is None:
+        if began_at is None:
+            return None
+        beginning = translator.format_time_range(began_at, None, language)
+        return Text.of("minutes-hours-began", time=beginning)
+
+    end: str | Text = translator.format_time_range(ended_at, None, language)
+    last_day = ended_at.astimezone(zone).date()
+    if last_day != content.day:
+        end = Text.of("minutes-day-and-time", day=f"{last_day:%d.%m.%Y}", time=end)
+    if began_at is None:
+        return Text.of("minutes-hours-ended", time=end)
+    beginning = f"{began_at.astimezone(zone):%H:%M}"
+    if last_day == content.day:
+        return Text.of("minutes-hours", first=beginning, last=end)
+    start = Text.of("minutes-day-and-time", day=f"{content.day:%d.%m.%Y}", time=beginning)
+    return Text.of("minutes-period", first=start, last=end)

@@ -10,7 +10,7 @@ from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
-from bot.features.assembly.operations import integrity
+from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
@@ -73,6 +73,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     store.ballots.update(ballot)
     store.votes.add_roll(ballot.id, roll)
     store.agenda.update(replace(store.agenda.get(ballot.agenda_item_id), is_reached=True))
+    times.record_business(context, meeting.id)
     integrity.commit(context, "ballot opened", ballot, "definition")
     if subject:
         subject.on_opened(context, ballot)
@@ -94,6 +95,7 @@ def close_ballot(context: Context, ballot: Ballot) -> Ballot:
     closed_at = context.now
     if meeting.is_remote:  # the closing job may run after the deadline
         closed_at = min(closed_at, meeting.ends_at)
+    times.record_business(context, meeting.id)
     context.store.votes.refresh_names(ballot.id)
     return _save_count(context, meeting, replace(ballot, closed_at=closed_at))
 
@@ -180,7 +182,7 @@ def decision_date(context: Context, ballot: Ballot) -> date:
     if meeting.is_remote and ballot.closed_at:
         decided_at = ballot.closed_at
     else:
-        decided_at = meeting.starts_at
+        decided_at = meeting.held_at
     return decided_at.astimezone(context.app.zone).date()
 
 

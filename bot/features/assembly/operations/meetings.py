@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 from typing import TypeVar
+from zoneinfo import ZoneInfo
 
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
@@ -35,6 +37,20 @@ def has_final_result(context: Context, meeting: Meeting) -> bool:
     if any(edition.is_signed for edition in context.store.minutes.list_editions(meeting.id)):
         return True
     return any(ballot.final_at for ballot in context.store.ballots.list_for_meeting(meeting.id))
+
+
+def check_may_be_dated(context: Context, meeting: Meeting, began_at: datetime) -> None:
+    """Raise Refusal if this beginning would change the date of minutes that have been signed.
+
+    Their decisions are in the register under that date, and people cite them by it.
+    """
+    editions = context.store.minutes.list_editions(meeting.id)
+    signed = [edition for edition in editions if edition.is_signed]
+    if not signed:
+        return
+    content = context.store.minutes.load_content(signed[0])
+    if began_at.astimezone(ZoneInfo(content.time_zone)).date() != content.day:
+        raise Refusal("minutes-date-is-signed", day=content.day)
 
 
 def cancel_meeting(context: Context, meeting: MeetingT, reason: str) -> MeetingT:

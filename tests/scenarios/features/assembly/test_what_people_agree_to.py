@@ -105,6 +105,7 @@ async def test_a_result_added_while_the_issuer_reviews_is_shown_to_them_first(cl
         cluster, secretary_id=await minutes.person_id(cluster, 503)
     )
     await press(cluster, 503, callbacks.IssueMinutes(meeting.id))
+    await minutes.give_full_names(cluster, 503)
     ballot = await assembly.add_ballot(cluster, meeting, FEE)
     await assembly.enter_hands(cluster, ballot, dict.fromkeys(range(1, 6), FOR))
     await assembly.close_ballot(cluster, ballot)

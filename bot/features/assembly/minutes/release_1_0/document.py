@@ -613,7 +613,7 @@ class MinutesDocument:
         return paragraph(text, style=Style.CELL)
 
     def _late_dissent(self, dissent: Dissent) -> Paragraph:
-        item_numbers = {}
+        item_numbers: dict[int | None, int] = {}
         for section in self.content.sections:
             for result in section.results:
                 item_numbers[result.ballot.id] = section.item.number

@@ -423,6 +423,7 @@ async def test_six_items_and_two_decisions_reach_issued_minutes_in_16_actions(
     world: World, is_one_against: bool
 ) -> None:
     await add_voters(world, *NUMBERS)
+    await world.execute("UPDATE people SET full_name = 'Анна Орлова'")  # or the signer's is asked
     starts_at = world.clock.now() - timedelta(minutes=5)
     titles = [f"Вопрос {number}" for number in range(1, 7)]
     meeting = await assembly.add_meeting(world, *titles, starts_at=starts_at)

@@ -15,6 +15,7 @@ from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.meetings import close_meeting
 from bot.features.people.models import ListingRole
 from bot.features.people.privacy.services import erase_person
+from bot.framework.i18n import Language
 from bot.sandbox.telegram.faults import Fault
 from tests.support import users
 from tests.support.labels import ru
@@ -184,8 +185,10 @@ async def test_signer_sees_a_dissent_that_came_after_the_message(world: World, m
     await world.presses(CHAIR, ru("minutes-sign"))
     assert await count_decisions(world) == 1
     lines = await read_minutes(world, meeting)
-    assert f"Особое мнение {samples.name_of(3)}: Сроки нереальны." in lines
-    assert lines[-1].endswith("по вопросу 1, 2 марта 2026 г.: Наш голос записан неверно.")
+    assert f"Особое мнение ({samples.name_of(3)}): «Сроки нереальны»." in lines
+    assert "Наш голос записан неверно" not in " ".join(lines)
+    extract = text_lines(await samples.render(world, meeting, Language.RU, item=1))
+    assert f"Особое мнение ({samples.name_of(2)}): «Наш голос записан неверно»." in extract
 
 
 @pytest.mark.parametrize("change", ["hand", "cancellation", "new ballot"])
@@ -315,7 +318,7 @@ async def test_signed_minutes_are_reissued_with_a_typo_mended(world: World, meet
 
     assert len(world.messages(MEMBER)) == message_count
     assert (await read_minutes(world, meeting, MEMBER))[2:5] == [
-        "ПРОТОКОЛ № 1",
+        "ПРОТОКОЛ",
         "Годовое собрание",
         "Редакция 2 от 2 марта 2026 г.",
     ]
@@ -338,7 +341,7 @@ async def test_typo_in_a_decision_is_mended_or_annotated(
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
-    assert "РЕШИЛИ: Утвердить план работы." in lines
+    assert "1.1.\tУтвердить план работы." in lines
     note = f"Примечание: исправлена опечатка; при голосовании было записано «{QUESTION}»."
     assert [line for line in lines if "плам" in line] == ([note] if is_signed else [])
     assert ((await steps.load_ballot(world, 1)).question == QUESTION) == is_signed
@@ -355,7 +358,7 @@ async def test_words_on_which_somebody_pressed_stay_the_text(world: World, meeti
     await world.presses(ORGANISER, ru("form-send-minutes_typo"))
 
     lines = await read_minutes(world, meeting)
-    assert "ПРЕДЛОЖЕНО: Утвердить смиту." in lines
+    assert "по предложению «Утвердить смиту»" in " ".join(lines)
     assert "Редакционная поправка: Утвердить смету." in lines
 
 
@@ -367,8 +370,8 @@ async def test_without_a_chair_an_attendee_is_asked_and_named(world: World, meet
     assert "записи изменились" not in shown
 
     lines = await read_minutes(world, meeting)
-    assert "От участников\t\t\tСадовый И. А." in lines
-    assert not any(line.startswith("Председатель") for line in lines)
+    assert "От участников\t\t\tСадовый Илья Андреевич" in lines
+    assert [line for line in lines if "Председатель" in line] == ["Председатель\t\t\t" + "_" * 24]
 
 
 async def test_edition_is_frozen_and_staff_see_that_records_changed(world: World, meeting: Meeting):
@@ -387,7 +390,7 @@ async def test_reissue_keeps_the_name_of_somebody_erased(world: World, meeting: 
     erased_id = await person_id(world, MEMBER)
     await as_organiser(world, lambda r: erase_person(r, r.store.people.get(erased_id)))
     await issue_minutes(world, meeting)
-    assert "Лугов Евгений Викторович, директор" in await read_minutes(world, meeting)
+    assert "Лугов Евгений Викторович\nДиректор" in " ".join(await read_minutes(world, meeting))
 
 
 async def test_editions_issued_at_night_make_one_message(world: World, meeting: Meeting):
@@ -526,7 +529,7 @@ async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
             links[ru("minutes-get-file")]
         )
         file = await browser.client.get(f"{links[ru('minutes-get-file')]}?file=generated")
-        assert "ПРОТОКОЛ № 1" in text_lines(file.content)
+        assert "2 марта 2026 г.\t№ 1" in text_lines(file.content)
         assert "«за» — 7" in await browser.opens(links[ru("minutes-sign")])
         await browser.presses(ru("minutes-sign"))
         assert await count_decisions(world) == 0
@@ -543,7 +546,7 @@ async def test_decision_leads_to_its_extract(world: World, meeting: Meeting):
     await sign_minutes(world, meeting, CHAIR)
     await press(world, MEMBER, callbacks.ShowDecision(1))
     await world.presses(MEMBER, ru("decision-extract"))
-    assert f"РЕШИЛИ: {QUESTION}." in text_lines(last_file(world, MEMBER))
+    assert f"1.1.\t{QUESTION}." in text_lines(last_file(world, MEMBER))
 
 
 async def test_meeting_recorded_afterwards_sends_only_its_minutes(world: World):
@@ -555,9 +558,7 @@ async def test_meeting_recorded_afterwards_sends_only_its_minutes(world: World):
     await issue_minutes(world, meeting)
 
     assert len(world.messages(MEMBER)) == count + 1
-    assert "Дата и время\t27 февраля 2026 г., 10:00–12:00 (НСК)" in await read_minutes(
-        world, meeting
-    )
+    assert "27 февраля 2026 г.\t№ 1" in await read_minutes(world, meeting)
 
 
 async def test_long_minutes_reach_the_chat_and_can_be_signed(world: World, meeting: Meeting):

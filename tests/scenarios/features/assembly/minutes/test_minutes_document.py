@@ -3,11 +3,22 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Sequence
 
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import BallotKind, PaperCount, Procedure, Threshold, VotingTerms
+from bot.features.assembly.models import (
+    Ballot,
+    BallotKind,
+    Bilingual,
+    Dissent,
+    Option,
+    PaperCount,
+    Procedure,
+    Threshold,
+    VotingTerms,
+)
 from bot.features.assembly.operations.ballots import add_next_round, open_ballot
 from bot.features.assembly.operations.votes import enter_paper_count
 from bot.framework.i18n import Language
@@ -18,13 +29,20 @@ from tests.support.samples.minutes import CHAIR, hold_meeting, name_of, vote_by_
 from tests.support.steps import assembly as steps
 from tests.support.steps.callbacks import press
 from tests.support.steps.documents import last_file
-from tests.support.steps.minutes import issue_minutes, open_minutes, read_minutes, sign_minutes
+from tests.support.steps.minutes import (
+    issue_minutes,
+    open_minutes,
+    person_id,
+    read_minutes,
+    sign_minutes,
+)
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import file_names
 from tests.support.users import ORGANISER
 from tests.support.word_text import text_lines
 from tests.support.world import World
 
+ITEM = "1.\tО плане работы"
 TWO_THIRDS = VotingTerms(threshold=Threshold.TWO_THIRDS)
 
 
@@ -40,41 +58,43 @@ def lines_after(lines: list[str], heading: str, count: int) -> list[str]:
 
 async def test_show_of_hands_reads_like_a_secretarys_minutes(world: World) -> None:
     meeting = await samples.ordinary_meeting(world)
+    world.clock.tick(minutes=25)
     await issue_minutes(world, meeting)
     lines = await read_minutes(world, meeting, CHAIR)
 
-    assert lines[:10] == [
+    assert lines[:12] == [
         "Медико-технологический кластер",
         "Общее собрание участников",
-        "ПРОТОКОЛ № 1",
+        "ПРОТОКОЛ",
         "Годовое собрание участников",
-        "Дата и время\t2 марта 2026 г., 10:00–12:00 (НСК)",
-        "Место проведения\tНовосибирск, ул. Николаева, 12, Технопарк, зал 2",
+        "2 марта 2026 г.\t№ 1",
+        "Время\t10:00–10:25 (НСК)",
+        "Место\tНовосибирск, ул. Николаева, 12, Технопарк, зал 2",
+        "Извещение\tнаправлено 02.03.2026, 10:00 (НСК)",
         f"Председатель\tДемидова Анна Павловна, директор {name_of(1)}",
         "Секретарь\tОльга Секретарёва",
         "Подсчёт голосов\tОльга Секретарёва",
         (
             "Присутствовали представители 7 из 8 организаций с правом голоса (приложение № 1). "
-            "Кворум имеется."
+            "Для кворума требуется не менее 4. Кворум имеется."
         ),
     ]
-    assert lines_after(lines, "О плане работы на 2026 год", 6) == [
-        (
-            "СЛУШАЛИ: Проект плана работы, разосланный участникам с извещением. "
-            "Докладчик — Лугов Е. В."
-        ),
+    assert lines_after(lines, "2.\tО плане работы на 2026 год", 8) == [
+        "Докладчик — Лугов Е. В.",
+        "СЛУШАЛИ: Проект плана работы, разосланный участникам с извещением.",
         "ВЫСТУПИЛИ:",
         "Орлова М. И. предложила включить в план обучение по регистрации изделий.",
         "Ким Д. С. поддержал план с этим дополнением.",
-        "РЕШИЛИ: Утвердить план работы на 2026 год с учётом предложения Орловой М. И.",
-        "Голосовали: «за» — 6, «против» — 0, «воздержались» — 1. Решение принято.",
+        "ГОЛОСОВАЛИ: «за» — 6, «против» — 0, «воздержались» — 1. Решение принято.",
+        "РЕШИЛИ:",
+        "2.1.\tУтвердить план работы на 2026 год с учётом предложения Орловой М. И.",
     ]
     action = f"Подать заявку на стенд. Ответственный — {name_of(4)}, срок — 20 марта 2026 г."
     assert f"ПОРУЧИЛИ: {action}" in lines
-    assert "Председатель\t\t\tДемидова А. П." in lines
-    assert "доверенность № 7 от 12 января 2026 г." in lines
+    assert "Председатель\t\t\tДемидова Анна Павловна" in lines
+    assert "Лугов Евгений Викторович\nДиректор\nДоверенность № 7 от 12.01.2026" in lines
     assert f"Отсутствовали: {name_of(8)}." in lines
-    assert lines_after(lines, "«против»", 2) == ["1", name_of(7)]
+    assert lines_after(lines, "Против", 2) == ["1", name_of(7)]
     assert not re.search(r"SHA|[0-9a-f]{16}|поднятой руке|единолично|\*", " ".join(lines))
     assert [line for line in lines if re.search(r"[0-9A-F]{4}-[0-9A-F]{4}", line)] == lines[-1:]
 
@@ -88,12 +108,13 @@ async def test_minutes_and_extract_read_in_english(world: World) -> None:
 
     assert file_names(world, CHAIR) == ["Minutes No. 1 of 2026-03-02.docx"]
     turnout = "7 of the 8 voting organisations were represented"
-    assert f"{turnout} (Appendix 1). There was a quorum." in lines
-    assert "Votes: for – 7, against – 0, abstained – 0. Carried unanimously." in lines
+    assert f"{turnout} (Appendix 1). The quorum is 4. There was a quorum." in lines
+    assert "VOTED: for – 7, against – 0, abstained – 0. Carried unanimously." in lines
     extract = text_lines(await samples.render(world, meeting, Language.EN, item=3))
-    assert extract[2] == "EXTRACT FROM MINUTES No. 1"
-    assert f"{turnout}. There was a quorum." in extract
-    assert "Votes: for – 5, against – 1, abstained – 1. Carried." in extract
+    assert extract[2] == "EXTRACT FROM THE MINUTES"
+    assert extract[4] == "2 March 2026\tNo. 1"
+    assert f"{turnout}. The quorum is 4. There was a quorum." in extract
+    assert "VOTED: for – 5, against – 1, abstained – 1. Carried." in extract
     assert "The minutes were signed in Veche by Демидова Анна Павловна on 2 March 2026." in extract
 
 
@@ -103,7 +124,7 @@ async def test_extract_has_one_item_under_its_own_number(world: World) -> None:
     await world.presses(ORGANISER, ru("minutes-files"), "3. О размере")
     lines = text_lines(last_file(world, ORGANISER))
 
-    assert "3. О размере членского взноса" in lines
+    assert "3.\tО размере членского взноса" in lines
     assert len([line for line in lines if line.startswith("РЕШИЛИ")]) == 1
     assert lines[-3:-1] == ["Протокол ещё не подписан.", "Выписка верна."]
 
@@ -127,33 +148,38 @@ async def test_only_adopted_motions_are_resolutions(world: World) -> None:
     lines = await read_minutes(world, meeting)
 
     assert lines[1] == "Совет кластера"
-    assert lines_after(lines, "О закупке томографа", 15) == [
-        "ПРЕДЛОЖЕНО: Заменить «май» на «июнь».",
-        "Голосовали: «за» — 3, «против» — 1, «воздержались» — 0. Предложение принято.",
-        "ПРЕДЛОЖЕНО: Закупить томограф в июне.",
-        "Голосовали: «за» — 1, «против» — 2, «воздержались» — 1. Решение не принято.",
-        "О договоре аренды",
-        "ПРЕДЛОЖЕНО: Арендовать зал за 500 000.",
+    assert lines_after(lines, "1.\tО закупке томографа", 14) == [
         (
-            "Голосовали: «за» — 4, «против» — 0, «воздержались» — 0. Голосование отменено. "
-            "Причина: опечатка в сумме."
+            "ГОЛОСОВАЛИ по предложению «Заменить „май“ на „июнь“»: «за» — 3, «против» — 1, "
+            "«воздержались» — 0. Предложение принято."
         ),
-        "РЕШИЛИ: Арендовать зал за 50 000 рублей в год.",
-        "Голосовали: «за» — 3, «против» — 0, «воздержались» — 0. Решение принято единогласно.",
+        (
+            "ГОЛОСОВАЛИ по предложению «Закупить томограф в июне»: «за» — 1, «против» — 2, "
+            "«воздержались» — 1. Решение не принято."
+        ),
+        "2.\tО договоре аренды",
+        (
+            "ГОЛОСОВАЛИ по предложению «Арендовать зал за 500 000»: «за» — 4, «против» — 0, "
+            "«воздержались» — 0. Голосование отменено. Причина: опечатка в сумме."
+        ),
+        "ГОЛОСОВАЛИ: «за» — 3, «против» — 0, «воздержались» — 0. Решение принято единогласно.",
         (
             f"К голосованию по этому вопросу не допускались: {name_of(4)}. "
             "Основание: сторона договора."
         ),
-        "О сайте кластера",
-        "РЕШИЛИ: Принять информацию к сведению.",
-        "Разное",
+        "РЕШИЛИ:",
+        "2.1.\tАрендовать зал за 50 000 рублей в год.",
+        "3.\tО сайте кластера",
+        "РЕШИЛИ (без голосования):",
+        "3.1.\tПринять информацию к сведению.",
+        "4.\tРазное",
         "Вопрос не рассматривался.",
         "Решения носят рекомендательный характер.",
     ]
-    assert "О сайте кластера (включён в повестку дополнительно)." in lines
+    assert "3.\tО сайте кластера (включён в повестку дополнительно)." in lines
 
 
-async def test_line_of_numbers_explains_every_kind_of_result(world: World) -> None:
+async def test_minutes_explain_every_kind_of_result(world: World) -> None:
     meeting = await hold_meeting(world)
     three = {"options": steps.options("Лад", "Луч", "Обь")}
     await vote_by_hands(world, meeting, "Принять устав", "++++--", terms=TWO_THIRDS)
@@ -175,39 +201,50 @@ async def test_line_of_numbers_explains_every_kind_of_result(world: World) -> No
     await as_organiser(world, lambda request: enter_paper_count(request, paper, count))
     await issue_minutes(world, meeting)
 
-    assert lines_after(await read_minutes(world, meeting), "О плане работы", 8) == [
-        "ПРЕДЛОЖЕНО: Принять устав.",
+    expected = [
         (
-            "Голосовали: «за» — 4, «против» — 2, «воздержались» — 0, не голосовали — 1. "
-            "Решение не принято (требовалось голосов: 5)."
+            "ГОЛОСОВАЛИ по предложению «Принять устав»: «за» — 4, «против» — 2, "
+            "«воздержались» — 0, не голосовали — 1. Для принятия решения требуется не менее двух "
+            "третей голосов участвовавших, то есть не менее 5. Решение не принято."
         ),
-        "ПРЕДЛОЖЕНО: Площадка.",
+        "ГОЛОСОВАЛИ по вопросу: «Площадка»",
+        *("Вариант", "Голосов", "Лад", "3", "Луч", "3", "Обь", "1"),
+        *("Против всех", "0", "Воздержались", "0"),
         (
-            "Голосовали: Лад — 3; Луч — 3; Обь — 1; «против всех» — 0; «воздержались» — 0. "
-            "Необходимого большинства нет; во второй тур выходят: Лад; Луч."
+            "Для принятия решения требуется более половины голосов участвовавших, то есть не менее "
+            "4. Ни один вариант не получил необходимого числа голосов. Во второй тур выходят "
+            "варианты: Лад; Луч."
         ),
-        "РЕШИЛИ: По вопросу «Проекты» установить очерёдность: 1) Луч; 2) Лад; 3) Обь.",
+        "ГОЛОСОВАЛИ по вопросу: «Проекты»",
+        *("Место", "Вариант", "Первых предпочтений"),
+        *("1", "Луч", "7", "2", "Лад", "0", "3", "Обь", "0"),
         (
-            "Голосовали (первые предпочтения): Луч — 7; Лад — 0; Обь — 0; «воздержались» — 0. "
-            "Решение принято; места определены методом Шульце."
+            "«Воздержались» — 0. Места определены по методу Шульце, попарным сравнением вариантов. "
+            "Решение принято."
         ),
-        "РЕШИЛИ: Избрать директором: Орлова М. И.",
+        "РЕШИЛИ:",
+        "1.1.\tПо вопросу «Проекты» установить очерёдность: 1) Луч; 2) Лад; 3) Обь.",
         (
-            "Голосовали тайно, бюллетенями (выдано — 7, недействительных — 1): "
-            "«за» — 5, «против» — 1, «воздержались» — 0. Решение принято."
+            "ГОЛОСОВАЛИ тайно, бюллетенями: «за» — 5, «против» — 1, «воздержались» — 0. "
+            "Выдано бюллетеней — 7, недействительных — 1. Решение принято."
         ),
+        "РЕШИЛИ:",
+        "1.2.\tИзбрать директором: Орлова М. И.",
     ]
+    assert lines_after(await read_minutes(world, meeting), ITEM, len(expected)) == expected
     assert await samples.render(world, meeting, Language.EN)
 
 
 async def test_meeting_without_a_quorum_resolves_nothing(world: World) -> None:
     meeting = await hold_meeting(world, present=3)
     await vote_by_hands(world, meeting, "Утвердить план", "+++")
+    await samples.take_notes(world, meeting, 1, decided="Собраться в мае")
     await issue_minutes(world, meeting)
     text = " ".join(await read_minutes(world, meeting))
 
     assert "Кворум отсутствует." in text
-    assert "нет кворума (участвовали 3, требовалось 4)" in text
+    assert "Участвовали — 3, для кворума требуется не менее 4. Кворум отсутствует." in text
+    assert "договорились: Собраться в мае. Кворум отсутствовал, поэтому" in text
     assert "РЕШИЛИ" not in text
 
 
@@ -217,11 +254,12 @@ async def test_absentee_vote_has_its_own_wording(world: World) -> None:
     lines = await read_minutes(world, meeting)
     text = " ".join(lines[2:])
 
-    assert "Срок голосования\tс 2 марта 2026 г., 10:00, по 9 марта 2026 г., 10:00 (НСК)" in lines
+    assert "Приём голосов\tс 02.03.2026, 10:00, по 09.03.2026, 10:00 (НСК)" in lines
     assert "В голосовании приняли участие 7 из 8 организаций" in text
-    assert "РЕШИЛИ: По вопросу «Где провести летний форум?» выбрать: Академпарк." in lines
+    assert "2.1.\tПо вопросу «Где провести летний форум?» выбрать: Академпарк." in lines
     assert f"{name_of(7)}*" in text
-    assert "подписи не требует" in text
+    assert "подписи не требует" not in text
+    assert "Секретарь, подсчёт голосов\t\t\tОльга Секретарёва" in lines
     assert not re.search("обрани|рисутств|СЛУШАЛИ", text)
 
 
@@ -229,7 +267,7 @@ async def test_secret_election_names_no_votes(world: World) -> None:
     lines = await read_minutes(world, await samples.secret_election(world))
 
     winners = "; ".join(map(name_of, (1, 2, 3)))
-    assert f"РЕШИЛИ: Избрать совет кластера: {winners}." in lines
+    assert f"1.1.\tИзбрать совет кластера: {winners}." in lines
     assert "Результаты поимённого голосования" not in lines
 
 
@@ -237,8 +275,8 @@ async def test_secret_ballot_without_a_quorum_has_no_numbers(world: World) -> No
     meeting = await samples.secret_election(world, voters=2)
     lines = await read_minutes(world, meeting)
 
-    body = " ".join(lines[lines.index("По вопросу 1") + 1 :])
-    assert "Тайное голосование не состоялось: нет кворума." in body
+    body = " ".join(lines[lines.index("ПОВЕСТКА ДНЯ") + 2 :])
+    assert "Кворум отсутствует. Голосование не состоялось. Голоса не оглашаются." in body
     assert not re.search(r"\d", body)
     assert "Лугов" not in " ".join(lines)
 
@@ -256,11 +294,11 @@ async def test_amendment_is_printed_before_its_motion(world: World, pause_minute
     shown = await issue_minutes(world, meeting)
     assert "1.1. Ввести взнос." in shown
     assert "• Снизить вдвое (поправка" in shown
-    lines = await read_minutes(world, meeting)
-    assert lines.index("ПРЕДЛОЖЕНО: Снизить вдвое.") < lines.index("РЕШИЛИ: Ввести взнос.")
+    text = " ".join(await read_minutes(world, meeting))
+    assert text.index("по предложению «Снизить вдвое»") < text.index("1.1.\tВвести взнос.")
 
 
-async def test_election_has_its_rounds_and_ends_with_all_the_elected(world: World) -> None:
+async def test_election_has_its_rounds_and_a_clause_for_each(world: World) -> None:
     meeting = await hold_meeting(world)
     first = await steps.add_ballot(
         world,
@@ -283,21 +321,37 @@ async def test_election_has_its_rounds_and_ends_with_all_the_elected(world: Worl
     assert "1.1. Избрать совет: Лад." in shown
     assert "1.2. Избрать совет: Обь." in shown
 
-    assert lines_after(await read_minutes(world, meeting), "О плане работы", 4) == [
-        "ПРЕДЛОЖЕНО: Избрать совет.",
+    header = ("№", "Вариант", "Голосов", "Выбран")
+    needed = (
+        "«Против всех» — 0, «воздержались» — 0. Для принятия решения требуется более половины "
+        "голосов участвовавших, то есть не менее 4."
+    )
+    expected = [
+        "Первый тур.",
         (
-            "Первый тур. Число мест — 2. Голосовали тайно, бюллетенями (выдано — 7, "
-            "недействительных — 0): Лад — 6; Луч — 4; Обь — 4; «против всех» — 0; "
-            "«воздержались» — 0. Голоса разделились поровну, нужен следующий тур: Луч; Обь. "
-            "Прошли в этом туре: Лад."
+            "ГОЛОСОВАЛИ тайно, бюллетенями, по вопросу: «Избрать совет». Мест — 2, вариантов — 3, "
+            "подано бюллетеней — 7. Выдано бюллетеней — 7, недействительных — 0."
         ),
+        *header,
+        *("1", "Лад", "6", "да"),
+        *("2", "Луч", "4", "следующий тур"),
+        *("3", "Обь", "4", "следующий тур"),
+        f"{needed} Поровну голосов получили: Луч; Обь. Незаполненных мест — 1.",
+        "РЕШИЛИ:",
+        "1.1.\tИзбрать совет: Лад.",
+        "Второй тур.",
         (
-            "Второй тур. Число мест — 1. Голосовали тайно, бюллетенями (выдано — 7, "
-            "недействительных — 1): Обь — 5; Луч — 1; «против всех» — 0; «воздержались» — 0. "
-            "Решение принято. Прошли в этом туре: Обь."
+            "ГОЛОСОВАЛИ тайно, бюллетенями, по вопросу: «Избрать совет». Мест — 1, вариантов — 2, "
+            "подано бюллетеней — 7. Выдано бюллетеней — 7, недействительных — 1."
         ),
-        "РЕШИЛИ: Избрать совет: Лад; Обь.",
+        *header,
+        *("1", "Обь", "5", "да"),
+        *("2", "Луч", "1", "нет"),
+        f"{needed} Заполнены все места.",
+        "РЕШИЛИ:",
+        "1.2.\tИзбрать совет: Обь.",
     ]
+    assert lines_after(await read_minutes(world, meeting), ITEM, len(expected)) == expected
 
 
 async def test_vote_that_a_latecomer_missed_says_so(world: World) -> None:
@@ -309,7 +363,7 @@ async def test_vote_that_a_latecomer_missed_says_so(world: World) -> None:
     lines = await read_minutes(world, meeting)
 
     note = f"Из участников заседания во время этого голосования отсутствовали: {name_of(6)}."
-    assert lines_after(lines, "РЕШИЛИ: Утвердить план.", 2)[1] == note
+    assert lines_after(lines, ITEM, 4)[1:] == [note, "РЕШИЛИ:", "1.1.\tУтвердить план."]
     assert lines.count(note) == 1
 
 
@@ -321,3 +375,100 @@ async def test_absentee_minutes_name_the_question_without_a_quorum(world: World)
     await samples.close(world, vote)
 
     assert "по всем вопросам, кроме вопроса № 2." in " ".join(await read_minutes(world, vote))
+
+
+async def vote_on_legal_form(world: World, choices: Sequence[str], **fields: object) -> Ballot:
+    """Hold an absentee vote on the legal form, and issue its minutes if they are not automatic."""
+    words = Bilingual("Создать ассоциацию.", "To create an association.")
+    options = (
+        Option("association", "Ассоциация", resolution=words),
+        Option("existing_organisation", "Действующая организация"),
+        Option("ooo", "ООО"),
+        Option("fund", "Фонд"),
+    )
+    vote = await steps.add_meeting(world, "Форма", is_remote=True)
+    ballot = await steps.add_ballot(
+        world, vote, "Какую форму выбрать?", kind=BallotKind.CHOICE, options=options, **fields
+    )
+    for number, choice in enumerate(choices):
+        await steps.cast_vote(world, ballot, CHAIR + number, choice)
+    await samples.close(world, vote)
+    if not await world.rows(f"SELECT 1 FROM minutes WHERE meeting_id = {vote.id}"):
+        await issue_minutes(world, vote)
+    return ballot
+
+
+async def read_minutes_of(world: World, ballot: Ballot) -> list[str]:
+    vote = await as_organiser(world, lambda request: request.store.meetings.get(ballot.meeting_id))
+    return await read_minutes(world, vote)
+
+
+async def test_second_round_on_the_legal_form_reads_as_a_decision(world: World) -> None:
+    first = await vote_on_legal_form(world, "AABBC")
+    assert "РЕШИЛИ:" not in await read_minutes_of(world, first)
+    second = await vote_on_legal_form(world, "BAAA", previous_id=first.id)
+    lines = await read_minutes_of(world, second)
+
+    expected = [
+        "1.\tОб организационно-правовой форме специализированной организации кластера.",
+        "Второй тур. Итоги первого тура — в протоколе № 1 от 9 марта 2026 г.",
+        "ГОЛОСОВАЛИ по вопросу: «Какую форму выбрать?»",
+        *("Вариант", "Голосов", "Ассоциация", "3", "Действующая организация", "1"),
+        *("ООО; Фонд", "по 0", "Против всех", "0", "Воздержались", "0"),
+        (
+            "Для принятия решения требуется более половины голосов участвовавших, то есть не менее "
+            "3. Решение принято."
+        ),
+        "РЕШИЛИ:",
+        "1.1.\tСоздать ассоциацию.",
+        (
+            "Решение носит рекомендательный характер. Оно не заменяет решения об учреждении "
+            "юридического лица, которое учредители принимают отдельно и единогласно (статья 50.1 "
+            "Гражданского кодекса Российской Федерации)."
+        ),
+        "Приложение: список участников и результаты поимённого голосования.",
+    ]
+    assert lines_after(lines, "ПОВЕСТКА ДНЯ", len(expected)) == expected
+    assert lines_after(lines, name_of(1), 3) == [
+        "Демидова Анна Павловна\nДиректор",
+        "Действующая организация",
+        "10.03.2026",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("choices", "sentence"),
+    [
+        ("BBBA", "Решение носит рекомендательный характер. Приложение"),
+        (["against_all"] * 3 + ["A"], "Большинство голосов подано против всех вариантов."),
+        (["abstain"] * 3 + ["A"], "необходимого числа голосов. Решение не принято."),
+        ("ABCD", "Голоса разделились поровну. Решение не принято."),
+        ("AA", "Кворум отсутствует. Голосование не состоялось."),
+    ],
+)
+async def test_legal_form_vote_that_founds_nothing(
+    world: World, choices: Sequence[str], sentence: str
+) -> None:
+    text = " ".join(await read_minutes_of(world, await vote_on_legal_form(world, choices)))
+    assert sentence in text
+    assert "50.1" not in text
+
+
+async def test_dissent_to_a_typed_resolution_follows_it(world: World) -> None:
+    meeting = await hold_meeting(world)
+    await samples.take_notes(world, meeting, 1, decided="Ввести взнос")
+    author_id = await person_id(world, CHAIR)
+
+    def object_to_it(request: Request) -> None:
+        [item] = request.store.agenda.list_for(meeting.id)
+        dissent = Dissent(None, 1, name_of(1), "Дорого.", author_id, False, request.now, item.id)
+        request.store.dissents.save(dissent)
+
+    await as_organiser(world, object_to_it)
+    await issue_minutes(world, meeting)
+
+    assert lines_after(await read_minutes(world, meeting), ITEM, 3) == [
+        "РЕШИЛИ (без голосования):",
+        "1.1.\tВвести взнос.",
+        f"Особое мнение ({name_of(1)}): «Дорого».",
+    ]

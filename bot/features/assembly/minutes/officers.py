@@ -1,0 +1,66 @@
+"""Asks in the issue form for the full names of those who sign the minutes, and remembers them.
+
+Somebody may be known only as «Оля», or by a Telegram nickname. The issuer types the full name once.
+It is stored beside the person's own name, which stays as it is, and only minutes use it. A name
+that is not given is printed as a blank.
+"""
+
+from __future__ import annotations
+
+from bot.features.assembly.minutes import forms
+from bot.features.assembly.minutes.content import name_person
+from bot.features.assembly.minutes.models import Content, Participant
+from bot.framework.forms.engine import Answers, QuestionNeededError
+from bot.framework.request import Request
+from bot.lib.parsing.person_names import is_full_name
+from bot.lib.refusal import Refusal
+
+
+def list_unnamed(
+    request: Request, content: Content, signer_id: int | None
+) -> dict[str, Participant]:
+    """Return the officers without a full name, by the key of the question that asks for it.
+
+    Somebody with two offices is asked about once.
+    """
+    officers = {
+        forms.SECRETARY_NAME: content.secretary or name_person(request, request.actor.id),
+        forms.CHAIR_NAME: content.chair,
+    }
+    if signer_id:
+        officers[forms.SIGNER_NAME] = name_person(request, signer_id)
+
+    unnamed = {}
+    seen_ids: set[int | None] = {None}
+    for key, officer in officers.items():
+        if officer and officer.person_id not in seen_ids:
+            seen_ids.add(officer.person_id)
+            if not is_full_name(officer.name):
+                unnamed[key] = officer
+    return unnamed
+
+
+def describe_unnamed(unnamed: dict[str, Participant]) -> dict[str, str]:
+    """Return the entries of the form's answers that say whose names are asked."""
+    entries = {}
+    for key, officer in unnamed.items():
+        entries[forms.known_name_key(key)] = officer.name or ""
+    if signer := unnamed.get(forms.SIGNER_NAME):
+        entries[forms.NAMED_SIGNER] = str(signer.person_id)
+    return entries
+
+
+def save_names(request: Request, content: Content, signer_id: int | None, answers: Answers) -> None:
+    """Remember the full names that the issuer has typed.
+
+    Raises:
+        QuestionNeededError: If she chose another signer, whose full name is not known.
+    """
+    unnamed = list_unnamed(request, content, signer_id)
+    if forms.SIGNER_NAME in unnamed and forms.SIGNER_NAME not in answers:
+        updates = {**describe_unnamed(unnamed), forms.SIGNER_NAME: None}
+        raise QuestionNeededError(Refusal("minutes-signer-needs-name"), updates)
+    for key, officer in unnamed.items():
+        if officer.person_id and answers.get(key):
+            request.store.people.set_full_name(officer.person_id, answers[key])
+            request.audit("full name saved", person=request.store.people.get(officer.person_id).ref)

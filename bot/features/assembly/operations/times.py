@@ -1,0 +1,106 @@
+"""Records when a meeting in a hall really began and ended, for its minutes.
+
+A meeting begins with its first business: a note, a move to an agenda item, or a ballot. A check-in
+is no business, because people come up to an hour early. It ends when somebody finishes it or
+issues its minutes, unless they do so long afterwards. A time that was not observed stays unknown,
+and the plan never stands in for it. The secretary can correct both times when she issues minutes.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.features.assembly.models import Meeting, Stage
+from bot.framework.request import Context
+
+MAX_PAUSE = timedelta(hours=1)
+"""After the announced end, a longer pause means that people have gone and she is writing up."""
+MAX_DELAY_OF_ISSUE = timedelta(minutes=30)
+"""Minutes that are issued this soon after the last business are issued in the hall."""
+
+
+def _is_in_session(meeting: Meeting, now: datetime) -> bool:
+    if meeting.is_remote or meeting.stage(now) is not Stage.RUNNING:
+        return False
+    if meeting.last_business_at is None:
+        return now <= meeting.ends_at
+    return now <= max(meeting.ends_at, meeting.last_business_at) + MAX_PAUSE
+
+
+def record_business(context: Context, meeting_id: int) -> None:
+    """Note that a meeting is at work now. The first such moment is its beginning."""
+    meeting = context.store.meetings.get(meeting_id)
+    if _is_in_session(meeting, context.now):
+        began_at = meeting.began_at or context.now
+        meeting = replace(meeting, began_at=began_at, last_business_at=context.now)
+        context.store.meetings.save_real_times(meeting)
+
+
+def record_finish(context: Context, meeting: Meeting) -> Meeting:
+    """Note that somebody is finishing the meeting now, and return it as saved."""
+    if not _is_in_session(meeting, context.now):
+        return meeting
+    meeting = replace(meeting, ended_at=context.now)
+    context.store.meetings.save_real_times(meeting)
+    return meeting
+
+
+def as_issued(
+    meeting: Meeting, now: datetime, *, began_at: datetime | None, ended_at: datetime | None
+) -> Meeting:
+    """Return the meeting with the times that minutes would state if they were issued now.
+
+    Args:
+        began_at: The secretary's correction; None to keep what was recorded.
+        ended_at: The same for the end.
+    """
+    recorded_end = meeting.ended_at
+    last_business_at = meeting.last_business_at
+    is_just_over = last_business_at and now - last_business_at <= MAX_DELAY_OF_ISSUE
+    if is_just_over and _is_in_session(meeting, now):
+        recorded_end = now
+    if began_at and recorded_end:
+        is_of_other_day = abs(began_at - meeting.held_at) > timedelta(hours=12)
+        if recorded_end < began_at or is_of_other_day:
+            recorded_end = None
+    return replace(
+        meeting, began_at=began_at or meeting.began_at, ended_at=ended_at or recorded_end
+    )
+
+
+def follow_edit(context: Context, meeting: Meeting, old: Meeting | None, *, has_end: bool) -> None:
+    """Keep the real times in step with the times that staff have typed into the meeting's form.
+
+    What is typed about a meeting that is over is what happened. Before that it is a plan, and a
+    move to another day only makes the recorded times void.
+
+    Args:
+        old: The meeting before the edit; None if it is new.
+        has_end: Whether the end was typed, and not worked out from the agenda.
+    """
+    is_new_start = old is None or old.starts_at != meeting.starts_at
+    is_new_end = old is None or old.ends_at != meeting.ends_at
+    if not (is_new_start or is_new_end):
+        return
+    began_at = meeting.began_at
+    ended_at = meeting.ended_at
+    zone = context.app.zone
+    is_new_day = old and old.starts_at.astimezone(zone).date() != (
+        meeting.starts_at.astimezone(zone).date()
+    )
+    if is_new_day or meeting.stage(context.now) is Stage.BEFORE:
+        began_at = None
+        ended_at = None
+
+    is_recorded = meeting.called_at is None
+    if is_recorded or meeting.stage(context.now) is Stage.AFTER:
+        # An end that only moved along with the start is still the planned one.
+        has_moved_along = old and old.ends_at - old.starts_at == meeting.ends_at - meeting.starts_at
+        if is_new_start and meeting.starts_at <= context.now:
+            began_at = meeting.starts_at
+        if has_end and meeting.ends_at <= context.now and (is_recorded or not has_moved_along):
+            ended_at = meeting.ends_at
+    if began_at and ended_at and ended_at < began_at:
+        ended_at = None
+    context.store.meetings.save_real_times(replace(meeting, began_at=began_at, ended_at=ended_at))

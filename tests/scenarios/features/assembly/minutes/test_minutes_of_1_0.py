@@ -1,0 +1,88 @@
+"""The editions that version 1.0.0 issued are stored with the words that they had."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import AsyncIterator
+from dataclasses import replace
+from datetime import timedelta
+from hashlib import sha256
+from pathlib import Path
+
+import pytest
+
+from bot.features.assembly.minutes import files
+from bot.framework.i18n import Language
+from bot.framework.request import Context
+from bot.framework.screen import LazyFile
+from storage.store import Store
+from tests.support.paths import FIXTURES
+from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
+from tests.support.word_text import text_lines
+from tests.support.world import World
+
+TEXT_HASHES = json.loads((FIXTURES / "minutes_of_1_0.json").read_text(encoding="utf-8"))
+"""The SHA-256 of each file's text, by "meeting edition language". Version 1.0.0 printed them."""
+UNSIGNED_MEETING_ID = 27
+
+
+@pytest.fixture
+async def upgraded(tmp_path: Path) -> AsyncIterator[World]:
+    settings, facts = install_release(RELEASES_DIR / "1.0.0", tmp_path)
+    async with start_cluster(settings, facts.saved_at + timedelta(minutes=1)) as world:
+        yield world
+
+
+def hash_text(content: bytes) -> str:
+    """Hash a file's text without the check codes, which differ between the two engines' data."""
+    text = re.sub(r"[0-9A-F]{4}-[0-9A-F]{4}", "", "\n".join(text_lines(content)))
+    return sha256(text.encode()).hexdigest()
+
+
+async def test_every_edition_is_stored_with_its_words(upgraded: World) -> None:
+    await upgraded.app.minutes_writer.store_pending()
+
+    hashes = {}
+    rows = await upgraded.rows("SELECT meeting_id, edition, language, file FROM minutes_files")
+    for meeting_id, edition, language, reference in rows:
+        stored = await upgraded.app.file_store.read(reference)
+        hashes[f"{meeting_id} {edition} {language}"] = hash_text(stored.content)
+    assert hashes == TEXT_HASHES
+
+
+async def test_signature_and_dissent_that_come_before_the_storing_are_not_printed(
+    upgraded: World,
+) -> None:
+    now = upgraded.clock.now()
+
+    def sign_and_dissent(store: Store) -> LazyFile:
+        edition = store.minutes.find_latest(UNSIGNED_MEETING_ID)
+        signer_id = edition.asked_id
+        store.minutes.save_signature(replace(edition, signed_at=now, signed_by=signer_id))
+        [dissent, *_others] = store.minutes.load_content(edition).dissents
+        store.dissents.save(replace(dissent, text="Позднее мнение", at=now))
+        signed = store.minutes.find_latest(UNSIGNED_MEETING_ID)
+        return files.minutes_file(Context(now, store, upgraded.app.context), signed, Language.RU)
+
+    file = await upgraded.app.database.transaction(sign_and_dissent)
+    assert hash_text(file.render()) == TEXT_HASHES[f"{UNSIGNED_MEETING_ID} 1 ru"]
+
+
+async def test_extract_quotes_the_resolutions_as_the_minutes_worded_them(upgraded: World) -> None:
+    def list_files(store: Store) -> list[LazyFile]:
+        context = Context(upgraded.clock.now(), store, upgraded.app.context)
+        edition = store.minutes.find_latest(UNSIGNED_MEETING_ID)
+        found = [files.minutes_file(context, edition, Language.RU)]
+        for item in store.agenda.list_for(UNSIGNED_MEETING_ID):
+            found.append(files.extract_file(context, edition, item.id, Language.RU))
+        return found
+
+    def list_resolutions(file: LazyFile) -> list[str]:
+        lines = text_lines(file.render())
+        return [line.partition(":")[2] for line in lines if line.startswith("РЕШИЛИ")]
+
+    minutes, *extracts = await upgraded.app.database.read(list_files)
+    quoted = [words for extract in extracts for words in list_resolutions(extract)]
+    assert quoted
+    assert quoted == list_resolutions(minutes)
