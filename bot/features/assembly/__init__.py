@@ -26,10 +26,10 @@ one organisation at most. `classify_press` in `counting/rules.py` decides this. 
 counts too, but whoever casts it can neither see nor replace an own vote.
 
 `finalise` in `operations/ballots.py` makes a result final. It is called for two reasons: the own
-votes of at least two people decide a remote ballot by themselves, or the minutes are signed. It
-enters the decision in the register and closes the milestone that the ballot names. It also applies
-the result to the ballot's subject (`Feature.ballot_subjects`): a body to fill, or a version of a
-document to adopt.
+votes of at least two people decide a remote ballot by themselves (never in a body that acts under
+a charter), or the minutes are signed. It enters the decision in the register and closes the
+milestone that the ballot names. It also applies the result to the ballot's subject
+(`Feature.ballot_subjects`): a body to fill, or a version of a document to adopt.
 
 Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built
 and stored once. Whoever issued an edition cannot sign it.

@@ -146,7 +146,7 @@ ballot-fact-quorum = Quorum
 ballot-fact-majority = A decision needs
 ballot-fact-seats = Seats
 ballot-fact-marks = Options in one vote
-ballot-fact-force = Legal force
+ballot-fact-force = Status of the decision
 ballot-fact-opened = Opened
 ballot-fact-closed = Closed
 ballot-fact-final = Final since
@@ -172,7 +172,7 @@ ballot-rule-schulze = a win in pairwise comparisons (the Schulze method)
 ballot-rule-order-only = nothing is decided; the options are only put in order
 ballot-force-advisory = a recommendation
 ballot-force-founding_preparatory = prepares the founding, which all founders sign separately
-ballot-force-statutory = under the charter
+ballot-force-statutory = the body acts under a charter; the result is final only when the minutes are signed
 ballot-force-procedural = an amendment or a point of procedure, which is only minuted
 ballot-secrecy-limits = <b>The limits of secrecy.</b> A choice is stored apart from the organisation's name, but:
     • whoever runs the server, and Telegram, can learn a vote;

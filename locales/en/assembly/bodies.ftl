@@ -41,11 +41,12 @@ question-body_notice_days = <b>How many days ahead should a meeting be called?</
 label-body_ballot_days = Days to vote
 question-body_ballot_days = <b>For at least how many working days is an absentee vote open?</b>
 body-days-shape = Enter a number of days from { $least } to { $most }.
-label-body_legal_force = Legal force
-question-body_legal_force = <b>What force do decisions have?</b> Choose the charter only if a registered organisation’s charter allows this way of voting.
+label-body_legal_force = Status of decisions
+question-body_legal_force = <b>What is the status of its decisions?</b> Choose the charter only if a registered organisation’s charter allows this way of voting. The program gives decisions no legal force.
 body-legal-force-advisory = Advisory
 body-legal-force-founding_preparatory = Preparing the founding
 body-legal-force-statutory = Under the charter
+body-charter-note = For a body under a charter we propose the quorum “More than half” (Russian Law No. 7-FZ, art. 29): check it against the charter, and change it if need be. Every result is final only when its minutes are signed.
 
 body-dissolved-because = <b>This body is dissolved.</b> Reason: { $reason }
 body-list-register = <b>Members:</b> all { $count } participants of the cluster, { $voters } of them with a vote.
@@ -82,7 +83,7 @@ body-rule-ballot = An absentee vote is open for at least { $days } { $days ->
 body-rule-force = { $force ->
        *[advisory] Decisions are advisory.
         [founding_preparatory] Decisions prepare the founding of an organisation.
-        [statutory] Decisions have force under the charter.
+        [statutory] The body acts under a charter: every result is final only when its minutes are signed.
     }
 body-meetings = Meetings and minutes
 body-meetings-title = { $name }: meetings and minutes

@@ -146,10 +146,10 @@ ballot-fact-quorum = Кворум
 ballot-fact-majority = Для решения
 ballot-fact-seats = Мест
 ballot-fact-marks = Можно выбрать вариантов
-ballot-fact-force = Сила решения
+ballot-fact-force = Статус решения
 ballot-fact-opened = Открыто
 ballot-fact-closed = Закрыто
-ballot-fact-final = Вступило в силу
+ballot-fact-final = Итог стал окончательным
 ballot-rule-quorum = { $rule ->
         [gte_half] не менее половины, { $needed } из { $eligible }
         [gt_half] больше половины, { $needed } из { $eligible }
@@ -172,7 +172,7 @@ ballot-rule-schulze = победа в попарных сравнениях (м�
 ballot-rule-order-only = решение не принимается, варианты только упорядочиваются
 ballot-force-advisory = рекомендация
 ballot-force-founding_preparatory = подготовка к учреждению; само учреждение оформляют и подписывают все учредители
-ballot-force-statutory = по уставу
+ballot-force-statutory = орган действует по уставу; итог окончателен только после подписания протокола
 ballot-force-procedural = поправка или порядок ведения: только в протокол
 ballot-secrecy-limits = <b>Пределы тайны.</b> Выбор хранится отдельно от названия организации, но:
     • тот, кто обслуживает сервер, и Telegram могут узнать голос;

@@ -25,3 +25,9 @@ async def create_body(world: World, name: str, *members: str) -> str:
     return await world.presses(
         ORGANISER, ru("form-complete") if members else ru("pick-none"), ru("form-send-body")
     )
+
+
+async def set_assembly_rule(world: World, field_key: str, choice_key: str) -> str:
+    """Change one rule of the general assembly, by the locale keys of its field and choice."""
+    await open_body(world, ru("body-assembly"))
+    return await world.presses_keys(ORGANISER, "record-edit", field_key, choice_key, "record-save")

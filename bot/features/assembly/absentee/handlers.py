@@ -12,7 +12,7 @@ from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.ballots import record
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.minutes.views import card_part
-from bot.features.assembly.models import AbsenteeVote, Ballot, Body, Stage
+from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
@@ -207,6 +207,8 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     preview = Text.of("absentee-preview", count=len(voter_ids), at=vote.ends_at)
     if len(vote.ballots) > 1:
         lines.append(Text.of("absentee-preview-questions", count=len(vote.ballots)))
+    if request.store.bodies.get(vote.body_id).terms.legal_force is LegalForce.STATUTORY:
+        lines.append(Text("absentee-preview-charter"))
     unable_names = list_unable_to_vote(request, voter_ids)
     if unable_names and first.is_secret:
         lines.append(Text.of("absentee-preview-no-secret-vote", names=", ".join(unable_names)))

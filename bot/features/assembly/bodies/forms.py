@@ -14,7 +14,7 @@ from bot.features.assembly.models import (
     VotingTerms,
 )
 from bot.framework.forms import questions
-from bot.framework.forms.engine import Answers, Form, Question, Tell
+from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Tell
 from bot.framework.forms.questions import in_user_language, picked_ids, to_picked
 from bot.framework.request import Context
 from bot.framework.screen import Text
@@ -85,6 +85,31 @@ def _is_days(words: list[str]) -> bool:
     return not words or words[-1].casefold().startswith(DAY_WORD_PREFIXES)
 
 
+def _legal_force_question(default: LegalForce) -> Question:
+    """Build the question on what decisions are. Choosing the charter proposes a larger quorum.
+
+    It does so only at the moment of choosing, so that the user can change the quorum back.
+
+    Source: Federal Law 7-FZ, art. 29.
+    """
+    question = _rule_question(LEGAL_FORCE, tuple(LegalForce), default)
+
+    def parse_with_quorum(text: str, context: ParseContext) -> dict[str, str]:
+        answers = {LEGAL_FORCE: question.parse(text, context)}
+        is_changed = text != context.answers.get(LEGAL_FORCE)
+        has_small_quorum = context.answers.get(QUORUM) in {QuorumRule.NONE, QuorumRule.GTE_HALF}
+        if text == LegalForce.STATUTORY and is_changed and has_small_quorum:
+            answers[QUORUM] = str(QuorumRule.GT_HALF)
+        return answers
+
+    def list_notes(answers: Answers) -> list[Text]:
+        if answers.get(LEGAL_FORCE) == LegalForce.STATUTORY:
+            return [Text("body-charter-note")]
+        return []
+
+    return replace(question, parse_many=parse_with_quorum, notes=list_notes)
+
+
 _DEFAULTS = Body(name=None)
 
 BODY_FORM = Form(
@@ -105,7 +130,7 @@ BODY_FORM = Form(
         _rule_question(BASE, tuple(ThresholdBase), _DEFAULTS.terms.base),
         _days_question(NOTICE_DAYS, 0, MAX_NOTICE_DAYS, _DEFAULTS.notice_days),
         _days_question(BALLOT_DAYS, 1, MAX_BALLOT_DAYS, _DEFAULTS.min_ballot_days),
-        _rule_question(LEGAL_FORCE, tuple(LegalForce), _DEFAULTS.terms.legal_force),
+        _legal_force_question(_DEFAULTS.terms.legal_force),
     ),
 )
 

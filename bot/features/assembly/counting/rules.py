@@ -18,6 +18,7 @@ from bot.features.assembly.models import (
     Ballot,
     BallotBox,
     BallotKind,
+    LegalForce,
     Outcome,
     Ranking,
     RollEntry,
@@ -274,6 +275,16 @@ def classify_press(
             if vote.is_own and vote.person_id == listing.person_id and is_for_another:
                 return VoteSource.ORGANISER
     return VoteSource.OWN
+
+
+def is_final_at_once(ballot: Ballot, box: BallotBox) -> bool:
+    """Return whether the result of a remote ballot needs no signature.
+
+    A body that acts under a charter always needs one: people must answer for its minutes.
+    """
+    if ballot.terms.legal_force is LegalForce.STATUTORY:
+        return False
+    return is_decided_by_own_votes(ballot, box)
 
 
 def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:

@@ -6,7 +6,8 @@ happens later alters them. A correction is a new edition with the same number.
 
 Signing an edition, by a press or by a scan of the paper, makes its results final. Whoever issued an
 edition cannot sign it, since a decision needs two people. An absentee vote whose results were all
-final at once gets its minutes automatically, and they need no signature.
+final at once gets its minutes automatically, and they need no signature. In a body that acts under
+a charter nothing is final at once, so staff always issue its minutes.
 
 * `models`: an edition and its content.
 * `content`: collects the content from the records as they stand.

@@ -81,7 +81,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
 
 
 def close_ballot(context: Context, ballot: Ballot) -> Ballot:
-    """End the voting and count. A remote result that own votes decide becomes final.
+    """End the voting and count. A remote result may be final at once: see `is_final_at_once`.
 
     Raises:
         Refusal: If it is not open, or is on paper and has no totals yet.
@@ -119,7 +119,7 @@ def _save_count(context: Context, meeting: Meeting, ballot: Ballot) -> Ballot:
     context.store.ballots.update(ballot)
     integrity.commit(context, "ballot counted", ballot, "result")
     _refresh_cards(context, ballot)
-    is_decided = meeting.is_remote and rules.is_decided_by_own_votes(ballot, box)
+    is_decided = meeting.is_remote and rules.is_final_at_once(ballot, box)
     if is_decided and not integrity.find_mismatches(context.store, ballot.id):
         return finalise(context, ballot)
     return ballot
