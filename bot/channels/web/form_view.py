@@ -32,6 +32,8 @@ class Field:
     """The names of saved files, by reference."""
     condition: Mapping[str, list[str]]
     """The answers on which it depends whether the field is shown; see `find_condition`."""
+    option_conditions: Mapping[str, Mapping[str, list[str]]]
+    """For an option that cannot be used now: the other answers, any of which would allow it."""
 
 
 @dataclass(frozen=True)
@@ -87,6 +89,13 @@ def _load_field(
     labels = pickers.list_options(request, question, draft.subject)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
     options |= {choice: Text(text_keys.choice_key(question, choice)) for choice in question.choices}
+    option_conditions = {}
+    for key, choice in form.find_unusable_choices(request, draft):
+        if key != question.key:
+            continue
+        option_conditions[choice] = _find_allowing_answers(request, draft, key, choice)
+        if not option_conditions[choice]:
+            del options[choice]
     if question.widget is Widget.PHONE and value:
         translator = request.app.renderer.translator
         value = translator.to_plain_text(spell_out_extension(value), request.language)
@@ -98,7 +107,27 @@ def _load_field(
         options,
         {reference: request.store.files.get_name(reference) for reference in files},
         fields.find_condition(form, question, draft.answers),
+        option_conditions,
     )
+
+
+def _find_allowing_answers(
+    request: Request, draft: Draft, key: str, choice: str
+) -> dict[str, list[str]]:
+    """Return {question key: answers} of the page's radio buttons that make a choice usable."""
+    form = request.app.forms[draft.form].form
+    allowing: dict[str, list[str]] = {}
+    for other in fields.page_questions(form, draft.answers):
+        if other.widget is not Widget.RADIO or other.key == key:
+            continue
+        values = [*other.choices, *map(str, pickers.list_options(request, other, draft.subject))]
+        if other.optional:
+            values.append("")
+        for value in values:
+            changed = replace(draft, answers={**draft.answers, other.key: value})
+            if (key, choice) not in form.find_unusable_choices(request, changed):
+                allowing.setdefault(other.key, []).append(value)
+    return allowing
 
 
 def _render_last_step(request: Request, draft: Draft) -> RenderedScreen | None:

@@ -188,6 +188,10 @@ class Question:
         return self.input_kind in {InputKind.FILE, InputKind.MESSAGE}
 
 
+UnusableChoices = Mapping[tuple[str, str], Refusal]
+"""Why a choice cannot be used, by (question key, choice)."""
+
+
 @dataclass(frozen=True)
 class Form:
     """A sequence of questions, asked one at a time in a chat and all at once on the web."""
@@ -204,6 +208,11 @@ class Form:
     custom_title: Text | None = None
     submit_label: Text | None = None
     """Replaces the message `form-send-<name>`."""
+    find_unusable_choices: Callable[[Context, Draft], UnusableChoices] = lambda _context, _draft: {}
+    """Returns the choices that the database rules out, given the draft's answers.
+
+    They are not offered. If a later answer rules out an earlier one, that is asked again.
+    """
 
     @property
     def title(self) -> Text:

@@ -142,13 +142,27 @@ def save_and_show_step(request: Request, draft: Draft, *, refusal: Refusal | Non
     """Save the draft and show its step, with `refusal` above it.
 
     If this interrupts another form, the step is sent as a new message, because people answer the
-    latest question in the chat.
+    latest question in the chat. An answer that has become unusable is asked again instead.
     """
+    if unusable := _find_unusable_answer(request, draft):
+        key, refusal = unusable
+        draft = replace(draft, answers=engine.merge(draft.answers, {key: None}))
+        draft = engine.jump_to_question(request.app.forms[draft.form].form, draft, key)
     interrupted_another = save_draft(request, draft)
     response = show_step(request, draft, refusal=refusal)
     if interrupted_another:
         return replace(response, send_as_new=True)
     return response
+
+
+def _find_unusable_answer(request: Request, draft: Draft) -> tuple[str, Refusal] | None:
+    """Return the key of the first answer that `Form.find_unusable_choices` rules out, and why."""
+    form = request.app.forms[draft.form].form
+    submitted = engine.answers_to_submit(form, draft.answers)
+    for (key, choice), refusal in form.find_unusable_choices(request, draft).items():
+        if submitted.get(key) == choice:
+            return key, refusal
+    return None
 
 
 def show_step(
@@ -172,6 +186,9 @@ def show_step(
     elif question.is_file_list:
         step = pickers.file_list_screen(request, draft, question)
     else:
+        unusable = route.form.find_unusable_choices(request, draft)
+        choices = [choice for choice in question.choices if (question.key, choice) not in unusable]
+        question = replace(question, choices=tuple(choices))
         step = views.question_screen(route.form, draft, question, refusal=refusal)
         step = step.append(*_attached_files(request, route.form, draft, question))
     step = step.prepend(*views.step_position(route.form, draft))
@@ -327,6 +344,8 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
         answers = engine.merge(draft.answers, {question.key: remaining or None})
         draft = engine.jump_to_question(route.form, replace(draft, answers=answers), question.key)
         return save_and_show_step(request, draft, refusal=Refusal("pick-gone"))
+    if _find_unusable_answer(request, draft):
+        return save_and_show_step(request, draft)
     answers = engine.answers_to_submit(route.form, draft.answers)
     submission = replace(draft, answers=answers)
     # The checks of an edit may save the draft again, so they need all of its answers.

@@ -38,6 +38,7 @@ def edit_form(record_type: RecordType[Any]) -> Form:
         is_edit=True,
         custom_title=Text.of("record-editing", kind=record_type.label),
         submit_label=Text("record-save"),
+        find_unusable_choices=record_type.editing.form.find_unusable_choices,
     )
 
 

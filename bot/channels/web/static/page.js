@@ -30,6 +30,9 @@ function updateForm({ restore }) {
   for (const field of form.querySelectorAll("[data-when]")) {
     field.hidden = Object.entries(JSON.parse(field.dataset.when)).some(([name, choices]) => !choices.includes(form.elements[name]?.value));
   }
+  for (const option of form.querySelectorAll("[data-when-any]")) {
+    option.hidden = !option.control.checked && !Object.entries(JSON.parse(option.dataset.whenAny)).some(([name, choices]) => choices.includes(form.elements[name]?.value));
+  }
 }
 updateForm({ restore: true });
 document.addEventListener("input", () => updateForm({ restore: false }));

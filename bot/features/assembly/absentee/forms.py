@@ -10,16 +10,25 @@ from datetime import UTC, datetime
 from bot.features.assembly.absentee import rules
 from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.bodies.forms import pick_body
-from bot.features.assembly.models import AbsenteeVote, Ballot, BallotKind, BallotSubjectKind, Option
+from bot.features.assembly.models import (
+    ASSEMBLY_ID,
+    AbsenteeVote,
+    Ballot,
+    BallotKind,
+    BallotSubjectKind,
+    Option,
+)
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
     PRESET_KEY,
     Answers,
+    Draft,
     Form,
     ParseContext,
     Question,
     Tell,
+    UnusableChoices,
 )
 from bot.framework.forms.questions import NOW
 from bot.framework.request import Context
@@ -87,6 +96,24 @@ def _unless_at_meeting(question: Question) -> Question:
     return replace(question, when=lambda answers: not answers.get(ITEM))
 
 
+def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
+    """Rule out what the body that will vote does not allow. The subject, if any, is the vote."""
+    store = context.store
+    body_id = ASSEMBLY_ID
+    base = _read_base(draft.answers)
+    if draft.subject:
+        body_id = store.meetings.get(draft.subject).body_id
+        base = store.ballots.list_for_meeting(draft.subject)[0]
+    body_id = read_body_id(draft.answers, body_id)
+    item = store.agenda.find(int(draft.answers.get(ITEM) or 0))
+    if item:
+        body_id = store.meetings.get(item.meeting_id).body_id
+    body = store.bodies.find(body_id)
+    if body is None:  # it was deleted, and its picker will ask again
+        return {}
+    return ballot_forms.list_too_weak_choices(body.terms, draft.answers, base)
+
+
 _BALLOT_QUESTIONS = (*ballot_forms.CONTENT_QUESTIONS, ballot_forms.REMOTE_PROCEDURE_QUESTION)
 _VOTE_QUESTIONS = (
     _deadline_question(),
@@ -107,6 +134,7 @@ ABSENTEE_FORM = Form(
         *_VOTE_QUESTIONS,
         *ballot_forms.RULE_QUESTIONS,
     ),
+    find_unusable_choices=_find_unusable_choices,
 )
 PROPOSAL_FORM = Form(
     "proposal",
@@ -117,11 +145,13 @@ PROPOSAL_FORM = Form(
         *map(_unless_at_meeting, _VOTE_QUESTIONS),
         *ballot_forms.RULE_QUESTIONS,
     ),
+    find_unusable_choices=_find_unusable_choices,
 )
 """The form of a prefilled ballot, which may also go to an item of a coming meeting."""
 QUESTION_FORM = Form(
     "absentee_question",
     (ballot_forms.TEXT_QUESTION, *_BALLOT_QUESTIONS, *ballot_forms.RULE_QUESTIONS),
+    find_unusable_choices=_find_unusable_choices,
 )
 
 
@@ -171,8 +201,11 @@ def _write_preset(ballot: Ballot, body_id: int) -> str:
     return json.dumps(preset)
 
 
-def _read_preset(text: str) -> Ballot:
-    preset = json.loads(text)
+def _read_base(answers: Answers) -> Ballot:
+    """Return the ballot that a form was prefilled with, or else a blank one."""
+    if PRESET_KEY not in answers:
+        return Ballot(question="")
+    preset = json.loads(answers[PRESET_KEY])
     subject_kind = None
     if preset["subject_kind"] is not None:
         subject_kind = BallotSubjectKind(preset["subject_kind"])
@@ -195,11 +228,7 @@ def read_body_id(answers: Answers, default: int) -> int:
 
 def read_ballots(context: Context, answers: Answers) -> list[Ballot]:
     """Return the unsaved ballots of a submitted form: several, for a numbered list of motions."""
-    if PRESET_KEY in answers:
-        base = _read_preset(answers[PRESET_KEY])
-    else:
-        base = Ballot(question="")
-    ballot = ballot_forms.from_answers(context, answers, base)
+    ballot = ballot_forms.from_answers(context, answers, _read_base(answers))
     if not is_plain_motion(ballot):
         return [ballot]
     first, *others = rules.split_questions(ballot.question)

@@ -11,6 +11,7 @@ from bot.features.assembly.absentee.proposals import propose
 from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.ballots import record
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
 from bot.features.assembly.operations import absentee, ballots
@@ -152,7 +153,9 @@ def _open_part(request: Request, vote: AbsenteeVote) -> Screen:
     buttons: list[Button] = []
     has_choices = False
     if stage is Stage.BEFORE:
-        buttons.append(Button(Text("absentee-send-now"), callbacks.SendNow(vote.id)).as_primary())
+        if not any(ballots.must_be_edited(request, ballot) for ballot in vote.ballots):
+            send_now = Button(Text("absentee-send-now"), callbacks.SendNow(vote.id))
+            buttons.append(send_now.as_primary())
         if len(vote.ballots) < forms.MAX_QUESTIONS:
             buttons.append(Button(Text("absentee-add-question"), callbacks.AddQuestion(vote.id)))
     elif stage is Stage.RUNNING:
@@ -185,7 +188,7 @@ def _result_part(request: Request, vote: AbsenteeVote) -> Screen:
     buttons = list(minutes.buttons)
     if request.actor.is_organiser:
         buttons += views.next_round_buttons(request, vote, outcomes)
-    return screen(*views.result_blocks(vote, outcomes), *minutes.blocks, buttons=buttons)
+    return screen(*views.result_blocks(request, vote, outcomes), *minutes.blocks, buttons=buttons)
 
 
 # Creating
@@ -327,6 +330,7 @@ def propose_corrected(request: Request, ballot: Ballot) -> Screen:
     else:
         question = ballot.correction or ballot.question
     draft = replace(ballot, question=question, correction=None, opened_at=None)
+    draft = fit_to_body(draft, ballots.get_body_terms(request, ballot))
     files = {forms.FILES: vote.files}
     return propose(request, draft, body_id=vote.body_id, answers=files, ask=ballot_forms.QUESTION)
 

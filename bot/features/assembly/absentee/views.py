@@ -84,7 +84,7 @@ def question_blocks(
     if len(vote.ballots) == 1:
         [ballot] = vote.ballots
         lists_options = not has_buttons or ballot_views.has_long_options(ballot)
-        wording = ballot_views.question_blocks(ballot, lists_options=lists_options)
+        wording = ballot_views.question_blocks(context, ballot, lists_options=lists_options)
         return [*wording, left_out_line(context, vote, ballot)]
     blocks: list[Block | None] = []
     for number, ballot in enumerate(vote.ballots, 1):
@@ -92,7 +92,7 @@ def question_blocks(
         if ballot.cancel_reason:
             blocks.append(question)
             continue
-        details = []
+        details = ballot_views.list_notes(context, ballot)
         if ballot.options:
             titles = "; ".join(option.title for option in ballot.options)
             details.append(Text.of("absentee-options", options=titles))
@@ -185,11 +185,13 @@ def not_opened_notice(vote: AbsenteeVote, refusal: Refusal) -> Screen:
     return screen(text, refusal_text(refusal), buttons=[open_button(vote)])
 
 
-def result_blocks(vote: AbsenteeVote, outcomes: Mapping[int, Outcome]) -> list[Block | None]:
+def result_blocks(
+    context: Context, vote: AbsenteeVote, outcomes: Mapping[int, Outcome]
+) -> list[Block | None]:
     """Return each question with its result. `outcomes` are by ballot id, for those that stand."""
     if len(vote.ballots) == 1:
         [ballot] = vote.ballots
-        wording = ballot_views.question_blocks(ballot, lists_options=False)
+        wording = ballot_views.question_blocks(context, ballot, lists_options=False)
         if ballot.cancel_reason:
             return [*wording, Text.of("ballot-cancelled-because", reason=ballot.cancel_reason)]
         return [*wording, *ballot_views.result_blocks(ballot, outcomes[ballot.id])]
@@ -224,7 +226,7 @@ def result_notice(context: Context, vote: AbsenteeVote, outcomes: Mapping[int, O
     blocks = [
         _heading("absentee-result-heading", vote),
         _body_line(context, vote),
-        *result_blocks(vote, outcomes),
+        *result_blocks(context, vote, outcomes),
     ]
     buttons = []
     if any(ballot.awaits_signature for ballot in vote.ballots):

@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
     RollEntry,
     Stage,
 )
+from bot.features.assembly.operations.ballots import must_be_edited
 from bot.features.assembly.operations.roll import build_roll
 from bot.framework.records.callbacks import EditRecord
 from bot.framework.request import Context, Request
@@ -133,7 +134,11 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
         mark = marks[0]
     entries = _list_entries(hall, found) if hall.has_table else []
     row_marks = _list_row_marks(request, ballot, mark, is_single_match=len(found) == 1)
-    actions = _opened_actions(request, hall, mark) if ballot.opened_at else _prepared_actions(hall)
+    actions = []
+    if ballot.opened_at:
+        actions = _opened_actions(request, hall, mark)
+    elif not must_be_edited(request, ballot):
+        actions = _prepared_actions(hall)
 
     page_rows = ORGANISATIONS_PER_CHAT_PAGE
     if len(actions) > 1:  # they take a second row
@@ -141,7 +146,7 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     is_paged = len(entries) > page_rows and not is_on_web(request)
 
     blocks: list[Block | None] = [Heading(ballot_views.number(ballot))]
-    blocks += ballot_views.question_blocks(ballot)
+    blocks += ballot_views.question_blocks(request, ballot)
     blocks += _describe_state(hall)
     if entries:
         hint = Text("hall-hint") if ballot.opened_at else Text("hall-hint-prepared")

@@ -70,7 +70,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
     all_ballots = context.store.ballots.list_for_meeting(meeting.id)
     open_ballots = [ballot for ballot in all_ballots if ballot.is_open]
     for ballot in open_ballots:
-        blocks += ballot_views.question_blocks(ballot)
+        blocks += ballot_views.question_blocks(context, ballot)
         blocks.append(_turnout(context, ballot))
 
     counted = [ballot for ballot in all_ballots if ballot.closed_at and not ballot.cancel_reason]
@@ -79,7 +79,7 @@ def projector_screen(context: Context, meeting: Meeting) -> Screen:
         last_voted_item = items[last.agenda_item_id]
         if last_voted_item != item:
             blocks.append(Text.of("projector-result", number=last_voted_item.number))
-        blocks += ballot_views.question_blocks(last)
+        blocks += ballot_views.question_blocks(context, last)
         blocks += ballot_views.result_blocks(last, ballots.count(context, last))
     return screen(title, *blocks)
 

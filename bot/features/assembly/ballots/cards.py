@@ -38,7 +38,7 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
     elif ballot.is_open:
         part = _voting_part(request, meeting, ballot, box)
     else:
-        part = _question_part(ballot)
+        part = _question_part(request, ballot)
 
     blocks: list[Block] = []
     if ballot.cancel_reason:
@@ -101,9 +101,9 @@ def _dissent_lines(request: Request, ballot: Ballot) -> list[Text]:
     return lines
 
 
-def _question_part(ballot: Ballot) -> Screen:
+def _question_part(request: Request, ballot: Ballot) -> Screen:
     """Return the middle of the card of a ballot that is prepared, or was cancelled uncounted."""
-    blocks = views.question_blocks(ballot)
+    blocks = views.question_blocks(request, ballot)
     if not ballot.cancel_reason:
         blocks.append(Text("ballot-is-prepared"))
     return screen(*blocks)
@@ -142,7 +142,7 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
     state.append(views.lines(*notes))
 
     lists_options = not shows_choices or views.has_long_options(ballot)
-    question = views.question_blocks(ballot, lists_options=lists_options)
+    question = views.question_blocks(request, ballot, lists_options=lists_options)
     if shows_choices and len(buttons) > MAX_CHOICES_BELOW_STATE and not request.sender.session:
         return screen(*state, *question, buttons=buttons)
     return screen(*question, *state, buttons=buttons)
@@ -204,7 +204,7 @@ def _explain_missing_vote(request: Request, ballot: Ballot, box: BallotBox) -> l
 
 
 def _result_part(request: Request, meeting: Meeting, ballot: Ballot) -> Screen:
-    question = views.question_blocks(ballot, lists_options=False)
+    question = views.question_blocks(request, ballot, lists_options=False)
     if integrity.find_mismatches(request.store, ballot.id):
         return screen(*question, Text("ballot-altered"))
     store = request.store

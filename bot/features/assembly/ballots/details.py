@@ -95,7 +95,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     }
     blocks: list[Block | None] = [
         heading,
-        *views.question_blocks(ballot, lists_options=not ballot.verdict),
+        *views.question_blocks(request, ballot, lists_options=not ballot.verdict),
         Facts(facts),
     ]
     if ballot.is_secret or not ballot.verdict:
@@ -156,8 +156,7 @@ def _describe_majority(ballot: Ballot) -> Text:
         return Text("ballot-rule-order-only")
     if ballot.kind is BallotKind.RANKING and ballot.has_selection:
         return Text("ballot-rule-schulze")
-    terms = ballot.terms
-    return Text.of("ballot-rule-majority", rule=terms.threshold.value, base=terms.base.value)
+    return views.majority_text(ballot.terms)
 
 
 def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:

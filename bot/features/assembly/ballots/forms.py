@@ -9,6 +9,7 @@ from itertools import count
 
 from bot.features.assembly.bodies.forms import list_body_names
 from bot.features.assembly.counting.choices import MAX_OPTIONS
+from bot.features.assembly.counting.majorities import allows_most_votes
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
@@ -19,15 +20,17 @@ from bot.features.assembly.models import (
     ThresholdBase,
     VotingTerms,
 )
-from bot.features.assembly.operations.ballots import may_reword
+from bot.features.assembly.operations.ballots import get_body_terms, may_reword
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
     Answers,
+    Draft,
     Form,
     ParseContext,
     Question,
     Tell,
+    UnusableChoices,
     Widget,
 )
 from bot.framework.forms.questions import NO, YES, Condition, picked_ids, to_picked
@@ -282,6 +285,35 @@ RULE_QUESTIONS = (
     questions.text_question(LEFT_OUT_REASON, reason_parser(MAX_REASON_CHARS), when=_leaves_out),
 )
 
+
+def list_too_weak_choices(
+    body_terms: VotingTerms, answers: Answers, base: Ballot
+) -> UnusableChoices:
+    """Return the ranking and "Most votes", if the body that votes needs more than they give.
+
+    Args:
+        base: The ballot that the form began with. It says what the form does not ask.
+    """
+    is_election = base.is_election
+    if _is_shown(KIND)(answers):
+        is_election = _is_election(answers)
+    unusable = {}
+    if not allows_most_votes(body_terms, is_election=False):  # an election is a kind of its own
+        unusable[KIND, str(BallotKind.RANKING)] = Refusal("ballot-ranking-too-weak")
+    if not allows_most_votes(body_terms, is_election=is_election):
+        unusable[MAJORITY, "most_votes"] = Refusal("ballot-most-votes-too-weak")
+    return unusable
+
+
+def _find_unusable_choices(context: Context, draft: Draft) -> UnusableChoices:
+    """Rule out choices in the form of a new ballot under an agenda item, or in a ballot's edit."""
+    if context.app.forms[draft.form].form.is_edit:
+        ballot = context.store.ballots.get(draft.subject)
+    else:
+        ballot = Ballot(meeting_id=context.store.agenda.get(draft.subject).meeting_id, question="")
+    return list_too_weak_choices(get_body_terms(context, ballot), draft.answers, ballot)
+
+
 BALLOT_FORM = Form(
     "ballot",
     (
@@ -298,6 +330,7 @@ BALLOT_FORM = Form(
         questions.switch(IS_PROCEDURAL, default=False),
         *RULE_QUESTIONS,
     ),
+    find_unusable_choices=_find_unusable_choices,
 )
 
 

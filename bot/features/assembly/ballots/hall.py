@@ -20,7 +20,7 @@ def _current_notice(context: Context, _person_id: int, subject: Subject) -> bool
     meeting = context.store.meetings.get(ballot.meeting_id)
     if not is_taking_votes(context, meeting, ballot):
         return False
-    return voting_notice(ballot)
+    return voting_notice(context, ballot)
 
 
 HALL_BALLOT = MessageKind("hall ballot", before_send=_current_notice)
@@ -47,7 +47,7 @@ def send_ballot(
         if entry.is_present and entry.organisation_id not in box.votes:
             listings = listings_by_organisation.get(entry.organisation_id, ())
             recipients += [listing for listing in listings if not listing.is_contact]
-    context.notify_all(recipients, voting_notice(ballot), kind=HALL_BALLOT, about=ballot)
+    context.notify_all(recipients, voting_notice(context, ballot), kind=HALL_BALLOT, about=ballot)
 
 
 def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collection[int]) -> None:
@@ -58,7 +58,7 @@ def send_to_latecomers(context: Context, meeting: Meeting, arrived_ids: Collecti
 
 def correct_sent_ballot(context: Context, ballot: Ballot) -> None:
     """Edit the messages in place, so that nobody votes on words that have been corrected."""
-    notice = voting_notice(ballot)
+    notice = voting_notice(context, ballot)
     key = context.app.new_ref()
     replacements = []
     for copy in context.store.copies.list_current(Subject.of(ballot)):

@@ -9,6 +9,11 @@ from string import ascii_uppercase
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import choice_from_keys, selected_keys, winning_options
+from bot.features.assembly.counting.majorities import (
+    apply_body_terms,
+    asks_for_too_little,
+    needs_more_than_simple_majority,
+)
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -23,10 +28,13 @@ from bot.features.assembly.models import (
     Procedure,
     Threshold,
     Verdict,
+    VotingTerms,
 )
+from bot.features.assembly.operations.ballots import get_body_terms, must_be_edited
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import MAX_LABEL_WIDTH, label_width, shorten_label
 from bot.framework.records.models import Response
+from bot.framework.request import Context
 from bot.framework.screen import (
     Bars,
     Block,
@@ -157,8 +165,8 @@ def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
 # The question
 
 
-def question_blocks(ballot: Ballot, *, lists_options: bool = True) -> list[Block]:
-    """Return the wording with its correction. A single candidate is always named."""
+def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = True) -> list[Block]:
+    """Return the wording with its correction and notes. A single candidate is always named."""
     wording = [Text.of("as-is", text=ballot.question)]
     if ballot.correction:
         wording.append(Text.of("ballot-corrected", text=ballot.correction))
@@ -172,8 +180,38 @@ def question_blocks(ballot: Ballot, *, lists_options: bool = True) -> list[Block
         for option in ballot.options:
             options.append(Text.of("ballot-listed-option", option=option.title))
 
-    paragraphs = [lines(*wording), lines(*options)]
+    paragraphs = [lines(*wording), lines(*list_notes(context, ballot)), lines(*options)]
     return [paragraph for paragraph in paragraphs if paragraph is not None]
+
+
+def list_notes(context: Context, ballot: Ballot) -> list[Text]:
+    """Return what a voter should know besides the question and the options."""
+    notes = [_majority_note(context, ballot)]
+    return [note for note in notes if note is not None]
+
+
+def majority_text(terms: VotingTerms) -> Text:
+    return Text.of("ballot-rule-majority", rule=terms.threshold.value, base=terms.base.value)
+
+
+def _majority_note(context: Context, ballot: Ballot) -> Text | None:
+    """Say that leading is not enough, in an uncounted choice that needs a special majority.
+
+    If the body's rules have changed since the ballot was prepared, say what that means for it.
+    """
+    if ballot.is_for_or_against or ballot.verdict or ballot.cancel_reason:
+        return None
+    if must_be_edited(context, ballot):
+        return Text("ballot-ranking-must-change")
+    terms = ballot.terms
+    if not ballot.opened_at:
+        body_terms = get_body_terms(context, ballot)
+        terms = apply_body_terms(ballot, body_terms)
+        if asks_for_too_little(ballot, body_terms):
+            return Text.of("ballot-most-votes-overruled", majority=majority_text(terms))
+    if ballot.seats and needs_more_than_simple_majority(terms):
+        return Text.of("ballot-needs-majority", majority=majority_text(terms))
+    return None
 
 
 def has_long_options(ballot: Ballot) -> bool:
@@ -263,13 +301,13 @@ def card_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-to-card"), callbacks.ShowBallot(ballot.id))
 
 
-def voting_notice(ballot: Ballot) -> Screen:
+def voting_notice(context: Context, ballot: Ballot) -> Screen:
     """Return the message that asks for a vote in one ballot."""
     buttons = voting_buttons(ballot)
     lists_options = len(buttons) <= 1 or has_long_options(ballot)
     return screen(
         Heading(number(ballot)),
-        *question_blocks(ballot, lists_options=lists_options),
+        *question_blocks(context, ballot, lists_options=lists_options),
         publicity_text(ballot),
         buttons=[*buttons, details_button(ballot)],
     )

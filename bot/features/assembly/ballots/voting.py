@@ -88,15 +88,15 @@ def choose(
             choice = "".join(sorted(choice))
     if choice:
         check_choice(ballot, choice)
-    return replace(_voting_screen(ballot, voter, choice), alert=alert)
+    return replace(_voting_screen(request, ballot, voter, choice), alert=alert)
 
 
-def _voting_screen(ballot: Ballot, voter: Voter, choice: str) -> Screen:
+def _voting_screen(request: Request, ballot: Ballot, voter: Voter, choice: str) -> Screen:
     organisation_id = voter.organisation_id
     note = Text("ballot-entering") if voter.is_entered else views.publicity_text(ballot)
     blocks = [
         Heading(views.number(ballot)),
-        *views.question_blocks(ballot, lists_options=views.has_long_options(ballot)),
+        *views.question_blocks(request, ballot, lists_options=views.has_long_options(ballot)),
         views.lines(cards.voter_line(ballot, voter), note, views.marking_hint(ballot)),
     ]
 

@@ -8,8 +8,12 @@ from datetime import date
 from bot.features.assembly import callbacks
 from bot.features.assembly.counting import rules
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
-from bot.features.assembly.counting.majorities import apply_body_terms
-from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome
+from bot.features.assembly.counting.majorities import (
+    apply_body_terms,
+    fit_to_body,
+    is_forbidden_ranking,
+)
+from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome, VotingTerms
 from bot.features.assembly.operations import integrity, times
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.roadmap.lifecycle import close as close_milestone
@@ -34,6 +38,19 @@ def find_subject(context: Context, ballot: Ballot) -> BallotSubject | None:
     return context.app.features.ballot_subjects.get(ballot.subject_kind)
 
 
+def get_body_terms(context: Context, ballot: Ballot) -> VotingTerms:
+    """Return the present rules of the body that votes on a saved ballot."""
+    meeting = context.store.meetings.get(ballot.meeting_id)
+    return context.store.bodies.get(meeting.body_id).terms
+
+
+def must_be_edited(context: Context, ballot: Ballot) -> bool:
+    """Return whether a prepared ballot is a ranking that its body's rules no longer allow."""
+    if ballot.opened_at or ballot.cancel_reason:
+        return False
+    return is_forbidden_ranking(ballot, get_body_terms(context, ballot))
+
+
 def check_is_unfinished(ballot: Ballot) -> None:
     """Raise Refusal if the ballot is final or cancelled."""
     if ballot.final_at:
@@ -52,7 +69,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     """Fix a prepared ballot's roll and rules, and return it as opened.
 
     Raises:
-        Refusal: If it was opened before, nobody could vote, or its subject forbids it.
+        Refusal: If it was opened before, nobody could vote, or its body or subject forbids it.
     """
     check_is_unfinished(ballot)
     if ballot.opened_at:
@@ -67,8 +84,10 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     subject = find_subject(context, ballot)
     if subject:
         subject.check_may_open(context, ballot)
+    if must_be_edited(context, ballot):
+        raise Refusal("ballot-ranking-must-change")
 
-    terms = apply_body_terms(ballot, store.bodies.get(meeting.body_id).terms)
+    terms = apply_body_terms(ballot, get_body_terms(context, ballot))
     ballot = replace(ballot, terms=terms, opened_at=context.now)
     store.ballots.update(ballot)
     store.votes.add_roll(ballot.id, roll)
@@ -278,7 +297,7 @@ def prepare_next_round(context: Context, ballot: Ballot) -> Ballot:
     following = context.store.ballots.find_next_round(ballot.id)
     if following or not rules.may_have_next_round(ballot, outcome):
         raise Refusal("ballot-has-no-next-round")
-    return rules.next_round(ballot, outcome)
+    return fit_to_body(rules.next_round(ballot, outcome), get_body_terms(context, ballot))
 
 
 def add_next_round(context: Context, ballot: Ballot) -> Ballot:
