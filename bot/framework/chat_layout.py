@@ -13,7 +13,7 @@ from functools import lru_cache
 from itertools import accumulate
 from unicodedata import east_asian_width
 
-from bot.framework.i18n import html_to_plain_text
+from bot.framework.i18n import escape_user_text, html_to_plain_text
 from bot.framework.rendered import ButtonRow, RenderedBlock, RenderedButton, RenderedRow, Style
 from bot.framework.screen import ButtonKind
 
@@ -74,6 +74,16 @@ def lay_out_blocks(blocks: Sequence[RenderedBlock], max_rows: int) -> tuple[str,
         if paragraph:
             paragraphs.append(paragraph)
     return "\n\n".join(paragraphs), keyboard
+
+
+def lay_out_hints(buttons: Sequence[RenderedButton]) -> str:
+    """Return the HTML of a line for each button that has a hint, since a button holds only one."""
+    lines = []
+    for button in buttons:
+        if button.hint:
+            label = escape_user_text(button.label)
+            lines.append(f"• <b>{label}.</b> {escape_user_text(button.hint)}")
+    return "\n".join(lines)
 
 
 def _text_bar(share: Style) -> str:

@@ -40,7 +40,12 @@ def is_open_to_link(app: AppContext, callback: Callback, subject: Subject) -> bo
 
 
 def find_subject_page(app: AppContext, subject: Subject) -> Callback | None:
-    """Return the first page that links may open and that takes nothing but the subject's id."""
+    """Return a page that links may open: the subject's card, or the first that takes its id."""
+    record_type = app.features.record_types.get(subject.type)
+    if record_type:
+        card = record_type.show(subject.id)
+        if is_open_to_link(app, card, subject):
+            return card
     for route in app.features.routes:
         trigger = route.trigger
         if isinstance(trigger, str) or not (route.allows_email_link and route.is_read_only):

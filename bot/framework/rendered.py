@@ -30,6 +30,8 @@ class RenderedButton(NamedTuple):
     kind: str = ButtonKind.SECONDARY
     is_chosen: bool = False
     is_ballot_option: bool = False
+    hint: str = ""
+    """Plain text; see `Button.hint`."""
 
 
 ButtonRow = tuple[RenderedButton, ...]

@@ -218,6 +218,8 @@ class _Rendering:
             self._page_button(rendered, Text("page-earlier-arrow"), rendered.page - 1),
             self._page_button(rendered, Text("page-later-arrow"), rendered.page + 1),
         )
+        if hints := chat_layout.lay_out_hints(actions):
+            html += f"\n\n{hints}"
         if is_paged:
             html += f"\n\n{self._page_footer(rendered)}"
         return replace(rendered, html=html, buttons=(*list_rows, *action_rows))
@@ -274,6 +276,7 @@ class _Rendering:
             button.kind,
             button.is_chosen,
             button.is_ballot_option,
+            self._plain_text(button.hint),
         )
 
     def _html(self, value: Value) -> str:

@@ -145,7 +145,7 @@ class ButtonKind(StrEnum):
     """Opens a read-only screen that is part of this one. A web page includes that screen."""
     DESTRUCTIVE = "destructive"
     FALLBACK = "fallback"
-    """Passes on a typed text if this answer to it does not help. Last, but never under "More"."""
+    """Helps whoever finds no answer on this screen. Last, but never under "More"."""
     BACK = "back"
     """Leaves the screen: to its parent, or to the menu."""
 
@@ -162,12 +162,14 @@ class Button:
     """Whether this option is the answer in force, such as the vote already cast."""
     is_ballot_option: bool = False
     """Whether it is an option of a ballot or poll, which a chat never moves under "More"."""
+    hint: Text | None = None
+    """A line that explains an option: inside its button on a page, above the buttons elsewhere."""
 
     def as_option(self, *, is_chosen: bool = False) -> Button:
         return Button(self.label, self.callback, self.url, ButtonKind.OPTION, is_chosen)
 
     def as_ballot_option(self, *, is_chosen: bool = False) -> Button:
-        return replace(self.as_option(is_chosen=is_chosen), is_ballot_option=True)
+        return replace(self, kind=ButtonKind.OPTION, is_chosen=is_chosen, is_ballot_option=True)
 
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)

@@ -257,6 +257,8 @@ class _FormParser(HTMLParser):
             self.forms.append(self.label_target)
         elif tag == "button":
             self.label_target = self._form_for_button(attributes)
+        elif tag == "small" and attributes.get("class") == "hint":  # the label ends before it
+            self.label_target = None
         elif tag in {"input", "textarea"}:
             form = self.by_id[attributes["form"]] if "form" in attributes else self.current_form
             if form:

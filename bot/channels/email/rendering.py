@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 
 from bot.features.home.callbacks import ShowMenu
+from bot.framework.chat_layout import lay_out_hints
 from bot.framework.rendered import RenderedBlock, RenderedButton, RenderedScreen
 from bot.framework.screen import ButtonKind
 from bot.lib.parsing.rich_text import html_to_text_with_urls, sanitise_html, strip_html
@@ -65,6 +66,7 @@ def render_email(
     paragraphs = [preface]
     for block in rendered.blocks:
         paragraphs.append("\n".join(_block_lines(block, to_url)))
+    paragraphs.append(lay_out_hints(rendered.actions))
     body = "\n\n".join(paragraph for paragraph in paragraphs if paragraph)
 
     link_lines = []

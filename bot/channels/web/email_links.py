@@ -241,7 +241,7 @@ class EmailLinkPages:
             return bool(data) and not self._is_open(link, data)
 
         def load_parts(request: Request) -> list[Card]:
-            return [_for_link_page(request, part, prefix) for part in cards]
+            return [_for_link_page(request, part, prefix, is_plain_link) for part in cards]
 
         parts = await self._read_as(link.sender, load_parts)
         buttons: list[RenderedButton] = []
@@ -310,8 +310,10 @@ class EmailLinkPages:
         return response
 
 
-def _for_link_page(request: Request, card: Card, prefix: str) -> Card:
-    """Link a card's files, and drop its charts and ways back, which need a session."""
+def _for_link_page(
+    request: Request, card: Card, prefix: str, is_open: Callable[[str], bool]
+) -> Card:
+    """Link a card's files, and drop its charts and those ways back that need a session."""
     rendered = card.rendered
     stored_files = request.store.files.list_by_reference(rendered.files)
     file_names = {str(file.id): file.name for file in stored_files}
@@ -322,8 +324,11 @@ def _for_link_page(request: Request, card: Card, prefix: str) -> Card:
     for key, name in file_names.items():
         file_link = f'<a href="{base_url}?file={key}">{html.escape(name)}</a>'
         blocks.append(RenderedBlock("text", file_link))
-    actions = tuple(button for button in rendered.actions if button.kind != ButtonKind.BACK)
-    return replace(card, rendered=replace(rendered, blocks=tuple(blocks), actions=actions))
+    actions = []
+    for button in rendered.actions:
+        if button.kind != ButtonKind.BACK or is_open(button.data):
+            actions.append(button)
+    return replace(card, rendered=replace(rendered, blocks=tuple(blocks), actions=tuple(actions)))
 
 
 def _find_file(

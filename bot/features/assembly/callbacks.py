@@ -313,6 +313,23 @@ class NewLegalFormBallot(Callback, tag="formvote"):
     pass
 
 
+class AddLegalFormBallot(Callback, tag="formitem"):
+    """Prepare the ready-made ballot under an item of a meeting."""
+
+    agenda_item_id: int
+
+
+class CompareLegalForms(Callback, tag="bltforms"):
+    ballot_id: int
+
+
+class ShowComparedForm(Callback, tag="bltform"):
+    """Show the guide's page on one form, with the way back to the ballot."""
+
+    ballot_id: int
+    index: int
+
+
 class SendCorrected(Callback, tag="absagain"):
     """Open the form with the questions of a cancelled ballot."""
 
@@ -335,6 +352,10 @@ class ShowBallot(Callback, tag="blt"):
 
 
 class ShowBallotDetails(Callback, tag="bltinfo"):
+    ballot_id: int
+
+
+class ShowResolutions(Callback, tag="bltwords"):
     ballot_id: int
 
 

@@ -375,6 +375,11 @@ class Bilingual:
     ru: str
     en: str
 
+    @property
+    def is_typed(self) -> bool:
+        """Whether somebody has reworded them. Everybody then reads the same typed words."""
+        return self.ru == self.en
+
 
 @dataclass(frozen=True)
 class Option:
@@ -481,6 +486,10 @@ class Ballot:
     @property
     def is_on_legal_form(self) -> bool:
         return any(option.key in LEGAL_FORM_KEYS for option in self.options)
+
+    @property
+    def has_option_resolutions(self) -> bool:
+        return any(option.resolution for option in self.options)
 
     @property
     def has_selection(self) -> bool:

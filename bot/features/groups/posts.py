@@ -20,7 +20,7 @@ from bot.features.assembly.absentee import views as absentee_views
 from bot.features.assembly.attendance.rules import takes_rsvps
 from bot.features.assembly.attendance.seats import count_quorum
 from bot.features.assembly.attendance.views import quorum_progress, rsvp_buttons
-from bot.features.assembly.ballots.views import lines
+from bot.features.assembly.ballots.views import lines, round_note
 from bot.features.assembly.meetings.views import period
 from bot.features.assembly.models import ASSEMBLY_ID, AbsenteeVote, Ballot, Meeting, Stage
 from bot.features.assembly.operations import ballots
@@ -162,7 +162,7 @@ def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
     else:
         subject = Text.of("as-is", text=questions[0])
 
-    post = screen(absentee_views.heading(vote), subject)
+    post = screen(absentee_views.heading(vote), subject, round_note(context, vote.ballots[0]))
     if vote.stage(context.now) is Stage.AFTER:
         return post.append(Text("absentee-is-over")).append_buttons(_open_button(context, vote))
     post = post.append(Text.of("group-vote-deadline", at=Deadline(vote.ends_at)))
@@ -187,7 +187,7 @@ def _results(context: Context, meeting: Meeting) -> Screen | None:
         question = Text.of("as-is", text=_public(ballot.correction or ballot.question))
         outcome = ballots.count(context, ballot)
         result = absentee_views.short_result(_with_public_options(ballot), outcome)
-        blocks.append(lines(question, *result))
+        blocks.append(lines(question, round_note(context, ballot), *result))
     if len(published) > MAX_LINES:
         blocks.append(Text.of("group-more", count=len(published) - MAX_LINES))
     return screen(*blocks, buttons=[_open_button(context, meeting)])

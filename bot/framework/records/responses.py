@@ -280,7 +280,7 @@ def _build_reminder(context: Context, record: Record, due_at: datetime) -> Scree
         facts = [block for block in notice.blocks if isinstance(block, Facts)]
         blocks += facts[:1]
         for button in notice.buttons:
-            if button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION}:
+            if button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}:
                 buttons.append(button)
     blocks.append(Text.of("reminder-due", type=record_type.name, at=Deadline(due_at)))
     buttons.append(Button(Text("record-open"), record_type.show(record.id)))
@@ -481,7 +481,7 @@ def show_as_text(request: Request, callback: callbacks.CopyAsText) -> Screen:
     rendered = request.render(notice, request.app.default_language)
     text = restore_links(html_to_text_with_urls(rendered.html))
     for button in rendered.actions:
-        if button.kind == ButtonKind.OPTION:
+        if button.kind == ButtonKind.OPTION and not button.hint:  # the text lists those with one
             text += f"\n• {button.label}"
     return screen(
         Heading(Text("record-as-text")),

@@ -1,6 +1,6 @@
 """The words that are recognised in ballots, typed votes, resolutions and polls.
 
-A name that ends in `_PATTERN` is the source of a regular expression.
+A name that ends in `_PATTERN` is the source of a regular expression, and `_PATTERNS` several.
 """
 
 # The options of a ballot
@@ -71,6 +71,22 @@ LEADING_VERB_PATTERN = (
 The Russian part matches the regular endings of an infinitive, and the irregular verbs that are
 built on «вести» ("lead"), «нести» ("carry") and «влечь» ("draw").
 """
+
+_WINNER_WORDS = r"(?:победител|вариант|выбранн|названи|наименовани|кандидат|имя|winn|option|name)"
+"""How "winner", "option", "chosen", "title", "name" and "candidate" begin."""
+
+WINNER_PLACE_PATTERNS = (
+    # A blank, alone or in brackets
+    r"[\[{<(]\s*_+\s*[\]}>)]|_{2,}|(?<!\w)_(?!\w)",
+    # "winner" or the like in any brackets, or a short text in brackets that prose does not use
+    rf"[\[{{<]+\s*\$?{_WINNER_WORDS}[^\]}}>]{{0,30}}[\]}}>]+|\((?:победител\w+|вариант|winners?|option)\)",
+    r"\[[^\]]{0,40}\]|\{[^}]{0,40}\}|<[^>]{0,40}>",
+    # "winner" in capitals, after a dollar sign or between per cent signs
+    r"(?-i:\b(?:ПОБЕДИТЕЛ[ЬИЯЮ]|WINNERS?)\b)|\$winners?\b|%(?:s\b|\w+%)",
+    # Dots, asterisks, or a row of the letter X in either alphabet
+    r"\((?:…|\.{3})\)|…+|\.{3,}|\*+|\b[xх]{3,}\b",
+)
+"""The ways to mark the winner's place in a resolution, from the clearest to the least clear."""
 
 # Polls and bodies
 

@@ -46,6 +46,7 @@ absentee-preview = <b>Check the ballot.</b> { $count ->
     } until { $at }.
 absentee-preview-no-secret-vote = Unable to vote: { $names }. A secret vote cannot be taken by phone, so enter their representatives' email addresses before sending.
 absentee-preview-questions = There are { $count } questions, each voted on separately.
+absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
 absentee-preview-charter = A charter or the law may reserve some questions for a meeting.
 absentee-preview-at-meeting = <b>Check the ballot.</b> It will be opened in the hall when its item is reached.
 absentee-election = Elect the members of “{ $body }”

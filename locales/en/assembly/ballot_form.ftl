@@ -31,6 +31,11 @@ ballot-seats-5 = 5
 ballot-seats-7 = 7
 ballot-seats-order = Order only
 ballot-seats-shape = Type a number from 1 to { $most }, or press a button.
+question-ballot_resolution = <b>The resolution</b> for the minutes; voters see it before they vote. Mark the winner’s place with a blank: “To entrust the audit to ___”.
+    To word it for one option, write a line with its title and a colon: “Foundation: To create the cluster’s development foundation”. What you write here replaces the ready-made resolutions on the legal form.
+label-ballot_resolution = Resolution
+ballot-resolution-no-option = The resolution has a line for “{ $option }”, but there is no such option. Correct the title or, if the text is for any winner, mark the winner’s place with a blank: ___.
+ballot-resolution-several-seats = Several options win, so they need one resolution. Remove the lines for single options, and mark the winners’ place with a blank: ___.
 question-ballot_elected_body = <b>Which body is being elected?</b> The elected organisations become its members.
 label-ballot_elected_body = Body to elect
 question-ballot_candidates = <b>The organisations that stand,</b> up to 20.

@@ -4,6 +4,25 @@ ballot-heading = Ballot No. { $number }
 ballot-and = { $before }; { $last }
 ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }
+ballot-hinted-option = • <b>{ $option }.</b> { $hint }
+ballot-option-title = <b>{ $option }</b>
+ballot-resolution = Resolution: { $text }
+ballot-resolution-with-place = Draft resolution: { $text }
+    What wins takes the place of the blank.
+ballot-resolutions = Resolutions
+ballot-resolutions-heading = Draft resolutions
+ballot-resolutions-intro = The minutes will have the words of the option that wins.
+ballot-round = <b>{ $number ->
+        [2] Second round
+        [3] Third round
+       *[other] Round { $number }
+    }.</b> { $reason }
+ballot-round-after-run_off = No option got enough votes in the previous round; the two leaders remain.
+ballot-round-after-tie = The previous round ended in a tie.
+ballot-round-after-no_quorum = The previous round had no quorum.
+ballot-round-after-not_adopted = Nothing got enough votes in the previous round.
+ballot-round-after-empty-seats = The previous round left seats unfilled.
+ballot-round-after-recount = It was called before the count of the previous round was corrected.
 ballot-single-option = Proposed: <b>{ $option }</b>
 ballot-corrected = <i>Editorial correction: { $text }</i>
 ballot-procedural = <i>An amendment or a point of procedure: only minuted, not a decision.</i>

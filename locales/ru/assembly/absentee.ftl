@@ -47,6 +47,7 @@ absentee-preview = <b>Проверьте голосование.</b> { $count ->
     }, срок: { $at }.
 absentee-preview-no-secret-vote = Не смогут проголосовать: { $names }. Тайный голос по телефону не принимается: внесите почту их представителей до отправки.
 absentee-preview-questions = Вопросов: { $count }, по каждому голосуют отдельно.
+absentee-preview-resolutions = У каждого варианта свой текст решения. У первого: <i>{ $example }</i>
 absentee-preview-charter = Устав или закон могут требовать, чтобы отдельные вопросы решались только на собрании.
 absentee-preview-at-meeting = <b>Проверьте голосование.</b> Его откроют в зале, когда дойдёт очередь до вопроса.
 absentee-election = Избрать состав органа «{ $body }»

@@ -4,6 +4,25 @@ ballot-heading = Голосование № { $number }
 ballot-and = { $before }; { $last }
 ballot-numbered-option = { $place }. { $option }
 ballot-listed-option = • { $option }
+ballot-hinted-option = • <b>{ $option }.</b> { $hint }
+ballot-option-title = <b>{ $option }</b>
+ballot-resolution = Решение: { $text }
+ballot-resolution-with-place = Проект решения: { $text }
+    Вместо черты впишут то, что победит.
+ballot-resolutions = Проекты решений
+ballot-resolutions-heading = Проекты решений
+ballot-resolutions-intro = В протокол войдёт текст того варианта, который победит.
+ballot-round = <b>{ $number ->
+        [2] Второй тур
+        [3] Третий тур
+       *[other] Тур № { $number }
+    }.</b> { $reason }
+ballot-round-after-run_off = В прошлом туре ни один вариант не набрал нужного числа голосов; остались два лидера.
+ballot-round-after-tie = В прошлом туре голоса разделились поровну.
+ballot-round-after-no_quorum = В прошлом туре не было кворума.
+ballot-round-after-not_adopted = В прошлом туре решение не набрало нужного числа голосов.
+ballot-round-after-empty-seats = В прошлом туре заняты не все места.
+ballot-round-after-recount = Его назначили до того, как исправили подсчёт прошлого тура.
 ballot-single-option = Предлагается: <b>{ $option }</b>
 ballot-corrected = <i>Редакционная поправка: { $text }</i>
 ballot-procedural = <i>Поправка или порядок ведения: только в протокол, не в реестр решений.</i>

@@ -20,7 +20,13 @@ guide-column-form = Форма
 guide-column-fit = Оценка
 guide-column-reason = Почему
 guide-put-to-vote = Поставить на голосование
-guide-question = Какую организационно-правовую форму специализированной организации кластера вы поддерживаете?
+guide-add-ballot = Голосование о правовой форме
+guide-compare = Сравнить формы
+guide-comparison = Сравнение правовых форм
+guide-labelled = { $label }: { $text }
+guide-back-to-comparison = К сравнению
+guide-question = В какой форме создать специализированную организацию кластера?
+guide-agenda-item = Об организационно-правовой форме специализированной организации кластера
 guide-option-association = Ассоциация
 guide-option-ano = АНО
 guide-option-ooo = ООО
@@ -29,3 +35,22 @@ guide-option-fund = Фонд
 guide-option-economic_partnership = Хозяйственное партнёрство
 guide-option-existing_organisation = Действующая организация
 guide-option-other = Другая форма
+
+# These are stored with a ballot when it is prepared.
+
+guide-hint-association = Один участник — один голос, свободный выход
+guide-hint-ano = Без членства, управляют учредители
+guide-hint-ooo = Голоса и прибыль по долям
+guide-hint-nao = Голоса по акциям, для инвесторов
+guide-hint-fund = Для грантов, без членства
+guide-hint-economic_partnership = Редкая форма, гибкие правила
+guide-hint-existing_organisation = Без нового юридического лица
+guide-hint-other = Её выберут отдельным решением
+guide-resolution-association = Создать специализированную организацию кластера в форме ассоциации (союза).
+guide-resolution-ano = Создать специализированную организацию кластера в форме автономной некоммерческой организации.
+guide-resolution-ooo = Создать специализированную организацию кластера в форме общества с ограниченной ответственностью.
+guide-resolution-nao = Создать специализированную организацию кластера в форме непубличного акционерного общества.
+guide-resolution-fund = Создать специализированную организацию кластера в форме фонда.
+guide-resolution-economic_partnership = Создать специализированную организацию кластера в форме хозяйственного партнёрства.
+guide-resolution-existing_organisation = Возложить функции специализированной организации кластера на действующую организацию, не создавая нового юридического лица. Организацию определить отдельным решением.
+guide-resolution-other = Создать специализированную организацию кластера в иной организационно-правовой форме, чем предложенные на голосовании. Форму определить отдельным решением.

@@ -129,7 +129,7 @@ async def test_group_holds_the_current_cards_which_answer_a_director_but_no_outs
         assert world.telegram.dialogs(demo.OUTSIDER)[1]["unread"] == 0
         coming = button_label(world, "rsvp-coming")
         assert coming in await press_in_group(world, group, UNDECIDED_VOTER, coming)
-        assert "правовую форму" in await press_in_group(
+        assert ru("guide-question") in await press_in_group(
             world, group, UNDECIDED_VOTER, ru("group-vote")
         )
         assert content.meeting_title not in await press_in_group(
@@ -137,7 +137,7 @@ async def test_group_holds_the_current_cards_which_answer_a_director_but_no_outs
         )
 
     assert content.meeting_title in meeting
-    assert "правовую форму" in ballot
+    assert ru("guide-question") in ballot
     assert content.date_poll in poll
 
 

@@ -37,6 +37,7 @@ OPEN_TO_LINKS = {
     *("ShowMeeting", "ShowAgenda", "RecordRsvp", "ShowActionItem"),
     *("ShowMinutes", "ShowMinutesFiles", "GetMinutesFile", "GetMinutesScan"),
     *("ShowBallot", "ShowBallotDetails", "ShowAbsenteeVote"),
+    *("ShowResolutions", "CompareLegalForms", "ShowComparedForm"),
     *("ShowPoll", "ShowPollFor", "ShowPollAnswers", "AnswerPoll"),
     *("ShowDocument", "ShowVersion", "ShowReview", "ShowInboxAnswer"),
 }

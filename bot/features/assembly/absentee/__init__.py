@@ -8,5 +8,5 @@ Telegram was down for over an hour of its last day, it runs one more working day
 * `rules`: deadlines, and how a typed list becomes several questions.
 * `proposals`: lets other packages open the form with a ballot that is already worded.
 * `overview`: the Ballots section of the menu.
-* `guide` and `legal_forms`: the guide to legal forms, and the ready-made ballot on them.
+* `guide` and `legal_forms`: the guide to legal forms, and its comparison for a ballot.
 """

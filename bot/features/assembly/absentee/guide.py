@@ -1,16 +1,17 @@
-"""The guide to legal forms, and the ready-made ballot on them."""
+"""The guide to legal forms, and the comparison of those that a ballot offers."""
 
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee.legal_forms import LegalForm, Suitability, load_guide
 from bot.features.assembly.absentee.proposals import propose
-from bot.features.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Option
-from bot.features.roadmap.rules import LEGAL_FORM_CODE
+from bot.features.assembly.ballots import legal_form
+from bot.features.assembly.ballots.views import card_button
+from bot.features.assembly.models import Ballot
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.routing import Routes
-from bot.framework.screen import Button, Facts, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Button, Facts, Heading, Row, Screen, Table, Text, screen
 from bot.lib.refusal import Refusal
 
 _SUITABILITY_LABELS = {
@@ -19,17 +20,6 @@ _SUITABILITY_LABELS = {
     Suitability.LOW: Text("guide-fit-low"),
     Suitability.NONE: Text("guide-fit-none"),
 }
-_OPTION_TITLES = {
-    "association": Text("guide-option-association"),
-    "ano": Text("guide-option-ano"),
-    "ooo": Text("guide-option-ooo"),
-    "nao": Text("guide-option-nao"),
-    "fund": Text("guide-option-fund"),
-    "economic_partnership": Text("guide-option-economic_partnership"),
-    "existing_organisation": Text("guide-option-existing_organisation"),
-    "other": Text("guide-option-other"),
-}
-"""The title of each of `LEGAL_FORM_KEYS` in the ready-made ballot."""
 
 routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
@@ -62,6 +52,14 @@ def show_guide(request: Request) -> Screen:
 
 @routes.page(callbacks.ShowLegalForm, path="/legal-forms/{}")
 def show_legal_form(request: Request, index: int) -> Screen:
+    return screen(
+        *_describe_form(request, index),
+        buttons=[Button(Text("guide-back"), callbacks.ShowGuide()).as_back()],
+        source=callbacks.ShowLegalForm(index),
+    )
+
+
+def _describe_form(request: Request, index: int) -> list[Block]:
     guide = load_guide()
     language = request.language
     if index >= len(guide.forms):
@@ -77,28 +75,79 @@ def show_legal_form(request: Request, index: int) -> Screen:
         "guide-exit": form.exit[language],
         "guide-laws": "; ".join(law[language] for law in form.laws),
     }
-    return screen(
+    return [
         Heading(form.name[language]),
         Text.of("guide-form", fit=_SUITABILITY_LABELS[form.fit], reason=form.fit_reason[language]),
         Facts(facts),
         Text.of("as-is", text=guide.disclaimer[language]),
-        buttons=[Button(Text("guide-back"), callbacks.ShowGuide()).as_back()],
-        source=callbacks.ShowLegalForm(index),
+    ]
+
+
+@routes.page(
+    callbacks.CompareLegalForms,
+    permission=Permission.SEE_MEETINGS,
+    path="/ballots/{}/legal-forms",
+    allows_email_link=True,
+)
+def compare_forms(request: Request, ballot: Ballot) -> Screen:
+    """Show the forms that a ballot offers side by side, to anybody who can see the ballot.
+
+    In a chat the forms' buttons follow the list: in its rows they would split it into pages.
+    """
+    guide = load_guide()
+    language = request.language
+    offered_keys = {option.key for option in ballot.options}
+    forms = [form for form in guide.forms if form.id in offered_keys]
+
+    def show_form(form: LegalForm) -> callbacks.ShowComparedForm:
+        return callbacks.ShowComparedForm(ballot.id, guide.forms.index(form))
+
+    def to_page_row(form: LegalForm) -> Row:
+        cells = (form.pros[language], form.cons[language], form.founders[language])
+        more = Button(Text("ballot-details"), show_form(form))  # a link would hide cells on a phone
+        return Row(form.short_name[language], cells, buttons=[more])
+
+    def to_chat_row(form: LegalForm) -> Row:
+        pros = Text.of("guide-labelled", label=Text("guide-pros"), text=form.pros[language])
+        cons = Text.of("guide-labelled", label=Text("guide-cons"), text=form.cons[language])
+        return Row(Text.of("ballot-option-title", option=form.short_name[language]), (pros, cons))
+
+    buttons = []
+    if request.sender.session or request.actor.link_subject:
+        columns = ("guide-column-form", "guide-pros", "guide-cons", "guide-founders")
+        table = Table(forms, to_page_row, columns, main_columns=1)
+    else:
+        table = Table(forms, to_chat_row)
+        for form in forms:
+            label = Text.of("as-is", text=form.short_name[language])
+            buttons.append(Button(label, show_form(form)).as_option())
+    return screen(
+        Heading(Text("guide-comparison")),
+        table,
+        Text.of("as-is", text=guide.disclaimer[language]),
+        buttons=[*buttons, card_button(ballot).as_back()],
+        source=callbacks.CompareLegalForms(ballot.id),
+    )
+
+
+@routes.page(
+    callbacks.ShowComparedForm,
+    permission=Permission.SEE_MEETINGS,
+    path="/ballots/{}/legal-forms/{}",
+    allows_email_link=True,
+)
+def show_compared_form(request: Request, ballot: Ballot, index: int) -> Screen:
+    compare = Button(Text("guide-back-to-comparison"), callbacks.CompareLegalForms(ballot.id))
+    return screen(
+        *_describe_form(request, index),
+        buttons=[compare.as_back(), card_button(ballot).as_back()],
+        source=callbacks.ShowComparedForm(ballot.id, index),
     )
 
 
 @routes.button(callbacks.NewLegalFormBallot, permission=Permission.MANAGE, refresh=show_guide)
 def propose_legal_forms(request: Request) -> Screen:
-    translate = request.app.in_default_language
-    options = tuple(Option(key, translate(_OPTION_TITLES[key])) for key in LEGAL_FORM_KEYS)
-    question = translate(Text("guide-question"))
-    ballot = Ballot(
-        question=question,
-        kind=BallotKind.CHOICE,
-        options=options,
-        milestone_id=request.store.action_items.find_id_by_code(LEGAL_FORM_CODE),
-    )
-    return propose(request, ballot)
+    return propose(request, legal_form.build_ballot(request))
 
 
 FEATURE = routes.feature()

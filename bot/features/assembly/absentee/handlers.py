@@ -12,6 +12,7 @@ from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.ballots import record
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.counting.majorities import fit_to_body
+from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.minutes.views import card_part
 from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce, Stage
 from bot.features.assembly.operations import absentee, ballots
@@ -199,6 +200,7 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     vote = services.draft_vote(request, answers_to_submit(forms.PROPOSAL_FORM, answers))
     first = vote.ballots[0]
     lines = _describe_fixed_content(first)
+    lines += _describe_round_and_resolution(request, first)
     subject = ballots.find_subject(request, first)
     if subject:
         lines += subject.list_preview_notes(request, first)
@@ -218,6 +220,17 @@ def describe_sending(request: Request, answers: Answers) -> Text:
     else:
         lines += unreachable_names_lines(unable_names)
     return Text.of("lines", lines=(preview, *lines))
+
+
+def _describe_round_and_resolution(context: Context, ballot: Ballot) -> list[Text]:
+    """Say that it is a next round, and give an example of the options' own resolutions."""
+    lines = []
+    if round_note := ballot_views.round_note(context, ballot):
+        lines.append(round_note)
+    if ballot.has_option_resolutions:
+        example = voted_resolution(ballot, ballot.options[:1])
+        lines.append(Text.of("absentee-preview-resolutions", example=example))
+    return lines
 
 
 def _describe_fixed_content(ballot: Ballot) -> list[Text]:

@@ -93,7 +93,9 @@ def question_blocks(
             blocks.append(question)
             continue
         details = ballot_views.list_notes(context, ballot)
-        if ballot.options:
+        if any(option.hint for option in ballot.options):
+            details += [ballot_views.option_line(option) for option in ballot.options]
+        elif ballot.options:
             titles = "; ".join(option.title for option in ballot.options)
             details.append(Text.of("absentee-options", options=titles))
         if ballot.is_secret:
@@ -115,7 +117,7 @@ def voting_buttons(vote: AbsenteeVote) -> list[Button]:
 
 
 def reference_buttons(vote: AbsenteeVote) -> list[Button]:
-    """Return the ways to what is being voted on: a document, or the guide to legal forms."""
+    """Return the ways to what is being voted on: a document, or what helps to choose."""
     standing = list_standing(vote)
     if not standing:
         return []
@@ -123,8 +125,9 @@ def reference_buttons(vote: AbsenteeVote) -> list[Button]:
     subject_button = ballot_views.subject_button(standing[0])
     if subject_button:
         buttons.append(subject_button)
-    if any(ballot.is_on_legal_form for ballot in standing):
-        buttons.append(Button(Text("guide"), callbacks.ShowGuide()))
+    for ballot in standing:
+        if reading_buttons := ballot_views.reading_buttons(ballot):
+            return buttons + reading_buttons  # those of further questions are on their cards
     return buttons
 
 
@@ -197,7 +200,9 @@ def result_blocks(
         return [*wording, *ballot_views.result_blocks(ballot, outcomes[ballot.id])]
     blocks: list[Block | None] = []
     for number, ballot in enumerate(vote.ballots, 1):
-        question = _numbered_question(number, ballot)
+        question = lines(
+            _numbered_question(number, ballot), ballot_views.round_note(context, ballot)
+        )
         if ballot.cancel_reason:
             blocks.append(question)
         elif len(vote.ballots) <= MAX_FULL_RESULTS:

@@ -296,6 +296,8 @@ def _other_buttons(request: Request, state: _ItemState) -> list[Button | None]:
         buttons.append(Button(Text("item-actions"), callbacks.NewActionItems(item.id)))
     if state.is_runner:
         buttons.append(Button(Text("item-other-ballot"), callbacks.NewBallot(item.id)))
+    if state.is_runner and not has_legal_form_ballot(state.ballots):
+        buttons.append(Button(Text("guide-add-ballot"), callbacks.AddLegalFormBallot(item.id)))
     if state.previous:
         buttons.append(Button(Text("item-previous"), _show(state.previous)))
     if state.is_minuting:
@@ -303,6 +305,10 @@ def _other_buttons(request: Request, state: _ItemState) -> list[Button | None]:
     if state.is_runner and state.is_running:
         buttons.append(finish_button(state.meeting))
     return buttons
+
+
+def has_legal_form_ballot(ballots: Sequence[Ballot]) -> bool:
+    return any(ballot.is_on_legal_form and not ballot.cancel_reason for ballot in ballots)
 
 
 def next_round_button(ballot: Ballot) -> Button:

@@ -8,6 +8,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import cards, rules, services
 from bot.features.assembly.agenda.hall_views import Hall, hall_screen, load_hall
 from bot.features.assembly.agenda.handlers import show_item, take_note
+from bot.features.assembly.ballots import legal_form
 from bot.features.assembly.ballots.forms import (
     BALLOT_FORM,
     from_answers,
@@ -16,7 +17,7 @@ from bot.features.assembly.ballots.forms import (
 )
 from bot.features.assembly.ballots.hall import send_ballot
 from bot.features.assembly.ballots.record import BALLOT
-from bot.features.assembly.ballots.views import result_blocks
+from bot.features.assembly.ballots.views import result_blocks, round_note
 from bot.features.assembly.callbacks import HandMark
 from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.models import ABSTAIN, FOR, AgendaItem, Ballot, Meeting, Procedure, Stage
@@ -123,6 +124,19 @@ def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -
     meeting = services.get_meeting(request, agenda_item)
     blank = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question="")
     return _show_new(request, request.store.ballots.add(from_answers(request, answers, blank)))
+
+
+@routes.button(callbacks.AddLegalFormBallot, refresh=show_item)
+def add_legal_form_ballot(request: Request, agenda_item: AgendaItem) -> Screen:
+    services.check_is_changeable(request, agenda_item)
+    if cards.has_legal_form_ballot(services.list_ballots(request, agenda_item)):
+        raise Refusal("button-expired")
+    ballot = replace(
+        legal_form.build_ballot(request),
+        meeting_id=agenda_item.meeting_id,
+        agenda_item_id=agenda_item.id,
+    )
+    return _show_new(request, request.store.ballots.add(ballot))
 
 
 @routes.button(callbacks.NextRoundInHall, refresh=show_hands)
@@ -269,6 +283,8 @@ def show_result(request: Request, ballot: Ballot) -> Screen:
     item = request.store.agenda.get(ballot.agenda_item_id)
     item_screen = cards.item_screen(request, item)
     result = result_blocks(ballot, ballots.count(request, ballot))
+    if note := round_note(request, ballot):
+        result.insert(0, note)
     return replace(item_screen.prepend(*result), live=None)
 
 

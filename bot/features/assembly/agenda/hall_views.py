@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import rules
@@ -146,7 +146,7 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     is_paged = len(entries) > page_rows and not is_on_web(request)
 
     blocks: list[Block | None] = [Heading(ballot_views.number(ballot))]
-    blocks += ballot_views.question_blocks(request, ballot)
+    blocks += ballot_views.question_blocks(request, _without_hints_once_open(ballot))
     blocks += _describe_state(hall)
     if entries:
         hint = Text("hall-hint") if ballot.opened_at else Text("hall-hint-prepared")
@@ -162,6 +162,8 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     if hall.has_table and ballot.opened_at and len(row_marks) == 1:
         buttons += _mark_buttons(ballot, chosen_mark=mark)
     buttons.append(_last_row_button(ballot))
+    if not ballot.opened_at and not entries:
+        buttons += ballot_views.reading_buttons(ballot)
     buttons.append(Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id)))
 
     ask_for_mark = callbacks.AskForHands(ballot.id, mark)
@@ -171,6 +173,13 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     return screen(
         *blocks, buttons=buttons, source=source, live=live, text_input=TextInput(ask_for_mark)
     )
+
+
+def _without_hints_once_open(ballot: Ballot) -> Ballot:
+    """Leave room for the hands: whoever enters them needs no help in choosing."""
+    if not ballot.opened_at:
+        return ballot
+    return replace(ballot, options=tuple(replace(option, hint=None) for option in ballot.options))
 
 
 def _list_row_marks(

@@ -1,6 +1,7 @@
 """One ballot, whether it is held in a hall or remotely: its form, its screens and voting.
 
 * `forms` and `record`: preparing, editing, deleting and cancelling it.
+* `resolutions`: reads the resolution of a choice. `legal_form`: the ready-made ballot.
 * `cards`, `details` and `downloads`: its card, its details page and its file.
 * `views` and `roll_changes`: the parts of those screens that other packages show too.
 * `voting`: the voting buttons and the receipt. `voters` says what a user may see and cast.

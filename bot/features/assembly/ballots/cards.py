@@ -50,7 +50,7 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
     staff_buttons = _list_staff_buttons(request, meeting, ballot, box)
     if any(button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION} for button in part.buttons):
         staff_buttons = _as_secondary(staff_buttons)  # a screen has one primary action
-    buttons = [*part.buttons, *staff_buttons, *_list_reference_buttons(request, ballot)]
+    buttons = [*part.buttons, *staff_buttons, *_list_reference_buttons(ballot)]
     buttons += [button for button in record_card.buttons if button.kind is not ButtonKind.BACK]
     if not ballot.cancel_reason:
         buttons += decisions.dissent_buttons(request, ballot, box)
@@ -63,14 +63,12 @@ def show_card(request: Request, ballot: Ballot) -> Screen:
     return replace(record_card, buttons=tuple(buttons), live=live)
 
 
-def _list_reference_buttons(request: Request, ballot: Ballot) -> list[Button]:
+def _list_reference_buttons(ballot: Ballot) -> list[Button]:
     """Return the buttons that lead to the details, and to what is being voted on."""
-    buttons = [views.details_button(ballot)]
+    buttons = [*views.reading_buttons(ballot), views.details_button(ballot)]
     subject_button = views.subject_button(ballot)
     if subject_button:
         buttons.append(subject_button)
-    if ballot.is_on_legal_form and ballot.is_open and request.has_permission(Permission.READ):
-        buttons.append(Button(Text("guide"), callbacks.ShowGuide()))
     return buttons
 
 

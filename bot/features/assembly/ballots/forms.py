@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import count
 
+from bot.features.assembly.ballots import legal_form, resolutions
 from bot.features.assembly.bodies.forms import list_body_names
 from bot.features.assembly.counting.choices import MAX_OPTIONS
 from bot.features.assembly.counting.majorities import allows_most_votes
@@ -14,6 +15,7 @@ from bot.features.assembly.models import (
     Ballot,
     BallotKind,
     BallotSubjectKind,
+    Bilingual,
     Option,
     Procedure,
     Threshold,
@@ -45,12 +47,14 @@ from bot.lib.vocabulary.ballots import BUILT_IN_CHOICE_PATTERN
 MAX_QUESTION_CHARS = 1000
 MAX_OPTION_CHARS = 80
 MAX_REASON_CHARS = 300
+MAX_RESOLUTION_CHARS = 1500
 
 QUESTION = "ballot_question"
 CORRECTION = "ballot_correction"
 KIND = "ballot_kind"
 OPTIONS = "ballot_options"
 SEATS = "ballot_seats"
+RESOLUTION = "ballot_resolution"
 ELECTED_BODY = "ballot_elected_body"
 CANDIDATES = "ballot_candidates"
 ELECTED_SEATS = "ballot_elected_seats"
@@ -139,16 +143,32 @@ def _take_options(text: str, context: ParseContext) -> dict[str, str | None]:
     options_text = "\n".join(option_lines)
     if not options_text.strip():
         options_text = text
-    return {
-        OPTIONS: parse_options(options_text, context),
-        _REPLACED_KEY: "\n".join(replaced_lines) or None,
-    }
+    options = parse_options(options_text, context)
+    answers = {OPTIONS: options, _REPLACED_KEY: "\n".join(replaced_lines) or None}
+    resolution = context.answers.get(RESOLUTION)
+    old_titles = context.answers.get(OPTIONS, "").splitlines()
+    if resolution and old_titles:
+        titles = options.splitlines()
+        answers[RESOLUTION] = resolutions.follow_options(resolution, old_titles, titles)
+    return answers
 
 
 def _note_replaced(answers: Answers) -> list[Text]:
     lines = answers.get(_REPLACED_KEY, "").splitlines()
     titles = strip_list_markers(line.strip() for line in lines)
     return [Text.of("ballot-built-in-instead", option=title) for title in titles]
+
+
+def _parse_resolution(text: str, context: ParseContext) -> str:
+    """Return the field with the winner's place as it is stored, so that the review shows it.
+
+    Where the form does not ask for the options, `from_answers` is the first to read the field.
+    """
+    text = paragraph_parser(MAX_RESOLUTION_CHARS)(text)
+    titles = context.answers.get(OPTIONS, "").splitlines()
+    if not titles:
+        return text
+    return resolutions.read_resolutions(text, titles).to_text()
 
 
 def _seats_question(key: str, choices: tuple[str, ...], when: Condition) -> Question:
@@ -231,6 +251,10 @@ def _takes_options(answers: Answers) -> bool:
     return _has_options(answers) or not _is_shown(KIND)(answers)
 
 
+def _takes_resolution(answers: Answers) -> bool:
+    return _takes_options(answers) and answers.get(SEATS) != NO_SEATS
+
+
 _has_options = _is_kind(BallotKind.CHOICE, BallotKind.RANKING)
 _is_election = _is_kind(ELECTION)
 
@@ -253,6 +277,14 @@ CONTENT_QUESTIONS = (
         notes=_note_replaced,
     ),
     replace(_seats_question(SEATS, ("1", "2", "3", NO_SEATS), _has_options), default="1"),
+    Question(
+        RESOLUTION,
+        _parse_resolution,
+        widget=Widget.TEXTAREA,
+        when=_takes_resolution,
+        optional=True,
+        default="",
+    ),
     questions.pick(
         ELECTED_BODY, options=_list_electable_bodies, labels=list_body_names, when=_is_election
     ),
@@ -345,10 +377,17 @@ def initial_answers(context: Context) -> dict[str, str]:
 def list_fixed_keys(ballot: Ballot) -> tuple[str, ...]:
     """Return the questions that a ballot's subject or previous round has answered for good."""
     if ballot.subject_kind not in {None, BallotSubjectKind.BODY}:
-        return (QUESTION, *_CONTENT_KEYS, IS_PROCEDURAL)
-    if ballot.previous_id:
+        return (QUESTION, *_CONTENT_KEYS, RESOLUTION, IS_PROCEDURAL)
+    if not ballot.previous_id:
+        return ()
+    if _may_have_resolution(ballot):
         return _CONTENT_KEYS
-    return ()
+    return (*_CONTENT_KEYS, RESOLUTION)
+
+
+def _may_have_resolution(ballot: Ballot) -> bool:
+    """Return whether options win in it. In an election, its subject says what that means."""
+    return bool(ballot.options and ballot.seats and not ballot.subject_kind)
 
 
 def to_answers(ballot: Ballot) -> dict[str, str]:
@@ -356,6 +395,7 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
     answers = {
         QUESTION: ballot.question,
         **_content_to_answers(ballot),
+        RESOLUTION: resolutions.list_typed(ballot).to_text(),
         PROCEDURE: str(ballot.procedure),
         MAJORITY: _majority_to_answer(ballot.terms),
         IS_PROCEDURAL: YES if ballot.is_procedural else NO,
@@ -374,6 +414,8 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
         editable_keys.append(QUESTION)
         if answers.get(OPTIONS):
             editable_keys.append(OPTIONS)
+        if _may_have_resolution(ballot):
+            editable_keys.append(RESOLUTION)
     if not ballot.final_at:
         editable_keys += [IS_PROCEDURAL, MILESTONE]
     answers = {key: answers[key] for key in editable_keys if key in answers}
@@ -415,7 +457,8 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
     """Return `base` with the answers applied. What they do not cover stays as it is.
 
     Raises:
-        Refusal: If there are too many candidates, or an opened ballot gains or loses options.
+        Refusal: If there are too many candidates, an opened ballot gains or loses options, or
+            the resolution does not fit the options.
     """
     ballot = replace(
         base,
@@ -436,10 +479,66 @@ def from_answers(context: Context, answers: Answers, base: Ballot) -> Ballot:
     elif LEAVES_OUT in answers:
         ballot = replace(ballot, left_out_ids=(), left_out_reason=None)
     if KIND in answers:
-        return _with_content(context, answers, ballot)
-    if OPTIONS in answers:
-        return replace(ballot, options=_retitle(base.options, answers[OPTIONS].splitlines()))
-    return ballot
+        ballot = _with_content(context, answers, ballot)
+    elif OPTIONS in answers:
+        ballot = replace(ballot, options=_retitle(base.options, answers[OPTIONS].splitlines()))
+    if base.opened_at and not _changes_choice_words(base, answers):
+        return replace(ballot, options=base.options)
+    if base.is_on_legal_form and not ballot.subject_kind:
+        ballot = replace(ballot, options=_recognise_legal_forms(context, ballot.options))
+    else:
+        bare_options = tuple(Option(option.key, option.title) for option in ballot.options)
+        ballot = replace(ballot, options=bare_options)
+    return _with_resolutions(ballot, answers.get(RESOLUTION, ""))
+
+
+def _changes_choice_words(ballot: Ballot, answers: Answers) -> bool:
+    current = to_answers(ballot)
+    return any(answers.get(key) != current.get(key) for key in (OPTIONS, RESOLUTION))
+
+
+def _recognise_legal_forms(context: Context, options: Sequence[Option]) -> tuple[Option, ...]:
+    """Give each option whose title names a legal form the key, hint and resolution of that form.
+
+    Only the title counts. So an option that was moved keeps its words, and one that was reworded
+    loses them: they would now say something else.
+    """
+    free_keys = map(str, count(1))
+    recognised: dict[str, Option] = {}
+    for option in options:
+        ready_made = legal_form.find_option(context, option.title)
+        if ready_made is None:
+            key = next(free_keys)
+            recognised[key] = Option(key, option.title)
+        elif ready_made.key in recognised:
+            raise Refusal("ballot-same-options", option=option.title)
+        else:
+            recognised[ready_made.key] = ready_made
+    return tuple(recognised.values())
+
+
+def _with_resolutions(ballot: Ballot, text: str) -> Ballot:
+    """Return the ballot with the resolutions of the form's field, which replace ready-made ones.
+
+    Raises:
+        Refusal: If a line is for no option, or for one of several that win together.
+    """
+    if not _may_have_resolution(ballot):
+        text = ""
+    typed = resolutions.read_resolutions(text, [option.title for option in ballot.options])
+    if typed.by_title and ballot.seats > 1:
+        raise Refusal("ballot-resolution-several-seats")
+
+    keeps_ready_made = ballot.seats == 1 and typed.common is None
+    options = []
+    for option in ballot.options:
+        resolution = None
+        if words := typed.by_title.get(option.title):
+            resolution = Bilingual(ru=words, en=words)
+        elif keeps_ready_made:
+            resolution = option.resolution
+        options.append(replace(option, resolution=resolution))
+    return replace(ballot, options=tuple(options), resolution=typed.common)
 
 
 def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
@@ -494,7 +593,7 @@ def _build_candidates(context: Context, organisation_ids: Sequence[int]) -> tupl
 def _build_options(old: Sequence[Option], titles: Sequence[str]) -> tuple[Option, ...]:
     """Return an option for each title. A new title gets the lowest number that is free as its key.
 
-    A title that stays keeps its key, which may stand for a legal form.
+    A title that stays keeps its key.
     """
     keys = {option.title: option.key for option in old}
     free_keys = (key for key in map(str, count(1)) if key not in keys.values())

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import cards, details, typed, verification, voting
+from bot.features.assembly.ballots import cards, details, typed, verification, views, voting
 from bot.features.assembly.models import Ballot
 from bot.features.assembly.operations.ballots import find_subject
 from bot.framework.feature import Feature, merge_features
@@ -24,6 +24,11 @@ def show_ballot(request: Request, ballot: Ballot) -> Screen:
 @routes.page(callbacks.ShowBallotDetails, path="/ballots/{}/details", allows_email_link=True)
 def show_ballot_details(request: Request, ballot: Ballot) -> Screen:
     return details.show_details(request, ballot)
+
+
+@routes.page(callbacks.ShowResolutions, path="/ballots/{}/resolutions", allows_email_link=True)
+def show_resolutions(_request: Request, ballot: Ballot) -> Screen:
+    return views.resolutions_screen(ballot)
 
 
 @routes.page(callbacks.ShowBallotSubject, permission=Permission.READ)

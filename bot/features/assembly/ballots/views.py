@@ -14,6 +14,7 @@ from bot.features.assembly.counting.majorities import (
     asks_for_too_little,
     needs_more_than_simple_majority,
 )
+from bot.features.assembly.decisions.wording import bilingual_text, voted_resolution
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -24,6 +25,7 @@ from bot.features.assembly.models import (
     Ballot,
     BallotKind,
     BallotSubjectKind,
+    Option,
     Outcome,
     Procedure,
     Threshold,
@@ -41,8 +43,10 @@ from bot.framework.screen import (
     Button,
     Heading,
     Progress,
+    Row,
     Screen,
     Status,
+    Table,
     Text,
     screen,
 )
@@ -59,6 +63,12 @@ _CHOICE_LABELS = {
     AGAINST: Text("ballot-choice-against"),
     ABSTAIN: Text("ballot-choice-abstain"),
     AGAINST_ALL: Text("ballot-choice-against_all"),
+}
+_NEXT_ROUND_REASONS = {
+    Verdict.RUN_OFF: Text("ballot-round-after-run_off"),
+    Verdict.TIE: Text("ballot-round-after-tie"),
+    Verdict.NO_QUORUM: Text("ballot-round-after-no_quorum"),
+    Verdict.NOT_ADOPTED: Text("ballot-round-after-not_adopted"),
 }
 _TALLY_LABELS = {
     FOR: Text("result-choice-for"),
@@ -177,17 +187,69 @@ def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = T
     if len(ballot.options) == 1:
         options.append(Text.of("ballot-single-option", option=ballot.options[0].title))
     elif lists_options:
-        for option in ballot.options:
-            options.append(Text.of("ballot-listed-option", option=option.title))
+        options += [option_line(option) for option in ballot.options]
 
     paragraphs = [lines(*wording), lines(*list_notes(context, ballot)), lines(*options)]
     return [paragraph for paragraph in paragraphs if paragraph is not None]
 
 
+def option_line(option: Option) -> Text:
+    if option.hint is None:
+        return Text.of("ballot-listed-option", option=option.title)
+    return Text.of("ballot-hinted-option", option=option.title, hint=bilingual_text(option.hint))
+
+
 def list_notes(context: Context, ballot: Ballot) -> list[Text]:
     """Return what a voter should know besides the question and the options."""
-    notes = [_majority_note(context, ballot)]
+    notes = [round_note(context, ballot), _resolution_note(ballot), _majority_note(context, ballot)]
     return [note for note in notes if note is not None]
+
+
+def round_note(context: Context, ballot: Ballot) -> Text | None:
+    """Say which round a ballot is, and why the one before did not settle it; None for the first."""
+    earlier_rounds = []
+    previous_id = ballot.previous_id
+    while previous_id is not None:
+        earlier_rounds.append(context.store.ballots.get(previous_id))
+        previous_id = earlier_rounds[-1].previous_id
+    if not earlier_rounds:
+        return None
+
+    previous = earlier_rounds[0]
+    if previous.verdict in _NEXT_ROUND_REASONS:
+        reason = _NEXT_ROUND_REASONS[previous.verdict]
+    elif previous.seats > 1:
+        reason = Text("ballot-round-after-empty-seats")
+    else:
+        reason = Text("ballot-round-after-recount")
+    return Text.of("ballot-round", number=len(earlier_rounds) + 1, reason=reason)
+
+
+def _resolution_note(ballot: Ballot) -> Text | None:
+    """Quote what an uncounted choice will resolve, if that is one text for every winner."""
+    if ballot.verdict:
+        return None
+    if len(ballot.options) == 1 and (ballot.resolution or ballot.has_option_resolutions):
+        return Text.of("ballot-resolution", text=voted_resolution(ballot, ballot.options))
+    if ballot.resolution and not ballot.has_option_resolutions:
+        return Text.of("ballot-resolution-with-place", text=ballot.resolution)
+    return None
+
+
+def resolutions_screen(ballot: Ballot) -> Screen:
+    """Return each option with what is resolved if it wins."""
+
+    def to_row(option: Option) -> Row:
+        title = Text.of("ballot-option-title", option=option.title)
+        return Row(title, [voted_resolution(ballot, [option])])
+
+    return screen(
+        Heading(Text("ballot-resolutions-heading")),
+        Text("ballot-resolutions-intro"),
+        Table(ballot.options, to_row),
+        buttons=[card_button(ballot).as_back()],
+        source=callbacks.ShowResolutions(ballot.id),
+    )
 
 
 def majority_text(terms: VotingTerms) -> Text:
@@ -216,7 +278,8 @@ def _majority_note(context: Context, ballot: Ballot) -> Text | None:
 
 def has_long_options(ballot: Ballot) -> bool:
     """Return whether a phone would cut the title of an option on its button."""
-    return any(label_width(f"✓ 1. {option.title}") > MAX_LABEL_WIDTH for option in ballot.options)
+    titles = [option.title for option in ballot.options if not option.hint]  # a hint repeats it
+    return any(label_width(f"✓ 1. {title}") > MAX_LABEL_WIDTH for title in titles)
 
 
 def publicity_text(ballot: Ballot) -> Text:
@@ -282,7 +345,29 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
         else:
             version = ballot.wording_version
             callback = callbacks.CastVote(ballot.id, organisation_id, version, choice)
-        buttons.append(Button(label, callback).as_ballot_option(is_chosen=is_chosen))
+        button = Button(label, callback, hint=_find_hint(ballot, key))
+        buttons.append(button.as_ballot_option(is_chosen=is_chosen))
+    return buttons
+
+
+def _find_hint(ballot: Ballot, key: str) -> Text | None:
+    for option in ballot.options:
+        if option.key == key and option.hint:
+            return bilingual_text(option.hint)
+    return None
+
+
+def reading_buttons(ballot: Ballot) -> list[Button]:
+    """Return the ways to what helps to choose, until the ballot is counted or cancelled."""
+    if ballot.verdict or ballot.cancel_reason:
+        return []
+    buttons = []
+    if ballot.is_on_legal_form:
+        compare = Button(Text("guide-compare"), callbacks.CompareLegalForms(ballot.id))
+        buttons.append(compare.as_fallback())  # the many options would push it under "More"
+    if ballot.has_option_resolutions and not ballot.is_for_or_against:
+        show = callbacks.ShowResolutions(ballot.id)
+        buttons.append(Button(Text("ballot-resolutions"), show).as_section())
     return buttons
 
 
@@ -309,7 +394,7 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
         Heading(number(ballot)),
         *question_blocks(context, ballot, lists_options=lists_options),
         publicity_text(ballot),
-        buttons=[*buttons, details_button(ballot)],
+        buttons=[*buttons, *reading_buttons(ballot), details_button(ballot)],
     )
 
 
@@ -364,6 +449,8 @@ def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
             texts.append(Text.of("result-elected", options=titles))
         else:
             texts.append(Text.of("result-winners", options=titles))
+        if ballot.resolution or winners[0].resolution:
+            texts.append(Text.of("ballot-resolution", text=voted_resolution(ballot, winners)))
     if outcome.leaders:
         leaders = join_titles(outcome.leaders)
         texts.append(Text.of("result-leaders", options=leaders, count=len(outcome.leaders)))

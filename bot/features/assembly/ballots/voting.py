@@ -112,6 +112,7 @@ def _voting_screen(request: Request, ballot: Ballot, voter: Voter, choice: str) 
     if voter.is_entered and voter.has_voted:
         take_back = callbacks.TakeBackVote(ballot.id, organisation_id)
         buttons.append(Button(Text("ballot-take-back"), take_back).as_destructive())
+    buttons += views.reading_buttons(ballot)
     buttons.append(Button(Text("form-back"), callbacks.ShowBallot(ballot.id)).as_back())
     return screen(*blocks, buttons=buttons)
 

@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any, TypeVar
 
+from bot.features.assembly.ballots.resolutions import is_same_title
+from bot.features.assembly.counting.choices import winning_options
 from bot.features.assembly.decisions.typed import check_keeps_final
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Option, Seat
+from bot.features.assembly.models import AgendaItem, Ballot, Bilingual, Meeting, Option, Seat
 from bot.features.assembly.operations import ballots
 from bot.framework.request import Context
 
@@ -53,6 +56,20 @@ def _list_counted(context: Context, meeting: Meeting) -> list[Ballot]:
     return [ballot for ballot in all_ballots if ballot.verdict]
 
 
+def _list_winners(context: Context, ballot: Ballot) -> tuple[Option, ...]:
+    return winning_options(ballot, ballots.count(context, ballot))
+
+
+def _list_resolutions(ballot: Ballot, winners: Sequence[Option]) -> list[str]:
+    """Return the stored resolution that the minutes print, in each language that it has."""
+    if len(winners) == 1 and winners[0].resolution:
+        words = winners[0].resolution
+        return [words.ru] if words.is_typed else [words.ru, words.en]
+    if winners and ballot.resolution:
+        return [ballot.resolution]
+    return []
+
+
 def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = "") -> list[str]:
     """Return each place that has `wrong`, with `right` instead and a few words around it."""
     store = context.store
@@ -64,6 +81,7 @@ def list_matches(context: Context, meeting: Meeting, wrong: str, right: str = ""
     for ballot in _list_counted(context, meeting):
         texts.append(ballot.correction or ballot.question)
         texts += [option.title for option in ballot.options]
+        texts += _list_resolutions(ballot, _list_winners(context, ballot))
 
     places = []
     for text in texts:
@@ -86,20 +104,45 @@ def list_mended_ballots(context: Context, meeting: Meeting, wrong: str, right: s
     fix = partial(_replace_words, wrong, right)
     mended = []
     for ballot in _list_counted(context, meeting):
-        options = tuple(Option(option.key, fix(option.title)) for option in ballot.options)
         wording = ballot.correction or ballot.question
-        if fix(wording) == wording and options == ballot.options:
+        winners = _list_winners(context, ballot)
+        changes = []
+        for option in ballot.options:
+            if fix(option.title) != option.title:
+                changes.append(f"({option.title} → {fix(option.title)})")
+        is_in_resolution = any(fix(text) != text for text in _list_resolutions(ballot, winners))
+        if is_in_resolution:
+            changes.append(f"({wrong} → {right})")
+        if fix(wording) == wording and not changes:
             continue
-        edited = replace(ballot, question=fix(wording), options=options)
+
+        options = []
+        for option in ballot.options:
+            options.append(_mend_option(option, fix, is_printed=option in winners))
+        edited = replace(ballot, question=fix(wording), options=tuple(options))
+        if ballot.resolution:
+            edited = replace(edited, resolution=fix(ballot.resolution))
         if ballot.correction or not ballots.may_take_wording(ballot, edited):
-            renamed = [
-                f"({old.title} → {new.title})"
-                for old, new in zip(ballot.options, options, strict=True)
-                if old != new
-            ]
-            edited = replace(ballot, correction=" ".join([fix(wording), *renamed]))
+            correction = " ".join([fix(wording), *dict.fromkeys(changes)])
+            edited = replace(ballot, correction=correction)
         mended.append(edited)
     return mended
+
+
+def _mend_option(option: Option, fix: Callable[[str], str], *, is_printed: bool) -> Option:
+    """Mend an option's title, and its resolution if that is printed or names the same thing.
+
+    If the title now says something else, the words that explained the old one are dropped.
+    """
+    title = fix(option.title)
+    resolution = option.resolution
+    if resolution and (is_printed or title != option.title):
+        resolution = Bilingual(ru=fix(resolution.ru), en=fix(resolution.en))
+    if is_same_title(title, option.title):
+        return replace(option, title=title, resolution=resolution)
+    if resolution and resolution.is_typed and resolution != option.resolution:
+        return Option(option.key, title, resolution=resolution)
+    return Option(option.key, title)
 
 
 def mend(context: Context, meeting: Meeting, wrong: str, right: str) -> Meeting:

@@ -46,6 +46,8 @@ def sync_with_ballots(context: Context, vote: Meeting) -> None:
     store.meetings.update(replace(vote, title=make_title(context, ballots)))
     for number, ballot in enumerate(ballots, 1):
         title = shorten(ballot.correction or ballot.question, MAX_ITEM_TITLE_CHARS)
+        if ballot.is_on_legal_form:
+            title = context.app.in_default_language(Text("guide-agenda-item"))
         item = store.agenda.get(ballot.agenda_item_id)
         store.agenda.update(replace(item, number=number, title=title))
     if vote.called_at and not vote.closed_at:

@@ -239,8 +239,9 @@ def may_take_wording(ballot: Ballot, edited: Ballot) -> bool:
     if not may_reword(ballot):
         return False
     if ballot.subject_kind is None:
-        return edited.keys == ballot.keys
-    return bool(ballot.options) and edited.options == ballot.options
+        return len(edited.keys) == len(ballot.keys)
+    has_same_effect = edited.options == ballot.options and edited.resolution == ballot.resolution
+    return bool(ballot.options) and has_same_effect
 
 
 def _extend_correction(ballot: Ballot, correction: str | None) -> str | None:
@@ -263,7 +264,7 @@ def _extend_correction(ballot: Ballot, correction: str | None) -> str | None:
 
 
 def save_wording(context: Context, edited: Ballot) -> Ballot:
-    """Save an opened ballot's correction, question, option titles, milestone and `is_procedural`.
+    """Save an opened ballot's words, correction, milestone and `is_procedural`.
 
     Raises:
         Refusal: If the words changed although somebody has pressed a vote on them, or anything but
@@ -276,12 +277,16 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
         old = replace(old, milestone_id=edited.milestone_id)
         context.store.ballots.update(old)
     new = replace(
-        old, question=edited.question, options=edited.options, is_procedural=edited.is_procedural
+        old,
+        question=edited.question,
+        options=edited.options,
+        resolution=edited.resolution,
+        is_procedural=edited.is_procedural,
     )
     if new == old:
         return old
     check_is_unfinished(old)
-    if (new.question, new.options) != (old.question, old.options):
+    if (new.question, new.options, new.resolution) != (old.question, old.options, old.resolution):
         if not may_take_wording(old, new):
             raise Refusal("ballot-words-are-fixed")
         new = replace(new, wording_version=old.wording_version + 1)

@@ -616,7 +616,7 @@ async def test_legal_form_ballot_takes_three_actions_and_links_to_the_guide(clus
 
     assert staff.actions == 3
     assert cluster.labels(ANNA)[:2] == [ru("guide-option-association"), ru("guide-option-ano")]
-    assert "Учредители" in await cluster.presses(ANNA, ru("guide"), ru("guide-option-fund"))
+    assert "Учредители" in await cluster.presses(ANNA, ru("guide-compare"), ru("guide-option-fund"))
     assert ru("guide-put-to-vote") not in cluster.labels(ANNA)
 
 

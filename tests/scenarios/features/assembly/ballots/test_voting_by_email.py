@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.assembly.callbacks import NewLegalFormBallot
 from bot.features.assembly.models import Procedure
 from bot.features.people.callbacks import WelcomeEverybody
 from tests.support.labels import ru
@@ -147,3 +148,15 @@ async def test_review_of_a_secret_ballot_names_those_who_have_only_a_phone(clust
     await absentee.answer(cluster, ru("label-ballot_procedure"), ru("ballot-procedure-secret"))
 
     assert "Не смогут проголосовать: Луч" in cluster.screen(ORGANISER)
+
+
+async def test_legal_forms_have_hints_and_can_be_compared_without_signing_in(cluster, browser):
+    await press(cluster, ORGANISER, NewLegalFormBallot())
+    await cluster.presses_keys(ORGANISER, "form-send-proposal")
+
+    assert f"Фонд. {ru('guide-hint-fund')}" in email_text(cluster.mail.emails_to(ANNA_EMAIL)[-1])
+    resolutions = await browser.opens(links(cluster)[ru("ballot-resolutions")])
+    assert ru("guide-resolution-fund") in resolutions
+    assert ru("guide-comparison") in await browser.opens(links(cluster)[ru("guide-compare")])
+    assert ru("guide-laws") in await browser.presses(ru("ballot-details"))
+    assert ru("guide-question") in await browser.presses(ru("ballot-to-card"))
