@@ -161,7 +161,10 @@ async def _add_past_meetings(cluster: Cluster) -> None:
             await _hold(cluster, meeting, procedure)
         dissent = callbacks.AddDissent(await cluster.last_id("ballots"), OWN)
         await cluster.act(Role.MAIN, dissent, f"{prefix}Dissent")
+        await act(callbacks.ShowAgendaItem(first_item(id_)), f"Решили: {prefix}Minute")
         await act(callbacks.IssueMinutes(id_), SubmitForm)
+        item_dissent = callbacks.AddItemDissent(first_item(id_), OWN)
+        await cluster.act(Role.MAIN, item_dissent, f"{prefix}Dissent")
         await cluster.settle()
     await act(
         callbacks.AddMinutesScan(SIGNED, 1), await cluster.file("ForeignScan.pdf"), SubmitForm

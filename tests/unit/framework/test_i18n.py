@@ -221,7 +221,7 @@ def test_english_messages_use_english_typography():
     """English uses "No. 5" instead of the numero sign, and curly quotation marks."""
     for path in (LOCALES / "en").rglob("*.ftl"):
         for line in path.read_text(encoding="utf-8").splitlines():
-            without_literals = re.sub(r'\{ ?"[^"]*" ?\}', "", line)
+            without_literals = re.sub(r'\{ ?"[^"]*" ?(?:\}|->)', "", line)
             assert line.startswith("#") or not {"№", '"'} & set(without_literals), (
                 f"{path.name}: {line}"
             )
