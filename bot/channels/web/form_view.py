@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.channels.web.cards import without_actions
 from bot.framework.forms import engine, fields, pickers, services, text_keys
 from bot.framework.forms.callbacks import LeaveForm
-from bot.framework.forms.engine import Draft, Form, Question, Widget
+from bot.framework.forms.engine import Answers, Draft, Form, Question, Widget
 from bot.framework.phones import spell_out_extension
 from bot.framework.rendered import RenderedScreen
 from bot.framework.request import Request
@@ -34,6 +34,10 @@ class Field:
     """The answers on which it depends whether the field is shown; see `find_condition`."""
     option_conditions: Mapping[str, Mapping[str, list[str]]]
     """For an option that cannot be used now: the other answers, any of which would allow it."""
+    excluded_when: Mapping[str, list[Answers]]
+    """For each option of a picker that other answers can rule out, those sets of answers."""
+    excluded: Collection[str]
+    """The options that the saved answers rule out."""
 
 
 @dataclass(frozen=True)
@@ -85,8 +89,8 @@ def _load_field(
         text_keys.field_key(form, question, draft.answers),
         text_keys.prompt_key(form, question, draft.answers),
     )
-    value = fields.field_text(question, draft, request.app.zone)
-    labels = pickers.list_options(request, question, draft.subject)
+    value = fields.field_text(question, draft, request.app.zone) or question.preselected
+    labels = pickers.list_draft_options(request, question, draft)
     options = {str(id_): Text.of("as-is", text=label) for id_, label in labels.items()}
     options |= {choice: Text(text_keys.choice_key(question, choice)) for choice in question.choices}
     option_conditions = {}
@@ -100,6 +104,13 @@ def _load_field(
         translator = request.app.renderer.translator
         value = translator.to_plain_text(spell_out_extension(value), request.language)
     files = fields.saved_content(question, draft).files if question.accepts_files else ()
+    excluded_when: dict[str, list[Answers]] = {}
+    excluded = set()
+    for exclusion in question.exclusions(request):
+        for option in map(str, exclusion.ids):
+            excluded_when.setdefault(option, []).append(exclusion.answers)
+            if exclusion.applies(draft.answers):
+                excluded.add(option)
     return Field(
         question,
         Text(label_key),
@@ -108,6 +119,8 @@ def _load_field(
         {reference: request.store.files.get_name(reference) for reference in files},
         fields.find_condition(form, question, draft.answers),
         option_conditions,
+        excluded_when,
+        excluded,
     )
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
@@ -106,8 +106,26 @@ class Suggestions:
     """An explanation shown under the question."""
 
 
+@dataclass(frozen=True)
+class Exclusion:
+    """Options that a picker does not offer while other questions have certain answers."""
+
+    answers: Answers
+    ids: Collection[int]
+    refusal_key: str
+    """The message for somebody who has picked them anyway. It gets their `names`."""
+
+    def applies(self, answers: Answers) -> bool:
+        return all(answers.get(key) == value for key, value in self.answers.items())
+
+
 def list_hidden_keys(answers: Answers) -> list[str]:
     return answers.get(HIDDEN_KEY, "").split()
+
+
+def also_offered_key(question_key: str) -> str:
+    """Return the entry of `Draft.answers` with former options that a picker still offers."""
+    return f"also_offered_{question_key}"
 
 
 def always_ask(_answers: Answers) -> bool:
@@ -164,6 +182,15 @@ class Question:
     """Replaces `options` where they depend on the form's subject, which it gets."""
     labels: Callable[[Context], Mapping[int, str]] | None = None
     """The same with those that are no longer offered, which a record may still have."""
+    exclusions: Callable[[Context], Sequence[Exclusion]] = lambda _context: ()
+    """Returns the options of a picker that other answers rule out."""
+    preselected: str = ""
+    """The choice that a page ticks until there is an answer. Unlike a `default`, a chat asks it."""
+    look_up: Callable[[Context], Answers] | None = None
+    """Returns facts from the database on which `when` conditions depend.
+
+    They stand among the answers but are not submitted, and are renewed whenever a draft is loaded.
+    """
     tell: Tell = Tell.ON_REQUEST
 
     def applies(self, answers: Answers) -> bool:

@@ -59,7 +59,7 @@ def pick_option(request: Request, callback: callbacks.PickOption) -> Screen:
     if question.is_file_list:
         draft = pickers.without_file(request, question, draft, callback.option)
         return services.save_and_show_step(request, draft)
-    options = pickers.list_options(request, question, draft.subject)
+    options = pickers.list_offered(request, question, draft)
     if callback.is_ticked and callback.option not in options:
         raise Refusal("pick-gone")
     return services.pick_options(

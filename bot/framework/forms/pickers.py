@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from math import ceil
 
 from bot.framework.forms import callbacks, text_keys
@@ -15,6 +15,7 @@ from bot.framework.forms.engine import (
     InputKind,
     Question,
     Widget,
+    also_offered_key,
     applicable_questions,
 )
 from bot.framework.forms.questions import picked_ids, to_picked
@@ -34,6 +35,27 @@ def list_options(context: Context, question: Question, subject: int) -> Mapping[
     if question.options:
         return question.options(context)
     return {}
+
+
+def list_draft_options(context: Context, question: Question, draft: Draft) -> dict[int, str]:
+    """Return the options, and after them the former ones that the form has opened with."""
+    options = dict(list_options(context, question, draft.subject))
+    former_ids = picked_ids(draft.answers.get(also_offered_key(question.key), ""))
+    if former_ids and question.labels:
+        for option_id, label in question.labels(context).items():
+            if option_id in former_ids:
+                options[option_id] = label
+    return options
+
+
+def list_offered(context: Context, question: Question, draft: Draft) -> Mapping[int, str]:
+    """Return the options without those that the draft's other answers rule out."""
+    options = list_draft_options(context, question, draft)
+    for exclusion in question.exclusions(context):
+        if exclusion.applies(draft.answers):
+            for option_id in exclusion.ids:
+                options.pop(option_id, None)
+    return options
 
 
 def in_words(context: Context, question: Question, value: str, subject: int = 0) -> str:
@@ -66,22 +88,37 @@ def answers_in_words(
     return readable
 
 
-def find_stale_answer(context: Context, form: Form, draft: Draft) -> tuple[Question, str] | None:
-    """Find a picker whose answer has an id that is no longer offered.
+@dataclass(frozen=True)
+class StaleAnswer:
+    """The answer of a picker that has ids which are no longer offered."""
 
-    Returns the question and its answer without such ids, or None if all answers are fine. What an
-    edited record already had is not checked.
+    question: Question
+    remaining: str
+    """The answer without those ids."""
+    refusal: Refusal
+
+
+def find_stale_answer(context: Context, form: Form, draft: Draft) -> StaleAnswer | None:
+    """Find a picker whose answer has an id that is no longer offered, or is ruled out.
+
+    What an edited record already had is not checked for being offered.
     """
     for question in applicable_questions(form, draft.answers):
         if not question.is_picker:
             continue
-        allowed_ids = set(list_options(context, question, draft.subject))
+        ids = set(picked_ids(draft.answers.get(question.key, "")))
+        for exclusion in question.exclusions(context):
+            excluded_ids = ids.intersection(exclusion.ids)
+            if excluded_ids and exclusion.applies(draft.answers):
+                names = in_words(context, question, to_picked(excluded_ids), draft.subject)
+                refusal = Refusal(exclusion.refusal_key, names=names)
+                return StaleAnswer(question, to_picked(ids - excluded_ids), refusal)
+
+        allowed_ids = set(list_draft_options(context, question, draft))
         if form.is_edit:
             allowed_ids.update(picked_ids(draft.initial_answers.get(question.key, "")))
-        ids = picked_ids(draft.answers.get(question.key, ""))
         if not allowed_ids.issuperset(ids):
-            remaining = [str(option_id) for option_id in ids if option_id in allowed_ids]
-            return question, " ".join(remaining)
+            return StaleAnswer(question, to_picked(ids & allowed_ids), Refusal("pick-gone"))
     return None
 
 
@@ -121,7 +158,7 @@ def match_typed(
     Raises:
         Refusal: If a name fits no option.
     """
-    options = list_options(context, question, draft.subject)
+    options = list_offered(context, question, draft)
     names = [text]
     if question.widget is Widget.CHECKBOXES and text not in options.values():
         names = re.split(r"[,;\n]", text)
@@ -166,7 +203,7 @@ def picker_screen(
     The pages form a ring: the one after the last is the first.
     """
     form = context.app.forms[draft.form].form
-    options = list_options(context, question, draft.subject)
+    options = list_offered(context, question, draft)
     answer = draft.answers.get(question.key, "")
     ticked_ids = picked_ids(answer)
     page_count = max(ceil(len(options) / OPTIONS_PER_PAGE), 1)
@@ -220,7 +257,7 @@ def _navigation_buttons(
 
 def find_page(context: Context, question: Question, draft: Draft, option_id: int) -> int:
     """Return the page of a picker that has this option; the first page if none has."""
-    ids = list(list_options(context, question, draft.subject))
+    ids = list(list_offered(context, question, draft))
     if option_id not in ids:
         return 0
     return ids.index(option_id) // OPTIONS_PER_PAGE

@@ -65,12 +65,21 @@ def _initial_answers(request: Request, route: FormRoute, subject: int) -> dict[s
     form = route.form
     initial = form.defaults
     initial |= route.initial(request, subject) if route.initial else {}
+    initial |= _look_up_facts(request, form)
     for question in form.questions:
         if question.is_picker and not initial.get(question.key):
             initial |= _preset_picker(request, form, question, initial, subject)
         elif question.is_picker and question.default == initial[question.key]:
             initial |= _hide_if_no_other_option(request, question, initial, subject)
     return initial
+
+
+def _look_up_facts(request: Request, form: Form) -> dict[str, str]:
+    facts: dict[str, str] = {}
+    for question in form.questions:
+        if question.look_up:
+            facts |= question.look_up(request)
+    return facts
 
 
 def fit_to_form(request: Request, draft: Draft) -> Draft:
@@ -81,6 +90,12 @@ def fit_to_form(request: Request, draft: Draft) -> Draft:
     loaded to be shown or answered, once its form is authorised.
     """
     route = request.app.forms[draft.form]
+    if facts := _look_up_facts(request, route.form):
+        draft = replace(
+            draft,
+            answers={**draft.answers, **facts},
+            initial_answers={**draft.initial_answers, **facts},
+        )
     if engine.lacks_initial_answers(route.form, draft):
         try:
             initial = _initial_answers(request, route, draft.subject)
@@ -340,10 +355,10 @@ def submit_draft(request: Request, route: FormRoute, draft: Draft) -> Screen:
     Nothing is submitted if a check returns a screen, which is shown instead.
     """
     if stale := pickers.find_stale_answer(request, route.form, draft):
-        question, remaining = stale
-        answers = engine.merge(draft.answers, {question.key: remaining or None})
-        draft = engine.jump_to_question(route.form, replace(draft, answers=answers), question.key)
-        return save_and_show_step(request, draft, refusal=Refusal("pick-gone"))
+        key = stale.question.key
+        answers = engine.merge(draft.answers, {key: stale.remaining or None})
+        draft = engine.jump_to_question(route.form, replace(draft, answers=answers), key)
+        return save_and_show_step(request, draft, refusal=stale.refusal)
     if _find_unusable_answer(request, draft):
         return save_and_show_step(request, draft)
     answers = engine.answers_to_submit(route.form, draft.answers)

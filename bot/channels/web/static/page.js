@@ -33,6 +33,12 @@ function updateForm({ restore }) {
   for (const option of form.querySelectorAll("[data-when-any]")) {
     option.hidden = !option.control.checked && !Object.entries(JSON.parse(option.dataset.whenAny)).some(([name, choices]) => choices.includes(form.elements[name]?.value));
   }
+  for (const option of form.querySelectorAll("[data-unless]")) {
+    const isGiven = (answers) => Object.entries(answers).every(([name, value]) => form.elements[name]?.value === value);
+    const isRuledOut = JSON.parse(option.dataset.unless).some(isGiven);
+    option.classList.toggle("ruled-out", isRuledOut);
+    option.control.disabled = isRuledOut;
+  }
 }
 updateForm({ restore: true });
 document.addEventListener("input", () => updateForm({ restore: false }));
