@@ -318,8 +318,8 @@ class Feature:
     means that there should be no such post.
     """
 
-    on_listed: tuple[Callable[[Context], None], ...] = ()
-    """Called when somebody is listed, welcomed or first signs in, or their role changes."""
+    on_members_changed: tuple[Callable[[Context], None], ...] = ()
+    """Called by `members_have_changed`, once for each row of an import: only schedule a job."""
 
     on_merged: tuple[Callable[[Context, int], None], ...] = ()
     """Called with the id of the organisation into which another has just been merged."""

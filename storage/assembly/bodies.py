@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict
 from itertools import groupby
 from typing import Any
@@ -22,6 +22,7 @@ class BodyRepository(Repository):
         """Store a body's name and rules; `replace_members` stores its members."""
         params = asdict(body)
         del params["member_ids"]
+        del params["election_ids"]
         terms = params.pop("terms")
         self._sql.change("update_body", **terms, **params)
 
@@ -54,10 +55,20 @@ class BodyRepository(Repository):
         ids = json.dumps(list(only_ids))
         return self._sql.list_of("list_body_members_among", Member, body_id=body_id, ids=ids)
 
-    def replace_members(self, body_id: int, organisation_ids: Collection[int]) -> None:
+    def replace_members(
+        self,
+        body_id: int,
+        organisation_ids: Collection[int],
+        election_ids: Mapping[int, int] | None = None,
+    ) -> None:
+        """Store a body's list. `election_ids` has the ballot of each member that was elected."""
+        election_ids = election_ids or {}
+        rows = []
+        for organisation_id in sorted(set(organisation_ids)):
+            election_id = election_ids.get(organisation_id)
+            rows.append({"organisation_id": organisation_id, "election_id": election_id})
         self._sql.change("delete_body_members", body_id=body_id)
-        ids = json.dumps(sorted(set(organisation_ids)))
-        self._sql.change("insert_body_members", body_id=body_id, ids=ids)
+        self._sql.change("insert_body_members", body_id=body_id, rows=json.dumps(rows))
 
 
 def _bodies_from_rows(rows: Iterable[Any]) -> list[Body]:
@@ -67,5 +78,12 @@ def _bodies_from_rows(rows: Iterable[Any]) -> list[Body]:
         body_rows = list(group)
         member_ids = tuple(row["member_id"] for row in body_rows if row["member_id"])
         terms = from_row(VotingTerms, body_rows[0])
-        bodies.append(from_row(Body, body_rows[0], terms=terms, member_ids=member_ids))
+        election_ids = {}
+        for row in body_rows:
+            if row["member_id"] and row["election_id"]:
+                election_ids[row["member_id"]] = row["election_id"]
+        body = from_row(
+            Body, body_rows[0], terms=terms, member_ids=member_ids, election_ids=election_ids
+        )
+        bodies.append(body)
     return bodies

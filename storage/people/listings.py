@@ -15,6 +15,7 @@ from bot.features.people.models import (
     Listing,
     ListingDetails,
     ListingRole,
+    MembershipChange,
     Person,
     PowerOfAttorney,
 )
@@ -94,6 +95,11 @@ class ListingRepository(Repository):
 
     def has_been_listed(self, person_id: int) -> bool:
         return bool(self._sql.value("has_been_listed", id=person_id))
+
+    def filter_people_of_leavers(self, person_ids: Collection[int]) -> set[int]:
+        """Return those of these people whose organisation has left the cluster or was deleted."""
+        rows = self._sql.all("list_people_of_leavers", ids=json.dumps(list(person_ids)))
+        return {row["person_id"] for row in rows}
 
     def list_contacted_ids(self, organisation_ids: Collection[int]) -> set[int]:
         """Return these organisations' people who have signed in or have been written to."""
@@ -187,13 +193,24 @@ class ActivityRepository(Repository):
         actor_id: int | None,
         now: datetime,
         organisation_ids: Iterable[int | None],
-        value: str | None,
+        **columns: int | str | None,
     ) -> None:
-        """Add the same entry for each organisation, with one statement."""
+        """Add the same entry for each organisation. `columns` must give body_id and value."""
         ids = json.dumps([*organisation_ids])
         self._sql.change(
-            "insert_activities", act=act, actor_id=actor_id, at=now, ids=ids, value=value
+            "insert_activities", act=act, actor_id=actor_id, at=now, ids=ids, **columns
         )
+
+    def list_membership_changes(self, body_id: int) -> list[MembershipChange]:
+        """Return the changes of the register and of this body's list, oldest first."""
+        return self._sql.list_of("list_membership_changes", MembershipChange, body_id=body_id)
+
+    def has_membership_changed(self, body_id: int, since: datetime) -> bool:
+        return bool(self._sql.value("has_membership_changed_since", body_id=body_id, since=since))
+
+    def count_leavings_and_returns(self, since: datetime) -> int:
+        """Return a number that grows whenever somebody leaves a body, or comes back to it."""
+        return int(self._sql.value("count_leavings_and_returns", since=since))
 
     def list_all(self) -> list[Activity]:
         """Return the whole log, newest first."""

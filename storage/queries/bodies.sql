@@ -5,7 +5,7 @@ INSERT INTO bodies (name) VALUES (:name) RETURNING id;
 -- name: update_body!
 -- Overwrite every column of a body.
 UPDATE bodies SET name = :name, quorum = :quorum, threshold = :threshold, base = :base, legal_force = :legal_force,
-    notice_days = :notice_days, min_ballot_days = :min_ballot_days, election_id = :election_id, cancel_reason = :cancel_reason
+    notice_days = :notice_days, min_ballot_days = :min_ballot_days, cancel_reason = :cancel_reason
 WHERE id = :id;
 
 -- name: delete_body!
@@ -14,7 +14,7 @@ DELETE FROM bodies WHERE id = :id;
 
 -- name: find_body
 -- Find a body, even a dissolved one, with a row for each member.
-SELECT b.*, o.id AS member_id FROM bodies b
+SELECT b.*, o.id AS member_id, m.election_id FROM bodies b
 LEFT JOIN body_members m ON m.body_id = b.id
 LEFT JOIN organisations o ON o.id = m.organisation_id AND o.status <> 'former'
 WHERE b.id = :id ORDER BY m.organisation_id;
@@ -22,7 +22,7 @@ WHERE b.id = :id ORDER BY m.organisation_id;
 -- name: list_bodies
 -- List all bodies, even dissolved ones, with a row for each member. The general assembly comes first.
 -- Full scan: a cluster has a few.
-SELECT b.*, o.id AS member_id FROM bodies b
+SELECT b.*, o.id AS member_id, m.election_id FROM bodies b
 LEFT JOIN body_members m ON m.body_id = b.id
 LEFT JOIN organisations o ON o.id = m.organisation_id AND o.status <> 'former'
 ORDER BY b.id, m.organisation_id;
@@ -34,7 +34,7 @@ SELECT EXISTS (
     SELECT 1 FROM meetings WHERE body_id = :id
     UNION ALL SELECT 1 FROM announcements WHERE body_id = :id
     UNION ALL SELECT 1 FROM polls WHERE body_id = :id
-    UNION ALL SELECT 1 FROM ballots WHERE subject_kind = 'body' AND subject_id = :id
+    UNION ALL SELECT 1 FROM ballots WHERE subject_kind IN ('body', 'by_election') AND subject_id = :id
 );
 
 -- name: list_body_members
@@ -56,5 +56,6 @@ ORDER BY name, organisation_id;
 DELETE FROM body_members WHERE body_id = :body_id;
 
 -- name: insert_body_members!
--- Add the organisations in the JSON array :ids to a body.
-INSERT INTO body_members (body_id, organisation_id) SELECT :body_id, CAST(value AS BIGINT) FROM json_each(:ids);
+-- Add members to a body. :rows is a JSON array of objects with organisation_id and election_id.
+INSERT INTO body_members (body_id, organisation_id, election_id)
+SELECT :body_id, CAST(value ->> 'organisation_id' AS BIGINT), CAST(value ->> 'election_id' AS BIGINT) FROM json_each(:rows);

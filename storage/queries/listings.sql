@@ -67,6 +67,13 @@ WHERE r.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) A
     AND (p.signed_in_at IS NOT NULL OR p.welcomed_at IS NOT NULL OR EXISTS (SELECT 1 FROM outbox d WHERE d.person_id = p.id))
 ORDER BY p.id;
 
+-- name: list_people_of_leavers
+-- List those in the JSON array :ids who are listed for a former participant, or were until it was deleted.
+SELECT DISTINCT r.person_id FROM listings r JOIN organisations o ON o.id = r.organisation_id
+WHERE r.person_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids)) AND o.status = 'former'
+    AND (r.ended_at IS NULL OR r.ended_at = o.deleted_at)
+ORDER BY r.person_id;
+
 -- name: list_welcomed
 -- List the people who were sent the welcome and have not signed in.
 -- Full scan: only for staff's list of those who have not joined.
@@ -144,10 +151,33 @@ VALUES (
 
 -- name: insert_activities!
 -- Add an entry to the activity log for each organisation in the JSON array :ids, in which null stands for none.
-INSERT INTO activity (at, act, actor_id, organisation_id, value, is_by_organiser)
-SELECT :at, :act, :actor_id, CAST(value AS BIGINT), :value,
+INSERT INTO activity (at, act, actor_id, organisation_id, body_id, value, is_by_organiser)
+SELECT :at, :act, :actor_id, CAST(value AS BIGINT), :body_id, :value,
     (SELECT COUNT(*) FROM organisers WHERE person_id = :actor_id AND ended_at IS NULL)
 FROM json_each(:ids);
+
+-- name: list_membership_changes
+-- List the entries of the activity log that changed the register or one body's list, oldest first.
+-- Full scan: only if the members have changed since a meeting whose roll is not fixed yet.
+SELECT at, act, organisation_id, other_id, value FROM activity
+WHERE act IN ('organisation_added', 'status_changed', 'organisation_deleted', 'organisations_merged')
+    OR (act IN ('body_joined', 'body_elected', 'body_left') AND body_id = :body_id)
+ORDER BY id;
+
+-- name: has_membership_changed_since$
+-- Return whether the last entry that list_membership_changes would list is later than :since; no row if there is none.
+SELECT at > :since FROM activity
+WHERE act IN ('organisation_added', 'status_changed', 'organisation_deleted', 'organisations_merged')
+    OR (act IN ('body_joined', 'body_elected', 'body_left') AND body_id = :body_id)
+ORDER BY id DESC LIMIT 1;
+
+-- name: count_leavings_and_returns$
+-- Count the changes of a status or of a body's list, from the first one at or after :since by which somebody may have
+-- left.
+SELECT count(*) FROM activity
+WHERE act IN ('status_changed', 'organisation_deleted', 'body_left', 'body_joined', 'body_elected') AND id >= (
+    SELECT min(id) FROM activity WHERE at >= :since AND act IN ('status_changed', 'organisation_deleted', 'body_left')
+);
 
 -- name: list_activity
 -- List the whole activity log with the names that it refers to, newest first.

@@ -148,9 +148,9 @@ WHERE organisation_id = :duplicate_id AND meeting_id IN (SELECT id FROM meetings
     AND meeting_id NOT IN (SELECT s.meeting_id FROM seats s WHERE s.organisation_id = :survivor_id);
 
 -- name: copy_body_memberships!
--- Make the survivor a member of each of the duplicate's bodies.
-INSERT INTO body_members (body_id, organisation_id)
-SELECT body_id, :survivor_id FROM body_members WHERE organisation_id = :duplicate_id
+-- Make the survivor a member of each of the duplicate's bodies, in the way that the duplicate came there.
+INSERT INTO body_members (body_id, organisation_id, election_id)
+SELECT body_id, :survivor_id, election_id FROM body_members WHERE organisation_id = :duplicate_id
 ON CONFLICT DO NOTHING;
 
 -- name: delete_merged_body_memberships!

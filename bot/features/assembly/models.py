@@ -109,8 +109,8 @@ class Body:
     """How many calendar days ahead a meeting should be called."""
     min_ballot_days: int = 2
     """For how many working days a remote ballot must be open."""
-    election_id: int | None = None
-    """The ballot that filled its list; None if staff made or have since edited it."""
+    election_ids: Mapping[int, int] = field(default_factory=dict)
+    """The ballot that seated each member, by organisation id. Staff added the other members."""
     cancel_reason: str | None = None
     """Why it was dissolved."""
 
@@ -363,7 +363,9 @@ class BallotSubjectKind(StrEnum):
     """What a ballot decides outside the meeting, and so what `Ballot.subject_id` refers to."""
 
     BODY = "body"
-    """An election, whose winners become the members of the body."""
+    """An election of the whole body, whose winners replace its members."""
+    BY_ELECTION = "by_election"
+    """An election whose winners are added to the members of the body."""
     DOCUMENT = "document"
     """The adoption of one version of a document. The id is that of the version."""
 
@@ -480,8 +482,12 @@ class Ballot:
 
     @property
     def is_election(self) -> bool:
-        """Whether its winners take seats in a body."""
-        return self.subject_kind is BallotSubjectKind.BODY
+        """Whether it fills a body or adds to one. Its options are then organisations."""
+        return self.subject_kind is BallotSubjectKind.BODY or self.is_by_election
+
+    @property
+    def is_by_election(self) -> bool:
+        return self.subject_kind is BallotSubjectKind.BY_ELECTION
 
     @property
     def is_on_legal_form(self) -> bool:

@@ -206,9 +206,11 @@ class Summary:
             if body.is_assembly:
                 yield paragraph(name, self._translate("dossier-assembly-members"))
                 continue
-            if body.election_id in decisions_by_ballot:
-                election = decisions_by_ballot[body.election_id]
-                introduction = self._translate("dossier-elected", source=decision_source(election))
+            ballot_ids = {body.election_ids.get(member_id, 0) for member_id in body.member_ids}
+            if ballot_ids <= decisions_by_ballot.keys():  # every member was elected
+                elections = [decisions_by_ballot[ballot_id] for ballot_id in sorted(ballot_ids)]
+                sources = [self._plain(decision_source(election)) for election in elections]
+                introduction = self._translate("dossier-elected", source="; ".join(sources))
             else:
                 introduction = self._translate("dossier-members")
             yield paragraph(name, introduction, keep_with_next=True)

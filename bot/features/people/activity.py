@@ -92,7 +92,9 @@ def record_for_body(
     """
     ids = sorted(organisation_ids)
     actor_id = None if act is Act.BODY_ELECTED else context.actor_id or None
-    context.store.activity.add_each(act, actor_id, context.now, ids or [None], name)
+    context.store.activity.add_each(
+        act, actor_id, context.now, ids or [None], body_id=body_id, value=name
+    )
     context.audit(act.replace("_", " "), body=body_id, organisations=" ".join(map(str, ids)))
 
 

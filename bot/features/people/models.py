@@ -254,3 +254,16 @@ class Activity:
     person: str | None
     value: str | None
     """The new status or role, an organisation's earlier name, or a body's name."""
+
+
+@dataclass(frozen=True)
+class MembershipChange:
+    """An entry of the activity log that changed the register or a body's list."""
+
+    at: datetime
+    act: Act
+    organisation_id: int
+    other_id: int | None
+    """The organisation that remained after a merge."""
+    value: str | None
+    """The status with which the organisation was added, or its new one."""

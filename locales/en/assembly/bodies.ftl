@@ -50,8 +50,9 @@ body-charter-note = For a body under a charter we propose the quorum “More tha
 
 body-dissolved-because = <b>This body is dissolved.</b> Reason: { $reason }
 body-list-register = <b>Members:</b> all { $count } participants of the cluster, { $voters } of them with a vote.
-body-list-elected = Members, elected on { $day }
-body-list-edited = Members, listed by the organisers
+body-member-elected = elected on { $day }
+body-member-by-elected = elected at a by-election on { $day }
+body-member-added = added by the organisers
 body-list-empty = <b>It has no members yet.</b> They can be elected, or listed by the organisers.
 body-rule-quorum = { $rule ->
        *[gte_half] The quorum is at least half of the voters
@@ -93,9 +94,12 @@ body-meeting-cancelled = cancelled
 body-meeting-minutes = minutes No. { $number }
 body-call-meeting = Call a meeting
 body-repeat-meeting = Like the last one
-body-elect = Elect its members
+body-elect = Hold an election
 body-election = Election result
 ballot-subject-body = About the body
+ballot-is-election = The whole body is being elected: only the winners will be its members.
+ballot-is-election-round = The whole body is being elected: only the winners of all rounds will be its members.
+ballot-is-by-election = By-election: the winners will join the body’s present members.
 body-is-dissolved = “{ $name }” is dissolved.
 body-assembly-not-elected = The general assembly is not elected: every participant belongs to it.
 

@@ -51,8 +51,9 @@ body-charter-note = Для органа по уставу предлагаем �
 
 body-dissolved-because = <b>Орган распущен.</b> Причина: { $reason }
 body-list-register = <b>Состав</b> — все участники кластера: { $count }, из них с правом голоса { $voters }.
-body-list-elected = Состав избран { $day }
-body-list-edited = Состав внесли организаторы
+body-member-elected = по итогам выборов { $day }
+body-member-by-elected = по итогам довыборов { $day }
+body-member-added = внесли организаторы
 body-list-empty = <b>Состав пока не определён.</b> Его можно избрать или внести вручную.
 body-rule-quorum = { $rule ->
        *[gte_half] Кворум — не менее половины голосующих
@@ -95,9 +96,12 @@ body-meeting-cancelled = отменено
 body-meeting-minutes = протокол № { $number }
 body-call-meeting = Созвать собрание
 body-repeat-meeting = Как в прошлый раз
-body-elect = Избрать состав
+body-elect = Провести выборы
 body-election = Итоги выборов
 ballot-subject-body = Об органе
+ballot-is-election = Орган избирается целиком: в его составе будут только избранные.
+ballot-is-election-round = Орган избирается целиком: в его составе будут только избранные во всех турах.
+ballot-is-by-election = Довыборы: избранные дополнят нынешний состав органа.
 body-is-dissolved = Орган «{ $name }» распущен.
 body-assembly-not-elected = Общее собрание не избирают: в него входят все участники.
 

@@ -8,9 +8,10 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import forms, guide, overview, services, views
 from bot.features.assembly.absentee.proposals import propose
+from bot.features.assembly.ballots import election_form, record
 from bot.features.assembly.ballots import forms as ballot_forms
-from bot.features.assembly.ballots import record
 from bot.features.assembly.ballots import views as ballot_views
+from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.counting.majorities import fit_to_body
 from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.minutes.views import card_part
@@ -252,6 +253,7 @@ def _describe_fixed_content(ballot: Ballot) -> list[Text]:
     preview=describe_sending,
 )
 def submit_vote(request: Request, answers: Answers) -> Screen:
+    answers = add_new_body(request, answers)
     return created(request, ABSENTEE_VOTE, services.add(request, answers))
 
 
@@ -267,6 +269,7 @@ def submit_proposal(request: Request, answers: Answers) -> Screen:
     if not answers.get(forms.ITEM):
         return submit_vote(request, answers)
     item = request.store.agenda.get(int(answers[forms.ITEM]))
+    answers = add_new_body(request, answers)
     last_card = screen()
     for ballot in forms.read_ballots(request, answers):
         services.check_may_propose(request, ballot)
@@ -287,6 +290,7 @@ def _initial_question(request: Request, absentee_vote: AbsenteeVote) -> Answers:
 def submit_question(request: Request, absentee_vote: AbsenteeVote, answers: Answers) -> Screen:
     if absentee_vote.stage(request.now) is not Stage.BEFORE:
         raise Refusal("absentee-is-sent")
+    answers = add_new_body(request, answers)
     services.add_questions(request, absentee_vote, forms.read_ballots(request, answers))
     request.audit("absentee question added", absentee_vote=absentee_vote.id)
     return access.show_card(request, absentee_vote)
@@ -357,7 +361,7 @@ def propose_election(request: Request, body: Body) -> Screen:
     if body.is_assembly or body.cancel_reason:
         raise Refusal("button-expired")
     question = request.app.in_default_language(Text.of("absentee-election", body=body.name))
-    answers = {ballot_forms.KIND: ballot_forms.ELECTION, ballot_forms.ELECTED_BODY: str(body.id)}
+    answers = {ballot_forms.KIND: ballot_forms.ELECTION, election_form.ELECTED_BODY: str(body.id)}
     return propose(request, Ballot(question=question), answers=answers)
 
 
@@ -368,7 +372,7 @@ _HOOKS = Feature(
         services.CATCH_UP_JOB: services.catch_up,
         ballots.RESULT_JOB: services.tell_recount,
     },
-    on_listed=(services.schedule_catch_up,),
+    on_members_changed=(services.schedule_catch_up,),
 )
 
 FEATURE = merge_features(

@@ -13,9 +13,11 @@ from bot.features.assembly.ballots.forms import (
     BALLOT_FORM,
     from_answers,
     initial_answers,
+    offer_former_members,
     parse_question,
 )
 from bot.features.assembly.ballots.hall import send_ballot
+from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.ballots.record import BALLOT
 from bot.features.assembly.ballots.views import result_blocks, round_note
 from bot.features.assembly.callbacks import HandMark
@@ -116,13 +118,15 @@ def submit_motion(request: Request, agenda_item: AgendaItem, answers: Answers) -
 
 def hide_unused_fields(request: Request, agenda_item: AgendaItem) -> Answers:
     services.check_is_changeable(request, agenda_item)
-    return initial_answers(request)
+    meeting = services.get_meeting(request, agenda_item)
+    return initial_answers(request) | offer_former_members(request, meeting)
 
 
 @routes.form(callbacks.NewBallot, BALLOT_FORM, refresh=show_item, initial=hide_unused_fields)
 def submit_ballot(request: Request, agenda_item: AgendaItem, answers: Answers) -> Screen:
     meeting = services.get_meeting(request, agenda_item)
     blank = Ballot(meeting_id=meeting.id, agenda_item_id=agenda_item.id, question="")
+    answers = add_new_body(request, answers)
     return _show_new(request, request.store.ballots.add(from_answers(request, answers, blank)))
 
 

@@ -7,15 +7,15 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import count
 
-from bot.features.assembly.ballots import legal_form, resolutions
-from bot.features.assembly.bodies.forms import list_body_names
+from bot.features.assembly.ballots import election_form, legal_form, resolutions
+from bot.features.assembly.ballots.election_form import CANDIDATES
 from bot.features.assembly.counting.choices import MAX_OPTIONS
 from bot.features.assembly.counting.majorities import allows_most_votes
 from bot.features.assembly.models import (
     Ballot,
     BallotKind,
-    BallotSubjectKind,
     Bilingual,
+    Meeting,
     Option,
     Procedure,
     Threshold,
@@ -23,6 +23,7 @@ from bot.features.assembly.models import (
     VotingTerms,
 )
 from bot.features.assembly.operations.ballots import get_body_terms, may_reword
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
     HIDDEN_KEY,
@@ -34,9 +35,9 @@ from bot.framework.forms.engine import (
     Tell,
     UnusableChoices,
     Widget,
+    also_offered_key,
 )
 from bot.framework.forms.questions import NO, YES, Condition, picked_ids, to_picked
-from bot.framework.permissions import Permission
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 from bot.lib.parsing.text import paragraph_parser, reason_parser, strip_list_markers
@@ -55,8 +56,6 @@ KIND = "ballot_kind"
 OPTIONS = "ballot_options"
 SEATS = "ballot_seats"
 RESOLUTION = "ballot_resolution"
-ELECTED_BODY = "ballot_elected_body"
-CANDIDATES = "ballot_candidates"
 ELECTED_SEATS = "ballot_elected_seats"
 PROCEDURE = "ballot_procedure"
 MAJORITY = "ballot_majority"
@@ -67,13 +66,13 @@ LEFT_OUT = "ballot_left_out"
 LEFT_OUT_REASON = "ballot_left_out_reason"
 
 ELECTION = "election"
-"""A kind in the form only: a choice among organisations, whose winners become a body's list."""
+"""A kind in the form only: a choice among organisations, whose winners get seats in a body."""
 NO_SEATS = "order"
 """The answer about seats for a ballot that only puts its options in order."""
 
 _REPLACED_KEY = "ballot_replaced_options"
 """The entry of a draft that keeps typed look-alikes of built-in choices. It is not submitted."""
-_CONTENT_KEYS = (KIND, OPTIONS, SEATS, ELECTED_BODY, CANDIDATES, ELECTED_SEATS)
+_CONTENT_KEYS = (KIND, OPTIONS, SEATS, *election_form.KEYS, ELECTED_SEATS)
 _MAJORITIES = {
     "body": VotingTerms(),
     "most_votes": VotingTerms(threshold=Threshold.PLURALITY),
@@ -214,20 +213,6 @@ def _leaves_out(answers: Answers) -> bool:
     return answers.get(LEAVES_OUT) == YES
 
 
-def _list_electable_bodies(context: Context) -> dict[int, str]:
-    """Return {id: name} of the bodies that an election can fill.
-
-    A guest who runs a meeting gets none, since guests may not read about the cluster's bodies.
-    """
-    if isinstance(context, Request) and not context.has_permission(Permission.READ):
-        return {}
-    names = {}
-    for body in context.store.bodies.list_all():
-        if not (body.is_assembly or body.cancel_reason):
-            names[body.id] = body.name or ""
-    return names
-
-
 def _list_open_milestones(context: Context) -> dict[int, str]:
     """Return {id: title} of the milestones that a ballot can close.
 
@@ -266,7 +251,7 @@ CONTENT_QUESTIONS = (
             KIND, (*map(str, BallotKind), ELECTION), default=str(BallotKind.MOTION)
         ),
         ELECTION,
-        _is_shown(ELECTED_BODY),
+        election_form.is_possible,
     ),
     Question(
         OPTIONS,
@@ -285,11 +270,8 @@ CONTENT_QUESTIONS = (
         optional=True,
         default="",
     ),
-    questions.pick(
-        ELECTED_BODY, options=_list_electable_bodies, labels=list_body_names, when=_is_election
-    ),
-    questions.pick_organisation(CANDIDATES, many=True, when=_is_election),
-    _seats_question(ELECTED_SEATS, ("3", "5", "7"), _is_election),
+    *election_form.build_questions(_is_election),
+    _seats_question(ELECTED_SEATS, ("1", "3", "5", "7"), _is_election),
 )
 REMOTE_PROCEDURE_QUESTION = questions.choice_question(
     PROCEDURE, (str(Procedure.OPEN), str(Procedure.SECRET)), default=str(Procedure.OPEN)
@@ -366,17 +348,22 @@ BALLOT_FORM = Form(
 )
 
 
-def initial_answers(context: Context) -> dict[str, str]:
+def initial_answers(_context: Context) -> dict[str, str]:
     """Hide what a new ballot cannot have."""
-    hidden = [CORRECTION]
-    if not _list_electable_bodies(context):
-        hidden.append(ELECTED_BODY)
-    return {HIDDEN_KEY: " ".join(hidden)}
+    return {HIDDEN_KEY: CORRECTION}
+
+
+def offer_former_members(context: Context, meeting: Meeting) -> dict[str, str]:
+    """Let those who have left since a past meeting stand in its ballots, or be left out of them."""
+    participant_ids = questions.list_participants(context).keys()
+    seat_ids = {seat.organisation_id for seat in list_seats(context, meeting)}
+    former_ids = to_picked(seat_ids - participant_ids)
+    return {also_offered_key(CANDIDATES): former_ids, also_offered_key(LEFT_OUT): former_ids}
 
 
 def list_fixed_keys(ballot: Ballot) -> tuple[str, ...]:
     """Return the questions that a ballot's subject or previous round has answered for good."""
-    if ballot.subject_kind not in {None, BallotSubjectKind.BODY}:
+    if ballot.subject_kind and not ballot.is_election:
         return (QUESTION, *_CONTENT_KEYS, RESOLUTION, IS_PROCEDURAL)
     if not ballot.previous_id:
         return ()
@@ -427,21 +414,19 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
 def _content_to_answers(ballot: Ballot) -> dict[str, str]:
     """Return the answers about a ballot's kind, options and seats."""
     seats = str(ballot.seats or NO_SEATS)
-    if ballot.subject_kind is BallotSubjectKind.BODY:
+    if ballot.is_election:
         return {
             KIND: ELECTION,
             OPTIONS: "",
             SEATS: "1",
-            ELECTED_BODY: str(ballot.subject_id),
-            CANDIDATES: to_picked(int(option.key) for option in ballot.options),
+            **election_form.to_answers(ballot),
             ELECTED_SEATS: seats,
         }
     return {
         KIND: str(ballot.kind),
         OPTIONS: "\n".join(option.title for option in ballot.options),
         SEATS: seats,
-        ELECTED_BODY: "",
-        CANDIDATES: "",
+        **election_form.to_answers(ballot),
         ELECTED_SEATS: "",
     }
 
@@ -549,8 +534,8 @@ def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
         kind = BallotKind.CHOICE
         options = _build_candidates(context, picked_ids(answers[CANDIDATES]))
         seats = _read_seats(answers[ELECTED_SEATS])
-        subject_kind = BallotSubjectKind.BODY
-        subject_id = int(answers[ELECTED_BODY])
+        subject_kind = election_form.read_subject_kind(answers)
+        subject_id = election_form.read_body_id(answers)
     elif answers[KIND] == BallotKind.MOTION:
         kind = BallotKind.MOTION
         options = ()

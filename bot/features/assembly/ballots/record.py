@@ -7,10 +7,11 @@ from collections.abc import Collection
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import downloads, forms
 from bot.features.assembly.ballots.hall import correct_sent_ballot
+from bot.features.assembly.ballots.new_body import add_new_body
 from bot.features.assembly.models import Ballot, Meeting
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.policies import PART_POLICY
-from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.engine import Answers
 from bot.framework.permissions import Permission
 from bot.framework.records import copies, editing
 from bot.framework.records.declaration import (
@@ -29,13 +30,12 @@ def list_editable(request: Request, ballot: Ballot) -> Collection[str]:
     keys = set(forms.to_answers(ballot))
     if request.store.meetings.get(ballot.meeting_id).is_remote:
         keys.discard(forms.IS_PROCEDURAL)
-    if forms.ELECTED_BODY in forms.initial_answers(request)[HIDDEN_KEY]:  # no body can be elected
-        keys.discard(forms.ELECTED_BODY)
     return keys
 
 
 def save_answers(request: Request, ballot: Ballot, answers: Answers) -> None:
     """Store an edit: anything before the opening, and after it only words."""
+    answers = add_new_body(request, answers)
     edited = forms.from_answers(request, answers, ballot)
     if ballot.opened_at:
         saved = ballots.save_wording(request, edited)

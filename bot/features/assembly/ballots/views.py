@@ -56,6 +56,7 @@ MAX_RESULT_OPTIONS = 7
 
 _SUBJECT_LABELS = {
     BallotSubjectKind.BODY: Text("ballot-subject-body"),
+    BallotSubjectKind.BY_ELECTION: Text("ballot-subject-body"),
     BallotSubjectKind.DOCUMENT: Text("ballot-subject-document"),
 }
 _CHOICE_LABELS = {
@@ -201,7 +202,12 @@ def option_line(option: Option) -> Text:
 
 def list_notes(context: Context, ballot: Ballot) -> list[Text]:
     """Return what a voter should know besides the question and the options."""
-    notes = [round_note(context, ballot), _resolution_note(ballot), _majority_note(context, ballot)]
+    notes = [
+        round_note(context, ballot),
+        _election_note(ballot),
+        _resolution_note(ballot),
+        _majority_note(context, ballot),
+    ]
     return [note for note in notes if note is not None]
 
 
@@ -274,6 +280,17 @@ def _majority_note(context: Context, ballot: Ballot) -> Text | None:
     if ballot.seats and needs_more_than_simple_majority(terms):
         return Text.of("ballot-needs-majority", majority=majority_text(terms))
     return None
+
+
+def _election_note(ballot: Ballot) -> Text | None:
+    """Say whether the winners replace the body's members or join them; None for another ballot."""
+    if not ballot.is_election or ballot.is_procedural:
+        return None
+    if ballot.is_by_election:
+        return Text("ballot-is-by-election")
+    if ballot.previous_id:
+        return Text("ballot-is-election-round")
+    return Text("ballot-is-election")
 
 
 def has_long_options(ballot: Ballot) -> bool:
@@ -445,7 +462,7 @@ def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
     winners = winning_options(ballot, outcome)
     if winners:
         titles = "; ".join(option.title for option in winners)
-        if ballot.subject_kind is BallotSubjectKind.BODY:
+        if ballot.is_election:
             texts.append(Text.of("result-elected", options=titles))
         else:
             texts.append(Text.of("result-winners", options=titles))

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.bodies import forms, services, views
+from bot.features.assembly.bodies import elections, forms, services, views, winners
 from bot.features.assembly.models import (
     ASSEMBLY_ID,
     Ballot,
@@ -109,8 +109,9 @@ def show_body(request: Request, body: Body) -> Screen:
     if meetings:
         show_meetings = callbacks.ShowBodyMeetings(body.id)
         buttons.append(Button(Text("body-meetings"), show_meetings).as_section())
-    if body.election_id is not None:
-        buttons.append(Button(Text("body-election"), callbacks.ShowBallot(body.election_id)))
+    if body.election_ids:
+        latest = callbacks.ShowBallot(max(body.election_ids.values()))
+        buttons.append(Button(Text("body-election"), latest))
     return card(request, body, *blocks, buttons=buttons)
 
 
@@ -120,11 +121,18 @@ def _describe_list(request: Request, body: Body, members: Sequence[Member]) -> B
         return Text.of("body-list-register", count=len(members), voters=voters)
     if not members:
         return Text("body-list-empty")
-    caption = Text("body-list-edited")
-    if body.election_id:
-        election = request.store.ballots.get(body.election_id)
-        caption = Text.of("body-list-elected", day=decision_date(request, election))
-    return Table(members, lambda member: Row(member.name), caption=caption)
+
+    def to_row(member: Member) -> Row:
+        election_id = body.election_ids.get(member.organisation_id)
+        if election_id is None:
+            return Row(member.name, [Text("body-member-added")])
+        election = request.store.ballots.get(election_id)
+        day = decision_date(request, election)
+        if election.is_by_election:
+            return Row(member.name, [Text.of("body-member-by-elected", day=day)])
+        return Row(member.name, [Text.of("body-member-elected", day=day)])
+
+    return Table(members, to_row, caption=Text("label-body_members"))
 
 
 def _staff_buttons(body: Body, meetings: Sequence[Meeting], *, has_members: bool) -> list[Button]:
@@ -186,13 +194,17 @@ def submit_body(request: Request, answers: Answers) -> Screen:
 
 
 def _show_elected_body(request: Request, ballot: Ballot) -> Screen:
-    return show_body(request, BODY.get(request, services.elected_body_id(ballot)))
+    return show_body(request, BODY.get(request, winners.elected_body_id(ballot)))
 
 
 _ELECTION = BallotSubject(
     show=_show_elected_body,
-    on_final=services.fill_from_election,
-    check_may_open=services.check_may_elect,
+    on_final=elections.seat_winners,
+    check_may_open=elections.check_may_elect,
 )
 
-FEATURE = routes.feature(BODY, hooks=Feature(ballot_subjects={BallotSubjectKind.BODY: _ELECTION}))
+_HOOKS = Feature(
+    ballot_subjects={BallotSubjectKind.BODY: _ELECTION, BallotSubjectKind.BY_ELECTION: _ELECTION}
+)
+
+FEATURE = routes.feature(BODY, hooks=_HOOKS)

@@ -9,7 +9,8 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from bot.features.people.accounts import codes, rules, views
-from bot.features.people.listings.services import call_listing_hooks, move_listings_and_tasks
+from bot.features.people.listings.services import move_listings_and_tasks
+from bot.features.people.members import members_have_changed
 from bot.features.people.models import Person
 from bot.framework.i18n import Language
 from bot.framework.permissions import is_outsider, load_actor
@@ -153,7 +154,7 @@ def add_proven_email(request: Request, email: str) -> Request:
         if TELEGRAM in list_addresses(request, person.id):
             remove_address(request, owner, TELEGRAM)
         person = _join(request, person, owner)
-        call_listing_hooks(request)
+        members_have_changed(request)
     store.accounts.verify_address(person.id, address, request.now)
     acting_address = request.actor.address
     if is_session_on_old_email:

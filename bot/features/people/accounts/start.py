@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.features.home.cluster_settings import receive_first_organiser
 from bot.features.people import callbacks
 from bot.features.people.accounts import rules, services, views
-from bot.features.people.listings.services import call_listing_hooks
+from bot.features.people.members import members_have_changed
 from bot.features.people.staff import links
 from bot.framework.i18n import Language, refusal_text
 from bot.framework.permissions import Permission
@@ -98,7 +98,7 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     text = app.renderer.translator.to_plain_text(views.consent_text(app), language)
     consent = rules.Consent(rules.CONSENT_VERSION, language, rules.hash_text(text), request.now)
     store.people.record_consent(person.id, consent)
-    call_listing_hooks(request)
+    members_have_changed(request)
     store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
     return _follow_start_code(services.as_current_actor(request), code)
 

@@ -10,6 +10,7 @@ from datetime import date, datetime, time, timedelta
 
 from bot.features.people import activity, callbacks
 from bot.features.people.listings import rules
+from bot.features.people.members import members_have_changed
 from bot.features.people.models import Act, Listing, ListingDetails, ListingRole, Person
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Action, Subject
@@ -160,13 +161,8 @@ def add_listing(
         context.store.changes.add(subject, Action.CREATED, context.actor_id, context.now)
     _keep_power(context, listing_id, details)
     activity.record(context, Act.PERSON_LISTED, listing=repository.get(listing_id), value=role)
-    call_listing_hooks(context)
+    members_have_changed(context)
     return listing_id
-
-
-def call_listing_hooks(context: Context) -> None:
-    for hook in context.app.features.on_listed:
-        hook(context)
 
 
 def save_details(context: Context, listing_id: int, details: ListingDetails) -> None:
@@ -225,7 +221,7 @@ def set_role(context: Context, listing: Listing, role: ListingRole) -> None:
     if listing.is_contact:  # who gave the vote, and when, decides whether it is the organisation's
         context.store.listings.renew(listing.id, context.actor_id or None, context.now)
     activity.record(context, Act.ROLE_CHANGED, listing=listing, value=role)
-    call_listing_hooks(context)
+    members_have_changed(context)
 
 
 def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
@@ -277,6 +273,7 @@ def tell_of_end(context: Context, listing: Listing, *, successor: str | None = N
 def _end(context: Context, listing: Listing) -> None:
     context.store.listings.end(listing.id, context.now)
     activity.record(context, Act.LISTING_ENDED, listing=listing)
+    members_have_changed(context)
 
 
 def replace_person(

@@ -10,7 +10,7 @@ from bot.features.people import callbacks
 from bot.features.people.listings import views
 from bot.features.people.listings.handlers import show_listing
 from bot.features.people.listings.invitations import make_invitations
-from bot.features.people.listings.services import call_listing_hooks
+from bot.features.people.members import members_have_changed
 from bot.features.people.models import Listing
 from bot.framework.feature import Task
 from bot.framework.forms import questions
@@ -180,7 +180,7 @@ def _send(request: Request, person_ids: Collection[int]) -> Text:
         for person_id, listings in by_person.items()
     )
     request.store.listings.mark_welcomed(by_person, request.now)
-    call_listing_hooks(request)
+    members_have_changed(request)
     request.audit("welcome sent", count=len(by_person))
     return Text.of("welcome-sent", count=len(by_person))
 

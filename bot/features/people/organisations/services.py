@@ -7,6 +7,7 @@ from dataclasses import asdict, replace
 from bot.features.people import activity, callbacks
 from bot.features.people.listings import services as listings
 from bot.features.people.listings.rules import find_main
+from bot.features.people.members import members_have_changed
 from bot.features.people.models import (
     Act,
     ListingRole,
@@ -44,6 +45,7 @@ def add_organisation(
         subject = Subject("organisation", organisation_id)
         context.store.changes.add(subject, Action.CREATED, context.actor_id, context.now)
     activity.record(context, Act.ORGANISATION_ADDED, organisation_id=organisation_id, value=status)
+    members_have_changed(context)
     return organisation_id
 
 
@@ -86,6 +88,7 @@ def set_status(
     if status is organisation.status:
         return
     activity.record(context, Act.STATUS_CHANGED, organisation_id=organisation.id, value=status)
+    members_have_changed(context)
     blocks: list[Block] = [
         Heading(Text.of("status-notice", name=organisation.name, status=str(status))),
         Text.of("status-notice-body", status=str(status)),
@@ -101,6 +104,7 @@ def delete(request: Request, organisation: Organisation) -> None:
         request.store.files.delete_unused(listing.scans)
     request.store.organisations.delete(organisation.id, request.now)
     activity.record(request, Act.ORGANISATION_DELETED, organisation_id=organisation.id)
+    members_have_changed(request)
 
 
 def check_can_merge(context: Context, duplicate: Organisation, survivor: Organisation) -> None:
@@ -130,6 +134,7 @@ def merge(request: Request, duplicate: Organisation, survivor: Organisation) -> 
     activity.record(
         request, Act.ORGANISATIONS_MERGED, organisation_id=duplicate.id, other_id=survivor.id
     )
+    members_have_changed(request)
     notice = screen(
         Heading(Text.of("merge-notice", name=duplicate.name, survivor=survivor.name)),
         Text("merge-notice-body"),

@@ -59,7 +59,7 @@ async def list_member_ids(world: World) -> tuple[int, ...]:
 
 async def test_working_group_needs_a_name_and_members_and_tells_each_once(cluster: World):
     card = await create_body(cluster, "Рабочая группа", *NAMES[:3])
-    assert "Состав внесли организаторы" in card
+    assert card.count(ru("body-member-added")) == 3
     assert "Кворум — не менее половины голосующих: 2 из 3." in card
     assert "не меньше 2 рабочих дней" in card
     told = [count_messages(cluster, person, "входит в состав") for person in PEOPLE[:4]]
@@ -220,19 +220,20 @@ async def test_election_fills_the_body_only_once_it_is_final(cluster: World):
 
     await assembly.finalise(cluster, ballot)
     assert await list_member_ids(cluster) == (3, 5)
-    assert "Состав избран 2 марта 2026" in await open_body(cluster, "Совет")
+    await cluster.settle()
+    assert (await open_body(cluster, "Совет")).count("по итогам выборов 2 марта 2026") == 2
     assert ru("body-election") in await cluster.all_labels(ORGANISER)
     assert f"Совет: в состав избрана организация {NAMES[2]}" in await read_log(cluster)
 
     await cluster.presses(
         ORGANISER, ru("record-edit"), ru("label-body_quorum"), ru("body-quorum-two_thirds")
     )
-    assert "Состав избран" in await cluster.presses(ORGANISER, ru("record-save"))
+    assert "по итогам выборов" in await cluster.presses(ORGANISER, ru("record-save"))
     await cluster.presses(ORGANISER, ru("record-edit"), ru("label-body_members"))
     await cluster.says(ORGANISER, NAMES[0])
-    assert "Состав внесли организаторы" in await cluster.presses(
-        ORGANISER, ru("form-complete"), ru("record-save")
-    )
+    card = await cluster.presses(ORGANISER, ru("form-complete"), ru("record-save"))
+    assert f"{NAMES[0]}\n{ru('body-member-added')}" in card
+    assert card.count("по итогам выборов") == 2
 
 
 @pytest.mark.parametrize("order", [(0, 1), (1, 0)])
@@ -279,7 +280,7 @@ async def test_signer_is_told_that_the_election_has_replaced_their_organisation(
     await assembly.as_person(cluster, PEOPLE[0], lambda r: ballots.finalise(r, ballot))
     await cluster.settle()
 
-    assert "больше не входит в состав" in cluster.screen(PEOPLE[0])
+    assert count_messages(cluster, PEOPLE[0], "больше не входит в состав") == 1
 
 
 async def test_winner_that_was_merged_before_the_signature_is_followed(cluster: World):
