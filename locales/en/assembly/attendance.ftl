@@ -55,6 +55,7 @@ attendance-position = Position
 attendance-meeting = Meeting
 attendance-observer = { $name } (observer)
 attendance-guest = { $name } (guest)
+attendance-entered-later = { $name } (listed after that day)
 attendance-guest-came = ✓ present
 attendance-no-name = no name given
 attendance-is-in_person = ✓ in person

@@ -55,6 +55,7 @@ attendance-position = Должность
 attendance-meeting = Собрание
 attendance-observer = { $name } (наблюдатель)
 attendance-guest = { $name } (гость)
+attendance-entered-later = { $name } (в списке с более поздней даты)
 attendance-guest-came = ✓ на собрании
 attendance-no-name = имя не указано
 attendance-is-in_person = ✓ очно

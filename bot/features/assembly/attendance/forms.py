@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from bot.features.assembly.models import Guest, Seat
+from bot.features.assembly.operations.meetings import list_later_seats
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.people.models import Listing
 from bot.framework.forms import questions
@@ -43,11 +44,14 @@ def to_ticks(rows: Iterable[Seat | Guest]) -> str:
 
 
 def _list_invited(context: Context, meeting_id: int) -> dict[int, str]:
-    seats = list_seats(context, context.store.meetings.get(meeting_id))
-    options = {option_id(seat): seat.name for seat in seats}
+    meeting = context.store.meetings.get(meeting_id)
+    options = {option_id(seat): seat.name for seat in list_seats(context, meeting)}
     for guest in context.store.meetings.list_guests(meeting_id):
         label = Text.of("attendance-guest", name=guest.name)
         options[option_id(guest)] = context.app.in_default_language(label)
+    for seat in list_later_seats(context, meeting):
+        label = Text.of("attendance-entered-later", name=seat.name)
+        options[option_id(seat)] = questions.in_user_language(context, label)
     return options
 
 

@@ -13,6 +13,7 @@ from bot.features.assembly.attendance.seats import get_seat, list_invited_ids
 from bot.features.assembly.callbacks import Arrivals
 from bot.features.assembly.models import Guest, Meeting, Presence, Rsvp, Seat, Stage
 from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.meetings import correct_roll, list_later_seats
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import may_see
 from bot.features.people.callbacks import NewListing
@@ -184,9 +185,11 @@ def submit_ticks(request: Request, meeting: Meeting, answers: Answers) -> Screen
     seats = list_seats(request, meeting)
     guests = request.store.meetings.list_guests(meeting.id)
     absent = [seat for seat in seats if seat.is_present and forms.option_id(seat) in removed]
-    arrived = [seat for seat in seats if forms.option_id(seat) in added]
+    offered = [*seats, *list_later_seats(request, meeting)]
+    arrived = [seat for seat in offered if forms.option_id(seat) in added]
     attendance.remove_attendance(request, meeting, absent)
     services.enter_arrivals(request, meeting, arrived)
+    correct_roll(request, meeting)
 
     arrived_guest_ids = [guest.person_id for guest in guests if forms.option_id(guest) in added]
     absent_guest_ids = [guest.person_id for guest in guests if forms.option_id(guest) in removed]

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from bot.features.assembly.attendance import rules
 from bot.features.assembly.counting.majorities import quorum_needed
 from bot.features.assembly.models import Meeting, Rsvp, Seat, Stage
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.roll import has_reached_end, list_seats
 from bot.framework.records import responses
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
@@ -26,16 +26,26 @@ class Quorum:
 
 
 def count_quorum(context: Context, meeting: Meeting) -> Quorum:
-    voters = context.store.attendance.count_voters(meeting, rules.PROMISES)
-    counts = {
-        Stage.BEFORE: voters.promised,
-        Stage.RUNNING: voters.in_hall,
-        Stage.AFTER: voters.present,
-    }
+    if has_reached_end(context, meeting) and not meeting.closed_at:
+        # The query counts the present members, who may no longer be the meeting's.
+        seats = [seat for seat in list_seats(context, meeting) if seat.votes]
+        eligible = len(seats)
+        counts = {
+            Stage.RUNNING: sum(seat.is_in_hall for seat in seats),
+            Stage.AFTER: sum(seat.is_present for seat in seats),
+        }
+    else:
+        voters = context.store.attendance.count_voters(meeting, rules.PROMISES)
+        eligible = voters.eligible
+        counts = {
+            Stage.BEFORE: voters.promised,
+            Stage.RUNNING: voters.in_hall,
+            Stage.AFTER: voters.present,
+        }
     rule = meeting.quorum or context.store.bodies.get(meeting.body_id).terms.quorum
-    needed = max(quorum_needed(rule, voters.eligible), 1)
+    needed = max(quorum_needed(rule, eligible), 1)
     stage = meeting.stage(context.now)
-    return Quorum(counts[stage], voters.eligible, needed, stage)
+    return Quorum(counts[stage], eligible, needed, stage)
 
 
 def get_seat(context: Context, meeting: Meeting, organisation_id: int) -> Seat:

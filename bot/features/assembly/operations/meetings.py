@@ -7,9 +7,10 @@ from datetime import datetime
 from typing import TypeVar
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.models import Meeting
+from bot.features.assembly.models import Meeting, Member, Seat
 from bot.features.assembly.operations import ballots
-from bot.features.assembly.operations.roll import list_seats
+from bot.features.assembly.operations.past_members import list_members_at
+from bot.features.assembly.operations.roll import list_seats, to_seats
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
@@ -21,7 +22,7 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
     if meeting.closed_at or meeting.cancel_reason:
         return meeting
     store = context.store
-    store.seats.replace_all(meeting.id, list_seats(context, meeting))
+    store.seats.replace_all(meeting.id, _list_final_seats(context, meeting))
     quorum = store.bodies.get(meeting.body_id).terms.quorum
     meeting = replace(meeting, closed_at=context.now, quorum=quorum)
     store.meetings.update(meeting)
@@ -30,6 +31,55 @@ def close_meeting(context: Context, meeting: MeetingT) -> MeetingT:
         if ballot.is_open and not ballot.is_on_paper:
             ballots.close_ballot(context, ballot)
     return meeting
+
+
+def _list_final_seats(context: Context, meeting: Meeting) -> list[Seat]:
+    """Return the seats to fix. Whoever joined after the start is not minuted as absent.
+
+    They stay on the roll only if they came, or if a ballot has counted them among its voters.
+    """
+    seats = list_seats(context, meeting)
+    if meeting.is_remote:
+        return seats
+    members = list_members_at(context, meeting.body_id, meeting.starts_at)
+    kept_ids = {member.organisation_id for member in members}
+    for ballot in context.store.ballots.list_for_meeting(meeting.id):
+        kept_ids.update(entry.organisation_id for entry in context.store.votes.list_roll(ballot.id))
+    return [seat for seat in seats if seat.is_present or seat.organisation_id in kept_ids]
+
+
+def may_correct_roll(context: Context, meeting: Meeting) -> bool:
+    """Return whether a meeting was entered after the event, and nothing rests on its roll yet."""
+    if meeting.called_at or not meeting.closed_at or context.store.minutes.find_latest(meeting.id):
+        return False
+    all_ballots = context.store.ballots.list_for_meeting(meeting.id)
+    return not any(ballot.opened_at for ballot in all_ballots)
+
+
+def list_later_seats(context: Context, meeting: Meeting) -> list[Seat]:
+    """Return seats for the present members who are not on a roll that can still be corrected.
+
+    The log only knows when staff entered an organisation, which may have been a member for long.
+    So staff can say that it came, and that puts it on the roll.
+    """
+    if not may_correct_roll(context, meeting):
+        return []
+    on_roll_ids = {seat.organisation_id for seat in list_seats(context, meeting)}
+    members = context.store.bodies.list_members(meeting.body_id)
+    return to_seats([member for member in members if member.organisation_id not in on_roll_ids], [])
+
+
+def correct_roll(context: Context, meeting: Meeting) -> None:
+    """Put the members of its day, and whoever came, on the roll of a meeting entered later."""
+    if not may_correct_roll(context, meeting):
+        return
+    stored_seats = context.store.seats.list_for(meeting.id)
+    members = list_members_at(context, meeting.body_id, meeting.starts_at)
+    member_ids = {member.organisation_id for member in members}
+    for seat in stored_seats:
+        if seat.is_present and seat.organisation_id not in member_ids:
+            members.append(Member(seat.organisation_id, seat.name, seat.votes))
+    context.store.seats.replace_all(meeting.id, to_seats(members, stored_seats))
 
 
 def has_final_result(context: Context, meeting: Meeting) -> bool:

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from bot.features.assembly.models import Ballot, Meeting, RollEntry, Seat
+from bot.features.assembly.models import Ballot, Meeting, Member, RollEntry, Seat
+from bot.features.assembly.operations.past_members import list_members_at
 from bot.framework.request import Context
 
 
@@ -14,14 +15,28 @@ def list_seats(
 ) -> list[Seat]:
     """Return the invited organisations by name, with their RSVPs and attendance.
 
-    Until the meeting is closed they are the body's present members, and whoever has come.
+    Until the meeting is closed they are the body's members, and whoever has come.
     """
     stored_seats = context.store.seats.list_for(meeting.id, only_ids)
     if meeting.closed_at:
         return stored_seats
+    if has_reached_end(context, meeting):
+        members = list_members_at(context, meeting.body_id, meeting.ends_at, only_ids)
+    else:
+        members = context.store.bodies.list_members(meeting.body_id, only_ids)
+    return to_seats(members, stored_seats)
+
+
+def has_reached_end(context: Context, meeting: Meeting) -> bool:
+    """Return whether a meeting's time is over, so that a change of members no longer reaches it."""
+    return not meeting.is_remote and meeting.ends_at < context.now
+
+
+def to_seats(members: Sequence[Member], stored_seats: Sequence[Seat]) -> list[Seat]:
+    """Return a seat for each member, and one without a vote for anybody else who has come."""
     unmatched = {seat.organisation_id: seat for seat in stored_seats}
     seats = []
-    for member in context.store.bodies.list_members(meeting.body_id, only_ids):
+    for member in members:
         seat = unmatched.pop(member.organisation_id, None)
         if seat is None:
             seats.append(Seat(member.organisation_id, member.name, votes=member.votes))
