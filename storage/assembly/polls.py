@@ -30,6 +30,9 @@ class PollRepository(Repository):
         """Return all polls, the latest deadline first, so that the open ones lead."""
         return self._sql.list_of("list_polls", _poll_from_row)
 
+    def list_open_ids(self, now: datetime) -> list[int]:
+        return [row["id"] for row in self._sql.all("list_open_poll_ids", now=now)]
+
     def list_answers(self, poll_id: int) -> list[PollAnswer]:
         """Return a `PollAnswer`, empty or not, for each participant that was asked, by name."""
         return self._sql.list_of("list_poll_answers", _answer_from_row, poll_id=poll_id)

@@ -22,6 +22,11 @@ SELECT * FROM polls WHERE id = :id;
 -- Full scan: the list shows every poll; a few dozen a year.
 SELECT * FROM polls ORDER BY closes_at DESC, id DESC;
 
+-- name: list_open_poll_ids
+-- List the polls that still take answers.
+-- Full scan: a few dozen polls a year.
+SELECT id FROM polls WHERE closes_at > :now AND cancel_reason IS NULL ORDER BY id;
+
 -- name: list_poll_answers
 -- List a poll's answers of present participants, by name. A closed poll also keeps the answer of an organisation that
 -- has been merged since.

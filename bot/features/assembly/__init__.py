@@ -13,6 +13,10 @@ types, and users never read the word "meeting" about an absentee vote.
 
 Polls decide nothing, and have their own tables.
 
+Whatever changes the register or a body's list calls `members_have_changed` (`people/members.py`),
+and coming meetings and open polls follow. A meeting whose time is over keeps the members that it
+had then, which `operations/past_members.py` works out from the activity log.
+
 The life of a ballot
 --------------------
 
@@ -29,7 +33,7 @@ counts too, but whoever casts it can neither see nor replace an own vote.
 votes of at least two people decide a remote ballot by themselves (never in a body that acts under
 a charter), or the minutes are signed. It enters the decision in the register and closes the
 milestone that the ballot names. It also applies the result to the ballot's subject
-(`Feature.ballot_subjects`): a body to fill, or a version of a document to adopt.
+(`Feature.ballot_subjects`): a body to fill or add to, or a version of a document to adopt.
 
 Issuing minutes freezes their content as an edition, in JSON, from which the Word files are built
 and stored once. Whoever issued an edition cannot sign it.

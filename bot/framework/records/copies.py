@@ -33,6 +33,8 @@ The outbox schedules it when the attempt ends.
 UPDATE_POSTS_JOB = "update posts"
 POST_DELAY_SECONDS = 2
 """How long UPDATE_POSTS_JOB may wait, so that several changes share one run."""
+CATCH_UP_INTERVAL = timedelta(hours=1)
+"""How soon after their first message of any kind a newly listed person gets earlier notices."""
 MISSED_CORRECTION_TTL = timedelta(days=30)
 """How old a correction may be, and still go to an address that works again."""
 
@@ -112,15 +114,31 @@ def send_notice_to_newcomers(
     return informed_ids
 
 
-def catch_up(context: Context, record: Record) -> None:
-    """Send an earlier notice to those listed since, once they have signed in or been written to.
+def catch_up(context: Context, record: Record) -> datetime | None:
+    """Recall a notice from those who have left its audience, and send it to those who have joined.
 
-    Listing alone sends nothing, so that there is time to mend a mistyped address.
+    A newcomer gets it only once they have signed in or been written to. Listing alone sends
+    nothing, so that there is time to mend a mistyped address.
+
+    Returns:
+        When to look again whether such people have been written to; None if there are none.
     """
+    if list_dropped_notices(context, record):
+        update_copies(context, record)
     organisation_ids = type_of(context, record).messages.audience(context, record).organisation_ids
     listed_ids = _list_listed_ids(context, organisation_ids)
-    contacted_ids = context.store.listings.list_contacted_ids(organisation_ids)
-    send_notice_to_newcomers(context, record, except_ids=listed_ids - contacted_ids)
+    waiting_ids = listed_ids - context.store.listings.list_contacted_ids(organisation_ids)
+    send_notice_to_newcomers(context, record, except_ids=waiting_ids)
+    if not waiting_ids:
+        return None
+    return context.app.calendar.next_sending_time(context.now + CATCH_UP_INTERVAL)
+
+
+def list_dropped_notices(context: Context, record: Record) -> list[Copy]:
+    """Return the copies of a record's notice whose holders are no longer in its audience."""
+    addressees = list_addressees(context, record)
+    notices = list_notices(context, record)
+    return [copy for copy in notices if not copy.is_group and copy.person_id not in addressees]
 
 
 def reopen_address(context: Context, person_id: int, channel: str) -> None:
@@ -136,8 +154,11 @@ def reopen_address(context: Context, person_id: int, channel: str) -> None:
 
 def unless_too_late(context: Context, record: Record, send_at: datetime) -> datetime:
     """Return `send_at`, or now if the record's audience needs to know before that."""
-    needed_by = type_of(context, record).messages.needed_by(record)
-    if needed_by is not None and context.now < needed_by < send_at:
+    messages = type_of(context, record).messages
+    needed_by = messages.needed_by(record)
+    if needed_by is None or send_at <= needed_by:
+        return send_at
+    if context.now < (messages.needed_until(record) or needed_by):
         return context.now
     return send_at
 

@@ -108,6 +108,8 @@ class Messages(Generic[R]):
     """Whether its form asks when to send, so that the notice does not wait out quiet hours."""
     needed_by: Callable[[R], datetime | None] = lambda _record: None
     """Returns when its messages must have arrived. Quiet hours that end later do not hold them."""
+    needed_until: Callable[[R], datetime | None] = lambda _record: None
+    """Returns until when a message that has missed `needed_by` still goes at once, if at all."""
     amend_correction: Callable[[Context, R, Sequence[Change], Screen], Screen] = (
         lambda _context, _record, _changes, message: message
     )

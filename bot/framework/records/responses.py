@@ -82,6 +82,18 @@ def ask(
     _schedule_next_reminder(context, subject, due_at)
 
 
+def update_asked(
+    context: Context, record: Record, organisation_ids: Collection[int], due_at: datetime
+) -> None:
+    """Do what `ask` does when the deadline stays. A reminder that is due today is not skipped."""
+    subject = Subject.of(record)
+    has_reminders = bool(_missing(list_for(context, record)))
+    context.store.responses.keep_only(subject, organisation_ids)
+    context.store.responses.add_all(subject, organisation_ids, due_at)
+    if not has_reminders:
+        _schedule_next_reminder(context, subject, due_at)
+
+
 def stop_asking(context: Context, record: Record) -> None:
     """Await no further responses to a record. Those already given are kept."""
     context.store.responses.keep_only(Subject.of(record), ())

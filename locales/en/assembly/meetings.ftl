@@ -88,7 +88,7 @@ meeting-asked-again = <b>The date has changed, so earlier RSVPs no longer count.
 meeting-cancelled-title = Meeting cancelled: { $title }
 meeting-was-planned = It was planned for { $at }.
 meeting-recalled-title = The invitation for { $day } has been recalled
-meeting-recalled = You were invited to a meeting on { $at }. Please disregard that invitation and do not pass it on.
+meeting-recalled = You were invited to a meeting on { $at }. Please disregard that invitation and do not pass it on. If the meeting is still in your calendar, remove it.
 
 meeting-cancel = Cancel meeting
 meeting-cancelling = Cancelling a meeting

@@ -86,7 +86,7 @@ meeting-asked-again = <b>Дата изменилась, прежние отве�
 meeting-cancelled-title = Собрание отменено: { $title }
 meeting-was-planned = Оно было назначено на { $at }.
 meeting-recalled-title = Приглашение на { $day } отозвано
-meeting-recalled = Вас приглашали на собрание { $at }. Не учитывайте и не пересылайте это приглашение.
+meeting-recalled = Вас приглашали на собрание { $at }. Не учитывайте и не пересылайте это приглашение, а если собрание осталось в календаре, удалите его.
 
 meeting-cancel = Отменить собрание
 meeting-cancelling = Отмена собрания

@@ -68,7 +68,7 @@ def hold_meeting(request: Request) -> None:
         Meeting(ref="m", title="Собрание", starts_at=ENDS_AT, ends_at=ends_at, called_at=START_TIME)
     )
     store.agenda.add(AgendaItem(meeting_id=meeting.id, number=1, title="Отчёт за год"))
-    meetings.invite_newcomers(job_at(request, START_TIME, str(meeting.id)))
+    meetings.update_invitations(job_at(request, START_TIME, str(meeting.id)))
     remind_on_the_last_day(request, meeting)
     seats = [replace(seat, rsvp=Rsvp.COMING) for seat in list_seats(request, meeting)]
     store.seats.save(meeting.id, seats)

@@ -15,6 +15,7 @@ from bot.features.assembly.operations.meetings import has_final_result
 from bot.features.assembly.policies import MEETING_POLICY, runs_meeting
 from bot.features.home.views import menu_button
 from bot.features.people.reachability import unreachable_lines
+from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers, ParseContext
 from bot.framework.forms.services import open_form_with_defaults
 from bot.framework.permissions import Permission
@@ -61,6 +62,7 @@ MEETING = RecordType[Meeting](
         audience=services.audience,
         notice=views.notice,
         needed_by=lambda meeting: meeting.starts_at - MIN_LEAD_TIME,
+        needed_until=lambda meeting: meeting.ends_at,
         amend_correction=services.amend_correction,
         cancellation_notice=views.cancellation_notice,
         recall_notice=views.recall_notice,
@@ -72,7 +74,7 @@ MEETING = RecordType[Meeting](
 )
 
 routes = Routes(Permission.SEE_MEETINGS, section=callbacks.ShowMeetings)
-routes.job(services.INVITE_JOB)(services.invite_newcomers)
+routes.job(services.INVITE_JOB)(services.update_invitations)
 routes.job(services.REMIND_JOB)(services.remind_those_coming)
 routes.job(services.CLOSE_JOB)(services.close_overrun)
 
@@ -202,4 +204,6 @@ def start_for_body(request: Request, body: Body, start: Annotated[str, 32]) -> S
     return open_form_with_defaults(request, forms.MEETING_FORM, answers=answers)
 
 
-FEATURE = routes.feature(MEETING)
+FEATURE = routes.feature(
+    MEETING, hooks=Feature(on_members_changed=(services.schedule_invitations,))
+)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import replace
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 
 from bot.features.assembly.agenda import rules as item_rules
 from bot.features.assembly.agenda import services as item_services
@@ -25,15 +25,14 @@ from bot.framework.forms.engine import Answers
 from bot.framework.messages import MessageKind
 from bot.framework.records import copies, editing, responses
 from bot.framework.records.models import Action, Audience, Change, Subject
-from bot.framework.request import Context, JobContext, Request
+from bot.framework.request import Context, JobContext, Notification, Request
 from bot.framework.screen import Screen
 from bot.lib.refusal import Refusal
 
-INVITE_JOB = "invite to meeting"
 REMIND_JOB = "remind of meeting"
 CLOSE_JOB = "close meeting"
-INVITE_INTERVAL = timedelta(hours=1)
-"""How often those who have joined since the notice are looked for."""
+INVITE_JOB = "invite to meeting"
+"""The job that follows a change of members, and at the start stops awaiting RSVPs."""
 RSVP_DEADLINE_TIME = time(12)
 """When RSVPs are due on the last working day before, which leaves time to telephone."""
 REMINDER_TIME = time(15)
@@ -186,11 +185,15 @@ def _save(request: Request, meeting: Meeting, answers: Answers, *, old: Meeting 
     _save_guests(request, meeting, forms.read_guests(answers[forms.GUESTS]), old=old)
     if meeting.called_at is None:
         meetings.close_meeting(request, meeting)
+        if old and old.starts_at != meeting.starts_at:
+            meetings.correct_roll(request, meeting)
         return
 
     jobs = request.store.jobs
     key = str(meeting.id)
     _ask_for_rsvps(request, meeting)
+    # After an edit it runs at once, since it may have been about to invite a newcomer.
+    jobs.schedule(INVITE_JOB, key, request.now if old else meeting.starts_at)
     jobs.schedule(CLOSE_JOB, key, meeting.ends_at + OVERRUN)
     remind_at = _on_day_before(request, meeting, REMINDER_TIME)
     if remind_at > request.now:
@@ -325,7 +328,7 @@ def _is_ahead(context: Context, meeting: Meeting) -> bool:
 
 
 def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
-    """Await the present members' RSVPs until the start, and arrange to look for new members."""
+    """Await the present members' RSVPs until the start."""
     if not _is_ahead(context, meeting):
         responses.stop_asking(context, meeting)
         return
@@ -334,21 +337,61 @@ def _ask_for_rsvps(context: Context, meeting: Meeting) -> None:
     old_deadlines = {response.organisation_id: response.due_at for response in asked}
     if due_at.date() <= context.today and due_at not in old_deadlines.values():  # at short notice
         due_at = meeting.starts_at
-    deadlines = {seat.organisation_id: due_at for seat in list_seats(context, meeting)}
-    if deadlines != old_deadlines:  # asking anew would skip a reminder that is due today
-        responses.ask(context, meeting, deadlines, due_at)
-    look_at = context.app.calendar.next_sending_time(context.now + INVITE_INTERVAL)
-    context.store.jobs.schedule(INVITE_JOB, str(meeting.id), min(look_at, meeting.starts_at))
+    invited_ids = [seat.organisation_id for seat in list_seats(context, meeting)]
+    known_deadlines = {old_deadlines[id_] for id_ in invited_ids if id_ in old_deadlines}
+    if known_deadlines == {due_at}:
+        responses.update_asked(context, meeting, invited_ids, due_at)
+    else:
+        responses.ask(context, meeting, invited_ids, due_at)
 
 
-def invite_newcomers(job: JobContext) -> None:
-    """Send the notice to those who have joined the body, or been listed, since it went out."""
+def _takes_invitations(context: Context, meeting: Meeting) -> bool:
+    """Return whether a meeting was called, and has neither been closed nor reached its end."""
+    is_over = meeting.stage(context.now) is Stage.AFTER or meeting.ends_at <= context.now
+    return meeting.called_at is not None and not is_over
+
+
+def schedule_invitations(context: Context) -> None:
+    for meeting in context.store.meetings.list_unclosed():
+        if _takes_invitations(context, meeting):
+            context.store.jobs.schedule(INVITE_JOB, str(meeting.id), context.now)
+
+
+def update_invitations(job: JobContext) -> None:
+    """Invite those who have joined since the notice, and withdraw it from those who have left."""
     meeting = find(job, int(job.key))
     if meeting is None:
         return
     _ask_for_rsvps(job, meeting)
-    if _is_ahead(job, meeting):
-        copies.catch_up(job, meeting)
+    if not _takes_invitations(job, meeting):
+        return
+    _tell_former_participants(job, meeting)
+    look_again_at = copies.catch_up(job, meeting)
+    if job.now < meeting.starts_at:
+        run_at = min(look_again_at or meeting.starts_at, meeting.starts_at)
+        job.store.jobs.schedule(INVITE_JOB, job.key, run_at)
+
+
+def _tell_former_participants(context: Context, meeting: Meeting) -> None:
+    """Cancel the calendar entries of those whose organisation has left the cluster.
+
+    The recall of a notice tells only those who still have access, such as a council's ex-member.
+    """
+    dropped = copies.list_dropped_notices(context, meeting)
+    arrived = [copy for copy in dropped if copy.may_have_arrived and not copy.has_access]
+    if not arrived:
+        return
+    leaver_ids = context.store.listings.filter_people_of_leavers(
+        [copy.person_id for copy in arrived]
+    )
+    notice = views.recall_notice(context, meeting)
+    send_at = context.app.calendar.next_sending_time(context.now)
+    send_at = copies.unless_too_late(context, meeting, send_at)
+    context.notify_each(
+        Notification(copy, notice, copies.RECALLED, str(copy.id), not_before=send_at, about=meeting)
+        for copy in arrived
+        if copy.person_id in leaver_ids
+    )
 
 
 def remind_those_coming(job: JobContext) -> None:

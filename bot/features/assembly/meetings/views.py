@@ -143,7 +143,7 @@ def cancellation_notice(meeting: Meeting) -> Screen:
 
 
 def recall_notice(context: Context, meeting: Meeting) -> Screen:
-    """Return the message that withdraws the notice of a deleted meeting.
+    """Return the message that withdraws the notice of a deleted meeting, or from one who has left.
 
     It names only the time, since any of the meeting's words may have been the mistake.
     """
@@ -158,10 +158,17 @@ def recall_notice(context: Context, meeting: Meeting) -> Screen:
 
 
 def _calendar_event(context: Context, meeting: Meeting) -> CalendarEvent:
-    """Return the event without its words. Every edit, and the removal, raises its version."""
+    """Return the event without its words.
+
+    A calendar ignores a version that it already has. So every edit and the removal raise it, and so
+    does an organisation that leaves or comes back.
+    """
+    version = len(context.store.changes.list_for(Subject.of(meeting))[1:])
+    if meeting.called_at:
+        version += context.store.activity.count_leavings_and_returns(meeting.called_at)
     return CalendarEvent(
         uid=f"{meeting.ref}@veche",
-        version=len(context.store.changes.list_for(Subject.of(meeting))[1:]),
+        version=version,
         starts_at=meeting.starts_at,
         ends_at=meeting.ends_at,
         created_at=context.now,

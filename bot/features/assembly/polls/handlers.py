@@ -14,6 +14,7 @@ from bot.features.assembly.polls.models import Poll, PollAnswer
 from bot.features.people.reachability import unreachable_lines
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
+from bot.framework.feature import Feature
 from bot.framework.forms.engine import Answers
 from bot.framework.forms.services import find_open_draft, handle_answer, open_form_with_defaults
 from bot.framework.permissions import Permission
@@ -321,4 +322,9 @@ def refresh_notices(job: JobContext) -> None:
         job.refresh_live_cards(callbacks.ShowPoll(poll.id))
 
 
-FEATURE = routes.feature(POLL)
+_HOOKS = Feature(
+    jobs={services.MEMBERS_JOB: services.update_members},
+    on_members_changed=(services.schedule_member_updates,),
+)
+
+FEATURE = routes.feature(POLL, hooks=_HOOKS)

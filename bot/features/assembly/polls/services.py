@@ -17,12 +17,13 @@ from bot.framework.messages import MessageKind
 from bot.framework.records import copies, responses
 from bot.framework.records.filing import Reply
 from bot.framework.records.models import Audience, Response, Subject
-from bot.framework.request import Context, Request
+from bot.framework.request import Context, JobContext, Request
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 CLOSING_JOB = "close poll"
 REFRESH_JOB = "refresh poll"
+MEMBERS_JOB = "update poll members"
 MIN_REFRESH_SECONDS = 3
 
 
@@ -135,6 +136,33 @@ def _restore_response(
         dropped.answered_at,
         is_entered=dropped.is_entered,
     )
+
+
+def schedule_member_updates(context: Context) -> None:
+    for poll_id in context.store.polls.list_open_ids(context.now):
+        context.store.jobs.schedule(MEMBERS_JOB, str(poll_id), context.now)
+
+
+def update_members(job: JobContext) -> None:
+    """Send an open poll to its body's new members, and stop asking and counting those who left."""
+    repository = job.store.polls
+    poll = repository.find(int(job.key))
+    if poll is None or not poll.is_open(job.now):
+        return
+    old_answers = {answer.organisation_id: answer for answer in repository.list_answers(poll.id)}
+    member_ids = list_member_ids(job, poll.body_id)
+    answers = []
+    for member_id in member_ids:
+        answers.append(old_answers.get(member_id) or PollAnswer(member_id, "", frozenset()))
+    changed_ids = old_answers.keys() ^ set(member_ids)
+    if changed_ids:
+        repository.replace_answers(poll.id, answers)
+        job.store.responses.clear(Subject.of(poll), changed_ids)
+    responses.update_asked(job, poll, member_ids, poll.closes_at)
+    _schedule_refresh(job, poll, len(member_ids))
+    look_again_at = copies.catch_up(job, poll)
+    if look_again_at:
+        job.store.jobs.schedule(MEMBERS_JOB, job.key, look_again_at)
 
 
 def delete(request: Request, poll: Poll) -> None:

@@ -12,6 +12,7 @@ from bot.features.people.listings.services import move_listings_and_tasks
 from tests.support.labels import ru
 from tests.support.steps import assembly
 from tests.support.steps.people import as_organiser, download_personal_data, open_organisation
+from tests.support.steps.records import texts
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.users import ORGANISER, participant
 from tests.support.world import World
@@ -86,7 +87,8 @@ async def test_answers_move_in_open_polls_only(cluster: World) -> None:
     )
     await merge(cluster)
     rows = await cluster.rows("SELECT poll_id, organisation_id, marks FROM poll_answers")
-    assert sorted(rows) == [(1, 1, "2"), (2, 1, "1"), (3, 1, "1"), (3, 2, "2")]
+    newly_asked = [(1, THIRD_ID, ""), (2, THIRD_ID, "")]
+    assert set(rows) == {(1, 1, "2"), (2, 1, "1"), (3, 1, "1"), (3, 2, "2"), *newly_asked}
 
 
 async def test_a_merge_waits_for_a_running_meeting_whose_records_keep_both_names(
@@ -113,9 +115,8 @@ async def test_a_merge_waits_for_a_running_meeting_whose_records_keep_both_names
 async def test_a_deleted_organisation_leaves_its_bodies(cluster: World) -> None:
     council = await assembly.add_body(cluster, "Совет", [DUPLICATE_ID, THIRD_ID])
     await add_coming_meeting(cluster, body_id=council)
-    assert "Удалено" in await open_organisation(
-        cluster, DUPLICATE, ru("record-delete"), ru("record-delete-yes")
-    )
+    await open_organisation(cluster, DUPLICATE, ru("record-delete"), ru("record-delete-yes"))
+    assert texts(cluster, ORGANISER, "Удалено")
     members = await as_organiser(cluster, lambda r: r.store.bodies.list_members(council))
     assert [member.name for member in members] == [THIRD]
 

@@ -23,6 +23,7 @@ from tests.support.steps.people import (
     open_organisation,
     register_organisers,
 )
+from tests.support.steps.records import texts
 from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import APPLICANT, COLLEAGUE, ORGANISER, STRANGER, participant
 from tests.support.web_client import telegram_user_browser
@@ -232,9 +233,8 @@ async def test_a_wrong_row_is_deleted_in_three_actions(cluster: World) -> None:
 async def test_a_notice_alone_does_not_keep_a_wrong_row(cluster: World) -> None:
     await list_by_email(cluster, "Итого", None, organisation="Итого по списку")
     await assembly.add_meeting(cluster, starts_at=cluster.clock.now() + timedelta(days=7))
-    assert "Удалено" in await open_organisation(
-        cluster, "Итого", ru("record-delete"), ru("record-delete-yes")
-    )
+    await open_organisation(cluster, "Итого", ru("record-delete"), ru("record-delete-yes"))
+    assert texts(cluster, ORGANISER, "Удалено")
 
 
 async def test_an_organisation_on_a_roll_cannot_be_deleted(cluster: World) -> None:
