@@ -21,7 +21,7 @@ from tests.support.http_server import serve_asgi
 from tests.support.labels import ru
 from tests.support.sandbox_page import USES_BROWSER_LOOP, button
 from tests.support.steps import absentee, meetings
-from tests.support.steps.assembly import cast_vote, load_ballot
+from tests.support.steps.assembly import add_body, cast_vote, load_ballot
 from tests.support.steps.roadmap import add_item
 from tests.support.steps.voters import VOTER_BASE, add_voters
 from tests.support.timeouts import HANG_TIMEOUT_MS
@@ -271,3 +271,16 @@ async def test_refused_text_stays_in_its_field(
         await page.locator("#inbox_text").press("Control+Enter")
         await expect(page.locator("main > p.alert")).to_contain_text("Сократите текст")
         await expect(page.locator("#inbox_text")).to_have_value(text)
+
+
+async def test_by_election_hides_the_sitting_members(open_page: OpenPage, cluster: World) -> None:
+    body_id = await add_body(cluster, "Совет", [1])
+    page = await open_page(users.ORGANISER, width=DESKTOP_WIDTH)
+    await page.goto(f"{page.url}bodies/{body_id}")
+    await button(page, ru("body-elect")).first.click()
+    candidates = page.locator("#ballot_candidates-field")
+    sitting_member = candidates.get_by_text(users.participant(2).short_name)
+    await expect(candidates).to_be_visible()
+    await expect(sitting_member).to_be_hidden()
+    await page.get_by_label(ru("ballot-election-effect-replace")).check()
+    await expect(sitting_member).to_be_visible()
