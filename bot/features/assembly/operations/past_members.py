@@ -28,11 +28,16 @@ def list_members_at(
     changes = context.store.activity.list_membership_changes(body_id)
     past = _Membership(body_id)
     latest = _Membership(body_id)
+    has_had_members = False
     for change in changes:
         latest.apply(change)
         if change.at <= at:
             past.apply(change)
-    has_vote_by_id = past.list_members() or _find_first_list(body_id, changes)
+            has_had_members |= past.is_member(change.organisation_id)
+    if has_had_members:
+        has_vote_by_id = past.list_members()
+    else:
+        has_vote_by_id = _find_first_list(body_id, changes)
 
     logged_ids = latest.list_members().keys()
     for member in present_members:
