@@ -402,7 +402,7 @@ class Actions:
         days, rest = divmod(minutes, 24 * 60)
         for step in (rest, *[24 * 60] * days):
             self.cluster.clock.tick(minutes=step)
-            self.model.now = self.cluster.clock.now()
+            self.model.move_clock(self.cluster.clock.now())
             self.settle()
 
     def wait_for_end(self, meeting: Meeting, minutes_before: int = 0) -> None:
@@ -431,7 +431,7 @@ class Actions:
         if any(timedelta() < loss <= timedelta(minutes=70) for loss in losses.values()):
             back_at, losses = model.now, {}
         self.cluster.restart(back_at)
-        model.now = back_at
+        model.move_clock(back_at)
         for meeting, loss in losses.items():
             meeting.is_owed_a_day |= loss > timedelta()
         self.settle()

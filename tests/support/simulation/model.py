@@ -173,6 +173,8 @@ class Model:
     organisations: dict[int, Organisation] = field(default_factory=dict)
     bodies: dict[int, Body] = field(default_factory=lambda: {ASSEMBLY: Body()})
     meetings: list[Meeting] = field(default_factory=list)
+    past_members: dict[datetime, dict[int, dict[int, bool]]] = field(default_factory=dict)
+    """What `list_members` gave for each body, at each moment that the clock has left."""
 
     @property
     def ballots(self) -> list[Ballot]:
@@ -246,7 +248,7 @@ class Model:
             b.state == "open" and organisation in b.roll.keys() | b.left_out for b in self.ballots
         ) or any(
             organisation in m.came
-            or (m.starts_at <= self.now and organisation in self.list_invited(m))
+            or (m.starts_at <= self.now and organisation in self.list_members(m.body))
             for m in self.meetings
             if not (m.is_remote or m.is_over)
         )
@@ -279,11 +281,48 @@ class Model:
             return dict.fromkeys(sorted(self.bodies[body].members), True)
         return {id_: self.organisations[id_].has_vote for id_ in self.list_participants()}
 
+    def move_clock(self, now: datetime) -> None:
+        self.past_members[self.now] = self._list_all_members()
+        self.now = now
+
+    def _list_all_members(self) -> dict[int, dict[int, bool]]:
+        return {body: self.list_members(body) for body in self.bodies}
+
+    def list_members_at(self, body: int, at: datetime) -> dict[int, bool]:
+        """Before a body had any members, those of its first day count as its members."""
+        history = self.past_members | {self.now: self._list_all_members()}
+        filled_at = min((time for time in history if history[time].get(body)), default=None)
+        if filled_at is None:
+            return {}
+        if filled_at <= at:
+            return history[max(time for time in history if time <= at)][body]
+        first_list: dict[int, bool] = {}
+        for time, lists in history.items():
+            if filled_at <= time < filled_at + timedelta(days=1):
+                for merged in first_list.keys() - lists[ASSEMBLY].keys():
+                    del first_list[merged]
+                first_list |= lists[body]
+        return first_list
+
     def list_invited(self, meeting: Meeting) -> dict[int, bool]:
         """As `list_members`, with those who came before they left the body."""
         if meeting.closed_roll is not None:
             return meeting.closed_roll
-        return dict.fromkeys(sorted(meeting.came), False) | self.list_members(meeting.body)
+        members = self.list_members(meeting.body)
+        if not meeting.is_remote and meeting.ends_at < self.now:
+            members = self.list_members_at(meeting.body, meeting.ends_at)
+        return dict.fromkeys(sorted(meeting.came), False) | members
+
+    def _list_final_roll(self, meeting: Meeting) -> dict[int, bool]:
+        """Whoever joined after the start stays only if they came, or are on a ballot's roll."""
+        invited = self.list_invited(meeting)
+        if meeting.is_remote:
+            return invited
+        kept = meeting.came | self.list_members_at(meeting.body, meeting.starts_at).keys()
+        for ballot in meeting.ballots:
+            if ballot.roll:
+                kept |= ballot.roll.keys() | ballot.left_out
+        return {id_: has_vote for id_, has_vote in invited.items() if id_ in kept}
 
     def has_begun(self, meeting: Meeting) -> bool:
         is_due = meeting.is_over or self.now >= meeting.starts_at - CHECK_IN_LEAD
@@ -306,7 +345,7 @@ class Model:
     def _close(self, meeting: Meeting) -> None:
         if meeting.is_over:
             return
-        meeting.closed_roll = self.list_invited(meeting)
+        meeting.closed_roll = self._list_final_roll(meeting)
         for ballot in meeting.list_ballots("open"):
             if ballot.procedure != "paper":
                 ballot.state, ballot.is_counted = "counted", True
