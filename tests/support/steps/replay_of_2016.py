@@ -46,6 +46,7 @@ from tests.support.word_text import text_lines
 from tests.support.world import Clock, World, make_settings
 
 SHORT_TITLE = TITLE[:30]
+LEGAL_FORM_CITATION = "протокол № 3 от 29.07.2016, п. 1.1"
 
 
 async def create_cluster(folder: Path) -> World:
@@ -269,13 +270,15 @@ async def hold_run_off(world: World) -> None:
         assert line in result
     await world.says(head, "/ballots")
     register = await world.presses(head, ru("ballots-decisions"))
-    assert "Ассоциация.\n№ 4 от 29 июля 2016 г." in register
-    for number, ballot in enumerate(MEETING_BALLOTS, 1):
-        assert f"{ballot.question.rstrip('?')}.\n№ {number} от 5 июля 2016 г." in register
+    assert f"в форме ассоциации (союза).\n{LEGAL_FORM_CITATION}" in register
+    assert "к сведению. (Без голосования.)\nпротокол № 1 от 05.07.2016, п. 3.1" in register
+    register += await world.presses(head, ru("page-later-arrow"))
+    for ballot in MEETING_BALLOTS:
+        assert f"{ballot.question.rstrip('?')}.\nпротокол № 1 от 05.07.2016, п. " in register
 
 
 async def check_september_roadmap(world: World) -> None:
-    assert "№ 4 от 29 июля 2016 г." in await open_milestone(world, METHODIST, 5)
+    assert LEGAL_FORM_CITATION in await open_milestone(world, METHODIST, 5)
     for person, number in ((METHODIST, 6), (HEAD, 7)):
         await complete_milestone(world, person, number)
     world.clock.current_time = novosibirsk_time("2016-09-10 11:00")
