@@ -22,6 +22,7 @@ _ACT_TEXT_KEYS = {
     Act.PERSON_LISTED: "activity-person_listed",
     Act.PERSON_RENAMED: "activity-person_renamed",
     Act.ROLE_CHANGED: "activity-role_changed",
+    Act.POWER_CHANGED: "activity-power_changed",
     Act.LISTING_ENDED: "activity-listing_ended",
     Act.INVITATION_TAKEN: "activity-invitation_taken",
     Act.ORGANISER_ADDED: "activity-organiser_added",

@@ -223,6 +223,8 @@ class Act(StrEnum):
     PERSON_LISTED = "person_listed"
     PERSON_RENAMED = "person_renamed"
     ROLE_CHANGED = "role_changed"
+    POWER_CHANGED = "power_changed"
+    """A power of attorney was entered, edited or removed. The log does not say how."""
     LISTING_ENDED = "listing_ended"
     INVITATION_TAKEN = "invitation_taken"
     ORGANISER_ADDED = "organiser_added"

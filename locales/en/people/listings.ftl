@@ -69,6 +69,10 @@ listing-role-notice = <b>{ $organisation }:</b> { $name } is now { $role ->
     }.
 listing-ended = You are no longer listed for { $name }
 listing-ended-by = The change was made by { $name }. If it is a mistake, reply to this message.
+listing-ended-erased = The organisers have erased your personal data, so you can no longer vote or sign in.
+listing-no-longer-main = <b>{ $organisation }:</b> somebody else is now the main representative. You remain a representative and can vote, but no longer list or remove colleagues.
+listing-now-contact = <b>{ $organisation }:</b> you are now a contact. You get the messages, but can no longer vote.
+listing-power-now-expired = <b>{ $organisation }:</b> your power of attorney is now recorded as expired. Your vote still counts, but not as the organisation’s own.
 listing-ended-add-email = If you were listed again under your email, press “Enter my email” to get your access back.
 power-of-attorney = power of attorney{ $number }{ $issued }{ $until }
 power-number = {" "}No. { $value }

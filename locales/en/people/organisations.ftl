@@ -109,6 +109,7 @@ activity-role_changed = { $organisation }: { $person } is now { $value ->
         [representative] a representative
        *[contact] a contact
     }
+activity-power_changed = { $organisation }: the power of attorney of { $person } was changed
 activity-listing_ended = { $organisation }: { $person } is no longer listed
 activity-invitation_taken = { $organisation }: { $person } joined by invitation
 activity-organiser_added = New organiser: { $person }

@@ -109,6 +109,7 @@ activity-role_changed = { $organisation }: { $person } теперь { $value ->
         [representative] представитель
        *[contact] контактное лицо
     }
+activity-power_changed = { $organisation }: изменены сведения о доверенности — { $person }
 activity-listing_ended = { $organisation }: { $person } больше не в списке
 activity-invitation_taken = { $organisation }: приглашение принято, { $person }
 activity-organiser_added = Новый организатор: { $person }

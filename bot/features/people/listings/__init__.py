@@ -2,7 +2,8 @@
 
 `handlers` shows and edits a person's card through `forms` and `views`, and `services` makes the
 changes. Listing somebody sends them nothing: staff do that from `welcome`, or pass on a link from
-`invitations`. `closed_addresses` gives staff a task when an address stops working.
+`invitations`. `closed_addresses` gives staff a task when an address stops working. `losses` tells
+whoever loses their place, their role or their vote.
 
 A main representative can list any email address, and must not learn from it whether the cluster
 knows that address or whose it is. So a listing can hold a name of its own, the one that the member

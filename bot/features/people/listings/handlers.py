@@ -7,7 +7,7 @@ from difflib import SequenceMatcher
 
 from bot.features.people import callbacks
 from bot.features.people.callbacks import Place
-from bot.features.people.listings import forms, rules, services, views
+from bot.features.people.listings import forms, losses, rules, services, views
 from bot.features.people.models import Listing, ListingDetails, ListingRole, Organisation, Person
 from bot.features.people.organisations.directory import show_directory
 from bot.features.people.organisations.handlers import show_by_id, show_organisation
@@ -314,7 +314,7 @@ def merge_people(request: Request, listing: Listing, person: Person) -> Screen:
     moved = request.store.listings.list_for_person(listing.person_id)
     services.move_listings_and_tasks(request, listing.person_id, person.id)
     for ended in moved:
-        services.tell_of_end(request, ended, successor=person.name)
+        losses.tell_of_end(request, ended, successor=person.name)
     return show_by_id(request, listing.organisation_id).prepend(Text("merge-done"))
 
 

@@ -10,7 +10,7 @@ from bot.features.home.views import menu_button
 from bot.features.people import activity, callbacks
 from bot.features.people.accounts.rules import generate_link_code, hash_text
 from bot.features.people.labels import LISTING_ROLE_LABELS
-from bot.features.people.listings import services, views
+from bot.features.people.listings import losses, services, views
 from bot.features.people.listings.handlers import show_listing
 from bot.features.people.models import Act, Invitation, Listing
 from bot.features.people.policies import may_manage_people
@@ -121,9 +121,14 @@ def take_invitation(request: Request, code: callbacks.Code) -> Screen:
     invitation, listing = _load(request, code)
     if listing.name and not (request.actor.name and store.listings.has_been_listed(taker_id)):
         store.people.rename(taker_id, listing.name)  # all they had was an account's display name
+    was_contacted = listing.person_id in store.listings.list_contacted_ids(
+        [listing.organisation_id]
+    )
     listing_id = services.move_listing(request, listing, listing.organisation_id, taker_id)
     store.listings.set_listed_by(listing_id, invitation.made_by)
-    services.tell_of_end(request, listing, successor=store.people.get(taker_id).name)
+    successor = store.people.get(taker_id).name
+    if was_contacted:  # otherwise this is how the holder first hears of the cluster
+        losses.tell_of_end(request, listing, successor=successor, by_id=invitation.made_by)
     account = request.sender.name or request.actor.name or request.actor.address.value
     store.invitations.mark_taken(invitation.id, listing_id, account, request.now)
     taken = store.listings.get(listing_id)

@@ -5,25 +5,25 @@ The one exception is a shared mailbox, which was never that person's own.
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 
-from bot.features.people import activity, callbacks
-from bot.features.people.listings import rules
+from bot.features.people import activity
+from bot.features.people.listings import losses, rules
 from bot.features.people.members import members_have_changed
 from bot.features.people.models import Act, Listing, ListingDetails, ListingRole, Person
 from bot.framework.messages import MessageKind
 from bot.framework.records.models import Action, Subject
 from bot.framework.request import Context, Request
-from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
-from bot.lib.address import EMAIL, email_address
+from bot.framework.screen import Screen, Text, screen
+from bot.lib.address import email_address
 from bot.lib.refusal import Refusal
 
 POWER_WARNING_JOB = "warn of power of attorney"
 POWER_WARNING_PERIOD = timedelta(days=14)
 
 ORGANISATION_CHANGED = MessageKind("organisation changed")
-LISTING_ENDED = MessageKind("listing ended")
 
 
 def find_other_holder(context: Context, name: str | None, email: str | None) -> Person | None:
@@ -79,6 +79,7 @@ def list_person(
     details: ListingDetails,
     *,
     is_shared_mailbox: bool = False,
+    is_imported: bool = False,
 ) -> int:
     """List the holder of an address, or a new person, and return the listing's id.
 
@@ -87,6 +88,8 @@ def list_person(
     Args:
         role: None for the main representative if there is none, and else a representative.
         is_shared_mailbox: Staff's answer for an address that `find_other_holder` knows.
+        is_imported: Whether it is a row of a spreadsheet. The holder of a shared address may then
+            be the row above, and is told only if the cluster has written to them before.
 
     Raises:
         Refusal: If an organiser's address is said to be shared.
@@ -96,9 +99,9 @@ def list_person(
     if holder and is_staff and details.name:
         if is_shared_mailbox or holder.is_shared_mailbox:
             # The mailbox is listed as a contact, and the named person without an address.
-            mailbox = (
-                holder if holder.is_shared_mailbox else _share_mailbox(request, holder, details)
-            )
+            mailbox = holder
+            if not holder.is_shared_mailbox:
+                mailbox = _share_mailbox(request, holder, details, is_imported=is_imported)
             add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
             holder = None
             details = replace(details, email=None)
@@ -109,18 +112,24 @@ def list_person(
     return add_listing(request, organisation_id, person.id, role, details, shown_name=shown_name)
 
 
-def _share_mailbox(request: Request, holder: Person, details: ListingDetails) -> Person:
+def _share_mailbox(
+    request: Request, holder: Person, details: ListingDetails, *, is_imported: bool
+) -> Person:
     """Give the address to a nameless contact of the holder's organisations, and return it."""
     store = request.store
     if holder.id in store.organisers.list_ids():
         raise Refusal("listing-mailbox-of-organiser", name=holder.name)
+    listings = store.listings.list_for_person(holder.id)
+    organisation_ids = [listing.organisation_id for listing in listings]
+    loses_vote = any(losses.is_to_be_told(request, listing) for listing in listings)
+    if is_imported and holder.id not in store.listings.list_contacted_ids(organisation_ids):
+        loses_vote = False
+
     mailbox = _add_person(request, None, details.email, is_shared_mailbox=True)
-    for listing in store.listings.list_for_person(holder.id):
-        organisation_id = listing.organisation_id
+    for organisation_id in organisation_ids:
         add_listing(request, organisation_id, mailbox.id, ListingRole.CONTACT, ListingDetails())
-    if holder.has_signed_in:
-        notice = screen(Text.of("listing-mailbox-notice", email=details.email, name=holder.name))
-        request.notify_all([holder, mailbox], notice, kind=LISTING_ENDED, about=mailbox)
+    if holder.has_signed_in or loses_vote:
+        losses.tell_of_shared_mailbox(request, holder, mailbox, details.email)
     return mailbox
 
 
@@ -133,21 +142,24 @@ def add_listing(
     *,
     shown_name: str | None = None,
 ) -> int:
-    """List a known person and return the listing's id. It sends nothing.
+    """List a known person and return the listing's id. They are sent nothing.
 
-    A new main representative makes the present one an ordinary representative. Somebody who is
-    already listed there keeps their listing, with the higher role and any missing details.
+    A new main representative makes the present one an ordinary representative, who is told.
+    Somebody who is already listed there keeps their listing, with the higher role and any missing
+    details.
     `details.name` and `details.email` are not used.
     """
     repository = context.store.listings
     colleagues = repository.list_for(organisation_id)
     role = role or rules.default_role(colleagues)
+    main = rules.find_main(colleagues)
+    if role is ListingRole.MAIN and main and main.person_id != person_id:
+        set_role(context, main, ListingRole.REPRESENTATIVE)
+        losses.tell_of_demotion(context, main)
     if existing := rules.find_listing(colleagues, person_id):
         save_details(context, existing.id, rules.fill_missing(existing.details, details))
         set_role(context, existing, rules.higher_role(existing.role, role))
         return existing.id
-    if role is ListingRole.MAIN and (main := rules.find_main(colleagues)):
-        set_role(context, main, ListingRole.REPRESENTATIVE)
     listing_id = repository.add(
         organisation_id,
         person_id,
@@ -160,15 +172,31 @@ def add_listing(
         subject = Subject("listing", listing_id)
         context.store.changes.add(subject, Action.CREATED, context.actor_id, context.now)
     _keep_power(context, listing_id, details)
-    activity.record(context, Act.PERSON_LISTED, listing=repository.get(listing_id), value=role)
+    listing = repository.get(listing_id)
+    activity.record(context, Act.PERSON_LISTED, listing=listing, value=role)
     members_have_changed(context)
     return listing_id
 
 
 def save_details(context: Context, listing_id: int, details: ListingDetails) -> None:
-    """Overwrite the position, the telephone and the power of attorney."""
+    """Overwrite the position, the telephone and the power of attorney.
+
+    The power of attorney decides whether a vote is the organisation's own, so members see in the
+    activity log that it was changed.
+    """
+    old = context.store.listings.get(listing_id)
     context.store.listings.update_details(listing_id, details)
     _keep_power(context, listing_id, details)
+    new = context.store.listings.get(listing_id)
+    if new.power == old.power:
+        return
+    activity.record(context, Act.POWER_CHANGED, listing=new)
+    if _has_expired_power(context, new) and not _has_expired_power(context, old):
+        losses.tell_of_expired_power(context, new)
+
+
+def _has_expired_power(context: Context, listing: Listing) -> bool:
+    return listing.power is not None and listing.power.is_expired(context.today)
 
 
 def _keep_power(context: Context, listing_id: int, details: ListingDetails) -> None:
@@ -211,7 +239,10 @@ def rename(request: Request, listing: Listing, name: str | None) -> None:
 
 
 def set_role(context: Context, listing: Listing, role: ListingRole) -> None:
-    """Change a role. A new main representative makes the present one an ordinary one."""
+    """Change a role, and tell its holder if they lose the vote by it.
+
+    A new main representative makes the present one an ordinary one.
+    """
     if role is listing.role:
         return
     colleagues = context.store.listings.list_for(listing.organisation_id)
@@ -221,13 +252,18 @@ def set_role(context: Context, listing: Listing, role: ListingRole) -> None:
     if listing.is_contact:  # who gave the vote, and when, decides whether it is the organisation's
         context.store.listings.renew(listing.id, context.actor_id or None, context.now)
     activity.record(context, Act.ROLE_CHANGED, listing=listing, value=role)
+    if role is ListingRole.CONTACT:
+        losses.tell_of_becoming_contact(context, listing)
     members_have_changed(context)
 
 
 def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
-    """Change a role as `set_role` does, and tell the organisation."""
+    """Change a role as `set_role` does, and tell the rest of the organisation."""
     if role is listing.role:
         return
+    told_ids = []
+    if role is ListingRole.CONTACT and losses.is_to_be_told(request, listing):
+        told_ids.append(listing.person_id)
     set_role(request, listing, role)
     text = Text.of(
         "listing-role-notice",
@@ -235,42 +271,22 @@ def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
         name=listing.name or listing.email,
         role=str(role),
     )
-    tell_organisation(request, listing.organisation_id, screen(text), mentions_id=listing.person_id)
+    tell_organisation(
+        request,
+        listing.organisation_id,
+        screen(text),
+        mentions_id=listing.person_id,
+        told_ids=told_ids,
+    )
 
 
 def end_listing(context: Context, listing: Listing) -> None:
-    """End a listing, and tell its holder if they have ever signed in."""
-    _end(context, listing)
-    tell_of_end(context, listing)
+    """End a listing, and tell its holder."""
+    end_silently(context, listing)
+    losses.tell_of_end(context, listing)
 
 
-def tell_of_end(context: Context, listing: Listing, *, successor: str | None = None) -> None:
-    """Tell a person that their listing has ended, unless they ended it or never signed in.
-
-    Args:
-        successor: The name on the record that the listing has moved to, perhaps the same human.
-    """
-    if not listing.has_signed_in or listing.person_id == context.actor_id:
-        return
-    store = context.store
-    person = store.people.get(listing.person_id)
-    organisation = store.organisations.get(listing.organisation_id)
-    blocks: list[Block] = [Heading(Text.of("listing-ended", name=organisation.name))]
-    buttons = []
-    if context.actor_id:
-        blocks.append(Text.of("listing-ended-by", name=store.people.get(context.actor_id).name))
-    if successor and listing.email:
-        blocks.append(Text.of("listing-ended-moved", name=successor))
-    if listing.email is None and EMAIL in context.app.channels:
-        blocks.append(Text("listing-ended-add-email"))
-        buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()))
-    notice = screen(*blocks, buttons=buttons)
-    send_at = context.app.calendar.next_sending_time(context.now)
-    key = str(listing.id)
-    context.notify(person, notice, kind=LISTING_ENDED, key=key, about=person, not_before=send_at)
-
-
-def _end(context: Context, listing: Listing) -> None:
+def end_silently(context: Context, listing: Listing) -> None:
     context.store.listings.end(listing.id, context.now)
     activity.record(context, Act.LISTING_ENDED, listing=listing)
     members_have_changed(context)
@@ -286,9 +302,12 @@ def replace_person(
 ) -> int:
     """End a listing and open one for another address or person; return the new one's id.
 
+    The old holder is told only if they have signed in, since the address may have been mistyped.
     If that only mends the address of somebody who never signed in, their tasks follow.
     """
-    end_listing(request, listing)
+    end_silently(request, listing)
+    if listing.has_signed_in:
+        losses.tell_of_end(request, listing)
     listing_id = list_person(
         request, listing.organisation_id, role, details, is_shared_mailbox=is_shared_mailbox
     )
@@ -307,7 +326,7 @@ def replace_person(
 
 def move_listing(context: Context, listing: Listing, organisation_id: int, person_id: int) -> int:
     """End a listing without a message, and open the same one for another organisation or person."""
-    _end(context, listing)
+    end_silently(context, listing)
     keeps_name = person_id == listing.person_id and has_typed_name(context, listing)
     shown_name = listing.name if keeps_name else None
     return add_listing(
@@ -328,11 +347,20 @@ def move_listings_and_tasks(context: Context, source_id: int, target_id: int) ->
 
 
 def tell_organisation(
-    context: Context, organisation_id: int, notice: Screen, *, mentions_id: int | None = None
+    context: Context,
+    organisation_id: int,
+    notice: Screen,
+    *,
+    mentions_id: int | None = None,
+    told_ids: Collection[int] = (),
 ) -> None:
-    """Tell its people of a change. Those who have had no message yet wait for their welcome."""
+    """Tell its people of a change. Those who have had no message yet wait for their welcome.
+
+    Args:
+        told_ids: The people who have had a message of their own about it.
+    """
     store = context.store
-    contacted_ids = store.listings.list_contacted_ids([organisation_id])
+    contacted_ids = store.listings.list_contacted_ids([organisation_id]) - set(told_ids)
     people = store.listings.list_for(organisation_id)
     context.notify_all(
         [listing for listing in people if listing.person_id in contacted_ids],

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from bot.features.people import activity, callbacks
+from bot.features.people.listings.losses import tell_of_erasure
 from bot.features.people.listings.rules import is_same_name
-from bot.features.people.listings.services import end_listing, tell_organisation
+from bot.features.people.listings.services import end_silently, tell_organisation
 from bot.features.people.models import Act, Listing, Person
 from bot.framework.request import Context
 from bot.framework.screen import Button, Text, screen
@@ -13,7 +14,8 @@ from bot.framework.screen import Button, Text, screen
 def erase_person(context: Context, person: Person) -> None:
     """End a person's listings and roles and erase their data, with the accounts joined to them.
 
-    Each of their organisations is told. The caller must see to it that an organiser remains.
+    Each of their organisations is told, and so are they if staff did it. The caller must see to it
+    that an organiser remains.
     The message `data-what-remains` promises what this does, and has to change with it.
     """
     store = context.store
@@ -23,7 +25,8 @@ def erase_person(context: Context, person: Person) -> None:
         listings = store.listings.list_for_person(account.id)
         scans = []
         for listing in listings:
-            end_listing(context, listing)
+            tell_of_erasure(context, listing)
+            end_silently(context, listing)
             _tell_colleagues(context, listing)
             scans.extend(listing.scans)
         if store.organisers.remove(account.id, context.now):

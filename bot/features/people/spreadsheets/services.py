@@ -129,7 +129,12 @@ def _save_person(request: Request, organisation_id: int, person: PersonPlan) -> 
     is_shared = person.is_shared_mailbox
     if listing is None:
         listings.list_person(
-            request, organisation_id, person.role, details, is_shared_mailbox=is_shared
+            request,
+            organisation_id,
+            person.role,
+            details,
+            is_shared_mailbox=is_shared,
+            is_imported=True,
         )
     elif "email" in person.filled:
         listings.replace_person(

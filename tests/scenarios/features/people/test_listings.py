@@ -358,7 +358,8 @@ async def test_people_behind_a_shared_mailbox_each_join_as_themselves(asked: Ema
     assert LUCH in await asked.says(STRANGER, "/organisation")
     assert LAD not in asked.screen(STRANGER)
     await announce(asked)
-    assert len(emails_to(asked, ORLOVAS_EMAIL)) == 1
+    _mailbox_notice, *others = emails_to(asked, ORLOVAS_EMAIL)
+    assert len(others) == 1
 
 
 async def test_a_shared_address_on_the_card_does_not_disconnect_somebody(asked: EmailWorld) -> None:
@@ -373,7 +374,7 @@ async def test_a_shared_address_on_the_card_does_not_disconnect_somebody(asked: 
 async def test_a_shared_mailbox_is_not_invited_to_sign_in(asked: EmailWorld) -> None:
     await asked.presses(ORGANISER, ru("listing-holder-shared_mailbox"), ru("form-send-listing"))
     await open_organisation(asked, ru("not-joined"), ru("welcome-everybody", count=1))
-    [welcome] = emails_to(asked, ORLOVAS_EMAIL)
+    _mailbox_notice, welcome = emails_to(asked, ORLOVAS_EMAIL)
     assert "нужны личные приглашения" in welcome
     assert "/login" not in welcome
 

@@ -1,0 +1,143 @@
+"""Tells a listed person that somebody else has taken their place, role or vote.
+
+`is_to_be_told` is the rule. Whoever has signed in is always told. Whoever loses the vote by an act
+of staff is told even if they never have, because they could have signed in and voted.
+"""
+
+from __future__ import annotations
+
+from datetime import timedelta
+
+from bot.features.people import callbacks
+from bot.features.people.models import Listing, Person
+from bot.framework.i18n import Language
+from bot.framework.messages import MessageKind
+from bot.framework.request import Context
+from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
+from bot.lib.address import EMAIL, Address
+
+LISTING_ENDED = MessageKind("listing ended")
+ERASURE_NOTICE_TTL = timedelta(days=2)
+"""For how long the address of an erased person is kept while their last message cannot be sent."""
+
+
+def is_to_be_told(context: Context, listing: Listing, *, by_id: int | None = None) -> bool:
+    """Return whether the holder of a listing hears that it is taken from them.
+
+    Args:
+        by_id: Whose act it is, if not the user's.
+    """
+    by_id = by_id or context.actor_id
+    if listing.person_id == context.actor_id:
+        return False
+    if listing.has_signed_in:
+        return True
+    has_address = listing.channel in context.app.channels
+    return has_address and not listing.is_contact and by_id in context.store.organisers.list_ids()
+
+
+def tell_of_end(
+    context: Context, listing: Listing, *, successor: str | None = None, by_id: int | None = None
+) -> None:
+    """Tell a person that their listing has ended.
+
+    Args:
+        successor: The name on the record that the listing has moved to, perhaps the same human.
+        by_id: As in `is_to_be_told`.
+    """
+    if not is_to_be_told(context, listing, by_id=by_id):
+        return
+    blocks: list[Block | None] = [_end_heading(context, listing), _changed_by(context)]
+    buttons = []
+    if successor and listing.email:
+        blocks.append(Text.of("listing-ended-moved", name=successor))
+    if listing.email is None and EMAIL in context.app.channels:
+        blocks.append(Text("listing-ended-add-email"))
+        buttons.append(Button(Text("listing-add-email"), callbacks.AddEmail()))
+    _send(context, listing, screen(*blocks, buttons=buttons))
+
+
+def tell_of_demotion(context: Context, main: Listing) -> None:
+    """Tell the main representative that somebody else has taken over. They keep the vote.
+
+    So somebody who has had no message yet learns their role from the welcome instead. The notice
+    leads to the successor's name and does not hold it, so that it stays when they are deleted.
+    """
+    contacted_ids = context.store.listings.list_contacted_ids([main.organisation_id])
+    if main.person_id == context.actor_id or main.person_id not in contacted_ids:
+        return
+    text = Text.of("listing-no-longer-main", organisation=_organisation_name(context, main))
+    card = Button(Text("record-open"), callbacks.ShowOrganisation(main.organisation_id))
+    _send(context, main, screen(text, _changed_by(context), buttons=[card]))
+
+
+def tell_of_becoming_contact(context: Context, listing: Listing) -> None:
+    if is_to_be_told(context, listing):
+        text = Text.of("listing-now-contact", organisation=_organisation_name(context, listing))
+        _send(context, listing, screen(text, _changed_by(context)))
+
+
+def tell_of_expired_power(context: Context, listing: Listing) -> None:
+    """Tell a representative that an edit has put the end of their power of attorney in the past."""
+    if is_to_be_told(context, listing) and not listing.is_contact:
+        name = _organisation_name(context, listing)
+        text = Text.of("listing-power-now-expired", organisation=name)
+        _send(context, listing, screen(text, _changed_by(context)))
+
+
+def tell_of_shared_mailbox(
+    context: Context, holder: Person, mailbox: Person, email: str | None
+) -> None:
+    """Tell a person, and the mailbox that was theirs, that nobody can vote with it any more."""
+    recipients = [mailbox]
+    if holder.has_signed_in:
+        recipients.insert(0, holder)
+    notice = screen(Text.of("listing-mailbox-notice", email=email, name=holder.name))
+    context.notify_all(recipients, notice, kind=LISTING_ENDED, about=mailbox)
+
+
+def tell_of_erasure(context: Context, listing: Listing) -> None:
+    """Tell a person that staff are erasing them. Call it while they still have their address.
+
+    Erasure empties their outbox, so this message is queued for the address, and leaves no copy. An
+    erasure that is repeated after a restore has no actor, and is not told again.
+    """
+    if not (context.actor_id and is_to_be_told(context, listing)):
+        return
+    notice = screen(
+        _end_heading(context, listing), Text("listing-ended-erased"), _changed_by(context)
+    )
+    body = context.app.renderer.render(notice, Language(listing.language)).as_permanent().to_json()
+    expires_at = context.now + ERASURE_NOTICE_TTL
+    for identity in context.store.people.list_identities(listing.person_id):
+        if identity.channel == listing.channel and identity.channel in context.app.channels:
+            address = Address(identity.channel, identity.address)
+            context.store.account_messages.add(
+                address, body, now=context.now, expires_at=expires_at
+            )
+
+
+def _organisation_name(context: Context, listing: Listing) -> str:
+    return context.store.organisations.get(listing.organisation_id).name
+
+
+def _end_heading(context: Context, listing: Listing) -> Heading:
+    return Heading(Text.of("listing-ended", name=_organisation_name(context, listing)))
+
+
+def _changed_by(context: Context) -> Text | None:
+    if not context.actor_id:
+        return None
+    return Text.of("listing-ended-by", name=context.store.people.get(context.actor_id).name)
+
+
+def _send(context: Context, listing: Listing, notice: Screen) -> None:
+    person = context.store.people.get(listing.person_id)
+    context.notify(
+        person,
+        notice,
+        kind=LISTING_ENDED,
+        key=context.app.new_ref(),
+        about=person,
+        not_before=context.app.calendar.next_sending_time(context.now),
+    )
