@@ -6,7 +6,7 @@ import json
 from collections.abc import Collection
 from datetime import datetime
 
-from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, RollChange
+from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, RollListing
 from bot.framework.records.models import Subject
 from storage.assembly.ballots import ballot_from_row
 from storage.assembly.meetings import meeting_from_row
@@ -50,14 +50,21 @@ class AbsenteeRepository(Repository):
         params = {"type": vote.type, "id": vote.id, "ids": json.dumps(list(organisation_ids))}
         self._sql.change("mark_absentee_responses", **params)
 
-    def list_roll_changes(self, ballot_id: int) -> list[RollChange]:
-        """Return how a ballot's roll differs from that of its body's previous ballot.
+    def find_last_counted_id(self, ballot_id: int) -> int | None:
+        """Return the id of the ballot with which the notice of an opened one compares its roll."""
+        last_id: int | None = self._sql.value("find_last_counted_ballot_id", id=ballot_id)
+        return last_id
 
-        The list is empty for a body's first ballot, and before the opening.
+    def list_roll_listings(
+        self, organisation_ids: Collection[int], *, since: datetime
+    ) -> dict[int, list[RollListing]]:
+        """Return all the listings that these organisations ever had, oldest first, by organisation.
+
+        Args:
+            since: Whoever stepped down after this still lists people as staff.
         """
-        previous_id = self._sql.value("find_previous_ballot_id", id=ballot_id)
-        if previous_id is None:
-            return []
-        return self._sql.list_of(
-            "list_roll_changes", RollChange, id=ballot_id, previous_id=previous_id
-        )
+        ids = json.dumps(list(organisation_ids))
+        listings: dict[int, list[RollListing]] = {each: [] for each in organisation_ids}
+        for listing in self._sql.list_of("list_roll_listings", RollListing, ids=ids, since=since):
+            listings[listing.organisation_id].append(listing)
+        return listings

@@ -42,50 +42,42 @@ FROM (
 ) AS done
 WHERE subject_type = :type AND subject_id = :id AND organisation_id = done.voter_id;
 
--- name: find_previous_ballot_id$
--- Find the same body's ballot that opened last before this one. A ballot that was cancelled, or held by hands and is
--- not final, does not count, because possibly nobody has read its notice.
+-- name: find_last_counted_ballot_id$
+-- Find the same body's latest ballot that had been counted when this one opened. Staff can count a ballot in a hall
+-- without anybody's knowledge. So it is found only if its minutes had been signed or, by a ballot of the same meeting,
+-- if a member pressed a vote in it.
 SELECT p.id
 FROM ballots b
 JOIN meetings m ON m.id = b.meeting_id
 JOIN meetings earlier ON earlier.body_id = m.body_id AND earlier.called_at IS NOT NULL
-JOIN ballots p ON p.meeting_id = earlier.id AND p.cancel_reason IS NULL
-    AND (earlier.is_remote = 1 OR p.is_pressed = 1 OR p.final_at IS NOT NULL)
-WHERE b.id = :id AND p.opened_at <= b.opened_at
-    AND (p.opened_at < b.opened_at OR p.id < b.id) AND (m.is_remote = 0 OR earlier.id <> m.id)
+JOIN ballots p ON p.meeting_id = earlier.id AND p.closed_at <= b.opened_at
+WHERE b.id = :id AND (p.opened_at < b.opened_at OR p.id < b.id) AND (
+    (earlier.is_remote = 1 AND earlier.id <> m.id)
+    OR (earlier.is_remote = 0 AND p.final_at <= b.opened_at)
+    OR (earlier.is_remote = 0 AND earlier.id = m.id AND EXISTS (
+        SELECT 1 FROM votes v
+        WHERE v.ballot_id = p.id AND v.source = 'own' AND NOT EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = v.person_id)
+    ))
+)
 ORDER BY p.opened_at DESC, p.id DESC LIMIT 1;
 
--- name: list_roll_changes
--- List the organisations on only one of two rolls, and the representatives whom staff listed for the others between the
--- openings: directly, by promoting a contact, or by an invitation that was taken.
-SELECT 'added' AS kind, r.name AS organisation, NULL AS person
-FROM ballot_rolls r
-WHERE r.ballot_id = :id
-    AND NOT EXISTS (SELECT 1 FROM ballot_rolls x WHERE x.ballot_id = :previous_id AND x.organisation_id = r.organisation_id)
-UNION ALL
-SELECT 'removed', r.name, NULL
-FROM ballot_rolls r
-WHERE r.ballot_id = :previous_id
-    AND NOT EXISTS (SELECT 1 FROM ballot_rolls x WHERE x.ballot_id = :id AND x.organisation_id = r.organisation_id)
-UNION ALL
-SELECT 'listed', r.name, COALESCE(l.name, p.name)
-FROM ballot_rolls r
-JOIN ballots b ON b.id = r.ballot_id
-JOIN ballot_rolls x ON x.ballot_id = :previous_id AND x.organisation_id = r.organisation_id
-JOIN ballots previous ON previous.id = x.ballot_id
-JOIN listings l ON l.organisation_id = r.organisation_id
+-- name: list_roll_listings
+-- List the present and ended listings of the organisations in the JSON array :ids, in the order in which they were made.
+-- A listing is by staff if its maker was an organiser then, or at any time between :since and then.
+SELECT l.organisation_id, l.person_id AS record_id, COALESCE(p.merged_into_id, p.id) AS person_id,
+    COALESCE(l.name, joined.name, p.name) AS name, COALESCE(maker.merged_into_id, maker.id) AS listed_by, l.listed_at,
+    EXISTS (
+        SELECT 1 FROM organisers g
+        WHERE g.person_id IN (p.id, p.merged_into_id) AND (g.ended_at IS NULL OR g.ended_at >= l.listed_at)
+    ) AS is_organiser,
+    EXISTS (
+        SELECT 1 FROM organisers g
+        WHERE g.person_id IN (maker.id, maker.merged_into_id) AND g.since <= l.listed_at
+            AND (g.ended_at IS NULL OR g.ended_at >= :since)
+    ) AS is_listed_by_staff
+FROM listings l
 JOIN people p ON p.id = l.person_id
-WHERE r.ballot_id = :id AND (l.ended_at IS NULL OR l.ended_at > b.opened_at) AND EXISTS (
-    SELECT 1 FROM activity a
-    JOIN organisers g ON g.person_id = CASE a.act WHEN 'person_listed' THEN l.listed_by ELSE a.actor_id END
-        AND g.since <= a.at AND (g.ended_at IS NULL OR g.ended_at >= a.at)
-    WHERE a.organisation_id = r.organisation_id AND a.listing_id = l.id AND a.at > previous.opened_at AND a.at <= b.opened_at AND (
-        (a.act = 'person_listed' AND a.value <> 'contact')
-        OR (a.act = 'role_changed' AND a.value <> 'contact' AND 'contact' = (
-            SELECT e.value FROM activity e
-            WHERE e.organisation_id = r.organisation_id AND e.listing_id = l.id AND e.id < a.id AND e.act IN ('person_listed', 'role_changed')
-            ORDER BY e.id DESC LIMIT 1
-        ))
-    )
-)
-ORDER BY 1, 2, 3;
+LEFT JOIN people joined ON joined.id = p.merged_into_id
+LEFT JOIN people maker ON maker.id = l.listed_by
+WHERE l.organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids))
+ORDER BY l.listed_at, l.id;

@@ -184,6 +184,16 @@ class Meeting:
             return self.began_at
         return min(self.starts_at, self.closed_at or self.starts_at)
 
+    @property
+    def officer_ids(self) -> list[int]:
+        """The chair and the secretary, who run it together with staff.
+
+        An absentee vote has none. Its `secretary_id` only says who sent it, and gives no rights.
+        """
+        if self.is_remote:
+            return []
+        return [person_id for person_id in (self.chair_id, self.secretary_id) if person_id]
+
     def stage(self, now: datetime) -> Stage:
         """Return the stage at `now`.
 
@@ -536,27 +546,28 @@ class RollEntry:
     """The people who could vote for it at the opening."""
 
 
-class RollChangeKind(StrEnum):
-    ADDED = "added"
-    """An organisation has joined the roll."""
-    REMOVED = "removed"
-    """An organisation has left the roll."""
-    LISTED = "listed"
-    """Staff have listed a representative."""
-
-
 @dataclass(frozen=True)
-class RollChange:
-    """One difference between a ballot's voters and those of its body's previous ballot."""
+class RollListing:
+    """A present or ended listing for an organisation on a ballot's roll.
 
-    kind: RollChangeKind
-    organisation: str
-    person: str | None
-    """The name of the representative who was listed, unless it is unknown or erased."""
+    Records that an emailed code has joined are one person, and have the id that remained.
+    """
+
+    organisation_id: int
+    record_id: int
+    """The id under which the person was listed, which is the one in `representative_ids`."""
+    person_id: int
+    name: str | None
+    """None if it is unknown or erased."""
+    is_organiser: bool
+    """Whether the person has been an organiser while they were listed."""
+    listed_by: int | None
+    is_listed_by_staff: bool
+    listed_at: datetime
 
 
 class VoteSource(StrEnum):
-    """How a vote was cast. All but OWN count as entered by staff."""
+    """How a vote was cast. Only OWN makes a result final, and staff change none that is pressed."""
 
     OWN = "own"
     ENTERED = "entered"

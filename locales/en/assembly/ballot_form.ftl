@@ -84,7 +84,12 @@ label-ballot_left_out_reason = Reason
 ballot-send-corrected = Send a corrected one
 absentee-and-more = (and { $count } more)
 
-roll-changed = Since the previous ballot: { $changes }. The names are under “Details”.
+roll-changed = Since ballot No. { $number }: { $changes }. The names are under “Details”.
+roll-first = The roll and the representatives are under “Details”.
+roll-first-with-organisers = The roll and the representatives are under “Details”. Organisers among the representatives: { $names }.
+roll-with-representatives = The roll and the representatives
+roll-organiser = { $name } (organiser)
+roll-no-representative = no representative
 roll-counts = { $first }, { $second }
 roll-count-added = { $count } added to the roll
 roll-count-removed = { $count } taken off the roll
@@ -92,7 +97,7 @@ roll-count-listed = { $count ->
         [one] { $count } representative
        *[other] { $count } representatives
     } listed by the organisers
-roll-changes = Changes since the previous ballot
-roll-change-added = { $organisation }: now votes
+roll-changes = Changes since ballot No. { $number }
+roll-change-added = { $organisation }: now votes — { $people }
 roll-change-removed = { $organisation }: no longer votes
 roll-change-listed = { $organisation }: the organisers listed { $name } as a representative

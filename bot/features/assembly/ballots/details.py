@@ -8,8 +8,7 @@ from itertools import combinations
 from typing import NamedTuple
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.ballots import downloads, views
-from bot.features.assembly.ballots.roll_changes import roll_changes_table
+from bot.features.assembly.ballots import downloads, roll_changes, views
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.majorities import apply_body_terms, quorum_needed
 from bot.features.assembly.counting.rules import count_box
@@ -105,9 +104,7 @@ def show_details(request: Request, ballot: Ballot) -> Screen:
     if ballot.verdict:
         blocks += _describe_count(ballot, box)
     blocks.append(Table(dissent_blocks(request, ballot), Row, caption=Text("ballot-dissents")))
-    if ballot.opened_at:
-        blocks.append(roll_changes_table(request, ballot))
-    blocks.append(_roll_table(request, meeting, ballot, box))
+    blocks += _roll_tables(request, meeting, ballot, box)
     blocks.append(_left_out_table(ballot, box))
 
     code_input = None
@@ -191,21 +188,36 @@ def _pairwise_table(ballot: Ballot, outcome: Outcome, keys: list[str]) -> Table[
     return Table(list(combinations(keys, 2)), to_row, caption=Text("ballot-pairwise"))
 
 
-def _roll_table(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Block:
-    """Return the roll, with the votes that the user may see.
+def _roll_tables(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> list[Block]:
+    """Return the roll with the votes that the user may see, and what the notice says of it.
 
     Until the count, only those who run the meeting see who has voted, and nobody sees how.
     """
-    caption = Text("ballot-roll")
     sees_turnout = ballot.verdict or (ballot.is_open and runs_meeting(request, meeting))
-    if ballot.is_on_paper or not sees_turnout:
-        return Table(box.voters, lambda entry: Row(entry.name), caption=caption)
+    shows_votes = sees_turnout and not ballot.is_on_paper
+    roll: Block
+    if shows_votes:
+        roll = _votes_table(request, meeting, ballot, box)
+    else:
+        roll = Table(box.voters, lambda entry: Row(entry.name), caption=Text("ballot-roll"))
+    if not ballot.opened_at:
+        return [roll]
 
+    last = roll_changes.find_last_counted(request, ballot)
+    if last:
+        return [roll_changes.roll_changes_table(request, ballot, last), roll]
+    representatives = roll_changes.representatives_table(request, box.voters)
+    if shows_votes:
+        return [roll, representatives]
+    return [representatives]
+
+
+def _votes_table(request: Request, meeting: Meeting, ballot: Ballot, box: BallotBox) -> Block:
     def to_row(line: _VoteLine) -> Row:
         return Row(line.organisation, (line.vote, line.source))
 
     lines = _describe_votes(request, meeting, ballot, box)
-    return Table(lines, to_row, _VOTE_COLUMNS, caption=caption)
+    return Table(lines, to_row, _VOTE_COLUMNS, caption=Text("ballot-roll"))
 
 
 def _left_out_table(ballot: Ballot, box: BallotBox) -> Block:

@@ -7,6 +7,7 @@ from itertools import chain
 from string import ascii_uppercase
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import choice_from_keys, selected_keys, winning_options
 from bot.features.assembly.counting.majorities import (
@@ -411,6 +412,7 @@ def voting_notice(context: Context, ballot: Ballot) -> Screen:
         Heading(number(ballot)),
         *question_blocks(context, ballot, lists_options=lists_options),
         publicity_text(ballot),
+        roll_change_line(context, ballot),
         buttons=[*buttons, *reading_buttons(ballot), details_button(ballot)],
     )
 

@@ -342,8 +342,8 @@ async def test_phoned_votes_neither_close_a_ballot_nor_make_it_final(cluster: Wo
 
 
 async def test_invented_organisations_are_announced_and_decide_nothing(cluster: World):
-    await send_vote(cluster, "Открыть счёт")
-    await wait(cluster, minutes=5)
+    await reach_deadline(cluster, await send_vote(cluster, "Открыть счёт"))
+    await wait(cluster, hours=17)
     await add_organisations(cluster, "ООО «Рога»", "ООО «Копыта»", "ООО «Хвосты»", "ООО «Уши»")
     await add_representative(cluster, NUMBERS[0], NEWCOMER)
     vote = await send_vote(cluster)
