@@ -87,6 +87,8 @@ class MeetingRepository(Repository):
 
     def list_invited_person_ids(self, meeting: Meeting) -> list[int]:
         """Return the guests and officers who have an address and may read about the meeting."""
+        if meeting.is_remote:  # it has no guests, and whoever sent it is not its officer
+            return []
         officers = {"chair_id": meeting.chair_id, "secretary_id": meeting.secretary_id}
         rows = self._sql.all("list_invited_person_ids", meeting_id=meeting.id, **officers)
         return [row[0] for row in rows]

@@ -150,5 +150,9 @@ SELECT choices FROM secret_votes WHERE ballot_id = :ballot_id;
 SELECT ballot_id, choices FROM secret_votes ORDER BY ballot_id;
 
 -- name: has_been_organiser_since$
--- Return whether a person is an organiser, or was one at any time since :at.
-SELECT EXISTS (SELECT 1 FROM organisers WHERE person_id = :person_id AND (ended_at IS NULL OR ended_at >= :at));
+-- Return whether a person, or a record that was joined to them, is an organiser or was one at any time since :at.
+-- Full scan: a cluster has had few organisers.
+SELECT EXISTS (
+    SELECT 1 FROM organisers g CROSS JOIN people p
+    WHERE p.id = g.person_id AND :person_id IN (p.id, p.merged_into_id) AND (g.ended_at IS NULL OR g.ended_at >= :at)
+);

@@ -27,7 +27,9 @@ correction counts the ballot again. Only `operations` writes votes, verdicts and
 A vote is an organisation's *own* if its representative pressed it, was listed before the opening
 (or by a colleague who was), and has no expired power of attorney. An organiser has own votes for
 one organisation at most. `classify_press` in `counting/rules.py` decides this. Any other vote
-counts too, but whoever casts it can neither see nor replace an own vote.
+counts too, but makes nothing final. A pressed vote, own or not, is seen and replaced only by
+whoever pressed it, or by a colleague with an own vote who has not been an organiser since the
+opening. `may_cast` in `operations/votes.py` decides that for the screens and the buttons alike.
 
 `finalise` in `operations/ballots.py` makes a result final. It is called for two reasons: the own
 votes of at least two people decide a remote ballot by themselves (never in a body that acts under

@@ -34,13 +34,14 @@ def runs_meeting(request: Request, meeting: Meeting) -> bool:
     """Return whether the user may run a meeting.
 
     Staff may. So may its chair and secretary while they can see it, but not by an emailed link.
+    An absentee vote is run by the present staff alone.
     """
     actor = request.actor
     if actor.is_organiser:
         return True
     if actor.person_id is None or actor.link_subject is not None:
         return False
-    is_officer = actor.person_id in {meeting.chair_id, meeting.secretary_id}
+    is_officer = actor.person_id in meeting.officer_ids
     return is_officer and may_see(request, meeting)
 
 

@@ -20,7 +20,8 @@ to files instead of attaching them. A card that somebody opened in the chat is a
 the outbox does not know and a recall cannot reach. For that reason stored files never go out as
 direct replies.
 
-**History** is the table `changes`, which staff and the author can read. Its values can be erased.
+**History** is the table `changes`, which staff can read, and the author while they may still edit
+the record. Its values can be erased.
 The journal, which cannot be erased, gets only ids, field names and hashes.
 
 **A request** is a record that organisations must answer by a deadline, with one row in `responses`

@@ -51,20 +51,18 @@ def may_see_history(request: Request, record: Record) -> bool:
 
 
 def check_may_see_history(request: Request, subject: Subject) -> None:
-    """Raise Refusal unless the user is an organiser or the author, and may read the record.
-
-    A deleted record has no policy to ask, so its history needs the permission to edit.
-    """
-    record_type = type_of(request, subject)
+    """Raise Refusal unless the user is an organiser, or its author who may still edit it."""
+    type_of(request, subject)  # refuses an unknown type
     changes = request.store.changes
-    creation = changes.find(subject, Action.CREATED)
-    is_author = creation is not None and creation.author_id == request.actor.id
-    if not (request.actor.is_organiser or is_author):
-        raise Refusal("button-expired")
-    if not changes.find(subject, Action.DELETED):
+    is_deleted = changes.find(subject, Action.DELETED) is not None
+    if not request.actor.is_organiser:
+        creation = changes.find(subject, Action.CREATED)
+        is_author = creation is not None and creation.author_id == request.actor.id
+        if is_deleted or not is_author:
+            raise Refusal("button-expired")
+        check_may_edit(request, subject)
+    if not is_deleted:
         check_may_read(request, subject)
-    elif not request.has_permission(record_type.editing.permission):
-        raise Refusal("button-expired")
 
 
 def check_may_follow_up(request: Request, subject: Subject) -> None:

@@ -7,7 +7,12 @@ from dataclasses import replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import views
-from bot.features.assembly.ballots.voters import Voter, list_enterable_ids, list_own_voters
+from bot.features.assembly.ballots.voters import (
+    Voter,
+    explain_refusal,
+    list_enterable_ids,
+    list_own_voters,
+)
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
 from bot.features.assembly.counting.rules import count_box, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
@@ -16,6 +21,7 @@ from bot.features.assembly.operations import integrity, votes
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
 from bot.framework.callbacks import Callback
+from bot.framework.i18n import refusal_text
 from bot.framework.permissions import Permission
 from bot.framework.records.callbacks import RemoveRecord
 from bot.framework.records.cards import card
@@ -133,7 +139,7 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
         voted, eligible = request.store.votes.count_turnout(ballot.id)
         turnout = Text.of("ballot-turnout", voted=voted, eligible=eligible)
         state.append(Progress(turnout, voted, eligible))
-        notes += [voter_line(ballot, voter) for voter in voters]
+        notes += [voter_line(request, ballot, voter) for voter in voters]
     notes += _explain_missing_vote(request, ballot, box)
     if shows_choices:
         notes.append(views.marking_hint(ballot))
@@ -169,8 +175,11 @@ def vote_for_button(ballot: Ballot, voter: Voter) -> Button:
     return Button(label, callbacks.Choose(ballot.id, voter.organisation_id, "")).as_option()
 
 
-def voter_line(ballot: Ballot, voter: Voter) -> Text:
-    """Say whether an organisation has voted and, if the user may see that, how."""
+def voter_line(request: Request, ballot: Ballot, voter: Voter) -> Text:
+    """Say whether an organisation has voted and, if the user may see that, how.
+
+    Somebody who acts for it, and yet cannot give or change its vote, is told why.
+    """
     vote = voter.visible_vote
     if vote:
         return Text.of(
@@ -180,6 +189,9 @@ def voter_line(ballot: Ballot, voter: Voter) -> Text:
             source=vote.source.value,
             code=vote.tracking_code,
         )
+    is_final_vote = ballot.is_secret and voter.has_voted
+    if voter.source and not (voter.may_vote or is_final_vote):
+        return refusal_text(explain_refusal(request, ballot, voter))
     if voter.has_voted:
         return Text.of("ballot-voter-voted", name=voter.name)
     if voter.source is None:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from bot.features.assembly.models import Ballot, BallotBox, RollEntry, Vote, VoteSource
 from bot.features.assembly.operations import votes
 from bot.framework.request import Request
+from bot.lib.refusal import Refusal
 
 
 @dataclass(frozen=True)
@@ -32,21 +33,14 @@ class Voter:
 def load_voter(request: Request, ballot: Ballot, box: BallotBox, entry: RollEntry) -> Voter:
     """Return what the user may see and do for one organisation on the roll.
 
-    Whoever cannot replace a vote does not see it, and staff see only what staff entered.
+    Whoever cannot replace a vote does not see it, so staff see only what staff entered.
     """
-    source = votes.find_source(request, box, entry)
+    source = votes.find_source(request, ballot, box, entry)
     vote = box.votes.get(entry.organisation_id)
-    is_entering = source is VoteSource.ENTERED
-    if source is None:
-        may_vote = False
-    elif ballot.is_secret:
-        may_vote = vote is None and not is_entering
-    else:
-        may_vote = vote is None or not vote.is_own or source is VoteSource.OWN
-
-    visible_vote = None
-    if vote and may_vote and not (is_entering and vote.source.is_pressed):
-        visible_vote = vote
+    may_vote = source is not None and votes.may_cast(
+        request, ballot, vote, request.actor.id, source
+    )
+    visible_vote = vote if may_vote else None
     return Voter(
         organisation_id=entry.organisation_id,
         name=entry.name,
@@ -75,5 +69,12 @@ def list_enterable_ids(request: Request, ballot: Ballot, box: BallotBox) -> set[
     if ballot.is_secret:
         return set()
     voter_ids = {entry.organisation_id for entry in box.voters}
-    ids_with_own_vote = {vote.organisation_id for vote in box.votes.values() if vote.is_own}
-    return voter_ids - ids_with_own_vote - set(request.list_acting_ids())
+    pressed_ids = {vote.organisation_id for vote in box.votes.values() if vote.source.is_pressed}
+    return voter_ids - pressed_ids - set(request.list_acting_ids())
+
+
+def explain_refusal(request: Request, ballot: Ballot, voter: Voter) -> Refusal:
+    """Return why the user may not vote for an organisation, and who may."""
+    return votes.explain_refusal(
+        request, ballot, voter.organisation_id, voter.name, has_voted=voter.has_voted
+    )

@@ -9,6 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import cards, views
 from bot.features.assembly.ballots.voters import (
     Voter,
+    explain_refusal,
     get_voter,
     list_enterable_ids,
     list_own_voters,
@@ -73,8 +74,7 @@ def choose(
     if not voter.is_entered:
         votes.check_is_taking_votes(request, meeting, ballot)
     if not voter.may_vote:
-        key = "ballot-secret-vote-stands" if ballot.is_secret else "ballot-own-vote-stands"
-        raise Refusal(key, name=voter.name)
+        raise explain_refusal(request, ballot, voter)
     is_only_voter = list_own_voters(request, ballot, box) == [voter] and not voter.is_entered
     if is_only_voter and not (choice or voter.has_voted):
         return cards.show_card(request, ballot)
@@ -97,7 +97,7 @@ def _voting_screen(request: Request, ballot: Ballot, voter: Voter, choice: str) 
     blocks = [
         Heading(views.number(ballot)),
         *views.question_blocks(request, ballot, lists_options=views.has_long_options(ballot)),
-        views.lines(cards.voter_line(ballot, voter), note, views.marking_hint(ballot)),
+        views.lines(cards.voter_line(request, ballot, voter), note, views.marking_hint(ballot)),
     ]
 
     chosen = choice
@@ -212,9 +212,14 @@ def _find_unanswered(request: Request, meeting: Meeting, acting_for: ActingFor) 
         meeting.id, acting_for.organisation_id
     )
     for ballot in _list_open_ballots(request, meeting, acting_for):
-        if ballot.id in awaited_ids:
+        if ballot.id in awaited_ids and _may_vote(request, ballot, acting_for.organisation_id):
             return ballot
     return None
+
+
+def _may_vote(request: Request, ballot: Ballot, organisation_id: int) -> bool:
+    box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
+    return bool(box.voters) and get_voter(request, ballot, box, organisation_id).may_vote
 
 
 def _tell_others(
@@ -310,7 +315,7 @@ def _tell_taken_back(request: Request, ballot: Ballot, acting_for: ActingFor) ->
 def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote) -> None:
     """Tell the person who pressed the previous vote that it has been replaced.
 
-    They learn the new choice only if their vote was the organisation's own.
+    They learn the new choice only if they could replace it in turn.
     """
     listings = request.store.listings.list_for(vote.organisation_id)
     recipients = [listing for listing in listings if listing.person_id == previous.person_id]
@@ -321,7 +326,8 @@ def _tell_colleague(request: Request, ballot: Ballot, previous: Vote, vote: Vote
         question=views.short_question(ballot),
     )
     lines = [replaced]
-    if previous.is_own:
+    able = votes.list_able_to_replace(request, ballot, vote.organisation_id)
+    if any(listing.person_id == previous.person_id for listing in able):
         lines.append(Text.of("ballot-vote-now", choice=views.choice_text(ballot, vote.choice)))
     request.notify_all(
         recipients,
@@ -351,7 +357,7 @@ def enter_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Scree
     callbacks.TakeBackVote, permission=Permission.MANAGE, refresh=cards.show_card, acting=_VOTERS
 )
 def take_back_vote(request: Request, ballot: Ballot, acting_for: ActingFor) -> Screen:
-    """Remove a vote that counts as entered by staff, and tell the organisation."""
+    """Remove a vote that staff entered, and tell the organisation."""
     had_voted = acting_for.organisation_id in request.store.votes.load_box(ballot).votes
     ballot = votes.enter_hands(request, ballot, {acting_for.organisation_id: None})
     if had_voted and request.store.meetings.get(ballot.meeting_id).is_remote:
@@ -390,7 +396,7 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
             raise Refusal("ballot-secret-no-entry")
         raise Refusal("ballot-is-not-open")
     organisation_id = acting_for.organisation_id
-    if len(open_ballots) == 1 and not open_ballots[0].is_secret:
+    if len(open_ballots) == 1 and _may_vote(request, open_ballots[0], organisation_id):
         return choose(request, open_ballots[0], acting_for, "")
 
     def to_row(ballot: Ballot) -> Row:
@@ -399,11 +405,16 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
             return Row(views.short_question(ballot), [Text("ballot-not-on-roll")])
         voter = get_voter(request, ballot, box, organisation_id)
         link = callbacks.Choose(ballot.id, organisation_id, "") if voter.may_vote else None
-        return Row(views.short_question(ballot), [cards.voter_line(ballot, voter)], link=link)
+        return Row(
+            views.short_question(ballot), [cards.voter_line(request, ballot, voter)], link=link
+        )
 
+    all_answered = None
+    if not request.store.votes.list_awaited_ballot_ids(absentee_vote.id, organisation_id):
+        all_answered = Text("ballot-all-answered")
     return screen(
         Heading(absentee_vote.title),
-        Text("ballot-all-answered"),
+        all_answered,
         Table(open_ballots, to_row),
         buttons=[Button(Text("form-back"), callbacks.ShowAbsenteeVote(absentee_vote.id)).as_back()],
     )

@@ -258,14 +258,27 @@ def may_have_next_round(ballot: Ballot, outcome: Outcome) -> bool:
 
 
 def classify_press(
-    listing: Listing, entry: RollEntry, votes: Iterable[Vote], *, is_organiser: bool, today: date
+    listing: Listing,
+    entry: RollEntry,
+    votes: Iterable[Vote],
+    *,
+    is_organiser: bool,
+    is_listed_by_staff: bool,
+    today: date,
 ) -> VoteSource:
     """Return whether a vote that a representative presses is the organisation's own, or why not.
 
     It is if they were listed before the ballot opened, or by a colleague who was. An organiser has
     own votes for one organisation at most.
+
+    Args:
+        is_listed_by_staff: An organiser lists people as staff, even where she is their colleague.
+            Otherwise she could list a second account of hers after the notice has gone out.
     """
-    if {listing.person_id, listing.listed_by}.isdisjoint(entry.representative_ids):
+    is_listed_by_colleague = (
+        listing.listed_by in entry.representative_ids and not is_listed_by_staff
+    )
+    if not (listing.person_id in entry.representative_ids or is_listed_by_colleague):
         return VoteSource.LISTED_LATE
     if listing.power and listing.power.is_expired(today):
         return VoteSource.EXPIRED_POWER
@@ -285,6 +298,25 @@ def is_final_at_once(ballot: Ballot, box: BallotBox) -> bool:
     if ballot.terms.legal_force is LegalForce.STATUTORY:
         return False
     return is_decided_by_own_votes(ballot, box)
+
+
+def may_replace(vote: Vote, person_id: int, source: VoteSource, *, is_organiser: bool) -> bool:
+    """Return whether a person may see an organisation's open vote, and put another in its place.
+
+    A pressed vote, own or not, gives way only to whoever pressed it, and to the own vote of a
+    colleague who is not an organiser.
+
+    Args:
+        source: How the person's vote would count.
+        is_organiser: Whether they are one, or were one at any moment since the opening.
+    """
+    if not vote.source.is_pressed:
+        return True
+    if not source.is_pressed:
+        return False
+    if vote.person_id == person_id:
+        return True
+    return source is VoteSource.OWN and not is_organiser
 
 
 def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:

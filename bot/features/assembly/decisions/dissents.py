@@ -108,9 +108,9 @@ def _announce(
         question = subject.title
         show = callbacks.ShowMinutes(subject.meeting_id)
     meeting = store.meetings.get(subject.meeting_id)
-    officers = (meeting.chair_id, meeting.secretary_id)
-    officer_ids = [person_id for person_id in officers if person_id is not None]
-    audience = Audience([dissent.organisation_id], [*officer_ids, *store.organisers.list_ids()])
+    audience = Audience(
+        [dissent.organisation_id], [*meeting.officer_ids, *store.organisers.list_ids()]
+    )
     notice = screen(
         Heading(Text.of("dissent-notice", question=question)),
         dissent_text(dissent),
@@ -148,7 +148,7 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
         return dissent
     box = request.store.votes.load_box(ballot)
     [entry] = [entry for entry in box.roll if entry.organisation_id == organisation_id]
-    if find_source(request, box, entry) is not VoteSource.OWN:
+    if find_source(request, ballot, box, entry) is not VoteSource.OWN:
         raise Refusal("dissent-is-own", name=dissent.organisation)
     return dissent
 

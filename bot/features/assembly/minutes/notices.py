@@ -48,7 +48,10 @@ def _list_addressees(
 ) -> list[Addressee]:
     """Return these people, the guests and the officers, without the user."""
     guests = context.store.meetings.list_guests(edition.meeting_id)
-    ids = {*person_ids, *content.officer_ids}
+    officer_ids = content.officer_ids
+    if content.is_remote:  # whoever sent it hears of it only while they are an organiser
+        officer_ids &= set(context.store.organisers.list_ids())
+    ids = {*person_ids, *officer_ids}
     ids |= {guest.person_id for guest in guests}
     ids.discard(context.actor_id)
     audience = Audience(person_ids=sorted(person_id for person_id in ids if person_id))

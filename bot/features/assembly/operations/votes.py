@@ -21,8 +21,12 @@ from bot.features.assembly.models import (
 )
 from bot.features.assembly.operations import absentee, attendance, ballots, integrity
 from bot.features.assembly.operations.roll import list_seats
+from bot.features.people.models import Listing
 from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
+
+MAX_NAMED_REPRESENTATIVES = 3
+"""How many are named as able to change a vote. The refusal must fit Telegram's alert."""
 
 
 @dataclass(frozen=True)
@@ -64,20 +68,96 @@ def load_accessible_box(request: Request, ballot: Ballot) -> BallotBox:
     return request.store.votes.load_part(ballot.id, own_ids, request.actor.id)
 
 
-def find_source(request: Request, box: BallotBox, entry: RollEntry) -> VoteSource | None:
+def find_source(
+    request: Request, ballot: Ballot, box: BallotBox, entry: RollEntry
+) -> VoteSource | None:
     """Return how the user's vote for an organisation would count; None if they cannot cast it."""
     for listing in request.store.listings.list_for_person(request.actor.id):
         is_theirs = listing.organisation_id == entry.organisation_id
         if is_theirs and request.may_act_for(entry.organisation_id):
-            # Former organisers count too. Otherwise an organiser could list themselves for
-            # every organisation, and step down just before voting.
-            is_organiser = request.store.votes.has_been_organiser(
-                listing.person_id, since=listing.listed_at
-            )
-            return rules.classify_press(
-                listing, entry, box.votes.values(), is_organiser=is_organiser, today=request.today
-            )
+            return _classify_press(request, ballot, box, entry, listing)
     return VoteSource.ENTERED if request.actor.is_organiser else None
+
+
+def _classify_press(
+    context: Context, ballot: Ballot, box: BallotBox, entry: RollEntry, listing: Listing
+) -> VoteSource:
+    # Former organisers count too. Otherwise an organiser could list themselves for every
+    # organisation, and step down just before the opening.
+    since = min(listing.listed_at, ballot.opened_at or context.now)
+    is_organiser = context.store.votes.has_been_organiser(listing.person_id, since=since)
+    is_listed_by_staff = False
+    if listing.listed_by and listing.person_id not in entry.representative_ids:
+        is_listed_by_staff = _is_staff_in(context, ballot, listing.listed_by)
+    return rules.classify_press(
+        listing,
+        entry,
+        box.votes.values(),
+        is_organiser=is_organiser,
+        is_listed_by_staff=is_listed_by_staff,
+        today=context.today,
+    )
+
+
+def _is_staff_in(context: Context, ballot: Ballot, person_id: int) -> bool:
+    """Return whether a person is an organiser, or was one at any moment since the opening."""
+    return context.store.votes.has_been_organiser(person_id, since=ballot.opened_at or context.now)
+
+
+def may_cast(
+    context: Context, ballot: Ballot, previous: Vote | None, person_id: int, source: VoteSource
+) -> bool:
+    """Return whether a person may give an organisation's vote, as long as the ballot takes votes.
+
+    Args:
+        previous: The organisation's vote until now.
+        source: How the person's vote would count.
+    """
+    if ballot.is_secret:
+        if previous:
+            return False
+        # Staff cannot enter a secret vote, and listing themselves must not get around that.
+        return source is VoteSource.OWN or not _is_staff_in(context, ballot, person_id)
+    if previous is None:
+        return True
+    is_organiser = _is_staff_in(context, ballot, person_id)
+    return rules.may_replace(previous, person_id, source, is_organiser=is_organiser)
+
+
+def list_able_to_replace(context: Context, ballot: Ballot, organisation_id: int) -> list[Listing]:
+    """Return the representatives who can change an organisation's vote now."""
+    store = context.store
+    if not is_taking_votes(context, store.meetings.get(ballot.meeting_id), ballot):
+        return []
+    if not store.organisations.get(organisation_id).is_participant:
+        return []
+    able = []
+    for listing in store.listings.list_for(organisation_id):
+        if listing.is_contact:
+            continue
+        box = store.votes.load_part(ballot.id, [organisation_id], listing.person_id)
+        source = _classify_press(context, ballot, box, _get_voter(box, organisation_id), listing)
+        if may_cast(context, ballot, box.votes.get(organisation_id), listing.person_id, source):
+            able.append(listing)
+    return able
+
+
+def explain_refusal(
+    context: Context, ballot: Ballot, organisation_id: int, name: str, *, has_voted: bool
+) -> Refusal:
+    """Return why `may_cast` said no for the organisation `name`, and who can change its vote."""
+    if ballot.is_secret and has_voted:
+        return Refusal("ballot-secret-vote-stands", name=name)
+    if ballot.is_secret:
+        return Refusal("ballot-secret-no-entry")
+    names = []
+    for listing in list_able_to_replace(context, ballot, organisation_id):
+        if listing.name:
+            names.append(listing.name)
+    if not names:
+        return Refusal("ballot-pressed-vote-stands", name=name)
+    people = ", ".join(names[:MAX_NAMED_REPRESENTATIVES])
+    return Refusal("ballot-pressed-vote-changed-by", name=name, people=people)
 
 
 def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: str) -> Receipt:
@@ -86,31 +166,32 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
     In a hall it also checks the organisation in. Staff can enter a vote until the result is final.
 
     Raises:
-        Refusal: If the voting is over, the choice is invalid, the organisation has no vote, or the
-            vote would replace a secret one or, not being the organisation's own, one that is.
+        Refusal: If the voting is over, the choice is invalid, the organisation has no vote, or
+            `may_cast` forbids it.
     """
     ballots.check_is_unfinished(ballot)
     _check_was_opened(ballot)
     meeting = request.store.meetings.get(ballot.meeting_id)
     box = request.store.votes.load_part(ballot.id, [organisation_id], request.actor.id)
     entry = _get_voter(box, organisation_id)
-    source = find_source(request, box, entry)
+    source = find_source(request, ballot, box, entry)
     previous = box.votes.get(organisation_id)
     if source is None:
         raise Refusal("acting-for-nobody")
     if source.is_pressed:
         check_is_taking_votes(request, meeting, ballot)
-    if ballot.is_secret and source is VoteSource.LISTED_LATE and request.actor.is_organiser:
-        # Staff cannot enter a secret vote, and listing themselves must not get around that.
-        raise Refusal("ballot-secret-no-entry")
-    if previous:
-        _check_is_replaceable(ballot, entry, previous, source)
+    if not may_cast(request, ballot, previous, request.actor.id, source):
+        has_voted = previous is not None
+        raise explain_refusal(request, ballot, organisation_id, entry.name, has_voted=has_voted)
     if not source.is_pressed:
         ballot = enter_hands(request, ballot, {organisation_id: choice})
         return Receipt(request.store.votes.load_box(ballot).votes[organisation_id], previous)
 
     check_choice(ballot, choice)
-    if previous and previous.choice == choice and previous.source is source:
+    # A colleague who presses the same choice takes the vote over, so that an organiser who pressed
+    # it first can no longer change it.
+    is_repeated = previous and (previous.person_id, previous.choice) == (request.actor.id, choice)
+    if previous and is_repeated and (previous.is_own or previous.source is source):
         return Receipt(previous, previous)
     vote = _new_vote(request, organisation_id, choice, source)
     _save_pressed_vote(request, meeting, ballot, vote)
@@ -133,13 +214,6 @@ def _save_pressed_vote(request: Request, meeting: Meeting, ballot: Ballot, vote:
         _check_in_voter(request, meeting, ballot, vote.organisation_id)
 
 
-def _check_is_replaceable(ballot: Ballot, entry: RollEntry, vote: Vote, source: VoteSource) -> None:
-    if ballot.is_secret:
-        raise Refusal("ballot-secret-vote-stands", name=entry.name)
-    if vote.is_own and source is not VoteSource.OWN:
-        raise Refusal("ballot-own-vote-stands", name=entry.name)
-
-
 def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | None]) -> Ballot:
     """Enter or correct open votes for organisations, and recount if the ballot is closed.
 
@@ -149,7 +223,7 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
         choices: By organisation id. None takes an entry back.
 
     Raises:
-        Refusal: If the ballot is secret or finished, or an organisation has cast its own vote.
+        Refusal: If the ballot is secret or finished, or somebody has pressed one of these votes.
     """
     ballots.check_is_unfinished(ballot)
     if ballot.is_secret:
@@ -163,12 +237,12 @@ def enter_hands(request: Request, ballot: Ballot, choices: Mapping[int, str | No
     for organisation_id, choice in choices.items():
         entry = _get_voter(box, organisation_id)
         previous = box.votes.get(organisation_id)
-        if previous and previous.is_own:
-            raise Refusal("ballot-own-vote-stands", name=entry.name)
+        if previous and previous.source.is_pressed:
+            raise explain_refusal(request, ballot, organisation_id, entry.name, has_voted=True)
         if choice is None:
             if previous:
                 removed_ids.append(organisation_id)
-        elif not previous or previous.choice != choice or previous.source.is_pressed:
+        elif not previous or previous.choice != choice:
             check_choice(ballot, choice)
             new_votes.append(_new_vote(request, organisation_id, choice, source))
     if not (new_votes or removed_ids):

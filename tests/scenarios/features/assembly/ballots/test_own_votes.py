@@ -146,10 +146,13 @@ async def test_it_gives_way_to_an_own_vote_and_never_shows_or_replaces_one(clust
 async def test_staff_cannot_find_out_a_pressed_vote_by_entering_the_same(cluster):
     ballot = await open_remote_ballot(cluster)
     await vote(cluster, FORMER_PROXY, ballot, ru("ballot-choice-against"))
-    assert f"{NAME}: голос подан" in await press(cluster, ORGANISER, Choose(1, 1, ""))
-    await cluster.presses(ORGANISER, ru("ballot-choice-against"))
-    assert "внёс голос" in cluster.screen(FORMER_PROXY)
-    assert await cluster.rows("SELECT source FROM votes") == [("entered",)]
+    alerts = set()
+    for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), CastVote(1, 1, 0, "against")):
+        await press(cluster, ORGANISER, callback)
+        alerts.add(cluster.alert(ORGANISER))
+    [alert] = alerts
+    assert f"{NAME}: голос подан" in alert
+    assert await cluster.rows("SELECT choice, source FROM votes") == [("against", "expired_power")]
 
 
 async def test_an_organiser_has_an_own_vote_for_one_organisation_only(cluster):

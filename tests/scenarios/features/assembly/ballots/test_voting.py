@@ -204,7 +204,7 @@ async def test_an_own_vote_replaces_an_entry_and_never_the_reverse(cluster):
     assert {FIRST_NAME, SECOND_NAME} & {*cluster.labels(ORGANISER)} == {SECOND_NAME}
     for callback in (Choose(1, 1, ""), CastVote(1, 1, 0, "for"), TakeBackVote(1, 1)):
         assert "Воздержаться" not in await press(cluster, ORGANISER, callback)
-        assert "проголосовала сама" in cluster.alert(ORGANISER)
+        assert "Кто может его изменить" in cluster.alert(ORGANISER)
     assert await list_votes(cluster) == [(1, "abstain", "own")]
 
 

@@ -6,6 +6,7 @@ import re
 
 from bot.framework.confirmation import Confirm
 from bot.framework.records.callbacks import (
+    EditRecord,
     EraseOldValues,
     ShowHistory,
 )
@@ -16,7 +17,6 @@ from tests.support.records.every_type import (
     correct_text,
     every_type,
 )
-from tests.support.records.samples import SAMPLE_WORD
 from tests.support.records.setup import MEMBERS
 from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
@@ -26,7 +26,7 @@ MEMBER, OTHER_MEMBER, *_ = MEMBERS
 
 
 @every_type
-async def test_history_is_only_for_staff_and_the_author(
+async def test_history_is_only_for_staff_and_an_author_who_may_still_edit(
     world: World, connect: Connect, record_type: RecordType
 ) -> None:
     await start_and_consent(world, STRANGER)
@@ -42,8 +42,9 @@ async def test_history_is_only_for_staff_and_the_author(
     colleague = await connect(ORGANISER)
     await colleague.send(card)
     assert old_text in await colleague.press(ShowHistory)
-    may_author_read = SAMPLE_WORD in await author.send(card)
-    assert (old_text in await author.send(show_history)) == may_author_read
+    await author.send(card)
+    may_author_edit = bool(author.find(EditRecord))
+    assert (old_text in await author.send(show_history)) == may_author_edit
     for account in (OTHER_MEMBER, STRANGER, SECOND_ORGANISER):
         client = await connect(account)
         assert old_text not in await client.send(card)
