@@ -71,6 +71,17 @@ async def test_changes_of_one_day_make_one_message_without_those_undone(cluster:
     assert "Выставка" not in news
 
 
+async def test_the_last_editor_of_a_milestone_is_reminded_like_everybody(cluster: World) -> None:
+    await add_representative(cluster, 3, ORGANISER)
+    await add_item(cluster, "Каталог", OWNER_NAME, "19.03.2026", ru("phase-initiation"))
+
+    for_editor, for_colleague = await list_messages_of_days(cluster, 15, ORGANISER, OTHER)
+
+    assert len(for_editor) == 1
+    assert "Каталог" in for_editor[0]
+    assert for_editor == for_colleague
+
+
 async def test_organiser_who_is_also_a_representative_gets_no_echo(cluster: World) -> None:
     await add_representative(cluster, 3, ORGANISER)
     await add_item(cluster, "Каталог", OTHER_NAME, "20.04.2026", ru("phase-initiation"))

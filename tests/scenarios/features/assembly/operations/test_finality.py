@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import UTC, datetime, timedelta
+
 import pytest
 
 from bot.features.assembly.counting.ballot_file import recount_ballot_file
@@ -55,7 +57,7 @@ async def test_somebody_listed_by_staff_after_the_opening_cannot_replace_an_own_
     await assembly.cast_vote(cluster, ballot, 501, AGAINST)
     await add_representative(cluster, 1, 777)
 
-    with pytest.raises(Refusal, match="ballot-own-vote-stands"):
+    with pytest.raises(Refusal, match="ballot-pressed-vote-changed-by"):
         await assembly.cast_vote(cluster, ballot, 777, FOR)
 
 
@@ -116,3 +118,20 @@ async def test_a_vote_altered_in_the_database_keeps_the_result_from_becoming_fin
     assert await list_mismatches(cluster, ballot) == ["votes"]
     with pytest.raises(Refusal, match="ballot-differs-from-journal"):
         await assembly.finalise(cluster, ballot)
+
+
+async def test_a_ballot_that_is_counted_late_closes_at_its_deadline(cluster):
+    ballot = await open_remote_ballot(cluster)
+    deadline = cluster.clock.now() + timedelta(days=7)
+    cluster.clock.tick(days=9)
+    assert (await assembly.close_ballot(cluster, ballot)).closed_at == deadline
+
+
+@pytest.mark.parametrize("is_remote", [True, False])
+async def test_a_decision_has_the_date_of_the_clusters_time_zone(cluster, is_remote):
+    cluster.clock.current_time = datetime(2026, 3, 2, 18, tzinfo=UTC)  # 01:00 on the next day
+    meeting = await assembly.add_meeting(cluster, is_remote=is_remote)
+    ballot = await assembly.add_ballot(cluster, meeting)
+    await assembly.enter_hands(cluster, ballot, dict.fromkeys((1, 2, 3), FOR))
+    await assembly.finalise(cluster, await assembly.close_ballot(cluster, ballot))
+    assert await cluster.rows("SELECT decided_on FROM decisions") == [("2026-03-03",)]

@@ -121,6 +121,16 @@ async def test_reversed_votes_are_a_problem_and_stop_the_result_until_it_is_canc
     assert "Решение принято" not in await open_card(world, VOTER, ballot)
 
 
+async def test_a_correction_does_not_cover_up_an_altered_count(world: World) -> None:
+    await open_and_vote(world, "against")
+    await assembly.close_ballot(world, BALLOT)
+    tamper(world, "UPDATE ballot_rolls SET is_present = 1")
+
+    with pytest.raises(Refusal, match="ballot-differs-from-journal"):
+        await assembly.enter_hands(world, BALLOT, {2: "for"})
+    assert "differs from the journal" in problems(world)
+
+
 @pytest.mark.parametrize(
     "sql",
     [
