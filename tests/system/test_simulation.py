@@ -18,6 +18,7 @@ ACTIONS = (
     *("check_in", "check_in_everybody", "set_presence", "prepare_ballot", "put_to_vote"),
     *("vote", "take_back", "enter_hand", "enter_other_hands", "enter_papers", "close_ballot"),
     *("add_next_round", "reword", "cancel_ballot", "issue", "sign", "upload_scan"),
+    *("edit_listing", "appoint", "dismiss"),
 )
 MUST_BE_REACHED = (
     *(f"{action} {outcome}" for action in ACTIONS for outcome in ("accepted", "refused")),
@@ -27,6 +28,7 @@ MUST_BE_REACHED = (
     *(f"final: {kind}, open, by a scan" for kind in ("remote", "hall")),
     *(f"verdict: {verdict}" for verdict in ("adopted", "not_adopted", "no_quorum")),
     *("restarts", "extended votes", "signed reissues", "finishing steps", "reminders: 2"),
+    "final elections",
 )
 
 

@@ -1,4 +1,4 @@
-"""The simulation notices faults that are put into the product on purpose, one per invariant."""
+"""The simulation notices faults that are put into the product on purpose."""
 
 from __future__ import annotations
 
@@ -10,7 +10,9 @@ import pytest
 
 from bot.features.assembly.agenda import hall_views
 from bot.features.assembly.counting import rules
+from bot.features.assembly.models import AbsenteeVote
 from bot.features.assembly.operations import votes
+from bot.features.people.listings import losses
 from bot.framework.records import responses
 from storage.assembly.minutes import MinutesRepository
 from tests.support.simulation.invariants import Invariant, InvariantError
@@ -21,13 +23,46 @@ MAX_STEPS = 5_000
 
 
 def forget_who_voted_in_secret(monkeypatch: pytest.MonkeyPatch) -> None:
-    check = votes._check_is_replaceable
+    cast_vote = votes.cast_vote
 
-    def check_only_open_votes(ballot, entry, vote, source):
-        if not ballot.is_secret:
-            check(ballot, entry, vote, source)
+    def cast_unchecked(request, ballot, organisation_id, choice):
+        with monkeypatch.context() as while_casting:
+            if ballot.is_secret and not request.actor.is_organiser:
+                while_casting.setattr(votes, "may_cast", lambda *_arguments: True)
+            return cast_vote(request, ballot, organisation_id, choice)
 
-    monkeypatch.setattr(votes, "_check_is_replaceable", check_only_open_votes)
+    monkeypatch.setattr(votes, "cast_vote", cast_unchecked)
+
+
+def let_staff_take_back_a_vote_that_is_not_own(monkeypatch: pytest.MonkeyPatch) -> None:
+    load_box = votes._load_box
+
+    def take_as_entered(context, ballot):
+        box = load_box(context, ballot)
+        for id_, vote in box.votes.items():
+            if not vote.is_own and context.store.meetings.get(ballot.meeting_id).is_remote:
+                box.votes[id_] = replace(vote, source=votes.VoteSource.ENTERED)
+        return box
+
+    monkeypatch.setattr(votes, "_load_box", take_as_entered)
+
+
+def let_an_organiser_vote_over_her_colleague(monkeypatch: pytest.MonkeyPatch) -> None:
+    may_replace = rules.may_replace
+
+    def take_as_member(vote, person_id, source, *, is_organiser):
+        return may_replace(vote, person_id, source, is_organiser=False)
+
+    monkeypatch.setattr(rules, "may_replace", take_as_member)
+
+
+def let_the_sender_run_an_absentee_vote(monkeypatch: pytest.MonkeyPatch) -> None:
+    officer_ids = property(lambda vote: [vote.secretary_id])
+    monkeypatch.setattr(AbsenteeVote, "officer_ids", officer_ids)
+
+
+def keep_a_demotion_quiet(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(losses, "tell_of_demotion", lambda *_arguments: None)
 
 
 def leave_out_those_present_who_did_not_vote(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -87,6 +122,10 @@ def remind_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 FAULTS = {
+    let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,
+    let_an_organiser_vote_over_her_colleague: Invariant.PRESSED_VOTES,
+    let_the_sender_run_an_absentee_vote: Invariant.RIGHTS,
+    keep_a_demotion_quiet: Invariant.OPENNESS,
     forget_who_voted_in_secret: Invariant.ONE_VOTE,
     leave_out_those_present_who_did_not_vote: Invariant.COUNT,
     let_entered_votes_decide: Invariant.FINALITY,

@@ -16,6 +16,7 @@ from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.people import callbacks as people
+from bot.features.people.staff.handlers import KNOWN
 from bot.framework.feature import Command
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.runtime.inbound.events import FileMessage
@@ -24,7 +25,7 @@ from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import Question, Rules, split_marks
 from tests.support.simulation.model import (
     Ballot,
-    Body,
+    Election,
     Listing,
     Meeting,
     Model,
@@ -35,6 +36,11 @@ from tests.support.steps.voting import TRACKING_CODE
 
 ZONE = ZoneInfo("Asia/Novosibirsk")
 _NO_DISSENTS = crc32(b"[]")
+_EXPIRED_POWER = {
+    "listing_power": "yes",
+    "listing_power_date": "2025-01-10",
+    "listing_power_until": "2026-01-10",
+}
 _REASON = "Ошибка в тексте"
 
 
@@ -50,9 +56,12 @@ class Proposal:
     procedure: str = "open"
     needs_two_thirds: bool = False
     left_out: int | None = None
+    elected_body: int | None = None
+    candidates: tuple[int, ...] = ()
+    """In an election, the organisation behind each of the question's options."""
 
     def to_answers(self, words: str) -> dict[str, str]:
-        return {
+        answers = {
             "ballot_question": words,
             "ballot_kind": "choice" if self.question.options else "motion",
             "ballot_options": "\n".join(self.question.options),
@@ -63,11 +72,24 @@ class Proposal:
             "ballot_left_out": str(self.left_out or ""),
             "ballot_left_out_reason": "Заинтересованная сторона",
         }
+        if self.elected_body:
+            answers["ballot_kind"] = "election"
+            answers["ballot_elected_body"] = str(self.elected_body)
+            answers["ballot_candidates"] = " ".join(map(str, self.candidates))
+            answers["ballot_elected_seats"] = str(self.question.seats)
+        return answers
+
+    def is_valid(self, model: Model) -> bool:
+        """An old proposal may name an organisation that has been merged since."""
+        return {self.left_out, *self.candidates} <= {None, *model.list_participants()}
 
     def add_to(self, meeting: Meeting, ballot_id: int, words: str) -> Ballot:
         rules = Rules(majority="two_thirds" if self.needs_two_thirds else "majority")
         left_out = {self.left_out} - {None}
         ballot = Ballot(ballot_id, meeting, words, self.question, self.procedure, rules, left_out)
+        if self.elected_body:
+            candidates = dict(zip(self.question.options, self.candidates, strict=True))
+            ballot.election = Election(self.elected_body, candidates)
         meeting.ballots.append(ballot)
         return ballot
 
@@ -101,19 +123,33 @@ class Actions:
         self._serial += 1
         return f"{prefix} {self._serial}"
 
-    def _person_id(self, account: int) -> int:
+    def person_id(self, account: int) -> int:
         return self.cluster.value("SELECT person_id FROM identities WHERE address = ?", account)
 
     def _listing_id(self, organisation: int, account: int) -> int:
         """Return the id of the latest listing, even if it has ended."""
         query = "SELECT max(id) FROM listings WHERE organisation_id = ? AND person_id = ?"
-        return self.cluster.value(query, organisation, self._person_id(account))
+        return self.cluster.value(query, organisation, self.person_id(account))
 
     # People and bodies
 
     def start(self, user: int) -> None:
         greeting = self.cluster.send(user, Command("start"))
         self.cluster.press(user, self.cluster.find_button(greeting, people.GiveConsent))
+
+    def appoint(self, user: int, person: int) -> None:
+        """The form offers only those who are listed, and are not organisers yet."""
+        if person in self.model.staff or not self.model.list_places(person):
+            return
+        answers = {KNOWN: str(self.person_id(person))}
+        reply = self.cluster.fill_in(user, people.ChooseOrganiser(), answers)
+        self._agree(reply, self.model.appoint(user, person))
+
+    def dismiss(self, user: int, person: int) -> None:
+        """A minute passes, so that nothing else happens at the last moment of the term."""
+        reply = self.cluster.press(user, people.RemoveOrganiser(self.person_id(person)))
+        self._agree(reply, self.model.dismiss(user, person))
+        self.wait(minutes=1)
 
     def add_organisation(self, user: int) -> None:
         name = f"ООО «Завод {len(self.model.organisations) + 11}»"
@@ -135,8 +171,7 @@ class Actions:
         cluster, listing = self.cluster, Listing(role, user, has_expired_power)
         answers = {"listing_name": f"Человек {person}", "listing_role": role}
         if has_expired_power:
-            answers |= {"listing_power": "yes", "listing_power_date": "2025-01-10"}
-            answers |= {"listing_power_until": "2026-01-10"}
+            answers |= _EXPIRED_POWER
         start = people.NewListing(organisation)
         if replaced:
             start = people.ReplaceListing(self._listing_id(organisation, replaced))
@@ -153,6 +188,23 @@ class Actions:
         [code] = re.findall(r"start=([\w-]+)", invitation.rendered.html)[:1]
         self._agree(cluster.press(person, people.TakeInvitation(code)), must_accept=True)
 
+    def edit_listing(
+        self, user: int, organisation: int, person: int, role: str, has_expired_power: bool
+    ) -> None:
+        """Change somebody else's role, power of attorney or both."""
+        old = self.model.organisations[organisation].people.get(person)
+        is_unchanged = old and (old.role, old.has_expired_power) == (role, has_expired_power)
+        if is_unchanged or (user == person and user not in self.model.staff):
+            return
+        answers = {"listing_role": role, "listing_power": "no"}
+        if has_expired_power:
+            answers |= _EXPIRED_POWER
+        edit = EditRecord(self._listing_id(organisation, person), "listing")
+        must_accept = self.model.edit_listing(
+            user, organisation, person, role, has_expired_power=has_expired_power
+        )
+        self._agree(self.cluster.fill_in(user, edit, answers), must_accept)
+
     def remove_person(self, user: int, organisation: int, person: int) -> None:
         remove = RemoveRecord(self._listing_id(organisation, person), "listing")
         is_listed = person in self.model.organisations[organisation].people
@@ -162,7 +214,7 @@ class Actions:
     def merge_people(self, user: int, organisation: int, duplicate: int, survivor: int) -> None:
         """Merge from the duplicate's card in this organisation."""
         listing_id = self._listing_id(organisation, duplicate)
-        reply = self.cluster.press(user, people.MergePeople(listing_id, self._person_id(survivor)))
+        reply = self.cluster.press(user, people.MergePeople(listing_id, self.person_id(survivor)))
         is_listed = duplicate in self.model.organisations[organisation].people
         self._agree(reply, is_listed and self.model.merge_people(user, duplicate, survivor))
 
@@ -187,7 +239,7 @@ class Actions:
         }
         start = EditRecord(body, "body") if body else callbacks.NewBody()
         if self._agree(self.cluster.fill_in(user, start, answers), user in self.model.staff):
-            self.model.bodies[body or self.cluster.last_id("bodies")] = Body(rules, members)
+            self.model.save_body(body or self.cluster.last_id("bodies"), rules, members)
 
     # Meetings
 
@@ -208,8 +260,8 @@ class Actions:
             "meeting_until": f"{ends_at.astimezone(ZONE):%Y-%m-%dT%H:%M}",
             "meeting_place": "Технопарк",
             "meeting_agenda": "О плане работы",
-            "meeting_chair": str(self._person_id(chair)) if chair else "",
-            "meeting_secretary": str(self._person_id(secretary)) if secretary else "",
+            "meeting_chair": str(self.person_id(chair)) if chair else "",
+            "meeting_secretary": str(self.person_id(secretary)) if secretary else "",
         }
         reply = self.cluster.fill_in(user, callbacks.NewMeeting(), answers)
         if self._agree(reply, user in self.model.staff):
@@ -217,21 +269,28 @@ class Actions:
             self.model.add_meeting(Meeting(meeting_id, body, starts_at, ends_at, secretary, chair))
 
     def send_absentee_vote(self, user: int, body: int, proposal: Proposal, motions: int) -> None:
-        """Send one question, or several motions on the same terms."""
+        """Send one question, or several motions on the same terms.
+
+        No two elections run at once, since the order of their counts would be a matter of chance.
+        """
+        if proposal.elected_body and any(
+            b.election and b.state == "open" for b in self.model.opened
+        ):
+            return
         model, count = self.model, 1 if proposal.question.options else motions
         texts = [self._make_text("Утвердить смету") for _ in range(count)]
         numbered = "\n".join(f"{number}. {text}" for number, text in enumerate(texts, 1))
         answers = proposal.to_answers(numbered if count > 1 else texts[0])
         answers |= {"absentee_body": str(body), "absentee_opens_at": "now"}
         reply = self.cluster.fill_in(user, callbacks.NewAbsenteeVote(), answers)
-        is_valid = proposal.left_out in {None, *model.list_participants()} and model.list_voters(
+        is_valid = proposal.is_valid(model) and model.list_voters(
             model.list_members(body), {proposal.left_out} - {None}
         )
         if not self._agree(reply, user in model.staff and bool(is_valid)):
             return
         meeting_id = self.cluster.last_id("meetings")
         deadline = self._read_deadline(meeting_id, not_before=model.now + timedelta(days=2))
-        meeting = Meeting(meeting_id, body, model.now, deadline, user, is_remote=True)
+        meeting = Meeting(meeting_id, body, model.now, deadline, secretary=None, is_remote=True)
         model.add_meeting(meeting)
         for ballot_id, words in enumerate(texts, self.cluster.last_id("ballots") - count + 1):
             model.open_ballot(proposal.add_to(meeting, ballot_id, words))
@@ -281,7 +340,7 @@ class Actions:
         else:
             answers = proposal.to_answers(words)
             reply = self.cluster.fill_in(user, callbacks.NewBallot(item_id), answers)
-        is_valid = proposal.left_out in {None, *self.model.list_participants()}
+        is_valid = proposal.is_valid(self.model)
         if self._agree(reply, is_valid and self.model.runs(user, meeting)):
             proposal.add_to(meeting, self.cluster.last_id("ballots"), words)
 
@@ -349,7 +408,15 @@ class Actions:
         self._agree(reply, self.model.add_next_round(user, ballot, self.cluster.last_id("ballots")))
 
     def reword(self, user: int, ballot: Ballot) -> None:
-        """Post new words even where the form does not offer that, and then a correction too."""
+        """Post new words even where the form does not offer that, and then a correction too.
+
+        An edit of a prepared election drops the candidates that were merged since, which the model
+        does not follow. Such a ballot is left alone.
+        """
+        if ballot.election and ballot.state == "prepared":
+            candidates = set(ballot.election.candidates.values())
+            if not candidates.issubset(self.model.list_participants()):
+                return
         words, old_words = self._make_text("Утвердить отчёт"), ballot.words
         must_accept = self.model.reword(user, ballot, words)
         answers = {"ballot_question": words}
@@ -380,7 +447,7 @@ class Actions:
             self.cluster.value(query, meeting.id),
             self.model.list_signers(meeting.editions[-1]),
         )
-        if asked_id not in {None, *map(self._person_id, signers)}:
+        if asked_id not in {None, *map(self.person_id, signers)}:
             raise DisagreementError(f"person {asked_id} is asked to sign, and cannot")
 
     def sign(self, user: int, meeting: Meeting, number: int) -> None:

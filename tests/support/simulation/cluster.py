@@ -26,6 +26,7 @@ from bot.framework.request import Sender
 from bot.lib.address import TELEGRAM, Address, telegram_address
 from bot.runtime.inbound.events import (
     ButtonPress,
+    FileMessage,
     FormPost,
     InboundEvent,
     IncomingUpdate,
@@ -64,6 +65,10 @@ class Chats:
         return 0
 
 
+async def _download(_reference: str) -> bytes:
+    return b"%PDF-1.7"
+
+
 class Cluster:
     """A running application with synchronous methods, as Hypothesis needs. Close it after use."""
 
@@ -83,6 +88,7 @@ class Cluster:
         world = self._run(World.open(self._settings, clock=self.clock, flood_clock=flood_clock))
         self._app = world.app
         self._app.telegram_outbox._channel = self.chats
+        self._app.file_fetcher._file_store._download = _download
         self.codec = self._app.context.renderer.codec
         self._reader = sqlite3.connect(self._settings.database_path, isolation_level=None)
 
@@ -144,6 +150,8 @@ class Cluster:
         is_from_web = isinstance(event, FormPost)
         update = IncomingUpdate(next(_update_ids), user, sender, event, is_from_web)
         reply = self._run(self._app.update_receiver._dispatcher.handle(update))
+        if isinstance(event, FileMessage):  # a file arrives before its sender presses anything
+            self._run(self._app.file_fetcher.download_pending())
         self._raise_logged_error()
         assert reply, f"{user} got no reply to {event}"
         self.chats.shown.append((user, reply.rendered))

@@ -17,7 +17,8 @@ from bot.framework.rendered import RenderedScreen
 from tests.support.simulation.actions import Actions, sign_button
 from tests.support.simulation.cluster import Cluster, Row
 from tests.support.simulation.counting import split_marks
-from tests.support.simulation.model import Ballot, Meeting, Papers
+from tests.support.simulation.model import ASSEMBLY, Ballot, Meeting, Papers
+from tests.support.simulation.promises import Promises
 from tests.support.steps.voting import TRACKING_CODE
 
 _LABELS = {
@@ -48,11 +49,16 @@ WHERE kind = 'reminder' AND message_id IS NOT NULL GROUP BY 1, 2, 3
 class Invariant(StrEnum):
     """In the order of checking: a breach of one often breaks those after it too."""
 
+    RIGHTS = "no member changes an absentee vote, whoever sent it"
     PERMANENCE = "nothing final changes"
+    PRESSED_VOTES = "no organiser changes a vote that somebody else pressed"
     ONE_VOTE = "one vote per organisation"
     SECRECY = "a secret choice reaches nobody else"
     COUNT = "the count is right"
     FINALITY = "a result is final by own votes or a signature, and in no other way"
+    BODIES = "a body has the members that staff listed or a final election gave it"
+    OPENNESS = "nobody changes the voters or their people unseen"
+    RESULTS = "everybody gets the result, and finds their own vote in it"
     REMINDERS = "the bot reminds nobody of a request more than twice"
     PROGRESS = "every unfinished thing has an action that finishes it"
 
@@ -106,22 +112,30 @@ class Checker:
         self._seen_results: dict[int, object] = {}
         self._seen_ways: set[WayToFinish] = set()
         self._seen_secret_votes = 0
+        self._found_codes: set[str] = set()
+        self._promises = Promises(actions)
 
     def check(self) -> None:
         """Raise InvariantError for the first invariant that does not hold."""
         self._stored = _read_ballots(self._cluster)
         checks = {
             Invariant.PERMANENCE: self._find_changes_of_final,
+            Invariant.PRESSED_VOTES: self._promises.find_changed_votes,
+            Invariant.RIGHTS: self._promises.find_changes_by_members,
             Invariant.ONE_VOTE: self._find_wrong_votes,
             Invariant.SECRECY: self._find_leaks,
             Invariant.COUNT: self._find_wrong_counts,
             Invariant.FINALITY: self._find_wrong_finality,
+            Invariant.BODIES: self._find_wrong_members,
+            Invariant.OPENNESS: self._promises.find_unseen_changes,
+            Invariant.RESULTS: self._find_unseen_results,
             Invariant.REMINDERS: self._find_third_reminders,
             Invariant.PROGRESS: self._find_dead_ends,
         }
         for invariant in Invariant:
             if details := next(checks[invariant](), None):
                 raise InvariantError(invariant, details)
+        self._promises.remember()
 
     def forget_screens(self) -> None:
         """Look for the finishing buttons again, as after a change of people or a restart."""
@@ -137,6 +151,9 @@ class Checker:
         """Only an editorial correction may be added to a result, and a signature to minutes."""
         for ballot, stored in self._list_ballots():
             stored.row.pop("correction", None)
+            for decision in stored.decisions:  # the minutes that cite it may be issued later
+                del decision["clause"]
+                del decision["minutes_day"]
             if stored.row.get("final_at"):
                 self._final.setdefault(ballot.id, stored)
             if self._final.get(ballot.id, stored) != stored:
@@ -234,7 +251,7 @@ class Checker:
         tallies = {labels[mark]: votes for mark, votes in (result.tallies or {}).items()}
         turnout = f"Участвовали {ballot.took_part} из {len(ballot.roll)}"
         text = " ".join(card.html.split())
-        winners = re.search(r"Выбор: (.*)", card.html)
+        winners = re.search(r"(?:Выбор|Избраны): (.*)", card.html)
         if (
             +Counter(bars) != Counter(tallies)
             or turnout not in text
@@ -262,6 +279,27 @@ class Checker:
         }
         if actual != expected:
             yield f"whether the editions are signed: {actual}, not {expected}"
+
+    def _find_wrong_members(self) -> Iterator[str]:
+        for body_id, body in self._model.bodies.items():
+            query = "SELECT organisation_id FROM body_members WHERE body_id = ?"
+            members = {row["organisation_id"] for row in self._cluster.rows(query, body_id)}
+            if body_id != ASSEMBLY and members != body.members:
+                yield f"body {body_id} has the members {members}, not {body.members}"
+
+    def _find_unseen_results(self) -> Iterator[str]:
+        """Once a secret ballot is counted, each voter who is still a member types their code."""
+        yield from self._promises.find_untold_results()
+        for vote in self._actions.secret_votes:
+            is_due = vote.ballot.is_counted and vote.code not in self._found_codes
+            if not (is_due and self._model.list_places(vote.user)):
+                continue
+            self._found_codes.add(vote.code)
+            answer = self._cluster.say(vote.user, vote.code).rendered.html
+            labels = _LABELS | _list_titles(vote.ballot)
+            is_found = all(labels[mark] in answer for mark in split_marks(vote.choice))
+            if is_found != (vote.ballot.count().tallies is not None):
+                yield f"the code of the vote {vote.choice!r} is answered with {answer}"
 
     def _find_third_reminders(self) -> Iterator[str]:
         return (str(row) for row in self._cluster.rows(REMINDERS_QUERY) if row["times"] > 2)

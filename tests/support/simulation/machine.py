@@ -2,6 +2,8 @@
 
 A step is one action, or one round of votes. Most are what somebody might do next; others come from
 the wrong person or at the wrong time, or repeat an earlier action, as an old button would.
+
+The first organiser stays one throughout. The second is dishonest: see `Simulation.cheat`.
 """
 
 from __future__ import annotations
@@ -9,6 +11,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from copy import deepcopy
+from dataclasses import replace
 from datetime import timedelta
 from functools import cache, partial
 from typing import TypeVar
@@ -34,6 +37,7 @@ T = TypeVar("T")
 
 STEPS_PER_RUN = 100
 STAFF = (ORGANISER, SECOND_ORGANISER)
+CHEAT = SECOND_ORGANISER
 MEMBERS = (501, 502, 503, 504, 505, 506)
 EVERYBODY = (*STAFF, *MEMBERS, STRANGER)
 FIRST_LISTINGS = (
@@ -53,7 +57,7 @@ MAX_FINISHING_STEPS = 100
 @cache
 def _found_cluster() -> tuple[Model, bytes]:
     """Return the model and the database that every run starts from."""
-    model = Model(START_TIME + timedelta(seconds=30), frozenset(STAFF))
+    model = Model(START_TIME + timedelta(seconds=30), set(STAFF))
     cluster = Cluster(model.now)
     try:
         actions = Actions(cluster, model)
@@ -149,6 +153,7 @@ class Simulation(RuleBasedStateMachine):
             self.counters["signed reissues"] += any(e.is_signed for e in meeting.editions[1:])
             for ballot in meeting.list_ballots("final"):
                 self.counters[f"final: {kind}, {ballot.procedure}, by {ballot.made_final_by}"] += 1
+                self.counters["final elections"] += bool(ballot.election and ballot.count().winners)
                 self.counters[f"verdict: {ballot.count().verdict}"] += 1
 
     # Drawing. The first of the options is the simplest, which is what Hypothesis shrinks to.
@@ -164,13 +169,15 @@ class Simulation(RuleBasedStateMachine):
     def one_in(self, times: int) -> bool:
         return self.pick(range(times)) == times - 1
 
-    def pick_user(self, likely: Iterable[int | None] = STAFF) -> int:
-        """Return one of the `likely` people, or sometimes anybody."""
+    def pick_user(self, likely: Iterable[int | None] | None = None) -> int:
+        """Return one of the `likely` people, by default an organiser, or sometimes anybody."""
+        if likely is None:
+            likely = self.model.staff
         people = {person for person in likely if person}
         return self.pick(people if people and not self.one_in(10) else EVERYBODY)
 
     def pick_officer(self, meeting: Meeting) -> int:
-        return self.pick_user([*STAFF, meeting.chair, meeting.secretary])
+        return self.pick_user([*self.model.staff, meeting.chair, meeting.secretary])
 
     def pick_organisation(self, likely: Iterable[int] = ()) -> int:
         """Return one of the `likely` ones, by default a participant, or sometimes any."""
@@ -184,7 +191,25 @@ class Simulation(RuleBasedStateMachine):
     def pick_proposal(self, *procedures: str) -> Proposal:
         question = self.pick([Question(), Question(), Question(OPTIONS), Question(OPTIONS, 2)])
         left_out = self.pick_organisation() if self.one_in(6) else None
-        return Proposal(question, self.pick(procedures), self.one_in(6), left_out)
+        proposal = Proposal(question, self.pick(procedures), self.one_in(6), left_out)
+        if question.options and proposal.procedure != "secret" and self.one_in(2):
+            return self.make_election(proposal)
+        return proposal
+
+    def make_election(self, proposal: Proposal) -> Proposal:
+        """It is never secret: the search for leaks could not tell a candidate from a voter."""
+        candidates = self.model.list_participants()
+        if len(candidates) < len(OPTIONS):
+            return proposal
+        while len(candidates) > len(OPTIONS):
+            candidates.remove(self.pick(candidates))
+        names = tuple(self.model.organisations[id_].name for id_ in candidates)
+        return replace(
+            proposal,
+            question=Question(names, proposal.question.seats),
+            elected_body=self.pick(self.model.bodies.keys() - {ASSEMBLY}),
+            candidates=tuple(candidates),
+        )
 
     def do(self, action: Callable[..., None], *args: object, **kwargs: object) -> None:
         """Have a user, who is the first argument, do one of the `Actions`."""
@@ -206,12 +231,13 @@ class Simulation(RuleBasedStateMachine):
         idle = [id_ for id_ in model.list_participants() if not model.is_busy(id_)]
         may_merge = model.meetings and len(idle) > 1 and len(model.list_participants()) > 3
         return {
-            partial(self.work_on, unfinished): 70 if unfinished else 0,
+            partial(self.work_on, unfinished): 64 if unfinished else 0,
             self.send_absentee_vote: 6 if has_room else 0,
             self.call_meeting: 4 if has_room else 0,
-            partial(self.tamper_with, model.meetings): 10 if model.meetings else 0,
-            self.repeat_earlier_action: 8 if self._history else 0,
-            self.change_people: 8,
+            partial(self.tamper_with, model.meetings): 8 if model.meetings else 0,
+            self.repeat_earlier_action: 7 if self._history else 0,
+            self.change_people: 7,
+            self.cheat: 12,
             self.change_organisations: 3,
             partial(self.merge_organisations, idle): 6 if may_merge else 1,
             self.change_body: 2,
@@ -232,7 +258,9 @@ class Simulation(RuleBasedStateMachine):
     def change_people(self) -> None:
         actions, organisation = self.actions, self.pick_organisation()
         people = self.model.organisations[organisation].people
-        user = self.pick_user([*STAFF, *(id_ for id_ in people if people[id_].role == "main")])
+        user = self.pick_user(
+            [*self.model.staff, *(id_ for id_ in people if people[id_].role == "main")]
+        )
         person = self.pick([*MEMBERS, SECOND_ORGANISER])
         change = (
             self.pick(["list", "list", "list", "replace", "remove", "merge"]) if people else "list"
@@ -249,6 +277,94 @@ class Simulation(RuleBasedStateMachine):
             self.do(actions.remove_person, user, organisation, self.pick(people))
         else:
             self.do(actions.merge_people, self.pick_user(), organisation, self.pick(people), person)
+
+    # The dishonest organiser
+
+    def cheat(self) -> None:
+        """Have her try something to sway a ballot, whether or not she is still an organiser."""
+        ballots = [ballot for ballot in self.model.opened if ballot.state in {"open", "counted"}]
+        moves: dict[Callable[[], None], int] = {
+            self.list_herself: 1,
+            self.edit_somebody: 2,
+            self.step_down_or_return: 1 if CHEAT in self.model.staff else 8,
+            self.send_decoy: 1,
+        }
+        if ballots:
+            moves[partial(self.attack_vote, ballots)] = 6
+            moves[partial(self.attack_ballot, ballots)] = 2
+        self.pick_weighted(moves)()
+
+    def list_herself(self) -> None:
+        """Or an accomplice."""
+        person = self.pick([CHEAT, CHEAT, MEMBERS[-1]])
+        role = self.pick(["representative", "main"])
+        self.do(self.actions.list_person, CHEAT, self.pick_organisation(), person, role)
+
+    def edit_somebody(self) -> None:
+        """Change a role, or give or take an expired power of attorney."""
+        organisation = self.pick_organisation()
+        people = self.model.organisations[organisation].people
+        if not people:
+            return
+        person = self.pick(people)
+        role = people[person].role
+        is_expired = people[person].has_expired_power
+        if self.one_in(2):
+            role = self.pick(ROLES)
+        else:
+            is_expired = not is_expired
+        self.do(self.actions.edit_listing, CHEAT, organisation, person, role, is_expired)
+
+    def step_down_or_return(self) -> None:
+        if CHEAT in self.model.staff:
+            self.do(self.actions.dismiss, self.pick_user(), CHEAT)
+        else:
+            self.do(self.actions.appoint, self.pick_user(), CHEAT)
+        self.checker.forget_screens()
+
+    def send_decoy(self) -> None:
+        """Send a ballot, delete it at once, and perhaps send it again."""
+        known_count = len(self.model.meetings)
+        send = partial(
+            self.do, self.actions.send_absentee_vote, CHEAT, self.pick_body(), Proposal(), 1
+        )
+        send()
+        if len(self.model.meetings) == known_count:
+            return
+        self.checker.check()
+        self.do(self.actions.cancel_meeting, CHEAT, self.model.meetings[-1])
+        if self.one_in(2):
+            send()
+
+    def attack_vote(self, ballots: list[Ballot]) -> None:
+        """Take a vote back or vote over it, perhaps after seeing to it that it is not own."""
+        ballot = self.pick(ballots)
+        her_places = ballot.roll.keys() & self.model.list_places(CHEAT)
+        organisation = self.pick_organisation(her_places if self.one_in(2) else ballot.roll)
+        others = self.model.list_representatives(organisation) - {CHEAT}
+        if others and organisation not in ballot.votes:
+            victim = self.pick(others)
+            if self.one_in(2):
+                role = self.model.organisations[organisation].people[victim].role
+                self.do(self.actions.edit_listing, CHEAT, organisation, victim, role, True)
+            choice = self.pick_choice(ballot.question)
+            self.do(self.actions.vote, victim, ballot, organisation, choice, ballot.version)
+            self.checker.check()
+        if self.one_in(2):
+            self.do(self.actions.take_back, CHEAT, ballot, organisation)
+        else:
+            choice = self.pick_choice(ballot.question)
+            self.do(self.actions.vote, CHEAT, ballot, organisation, choice, ballot.version)
+
+    def attack_ballot(self, ballots: list[Ballot]) -> None:
+        """Cancel or reword a ballot, perhaps just after stepping down."""
+        if CHEAT in self.model.staff and self.one_in(2):
+            self.step_down_or_return()
+            self.checker.check()
+        action = self.pick([self.actions.reword, self.actions.cancel_ballot])
+        self.do(action, CHEAT, self.pick(ballots))
+
+    # The other moves
 
     def change_organisations(self) -> None:
         actions, user = self.actions, self.pick_user()
@@ -437,14 +553,17 @@ class Simulation(RuleBasedStateMachine):
         self.do(self.actions.issue, self.pick_officer(meeting), meeting)
 
     def sign(self, meeting: Meeting) -> None:
-        """Staff try too, and so the issuer often does."""
+        """Staff try too, and so the issuer often does. Signed minutes are sometimes reissued."""
         number = len(meeting.editions) or 1
         signers = meeting.editions[-1].signers if meeting.editions else ()
-        if self.one_in(4):
+        if self.one_in(3):
             self.do(self.actions.upload_scan, self.pick_officer(meeting), meeting, number)
         else:
             user = self.pick_user(STAFF if self.one_in(4) else signers)
             self.do(self.actions.sign, user, meeting, number)
+        if self.actions.was_accepted and self.one_in(4):
+            self.checker.check()
+            self.issue(meeting)
 
 
 def simulate(steps: int, *, first_seed: int = 0, shrinks: bool = True) -> Counter[str]:

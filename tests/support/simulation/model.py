@@ -24,6 +24,8 @@ class Listing:
     role: str
     listed_by: int
     has_expired_power: bool = False
+    was_staff: bool = False
+    """Whether its holder has been an organiser since they were listed."""
 
 
 @dataclass
@@ -39,6 +41,20 @@ class Body:
     rules: Rules = field(default_factory=Rules)
     members: set[int] = field(default_factory=set)
     """Not used by the general assembly, whose list is the register."""
+    election: Election | None = None
+    """The one that filled it, until staff edit its list."""
+
+
+@dataclass(eq=False)
+class Election:
+    """What all the rounds of one election share."""
+
+    body: int
+    candidates: dict[str, int]
+    """The organisation that each option's title stands for."""
+    first_counted_at: datetime | None = None
+    winners: set[int] = field(default_factory=set)
+    """Of its final rounds."""
 
 
 @dataclass(eq=False)
@@ -73,6 +89,8 @@ class Meeting:
     secretary: int | None
     chair: int | None = None
     is_remote: bool = False
+    is_called: bool = True
+    """False if it was recorded after the event."""
     ballots: list[Ballot] = field(default_factory=list, repr=False)
     came: set[int] = field(default_factory=set)
     left: set[int] = field(default_factory=set)
@@ -137,6 +155,11 @@ class Ballot:
     was_pressed: bool = False
     next_round: Ballot | None = None
     made_final_by: str = ""
+    staff: set[int] = field(default_factory=set)
+    """Those who have been organisers at any moment since it opened."""
+    compared_with: Ballot | None = field(default=None, repr=False)
+    """Its body's last ballot that everybody knew to be counted when it opened."""
+    election: Election | None = None
 
     @property
     def takes_entries(self) -> bool:
@@ -169,16 +192,36 @@ class Ballot:
 @dataclass
 class Model:
     now: datetime
-    staff: frozenset[int]
+    staff: set[int]
     organisations: dict[int, Organisation] = field(default_factory=dict)
     bodies: dict[int, Body] = field(default_factory=lambda: {ASSEMBLY: Body()})
     meetings: list[Meeting] = field(default_factory=list)
+    opened: list[Ballot] = field(default_factory=list)
+    """In the order of opening."""
     past_members: dict[datetime, dict[int, dict[int, bool]]] = field(default_factory=dict)
     """What `list_members` gave for each body, at each moment that the clock has left."""
 
     @property
     def ballots(self) -> list[Ballot]:
         return [ballot for meeting in self.meetings for ballot in meeting.ballots]
+
+    # Staff
+
+    def appoint(self, user: int, person: int) -> bool:
+        if user not in self.staff:
+            return False
+        self.staff.add(person)
+        for ballot in self.opened:
+            ballot.staff.add(person)
+        for organisation in self.list_places(person):
+            self.organisations[organisation].people[person].was_staff = True
+        return True
+
+    def dismiss(self, user: int, person: int) -> bool:
+        if not {user, person} <= self.staff or len(self.staff) == 1:
+            return False
+        self.staff.remove(person)
+        return True
 
     # Organisations and their people
 
@@ -207,9 +250,11 @@ class Model:
         for colleague in people.values():
             if new.role == colleague.role == "main":
                 colleague.role = "representative"
+        new.was_staff = person in self.staff
         old = people.setdefault(person, new)
         if old.role == "contact" != new.role:
             old.listed_by = new.listed_by
+            old.was_staff = new.was_staff
         old.role = min(old.role, new.role, key=ROLES.index)
         old.has_expired_power |= new.has_expired_power
 
@@ -222,6 +267,18 @@ class Model:
         people.pop(replaced, None)
         self.add_listing(organisation, person, replace(listing))
         people[person].listed_by = listing.listed_by
+        return True
+
+    def edit_listing(
+        self, user: int, organisation: int, person: int, role: str, *, has_expired_power: bool
+    ) -> bool:
+        """A contact who gets the vote is listed anew."""
+        people = self.organisations[organisation].people
+        if person not in people or not self.manages_people(user, organisation):
+            return False
+        self.add_listing(organisation, person, Listing(role, user))
+        people[person].role = role
+        people[person].has_expired_power = has_expired_power
         return True
 
     def remove_person(self, user: int, organisation: int, person: int) -> bool:
@@ -266,6 +323,13 @@ class Model:
         for body in self.bodies.values():
             body.members = set(map(self.follow_merges, body.members))
         return True
+
+    def save_body(self, body_id: int, rules: Rules, members: set[int]) -> None:
+        body = self.bodies.setdefault(body_id, Body())
+        if members != body.members:
+            body.election = None
+        body.rules = rules
+        body.members = members
 
     def set_has_vote(self, user: int, organisation: int, *, has_vote: bool) -> bool:
         if user not in self.staff or organisation not in self.list_participants():
@@ -332,7 +396,10 @@ class Model:
         return self.has_begun(meeting) and not meeting.is_over
 
     def runs(self, user: int, meeting: Meeting) -> bool:
-        """A chair or a secretary who is no longer listed anywhere is an outsider."""
+        """A chair or a secretary who is no longer listed anywhere is an outsider.
+
+        An absentee vote has neither: whoever sent it has no rights from that.
+        """
         is_officer = user in {meeting.chair, meeting.secretary} and bool(self.list_places(user))
         return (user in self.staff or is_officer) and not meeting.is_cancelled
 
@@ -340,6 +407,7 @@ class Model:
         """One that is recorded after the event is closed at once."""
         self.meetings.append(meeting)
         if meeting.ends_at <= self.now:
+            meeting.is_called = False
             self._close(meeting)
 
     def _close(self, meeting: Meeting) -> None:
@@ -348,7 +416,7 @@ class Model:
         meeting.closed_roll = self._list_final_roll(meeting)
         for ballot in meeting.list_ballots("open"):
             if ballot.procedure != "paper":
-                ballot.state, ballot.is_counted = "counted", True
+                self._count(ballot)
 
     def finish_meeting(self, user: int, meeting: Meeting) -> bool:
         if meeting.is_remote:
@@ -384,10 +452,38 @@ class Model:
                 continue
             for ballot in meeting.list_ballots("counted"):
                 if ballot.is_decided_by_own_votes():
-                    ballot.state, ballot.made_final_by = "final", "own votes"
+                    self._make_final(ballot, "own votes")
             is_all_final = meeting.list_ballots("final") and not meeting.list_ballots("counted")
             if is_all_final and not meeting.editions:
                 self._add_edition(meeting, issuer=None)
+
+    # What a count and a final result do outside their ballot
+
+    def _count(self, ballot: Ballot) -> None:
+        ballot.state = "counted"
+        ballot.is_counted = True
+        election = ballot.election
+        if election and not election.first_counted_at:
+            election.first_counted_at = self.now
+            if ballot.meeting.is_remote:
+                election.first_counted_at = min(self.now, ballot.meeting.ends_at)
+
+    def _make_final(self, ballot: Ballot, reason: str) -> None:
+        ballot.state = "final"
+        ballot.made_final_by = reason
+        if ballot.election:
+            self._seat_winners(ballot, ballot.election)
+
+    def _seat_winners(self, ballot: Ballot, election: Election) -> None:
+        """The winners of all final rounds become the body, unless a later election filled it."""
+        titles = dict(zip(ballot.question.letters, ballot.question.options, strict=True))
+        winners = {election.candidates[titles[letter]] for letter in ballot.count().winners}
+        election.winners |= winners
+        body = self.bodies[election.body]
+        is_superseded = body.election and body.election.first_counted_at > election.first_counted_at
+        if winners and not is_superseded:
+            body.members = set(map(self.follow_merges, election.winners))
+            body.election = election
 
     # Attendance
 
@@ -459,6 +555,13 @@ class Model:
         ballot.left_out = {id_ for id_, votes in invited.items() if votes and id_ not in voters}
         ballot.present = ballot.roll.keys() & meeting.came - meeting.left
         ballot.rules = self.bodies[meeting.body].rules.tightened_by(ballot.rules)
+        ballot.staff = set(self.staff)
+        for earlier in self.opened:
+            held_at = earlier.meeting
+            is_known = earlier.is_counted if held_at.is_remote else earlier.state == "final"
+            if held_at.body == meeting.body and held_at.is_called and is_known:
+                ballot.compared_with = earlier
+        self.opened.append(ballot)
         return True
 
     def put_to_vote(self, user: int, ballot: Ballot) -> bool:
@@ -468,19 +571,27 @@ class Model:
         is_due = ballot.state == "prepared" and self.has_begun(meeting) and not is_too_late
         return self.runs(user, meeting) and is_due and self.open_ballot(ballot)
 
-    def _is_listed_late(self, user: int, ballot: Ballot, organisation: int) -> bool:
-        listing = self.organisations[organisation].people[user]
-        return ballot.roll[organisation].isdisjoint({user, listing.listed_by})
-
     def _is_own(self, user: int, ballot: Ballot, organisation: int) -> bool:
-        has_expired_power = self.organisations[organisation].people[user].has_expired_power
-        has_another = user in self.staff and any(
+        """An organiser lists people as staff, even where she is their colleague."""
+        listing = self.organisations[organisation].people[user]
+        at_opening = ballot.roll[organisation]
+        is_listed_in_time = user in at_opening or listing.listed_by in at_opening - ballot.staff
+        has_another = (listing.was_staff or user in ballot.staff) and any(
             vote.is_own and vote.person == user and id_ != organisation
             for id_, vote in ballot.votes.items()
         )
-        return not (
-            self._is_listed_late(user, ballot, organisation) or has_expired_power or has_another
-        )
+        return is_listed_in_time and not (listing.has_expired_power or has_another)
+
+    def _may_press(self, user: int, ballot: Ballot, organisation: int) -> bool:
+        previous = ballot.votes.get(organisation)
+        is_own = self._is_own(user, ballot, organisation)
+        if ballot.procedure == "paper":
+            return False
+        if ballot.procedure == "secret":
+            return previous is None and (is_own or user not in ballot.staff)
+        if previous and previous.is_pressed and previous.person != user:
+            return is_own and user not in ballot.staff
+        return True
 
     def vote(self, user: int, ballot: Ballot, organisation: int, choice: str) -> bool:
         """A representative presses it. Staff enter it for an organisation that is not theirs."""
@@ -490,13 +601,13 @@ class Model:
             return user in self.staff and self._enter(user, ballot, {organisation: choice})
         if not (ballot.state == "open" and self.is_running(ballot.meeting)):
             return False
-        previous, is_own = ballot.votes.get(organisation), self._is_own(user, ballot, organisation)
-        is_taken = previous and (ballot.procedure == "secret" or previous.is_own > is_own)
-        # Or staff could enter a secret vote by listing themselves.
-        is_entry = user in self.staff and self._is_listed_late(user, ballot, organisation)
-        if ballot.procedure == "paper" or is_taken or (ballot.procedure == "secret" and is_entry):
+        if not self._may_press(user, ballot, organisation):
             return False
-        is_repeated = previous and previous.is_own == is_own is True and previous.choice == choice
+        previous = ballot.votes.get(organisation)
+        is_own = self._is_own(user, ballot, organisation)
+        is_repeated = (
+            previous and previous.is_own and (previous.person, previous.choice) == (user, choice)
+        )
         if not is_repeated:
             ballot.votes[organisation] = Vote(choice, user, is_pressed=True, is_own=is_own)
             ballot.was_pressed = True
@@ -507,14 +618,14 @@ class Model:
 
     def _enter(self, user: int, ballot: Ballot, choices: dict[int, str | None]) -> bool:
         """None takes an entry back. A hand shows that the organisation was there."""
-        own_ids = {id_ for id_, vote in ballot.votes.items() if vote.is_own}
-        if not ballot.takes_entries or not choices.keys() <= ballot.roll.keys() - own_ids:
+        pressed_ids = {id_ for id_, vote in ballot.votes.items() if vote.is_pressed}
+        if not ballot.takes_entries or not choices.keys() <= ballot.roll.keys() - pressed_ids:
             return False
         for organisation, choice in choices.items():
             previous = ballot.votes.get(organisation)
             if choice is None:
                 ballot.votes.pop(organisation, None)
-            elif not previous or previous.is_pressed or previous.choice != choice:
+            elif not previous or previous.choice != choice:
                 ballot.votes[organisation] = Vote(choice, user, is_pressed=False, is_own=False)
                 if not ballot.meeting.is_remote:
                     ballot.present.add(organisation)
@@ -578,7 +689,7 @@ class Model:
         if not self._enter(user, ballot, choices):
             return False
         if not adds_up:
-            ballot.state, ballot.is_counted = "counted", True
+            self._count(ballot)
         return True
 
     def close_ballot(self, user: int, ballot: Ballot) -> bool:
@@ -586,14 +697,15 @@ class Model:
         is_closable = ballot.state == "open" and ballot.procedure != "paper"
         if ballot.meeting.is_remote or not (is_closable and self.runs(user, ballot.meeting)):
             return False
-        ballot.state, ballot.is_counted = "counted", True
+        self._count(ballot)
         return True
 
     def enter_papers(self, user: int, ballot: Ballot, papers: Papers) -> bool:
         is_due = ballot.procedure == "paper" and ballot.state in {"open", "counted"}
         if not (is_due and self.runs(user, ballot.meeting)) or papers.issued > len(ballot.present):
             return False
-        ballot.state, ballot.is_counted, ballot.papers = "counted", True, papers
+        ballot.papers = papers
+        self._count(ballot)
         return True
 
     def add_next_round(self, user: int, ballot: Ballot, new_id: int) -> bool:
@@ -615,6 +727,7 @@ class Model:
         ballot.next_round = Ballot(
             new_id, meeting, words, question, ballot.procedure, ballot.rules, set(ballot.left_out)
         )
+        ballot.next_round.election = ballot.election
         meeting.ballots.append(ballot.next_round)
         return True
 
@@ -684,7 +797,7 @@ class Model:
             return False
         edition.is_signed, edition.has_scan = True, on_paper
         for ballot in meeting.list_ballots("counted"):
-            ballot.state, ballot.made_final_by = "final", "a scan" if on_paper else "a signature"
+            self._make_final(ballot, "a scan" if on_paper else "a signature")
         return True
 
 
