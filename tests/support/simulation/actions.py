@@ -75,6 +75,7 @@ class Proposal:
         if self.elected_body:
             answers["ballot_kind"] = "election"
             answers["ballot_elected_body"] = str(self.elected_body)
+            answers["ballot_election_effect"] = "replace"
             answers["ballot_candidates"] = " ".join(map(str, self.candidates))
             answers["ballot_elected_seats"] = str(self.question.seats)
         return answers
