@@ -186,7 +186,8 @@ class Ballot:
             return False
         if self.procedure == "secret":
             return own == self.votes
-        return replace(self, votes=own).count() == self.count()
+        pressed = {id_: vote for id_, vote in self.votes.items() if vote.is_pressed}
+        return all(replace(self, votes=votes).count() == self.count() for votes in (own, pressed))
 
 
 @dataclass

@@ -322,6 +322,8 @@ def may_replace(vote: Vote, person_id: int, source: VoteSource, *, is_organiser:
 def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:
     """Return whether the own votes of at least two people give the same verdict by themselves.
 
+    The pressed votes must give it by themselves too. Otherwise an organiser could discount her
+    opponents by ending their powers of attorney, and then outvote them with votes that she enters.
     Secret votes cannot be told apart, so all of them must be own.
     """
     own_votes = {
@@ -331,9 +333,15 @@ def is_decided_by_own_votes(ballot: Ballot, box: BallotBox) -> bool:
         return False
     if ballot.is_secret:
         return len(own_votes) == len(box.votes)
-    with_all_votes = count_box(ballot, box)
-    with_own_votes = count_box(ballot, replace(box, votes=own_votes))
-    return _effect(with_all_votes) == _effect(with_own_votes)
+    pressed_votes = {
+        organisation_id: vote
+        for organisation_id, vote in box.votes.items()
+        if vote.source.is_pressed
+    }
+    with_all_votes = _effect(count_box(ballot, box))
+    with_pressed_votes = _effect(count_box(ballot, replace(box, votes=pressed_votes)))
+    with_own_votes = _effect(count_box(ballot, replace(box, votes=own_votes)))
+    return with_all_votes == with_pressed_votes == with_own_votes
 
 
 def _effect(outcome: Outcome) -> object:

@@ -39,6 +39,20 @@ def test_own_votes_must_give_the_same_winners_or_order(seats, own, entered, is_d
     assert is_decided_by_own_votes(ballot, mix(own, entered)) == is_decided
 
 
+def test_entered_votes_cannot_outweigh_pressed_ones_that_are_not_own():
+    """Own votes give 3:2 and all votes 5:4, but those that were pressed give 3:4."""
+    choices = ["for", "for", "for", "against", "against", "against", "against", "for", "for"]
+    box = make_box(dict(enumerate(choices)), range(9))
+    assert is_decided_by_own_votes(MOTION, box)
+
+    votes = dict(box.votes)
+    for id_ in (5, 6):
+        votes[id_] = replace(votes[id_], source=VoteSource.EXPIRED_POWER)
+    for id_ in (7, 8):
+        votes[id_] = replace(votes[id_], source=VoteSource.ENTERED)
+    assert not is_decided_by_own_votes(MOTION, replace(box, votes=votes))
+
+
 def test_one_secret_vote_that_is_not_own_needs_a_signature():
     ballot = replace(MOTION, procedure=Procedure.SECRET)
     assert is_decided_by_own_votes(ballot, mix("for for for for", is_secret=True))
