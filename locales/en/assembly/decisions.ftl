@@ -69,6 +69,6 @@ dissent-saved = The dissent is recorded.
 dissent-notice = Dissent on “{ $question }”
 dissent-line = <b>Dissent of { $name }:</b> { $text }
 dissent-entered-line = <b>Dissent of { $name }</b> (entered by an organiser): { $text }
-dissent-is-own = { $name } has recorded its own dissent. Only its representatives who were listed before the ballot opened can change it.
+dissent-is-own = { $name } has recorded its own dissent. Only its representatives who were listed before the ballot opened, and are not organisers, can change it.
 dissent-withdraw = Withdraw dissent: { $name }
 dissent-withdrawn = The dissent is withdrawn.

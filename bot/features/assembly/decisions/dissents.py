@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions.views import dissent_text, list_dissents, list_item_roll_ids
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
-from bot.features.assembly.operations.votes import find_source
+from bot.features.assembly.operations.votes import find_source, is_staff_in
 from bot.features.assembly.views import show_meeting
 from bot.framework.acting import Acting, ActingFor
 from bot.framework.callbacks import Callback
@@ -138,7 +138,8 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
     """Return an organisation's dissent, if it has one, after checking that the user may change it.
 
     A dissent that the organisation wrote itself can be changed by its author, and by whoever could
-    cast the organisation's own vote. So staff cannot remove it by listing somebody new.
+    cast the organisation's own vote and is not staff. So staff cannot remove it, even by listing
+    themselves or somebody new.
 
     Raises:
         Refusal: If the user may not change it.
@@ -148,7 +149,8 @@ def _find_changeable(request: Request, ballot: Ballot, organisation_id: int) -> 
         return dissent
     box = request.store.votes.load_box(ballot)
     [entry] = [entry for entry in box.roll if entry.organisation_id == organisation_id]
-    if find_source(request, ballot, box, entry) is not VoteSource.OWN:
+    is_colleague = find_source(request, ballot, box, entry) is VoteSource.OWN
+    if not is_colleague or is_staff_in(request, ballot, request.actor.id):
         raise Refusal("dissent-is-own", name=dissent.organisation)
     return dissent
 
@@ -201,16 +203,17 @@ def _find_changeable_on_item(
     """Do what `_find_changeable` does, where there is no ballot to say whose vote would be own.
 
     Apart from its author, a dissent can be changed by those who were listed when it was written,
-    unless they are staff.
+    unless they have been staff since.
     """
     dissent = _find_dissent(request, item, organisation_id)
     if dissent is None or dissent.is_entered or dissent.author_id == request.actor.id:
         return dissent
+    is_staff = request.store.votes.has_been_organiser(request.actor.id, since=dissent.at)
     for listing in request.store.listings.list_for_person(request.actor.id):
         is_colleague = (
             listing.organisation_id == organisation_id and listing.listed_at <= dissent.at
         )
-        if is_colleague and not request.actor.is_organiser:
+        if is_colleague and not is_staff:
             return dissent
     raise Refusal("dissent-to-item-is-own", name=dissent.organisation)
 

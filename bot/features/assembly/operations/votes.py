@@ -88,7 +88,7 @@ def _classify_press(
     is_organiser = context.store.votes.has_been_organiser(listing.person_id, since=since)
     is_listed_by_staff = False
     if listing.listed_by and listing.person_id not in entry.representative_ids:
-        is_listed_by_staff = _is_staff_in(context, ballot, listing.listed_by)
+        is_listed_by_staff = is_staff_in(context, ballot, listing.listed_by)
     return rules.classify_press(
         listing,
         entry,
@@ -99,7 +99,7 @@ def _classify_press(
     )
 
 
-def _is_staff_in(context: Context, ballot: Ballot, person_id: int) -> bool:
+def is_staff_in(context: Context, ballot: Ballot, person_id: int) -> bool:
     """Return whether a person is an organiser, or was one at any moment since the opening."""
     return context.store.votes.has_been_organiser(person_id, since=ballot.opened_at or context.now)
 
@@ -117,10 +117,10 @@ def may_cast(
         if previous:
             return False
         # Staff cannot enter a secret vote, and listing themselves must not get around that.
-        return source is VoteSource.OWN or not _is_staff_in(context, ballot, person_id)
+        return source is VoteSource.OWN or not is_staff_in(context, ballot, person_id)
     if previous is None:
         return True
-    is_organiser = _is_staff_in(context, ballot, person_id)
+    is_organiser = is_staff_in(context, ballot, person_id)
     return rules.may_replace(previous, person_id, source, is_organiser=is_organiser)
 
 

@@ -104,6 +104,16 @@ async def test_neither_staff_nor_somebody_whom_they_list_can_remove_an_own_disse
     assert await cluster.rows("SELECT text FROM dissents") == [(REASON,)]
 
 
+async def test_an_organiser_who_is_a_colleague_cannot_remove_a_dissent(cluster):
+    await add_representative(cluster, 3, users.ORGANISER)
+    ballot = await open_remote_ballot(cluster)
+    await dissent(cluster, 503, ballot)
+
+    await press(cluster, users.ORGANISER, callbacks.WithdrawDissent(ballot.id, 3))
+
+    assert await cluster.rows("SELECT text FROM dissents") == [(REASON,)]
+
+
 async def test_staff_enter_a_telephoned_dissent_and_its_organisation_is_told(cluster):
     ballot = await adopt(cluster, "Утвердить взнос")
 
