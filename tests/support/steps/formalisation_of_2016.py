@@ -74,7 +74,7 @@ async def review_and_adopt_strategy(world: World) -> None:
     await documents.add_version(world, documents.strategy_file(fee=50))
     await world.app.file_fetcher.download_pending()
     await _adopt(world, documents.STRATEGY_TITLE, "Проект программы")
-    assert "№ 5 от 10 октября 2016 г." in await open_milestone(world, HEAD, 8)
+    assert "протокол № 4 от 10.10.2016, п. 1.1" in await open_milestone(world, HEAD, 8)
 
 
 async def _adopt(world: World, title: str, milestone: str) -> None:

@@ -75,7 +75,8 @@ async def vote_in_notice(world: World, *labels: str) -> None:
 
 
 async def register(world: World) -> list[str]:
-    return [text for (text,) in await world.rows("SELECT question FROM worded_decisions")]
+    sql = "SELECT b.question FROM decisions d JOIN ballots b ON b.id = d.ballot_id ORDER BY d.id"
+    return [text for (text,) in await world.rows(sql)]
 
 
 def notice_labels(world: World, person: int) -> list[str]:
