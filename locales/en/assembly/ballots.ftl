@@ -191,7 +191,7 @@ ballot-rule-majority = { $rule ->
         }
     }
 ballot-rule-schulze = a win in pairwise comparisons (the Schulze method)
-ballot-rule-order-only = nothing is decided; the options are only put in order
+ballot-rule-order-only = there is no winner; the options are only put in order
 ballot-force-advisory = a recommendation
 ballot-force-founding_preparatory = prepares the founding, which all founders sign separately
 ballot-force-statutory = the body acts under a charter; the result is final only when the minutes are signed

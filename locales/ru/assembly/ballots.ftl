@@ -191,7 +191,7 @@ ballot-rule-majority = { $rule ->
         }
     }
 ballot-rule-schulze = победа в попарных сравнениях (метод Шульце)
-ballot-rule-order-only = решение не принимается, варианты только упорядочиваются
+ballot-rule-order-only = победителя нет, варианты только упорядочиваются
 ballot-force-advisory = рекомендация
 ballot-force-founding_preparatory = подготовка к учреждению; само учреждение оформляют и подписывают все учредители
 ballot-force-statutory = орган действует по уставу; итог окончателен только после подписания протокола

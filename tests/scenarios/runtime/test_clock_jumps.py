@@ -123,6 +123,7 @@ async def test_open_form_continues_after_the_clock_is_set_back(cluster: World) -
     preview = await cluster.says(ORGANISER, "Часы переведены")
     assert "Часы переведены" in preview
     await admit_organisation(cluster, users.participant(7), person=users.COLLEAGUE)
+    await cluster.settle()  # the newcomer is invited to the coming meeting
     assert users.participant(7).short_name in await cluster.says(users.COLLEAGUE, "/organisation")
     assert "Каталог" in await roadmap.open_item(cluster, ANNA, "Каталог")
 
