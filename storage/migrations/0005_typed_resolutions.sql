@@ -1,5 +1,6 @@
 -- A decision was either voted on (ballot_id), or typed under an agenda item and signed (agenda_item_id).
---   text, correction: only of a typed one; the words that were signed, and an editorial correction beside them.
+--   text: the words of a typed one, as they were signed.
+--   correction: the editorial correction that stood beside its words when it became final, or in the last signed edition.
 --   clause, minutes_day: where the latest edition of the minutes has it; NULL until they are issued. The clause is a
 --     number such as '2.1' or, in an edition of version 1.0.0, only that of the agenda item.
 ALTER TABLE decisions ADD COLUMN agenda_item_id BIGINT REFERENCES agenda_items (id) CHECK ((agenda_item_id IS NULL) = (ballot_id IS NOT NULL));
@@ -9,6 +10,7 @@ ALTER TABLE decisions ADD COLUMN clause TEXT;
 ALTER TABLE decisions ADD COLUMN minutes_day TEXT;
 CREATE UNIQUE INDEX decisions_by_item ON decisions (agenda_item_id, clause);
 
+UPDATE decisions SET correction = (SELECT b.correction FROM ballots b WHERE b.id = decisions.ballot_id);
 UPDATE decisions
 SET minutes_day = decided_on, clause = (
     SELECT CAST(i.number AS TEXT) FROM ballots b JOIN agenda_items i ON i.id = b.agenda_item_id WHERE b.id = decisions.ballot_id

@@ -18,7 +18,7 @@ RETURNING id;
 UPDATE decisions SET minutes_day = :minutes_day, clause = :clause WHERE id = :id;
 
 -- name: update_decision_correction!
--- Set the editorial correction of a typed decision. That of a voted one is its ballot's.
+-- Set the editorial correction that stands beside a decision's words.
 UPDATE decisions SET correction = :correction WHERE id = :id;
 
 -- name: update_decision_repeal!

@@ -687,7 +687,7 @@ class Decision:
     text: str | None
     """The words of a typed one, as they were signed."""
     correction: str | None
-    """An editorial correction, which stands beside the words of a typed one."""
+    """The editorial correction that stood beside it when it became final, or was signed since."""
     repealed_by_id: int | None
     minutes_number: int | None
     """The number of its minutes. Like their date and the clause, it is None before the issue."""

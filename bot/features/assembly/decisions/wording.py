@@ -104,10 +104,10 @@ def decision_text(decision: Decision) -> Text:
         return typed_resolution(decision.text or "", decision.correction)
     titles = decision.winners.splitlines()
     if ballot.verdict is Verdict.ORDERED:
-        return _with_correction(ordering_resolution(ballot.question, titles), ballot.correction)
+        return _with_correction(ordering_resolution(ballot.question, titles), decision.correction)
     options = {option.title: option for option in ballot.options}
     winners = [options.get(title, Option("", title)) for title in titles]
-    return _with_correction(voted_resolution(ballot, winners), ballot.correction)
+    return _with_correction(voted_resolution(ballot, winners), decision.correction)
 
 
 def decision_source(decision: Decision) -> Text:

@@ -271,11 +271,14 @@ class Content:
         """Return whether no result or resolution is added, dropped, reworded or corrected."""
         if not self.has_same_results(other.results) or self.typed_texts != other.typed_texts:
             return False
-        return _list_corrections(self) == _list_corrections(other)
+        return self.has_same_corrections(other.results)
+
+    def has_same_corrections(self, results: list[Result]) -> bool:
+        return _list_corrections(self.results) == _list_corrections(results)
 
 
-def _list_corrections(content: Content) -> dict[int, str | None]:
-    return {result.ballot.id: result.ballot.correction for result in content.results}
+def _list_corrections(results: list[Result]) -> dict[int, str | None]:
+    return {result.ballot.id: result.ballot.correction for result in results}
 
 
 def _participant_ids(content: Content) -> set[int]:

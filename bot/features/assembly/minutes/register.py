@@ -29,6 +29,18 @@ def register_typed(context: Context, meeting_id: int, content: Content) -> None:
             integrity.commit_typed_decision(context, repository.get(decision_id))
 
 
+def register_corrections(context: Context, content: Content) -> None:
+    """Let the voted decisions take the editorial corrections of an edition that has been signed.
+
+    Until then a later correction stands only on its ballot's card, so that the register and the
+    dossier never say more than was signed.
+    """
+    for result in content.results:
+        decision = context.store.decisions.find_for_ballot(result.ballot.id)
+        if decision and decision.correction != result.ballot.correction:
+            context.store.decisions.save_correction(decision.id, result.ballot.correction)
+
+
 def cite_decisions(context: Context, meeting_id: int, content: Content) -> None:
     """Let a meeting's decisions be cited by the date and the clauses of this edition."""
     repository = context.store.decisions

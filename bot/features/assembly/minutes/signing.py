@@ -127,5 +127,6 @@ def _save_signature(
         if ballot.awaits_signature:
             ballots.finalise(context, ballot)
     register.register_typed(context, edition.meeting_id, content)
+    register.register_corrections(context, content)
     register.cite_decisions(context, edition.meeting_id, content)
     notices.show_signature(context, edition, content)

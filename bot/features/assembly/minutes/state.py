@@ -30,8 +30,8 @@ class MinutesState:
     has_scan: bool
     """Whether the edition has a scan. One whose download failed does not count."""
     awaited_scan: AwaitedScan | None = None
-    has_other_typed: bool = False
-    """Whether the edition is unsigned, and a new one would have other typed resolutions."""
+    has_other_words: bool = False
+    """Whether the edition awaits a signature, and a new one would word its resolutions otherwise."""
 
     @property
     def open_ballot(self) -> Ballot | None:
@@ -63,7 +63,7 @@ class MinutesState:
     @property
     def is_outdated(self) -> bool:
         """Whether a result or an unsigned resolution was changed or added after the issue."""
-        if self.has_other_typed:
+        if self.has_other_words:
             return True
         return self.content is not None and not self.content.has_same_results(self.results)
 
@@ -95,15 +95,19 @@ class MinutesState:
 
 def load_state(context: Context, meeting: Meeting) -> MinutesState:
     edition = context.store.minutes.find_latest(meeting.id)
+    results = list_results(context, meeting)
     content = None
     has_scan = False
     awaited_scan = None
-    has_other_typed = False
+    has_other_words = False
     if edition:
         content = context.store.minutes.load_content(edition)
         awaited_scan = context.store.minutes.find_awaited_scan(edition)
-        if not edition.is_signed:
-            has_other_typed = _has_other_typed(context, meeting, content)
+        if edition.awaits_signature:
+            has_same_corrections = content.has_same_corrections(results)
+            has_other_words = not has_same_corrections or _has_other_typed(
+                context, meeting, content
+            )
         if edition.scan:
             has_scan = not context.store.files.has_any_failed(edition.scan.split())
     return MinutesState(
@@ -111,10 +115,10 @@ def load_state(context: Context, meeting: Meeting) -> MinutesState:
         edition=edition,
         content=content,
         ballots=context.store.ballots.list_for_meeting(meeting.id),
-        results=list_results(context, meeting),
+        results=results,
         has_scan=has_scan,
         awaited_scan=awaited_scan,
-        has_other_typed=has_other_typed,
+        has_other_words=has_other_words,
     )
 
 

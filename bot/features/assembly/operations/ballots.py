@@ -188,6 +188,8 @@ def _register_decision(context: Context, ballot: Ballot, box: BallotBox) -> None
         return
     store = context.store
     decision_id = store.decisions.add(ballot.id, decision_date(context, ballot), winners)
+    if ballot.correction:
+        store.decisions.save_correction(decision_id, ballot.correction)
     integrity.commit_decision(context, ballot)
     if ballot.milestone_id is not None:
         milestone = store.action_items.find(ballot.milestone_id)

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from bot.app.admin.checks import verify_journal
 from bot.features.assembly import callbacks
 from bot.features.assembly.models import BallotKind, Meeting
 from bot.features.assembly.operations import attendance
+from bot.features.assembly.operations.ballots import save_wording
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.refusal import Refusal
@@ -179,6 +182,34 @@ async def test_correction_stands_beside_a_signed_resolution(world: World, meetin
     await sign_minutes(world, meeting, CHAIR)
     assert f"{corrected}\n{CITED_FEE}" in await read_register(world)
     assert len(await world.rows("SELECT id FROM decisions")) == 2
+
+
+async def correct_ballot(world: World, text: str) -> None:
+    await as_organiser(
+        world, lambda r: save_wording(r, replace(r.store.ballots.get(1), correction=text))
+    )
+
+
+async def test_correction_after_the_issue_needs_a_new_edition(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await correct_ballot(world, "Утвердить план и взнос")
+
+    await world.presses(CHAIR, ru("minutes-sign"))
+
+    assert await world.rows("SELECT id FROM decisions") == []
+
+
+async def test_register_has_only_corrections_that_were_signed(world: World, meeting: Meeting):
+    await issue_and_sign(world, meeting)
+    await correct_ballot(world, "Утвердить план и смету")
+    await issue_minutes(world, meeting)
+    assert "смету" in world.screen(MEMBER)
+    assert "смету" not in await read_register(world)
+
+    await sign_minutes(world, meeting, CHAIR)
+    await correct_ballot(world, "Утвердить взнос")
+
+    assert "(Редакционная поправка: Утвердить план и смету)" in await read_register(world)
 
 
 async def test_signed_resolution_cannot_be_taken_out(world: World, meeting: Meeting):

@@ -43,7 +43,7 @@ VOTERS = (502, 503, 504)
 VOTER = VOTERS[0]
 BALLOT = Ballot(id=1, question="")
 """Stands for the first ballot."""
-ONLY_OF_TYPED_DECISIONS = {"agenda_item_id", "text", "correction"}
+ONLY_OF_TYPED_DECISIONS = {"agenda_item_id", "text"}
 UNCHECKED = {
     "ballots": {
         "id",
@@ -56,7 +56,14 @@ UNCHECKED = {
     },
     "ballot_rolls": set(),
     "votes": set(),
-    "decisions": {"id", "repealed_by_id", "clause", "minutes_day", *ONLY_OF_TYPED_DECISIONS},
+    "decisions": {
+        "id",
+        "repealed_by_id",
+        "correction",
+        "clause",
+        "minutes_day",
+        *ONLY_OF_TYPED_DECISIONS,
+    },
 }
 """The tables behind a result, each with the columns that do not affect it."""
 UNCHECKED_UNTIL_COUNTED = {"name", "is_present"}
