@@ -102,6 +102,10 @@ class BallotSubject:
     """Raises Refusal to stop a ballot from being prepared or opened."""
     on_opened: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
     """Called in the transaction that opens a ballot, which shows it to the voters."""
+    word_resolution: Callable[[Context, Ballot], str | None] = lambda _context, ballot: (
+        ballot.resolution
+    )
+    """Returns the `Ballot.resolution` with which a ballot opens, so that it says what will happen."""
     list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
     """Returns what the organiser should know before publishing."""
 

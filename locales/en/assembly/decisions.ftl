@@ -3,6 +3,8 @@
 resolution-proposal = To adopt the proposal: “{ $question }”
 resolution-with-winners = { $text }: { $winners }.
 resolution-answer = On the question “{ $question }”, to choose: { $winners }.
+resolution-elect-all = To elect the body “{ $body }”, consisting of: { $winners }.
+resolution-elect-more = To elect as further members of the body “{ $body }”: { $winners }.
 resolution-elect = On the question “{ $question }”, to elect: { $winners }.
 in-own-language = { "en" ->
         [en] { $en }

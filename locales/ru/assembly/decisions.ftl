@@ -3,6 +3,8 @@
 resolution-proposal = Принять предложение: «{ $question }»
 resolution-with-winners = { $text }: { $winners }.
 resolution-answer = По вопросу «{ $question }» выбрать: { $winners }.
+resolution-elect-all = Избрать орган «{ $body }» в составе: { $winners }.
+resolution-elect-more = Дополнительно избрать в состав органа «{ $body }»: { $winners }.
 resolution-elect = По вопросу «{ $question }» избрать: { $winners }.
 in-own-language = { "ru" ->
         [en] { $en }

@@ -22,7 +22,11 @@ from bot.features.assembly.models import (
     ThresholdBase,
     VotingTerms,
 )
-from bot.features.assembly.operations.ballots import get_body_terms, may_reword
+from bot.features.assembly.operations.ballots import (
+    get_body_terms,
+    may_change_procedural,
+    may_reword,
+)
 from bot.features.assembly.operations.roll import list_seats
 from bot.framework.forms import questions
 from bot.framework.forms.engine import (
@@ -403,8 +407,10 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
             editable_keys.append(OPTIONS)
         if _may_have_resolution(ballot):
             editable_keys.append(RESOLUTION)
+    if may_change_procedural(ballot):
+        editable_keys.append(IS_PROCEDURAL)
     if not ballot.final_at:
-        editable_keys += [IS_PROCEDURAL, MILESTONE]
+        editable_keys.append(MILESTONE)
     answers = {key: answers[key] for key in editable_keys if key in answers}
     if ballot.correction or not may_reword(ballot):
         answers[CORRECTION] = ballot.correction or ""

@@ -12,10 +12,11 @@ from datetime import date, datetime
 
 from bot.features.assembly.bodies import services
 from bot.features.assembly.bodies.winners import elected_body_id, has_winners, list_winner_ids
-from bot.features.assembly.models import Ballot, BallotSubjectKind, Outcome
+from bot.features.assembly.models import WINNER_PLACE, Ballot, BallotSubjectKind, Outcome
 from bot.features.assembly.operations.ballots import decision_date
 from bot.features.people.models import Act
 from bot.framework.request import Context
+from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
 
 
@@ -26,6 +27,24 @@ def check_may_elect(context: Context, ballot: Ballot) -> None:
         raise Refusal("body-assembly-not-elected")
     if body.cancel_reason:
         raise Refusal("body-is-dissolved", name=body.name)
+
+
+def word_resolution(context: Context, ballot: Ballot) -> str | None:
+    """Return an election's resolution, which names the body and says whether its members stay.
+
+    It is never made from the question. Those words are free, and most votes are enough for an
+    election even where a body needs more for anything else.
+    """
+    if ballot.is_procedural:
+        return None
+    is_addition = ballot.is_by_election
+    earlier = ballot
+    while earlier.previous_id is not None:
+        earlier = context.store.ballots.get(earlier.previous_id)
+        is_addition |= has_winners(context, earlier)
+    body = context.store.bodies.get(elected_body_id(ballot))
+    key = "resolution-elect-more" if is_addition else "resolution-elect-all"
+    return context.app.in_default_language(Text.of(key, body=body.name, winners=WINNER_PLACE))
 
 
 def seat_winners(context: Context, ballot: Ballot, outcome: Outcome) -> None:

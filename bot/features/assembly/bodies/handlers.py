@@ -201,6 +201,7 @@ _ELECTION = BallotSubject(
     show=_show_elected_body,
     on_final=elections.seat_winners,
     check_may_open=elections.check_may_elect,
+    word_resolution=elections.word_resolution,
 )
 
 _HOOKS = Feature(

@@ -71,7 +71,10 @@ def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
     if len(winners) == 1 and winners[0].resolution:
         return bilingual_text(winners[0].resolution)
     if winners and ballot.resolution:
-        return Text.of("as-is", text=ballot.resolution.replace(WINNER_PLACE, "; ".join(titles)))
+        names = "; ".join(titles)
+        if ballot.resolution.endswith(f"{WINNER_PLACE}."):
+            names = names.removesuffix(".")  # as in "Lad Ltd."
+        return Text.of("as-is", text=ballot.resolution.replace(WINNER_PLACE, names))
     if not winners or starts_with_verb(ballot.question):
         return resolution(ballot.question, titles)
     key = "resolution-elect" if ballot.is_election else "resolution-answer"

@@ -84,6 +84,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     subject = find_subject(context, ballot)
     if subject:
         subject.check_may_open(context, ballot)
+        ballot = replace(ballot, resolution=subject.word_resolution(context, ballot))
     if must_be_edited(context, ballot):
         raise Refusal("ballot-ranking-must-change")
 
@@ -231,6 +232,14 @@ def may_reword(ballot: Ballot) -> bool:
     return not (ballot.is_pressed or ballot.final_at or ballot.cancel_reason)
 
 
+def may_change_procedural(ballot: Ballot) -> bool:
+    """Return whether an opened ballot can still become a point of procedure, or cease to be one.
+
+    That says what a vote will do, so it is fixed like the words. An election's is fixed at once.
+    """
+    return may_reword(ballot) and ballot.subject_kind is None
+
+
 def may_take_wording(ballot: Ballot, edited: Ballot) -> bool:
     """Return whether its words may become those of `edited`.
 
@@ -278,6 +287,8 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
     if edited.milestone_id != old.milestone_id:
         old = replace(old, milestone_id=edited.milestone_id)
         context.store.ballots.update(old)
+    if old.is_election:  # its resolution was worded when it opened, and is not in the form
+        edited = replace(edited, resolution=old.resolution)
     new = replace(
         old,
         question=edited.question,
@@ -292,6 +303,8 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
         if not may_take_wording(old, new):
             raise Refusal("ballot-words-are-fixed")
         new = replace(new, wording_version=old.wording_version + 1)
+    if new.is_procedural != old.is_procedural and not may_change_procedural(old):
+        raise Refusal("ballot-words-are-fixed")
     check_is_intact(context, old)
     context.store.ballots.update(new)
     integrity.commit(context, "ballot reworded", new, "definition")

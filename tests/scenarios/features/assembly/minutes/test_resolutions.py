@@ -8,7 +8,7 @@ import pytest
 
 from bot.app.admin.checks import verify_journal
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import BallotKind, Meeting
+from bot.features.assembly.models import BallotKind, BallotSubjectKind, Meeting, Option
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import save_wording
 from bot.features.assembly.operations.roll import list_seats
@@ -260,6 +260,49 @@ async def test_citation_names_a_body_other_than_the_assembly(world: World):
     await issue_and_sign(world, council)
 
     assert "Совет, протокол № 1 от 02.03.2026, п. 1.1" in await read_register(world)
+
+
+@pytest.mark.parametrize(
+    ("kind", "resolution"),
+    [
+        (BallotSubjectKind.BODY, "Избрать орган «Совет» в составе: Лад."),
+        (BallotSubjectKind.BY_ELECTION, "Дополнительно избрать в состав органа «Совет»: Лад."),
+    ],
+)
+async def test_election_resolves_what_it_does_whatever_its_question(
+    world: World, kind: BallotSubjectKind, resolution: str
+):
+    await samples.add_members(world)
+    council_id = await steps.add_body(world, "Совет", [1, 2, 3])
+    held = await hold_meeting(world)
+    election = await steps.add_ballot(
+        world,
+        held,
+        "Утвердить устав и поручить его регистрацию",
+        kind=BallotKind.CHOICE,
+        options=(Option("7", "Лад"), Option("8", "Луч")),
+        subject_kind=kind,
+        subject_id=council_id,
+    )
+    await steps.enter_hands(world, election, dict.fromkeys(range(1, 8), "A"))
+    await steps.close_ballot(world, election)
+
+    assert f"1.1. {resolution}" in await issue_minutes(world, held)
+    await sign_minutes(world, held, CHAIR)
+    assert resolution in await read_register(world)
+    assert "устав" not in await read_register(world)
+
+
+async def test_point_of_procedure_stays_one_once_a_vote_is_pressed(world: World, meeting: Meeting):
+    ballot = await steps.add_ballot(world, meeting, "Избрать счётчиком Кима", is_procedural=True)
+    await steps.cast_vote(world, ballot, MEMBER, "for")
+
+    await press(world, ORGANISER, EditRecord(ballot.id, "ballot"))
+    assert not any(
+        ru("label-ballot_is_procedural") in label for label in await world.all_labels(ORGANISER)
+    )
+    with pytest.raises(Refusal, match="ballot-words-are-fixed"):
+        await as_organiser(world, lambda r: save_wording(r, replace(ballot, is_procedural=False)))
 
 
 async def test_adopted_order_is_a_decision_too(world: World):
