@@ -85,10 +85,9 @@ SELECT (SELECT count(*) FROM votes WHERE ballot_id = :ballot_id) AS voted,
 UPDATE ballot_rolls SET is_present = :is_present
 WHERE ballot_id = :ballot_id AND organisation_id IN (SELECT CAST(value AS BIGINT) FROM json_each(:ids));
 
--- name: update_roll_names!
--- Copy the organisations' present names to a ballot's roll, since they may have been corrected while it was open.
-UPDATE ballot_rolls SET name = (SELECT o.short_name FROM organisations o WHERE o.id = ballot_rolls.organisation_id)
-WHERE ballot_id = :ballot_id;
+-- name: update_roll_name!
+-- Change one organisation's name on a ballot's roll.
+UPDATE ballot_rolls SET name = :name WHERE ballot_id = :ballot_id AND organisation_id = :organisation_id;
 
 -- name: delete_ballot_roll!
 -- Delete a ballot's roll. This fails if the ballot has votes or dissents.

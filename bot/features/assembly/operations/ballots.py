@@ -15,7 +15,7 @@ from bot.features.assembly.counting.majorities import (
 )
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Outcome, VotingTerms
 from bot.features.assembly.operations import integrity, times
-from bot.features.assembly.operations.roll import build_roll
+from bot.features.assembly.operations.roll import build_roll, take_corrected_names
 from bot.features.roadmap.lifecycle import close as close_milestone
 from bot.framework.feature import BallotSubject
 from bot.framework.records import copies
@@ -116,7 +116,7 @@ def close_ballot(context: Context, ballot: Ballot) -> Ballot:
     if meeting.is_remote:  # the closing job may run after the deadline
         closed_at = min(closed_at, meeting.ends_at)
     times.record_business(context, meeting.id)
-    context.store.votes.refresh_names(ballot.id)
+    take_corrected_names(context, ballot)
     return _save_count(context, meeting, replace(ballot, closed_at=closed_at))
 
 
