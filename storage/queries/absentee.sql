@@ -45,7 +45,7 @@ WHERE subject_type = :type AND subject_id = :id AND organisation_id = done.voter
 -- name: find_last_counted_ballot_id$
 -- Find the same body's latest ballot that had been counted when this one opened. Staff can count a ballot in a hall
 -- without anybody's knowledge. So it is found only if its minutes had been signed or, by a ballot of the same meeting,
--- if a member pressed a vote in it.
+-- if it was sent to the hall and not cancelled.
 SELECT p.id
 FROM ballots b
 JOIN meetings m ON m.id = b.meeting_id
@@ -54,9 +54,8 @@ JOIN ballots p ON p.meeting_id = earlier.id AND p.closed_at <= b.opened_at
 WHERE b.id = :id AND (p.opened_at < b.opened_at OR p.id < b.id) AND (
     (earlier.is_remote = 1 AND earlier.id <> m.id)
     OR (earlier.is_remote = 0 AND p.final_at <= b.opened_at)
-    OR (earlier.is_remote = 0 AND earlier.id = m.id AND EXISTS (
-        SELECT 1 FROM votes v
-        WHERE v.ballot_id = p.id AND v.source = 'own' AND NOT EXISTS (SELECT 1 FROM organisers g WHERE g.person_id = v.person_id)
+    OR (earlier.is_remote = 0 AND earlier.id = m.id AND p.cancel_reason IS NULL AND EXISTS (
+        SELECT 1 FROM outbox o WHERE o.subject_type = 'ballot' AND o.subject_id = p.id AND o.kind = 'hall ballot' AND o.state = 'sent'
     ))
 )
 ORDER BY p.opened_at DESC, p.id DESC LIMIT 1;
