@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly.agenda import parser
-from bot.features.assembly.agenda.rules import MAX_NOTES_CHARS
+from bot.features.assembly.agenda.rules import MAX_NOTES_CHARS, sort_notes
 from bot.features.assembly.models import AgendaItem
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, Question, Tell, Widget
@@ -68,7 +68,7 @@ def to_answers(item: AgendaItem) -> Answers:
 
 def apply_answers(item: AgendaItem, answers: Answers) -> AgendaItem:
     duration_minutes = int(answers[MINUTES]) if answers[MINUTES] else None
-    return replace(
+    edited = replace(
         item,
         title=answers[TITLE],
         speaker=answers[SPEAKER] or None,
@@ -79,3 +79,4 @@ def apply_answers(item: AgendaItem, answers: Answers) -> AgendaItem:
         is_reached=answers[REACHED] == YES,
         duration_minutes=duration_minutes,
     )
+    return sort_notes(edited)

@@ -72,19 +72,39 @@ def add_note(item: AgendaItem, text: str) -> AgendaItem:
         Refusal: If there is nothing but headings, or a section would become too long.
     """
     notes = get_notes(item)
-    section = NoteSection.SPOKE
+    _append_lines(notes, text, NoteSection.SPOKE)
+    if notes == get_notes(item):
+        raise Refusal("item-note-empty")
+    return _with_notes(item, notes)
+
+
+def sort_notes(item: AgendaItem) -> AgendaItem:
+    """Move the lines after a heading such as "Decided:" from any other section to that one.
+
+    Otherwise the minutes would print as a resolution what the signer is not shown as one.
+    """
+    notes = get_notes(item)
+    for section, text in get_notes(item).items():
+        if any(_SECTION_HEADING.match(line.strip()) for line in text.splitlines()):
+            notes[section] = notes[section].removeprefix(text).removeprefix("\n")
+            _append_lines(notes, text, section)
+    return _with_notes(item, notes)
+
+
+def _append_lines(notes: dict[NoteSection, str], text: str, section: NoteSection) -> None:
+    """Add each line to `section` or, after a heading, to the section that the heading names."""
     for line in text.splitlines():
-        words = line
-        heading = _SECTION_HEADING.match(line)
+        words = line.strip()
+        heading = _SECTION_HEADING.match(words)
         if heading and heading.lastgroup:
             section = NoteSection(heading.lastgroup)
-            words = line[heading.end() :]
+            words = words[heading.end() :]
         if words and notes[section]:
             notes[section] += "\n"
         notes[section] += words
 
-    if notes == get_notes(item):
-        raise Refusal("item-note-empty")
+
+def _with_notes(item: AgendaItem, notes: dict[NoteSection, str]) -> AgendaItem:
     if any(len(section_text) > MAX_NOTES_CHARS for section_text in notes.values()):
         raise Refusal("item-notes-full", limit=MAX_NOTES_CHARS)
     return replace(

@@ -7,6 +7,7 @@ from functools import cache
 
 from bot.features.assembly.minutes import signers, views
 from bot.features.assembly.minutes.models import Content, Edition
+from bot.features.assembly.minutes.summary import list_assignments
 from bot.features.people.models import Listing
 from bot.features.roadmap.news import describe_for_minutes
 from bot.framework.i18n import Language
@@ -83,9 +84,11 @@ def _prepare_notices(
                 paragraphs.append(entered[organisation_id])
             if organisation_id in voter_ids and not listing.is_contact:
                 may_dissent = True
+        is_asked = person_id == edition.asked_id and not edition.is_signed
+        if is_asked:
+            paragraphs += list_assignments(content)
         if person_id in assigned:
             paragraphs.append(assigned[person_id])
-        is_asked = person_id == edition.asked_id and not edition.is_signed
         if is_asked:
             paragraphs.append(Text("minutes-you-are-asked"))
         buttons = list_buttons(

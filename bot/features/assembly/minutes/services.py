@@ -10,6 +10,7 @@ from bot.features.assembly.minutes import notices, register, signers, views
 from bot.features.assembly.minutes.content import collect, name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
+from bot.features.assembly.minutes.summary import list_assignments
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations import ballots
 from bot.features.assembly.operations.meetings import close_meeting
@@ -184,6 +185,7 @@ def remind_signer(job: JobContext) -> None:
     if not is_asked_to_sign(job, state, edition.asked_id):
         return
     reminder = views.notice(edition, content).prepend(Text("minutes-reminder"))
+    reminder = reminder.append(*list_assignments(content))
     for person in job.store.copies.list_addressees(Audience(person_ids=[edition.asked_id])):
         buttons = views.notice_buttons(
             edition, content, language=Language(person.language), is_asked=True, may_dissent=False

@@ -48,6 +48,23 @@ def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Text]:
     ]
 
 
+def list_assignments(content: Content) -> list[Text]:
+    """Return the action items that the minutes print, for whoever may sign them."""
+    paragraphs = []
+    for section in content.sections:
+        for assignment in section.assignments:
+            assignee = assignment.assignee or Text("minutes-doc-everybody")
+            paragraphs.append(
+                Text.of(
+                    "minutes-assignment",
+                    text=assignment.text,
+                    assignee=assignee,
+                    due=assignment.due,
+                )
+            )
+    return _titled(Text("minutes-assignments"), paragraphs)
+
+
 def _titled(title: Text, paragraphs: list[Text]) -> list[Text]:
     if not paragraphs:
         return []

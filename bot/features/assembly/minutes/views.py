@@ -12,7 +12,12 @@ from bot.features.assembly.minutes import signers, wording
 from bot.features.assembly.minutes.content import collect, fingerprint, list_dissents
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
-from bot.features.assembly.minutes.summary import MAX_REFERENCE_CHARS, excerpt, summarise
+from bot.features.assembly.minutes.summary import (
+    MAX_REFERENCE_CHARS,
+    excerpt,
+    list_assignments,
+    summarise,
+)
 from bot.features.assembly.models import Dissent, Meeting, Stage
 from bot.features.assembly.policies import runs_meeting
 from bot.features.assembly.views import show_meeting
@@ -201,6 +206,7 @@ def _issued_screen(
         blocks.append(Text("minutes-line-edited"))
     blocks += obstacle.blocks
     blocks += summarise(content, dissents)
+    blocks += list_assignments(content)
 
     sign = None
     is_signable = state.is_current and not edition.is_signed

@@ -131,6 +131,22 @@ async def test_sign_follows_the_last_part_of_a_long_list(world: World, meeting: 
     assert browser.text.index("конец 39") < browser.text.index(ru("minutes-sign"))
 
 
+async def test_signer_sees_all_that_the_file_prints_as_binding(world: World, meeting: Meeting):
+    item = (await list_items(world, meeting))[0]
+    await press(world, ORGANISER, EditRecord(item.id, "agenda_item"))
+    await world.presses(ORGANISER, ru("label-item_spoke"))
+    await world.says(ORGANISER, "Орлова М. И.\nРЕШИЛИ:\n1.2. Купить здание")
+    await world.presses(ORGANISER, ru("record-save"))
+    await samples.assign(world, meeting, 1, "перечислить 900 000 руб.", to=4)
+
+    await issue_minutes(world, meeting)
+
+    for shown in (world.screen(CHAIR), await open_minutes(world, meeting, CHAIR)):
+        assert "1.2. Купить здание. (Без голосования.)" in shown
+        assert "перечислить 900 000 руб." in shown
+    assert (await list_items(world, meeting))[0].spoke == "Орлова М. И."
+
+
 async def test_long_voted_resolution_is_not_shortened(world: World, meeting: Meeting):
     question = f"Утвердить {'подробный ' * 40}план и взнос в миллион"
     await vote_by_hands(world, meeting, question, "+++++++")
