@@ -105,7 +105,7 @@ class BallotSubject:
     word_resolution: Callable[[Context, Ballot], str | None] = lambda _context, ballot: (
         ballot.resolution
     )
-    """Returns the `Ballot.resolution` with which a ballot opens, so that it says what will happen."""
+    """Returns the `Ballot.resolution` with which a ballot opens, which says what will happen."""
     list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
     """Returns what the organiser should know before publishing."""
 

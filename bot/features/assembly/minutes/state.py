@@ -31,7 +31,7 @@ class MinutesState:
     """Whether the edition has a scan. One whose download failed does not count."""
     awaited_scan: AwaitedScan | None = None
     has_other_words: bool = False
-    """Whether the edition awaits a signature, and a new one would word its resolutions otherwise."""
+    """Whether the edition awaits a signature, and a new one would have other words."""
 
     @property
     def open_ballot(self) -> Ballot | None:

@@ -77,7 +77,12 @@ async def test_2016_from_the_notice_to_the_dossier(cluster: World, tmp_path: Pat
         assert member.inn in dossier.text
     council = dossier.text.partition("Совет кластера. Состав избран (")[2]
     assert set(council.splitlines()[4:10:2]) == set(formalisation.COUNCIL)
-    for expected in (formalisation.ASSOCIATION, "Ассоциация.", "Эндопротез", "20 из 20"):
+    for expected in (
+        formalisation.ASSOCIATION,
+        "в форме ассоциации (союза).",
+        "Эндопротез",
+        "20 из 20",
+    ):
         assert expected in dossier.text
     for figure in REFERENCE_FIGURES:
         assert figure in dossier.text

@@ -58,7 +58,9 @@ async def test_choosing_the_legal_form_completes_its_milestone(planned: World) -
 
     assert await planned.rows(DONE) == [("legal_form",)]
     assert "Решение: протокол № 1 от" in await open_milestone(planned, OWNER, 5)
-    assert "АНО" in await planned.presses(OWNER, ru("action-open-decision"))
+    assert "автономной некоммерческой организации" in await planned.presses(
+        OWNER, ru("action-open-decision")
+    )
     [messages] = await list_messages_of_days(planned, 30, OWNER)
     [news] = [text for text in messages if "Опрос об" in text]
     assert "Веха выполнена\nОпрос об" in news

@@ -128,7 +128,7 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     resolution = await as_organiser(
         cluster, lambda r: r.app.in_default_language(decision_text(r.store.decisions.get(2)))
     )
-    assert resolution == f"Избрать в состав органа «{COUNCIL}»: {NAMES[2]}."
+    assert resolution == f"Дополнительно избрать в состав органа «{COUNCIL}»: {NAMES[2]}."
 
 
 async def test_sitting_members_stand_when_the_whole_body_is_elected(cluster: World):
