@@ -85,8 +85,23 @@ HEARD = "слушали|report|heard"
 SPOKE = "выступили|discussion|spoke"
 """The heading of the discussion: "spoke"."""
 
-DECIDED = "решили|постановили|decided|resolved"
-"""The heading of the outcome: "decided", "resolved"."""
+DECIDED = "решили|постановили|решено|принято решение|приняли решение|decided|resolved"
+"""The heading of the outcome: "decided", "resolved", "a decision was taken"."""
+
+DECISION = "решение|решения|decisions?|resolutions?"
+"""A noun that is the same heading, but only before a colon: "decision"."""
+
+DECIDED_FILLER = "единогласно|следующее|unanimously|the following"
+"""What may stand between that heading and its colon: "unanimously", "the following"."""
+
+RESOLUTION_OPENING = r"(?:не )?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b|(?:not )?to\s"
+"""How a resolution goes on if "decided" has no colon: with an infinitive, perhaps after "not"."""
+
+RESOLUTION_DETAIL = (
+    r"(?:ответственн\w+|отв\.|исполнител\w+|сроки?|контроль)(?: (?:за )?(?:ис|вы)полнени\w+)?"
+    r"|голосовали|responsible|owner|deadline|due|voted|votes"
+)
+"""The label of a line that only adds to a resolution: who is responsible, by when, how they voted."""
 
 # Action items
 

@@ -105,6 +105,7 @@ minutes-issued = The minutes are issued.
 minutes-nothing-decided = nothing was decided, and no minutes are needed
 minutes-changed-meanwhile = While the form was open, the minutes were issued or a result changed. Check them again.
 minutes-will-resolve = Without a vote, clause { $clause }: { $text }
+minutes-stray-resolution = The notes of item { $number } say that something was decided, but it will not be a decision. To make it one, open the item, press “Edit” and move those words to “Resolved”.
 minutes-will-not-resolve = There is no quorum, so what was typed under “Resolved” will not be a decision. If more came, enter them first.
 minutes-will-cover = Ballot: { $question }
 

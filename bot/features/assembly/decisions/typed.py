@@ -10,6 +10,7 @@ from bot.features.assembly.decisions.wording import starts_with_verb
 from bot.features.assembly.models import AgendaItem
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
+from bot.lib.vocabulary import meetings as vocabulary
 
 MIN_SIMILARITY = 0.6
 """The share of its letters that a resolution must keep to count as reworded, and not replaced."""
@@ -19,13 +20,22 @@ _MAX_EXACT_CHARS = 2000
 _BULLET = r"[-–—•*]\s+"
 _LIST_MARK = re.compile(rf"{_BULLET}|\w{{1,2}}[.)]\s+")
 """A dash, a bullet, or a number or letter with a full stop or a bracket."""
+_DETAIL = re.compile(rf"(?:{vocabulary.RESOLUTION_DETAIL})(?: ?[:–—]| - )", re.IGNORECASE)
+"""The start of a line such as "Deadline: 1 March", which is no resolution of its own."""
+_DECIDED_WORD = re.compile(rf"\b(?:{vocabulary.DECIDED})\b", re.IGNORECASE)
+
+
+def has_stray_resolution(item: AgendaItem) -> bool:
+    """Return whether an item's report or discussion says that something was decided."""
+    return bool(_DECIDED_WORD.search(f"{item.heard}\n{item.spoke}"))
 
 
 def split_resolutions(item: AgendaItem) -> list[str]:
     """Return the resolutions that were typed under an item: as a rule, one for each line.
 
-    The lines of a list stay with the line that introduces it with a colon. The secretary's own
-    numbers and bullets are dropped from the others, because the minutes number them.
+    The lines of a list stay with the line that introduces it with a colon, and so does a line
+    that only says who is responsible or by when. The secretary's own numbers and bullets are
+    dropped from the others, because the minutes number them.
     """
     own_mark = re.compile(rf"^(?:{_BULLET}|[0-9]{{1,2}}[.)]\s+|{item.number}\.[0-9]{{1,2}}\.\s+)")
     resolutions: list[list[str]] = []
@@ -42,7 +52,7 @@ def split_resolutions(item: AgendaItem) -> list[str]:
 
 def _continues(lines: Sequence[str], line: str) -> bool:
     """Return whether a line belongs to the resolution that has these lines so far."""
-    if lines[-1].endswith((":", ",")):
+    if lines[-1].endswith((":", ",")) or _DETAIL.match(line):
         return True
     is_list = len(lines) > 1 and lines[0].endswith(":")
     if not is_list:

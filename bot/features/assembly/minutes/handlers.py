@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
+from bot.features.assembly.decisions.typed import has_stray_resolution
 from bot.features.assembly.minutes import (
     files,
     forms,
@@ -239,12 +240,15 @@ def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text
 
 
 def _describe_typed(content: Content) -> list[Text]:
-    """Quote the typed resolutions as they will be numbered, or say that there was no quorum."""
+    """Quote the typed resolutions as they will be numbered, and warn of what will not be one."""
     lines = []
     for clause, text in content.typed_texts.items():
         lines.append(Text.of("minutes-will-resolve", clause=clause, text=excerpt(text)))
     if not content.has_quorum and any(section.item.decided for section in content.sections):
         lines.append(Text("minutes-will-not-resolve"))
+    for section in content.sections:
+        if has_stray_resolution(section.item):
+            lines.append(Text.of("minutes-stray-resolution", number=section.item.number))
     return lines
 
 

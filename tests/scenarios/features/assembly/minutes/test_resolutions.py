@@ -87,6 +87,14 @@ async def test_typed_resolution_is_shown_to_all_and_final_once_signed(
     assert CITED_FEE in dossier.lines
 
 
+async def test_issuer_is_warned_of_a_decision_among_the_speeches(world: World, meeting: Meeting):
+    await world.says(ORGANISER, "В итоге мы решили, что взнос платят все")
+
+    shown = await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+
+    assert ru("minutes-stray-resolution", number=2) in shown
+
+
 async def test_members_do_not_read_typed_resolutions_before_the_issue(
     world: World, meeting: Meeting
 ):

@@ -35,6 +35,28 @@ def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
     )
 
 
+@pytest.mark.parametrize(
+    ("text", "spoke", "decided"),
+    [
+        ("Решили доработать устав\nКим против", "Ким против", "доработать устав"),
+        ("Обсудили проект. Решили: отложить\nСобраться", "Обсудили проект.", "отложить\nСобраться"),
+        ("Решили - взнос 5 000", "", "взнос 5 000"),
+        ("РЕШИЛИ\n1. Отложить", "", "1. Отложить"),
+        ("Решили единогласно: отложить", "", "отложить"),
+        ("Решение: отложить", "", "отложить"),
+        ("Принято решение не спешить", "", "не спешить"),
+        ("Too high. Decided to wait", "Too high.", "to wait"),
+        ("Решили задачу в прошлом году", "Решили задачу в прошлом году", ""),
+        ("В Томске решили подождать", "В Томске решили подождать", ""),
+        ("Решение принимать рано", "Решение принимать рано", ""),
+    ],
+)
+def test_a_resolution_is_recognised_however_it_is_introduced(text: str, spoke: str, decided: str):
+    empty = replace(ITEM, spoke="")
+    for item in (rules.add_note(empty, text), rules.sort_notes(replace(empty, spoke=text))):
+        assert (item.spoke, item.decided) == (spoke, decided)
+
+
 def test_english_headings_are_those_that_the_minutes_print():
     item = rules.add_note(ITEM, "Report: Budget\nResolved: To note\nDiscussion: Too high")
 
