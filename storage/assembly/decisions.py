@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from datetime import date
 from functools import partial
+from operator import attrgetter
 from typing import Any
 
 from bot.features.assembly.models import Ballot, Decision, Dissent
@@ -67,14 +68,17 @@ class DecisionRepository(Repository):
         return self._sql.list_of("list_all_typed_decisions", to_decision)
 
     def list_all(self) -> list[Decision]:
-        """Return the whole register, the latest first."""
+        """Return the whole register: the latest meeting first, and its decisions by clause."""
         ballots: dict[int, Ballot] = {}
         for ballot in self._sql.list_of("list_ballots_of_decisions", ballot_from_row):
             ballots[ballot.id] = ballot
-        return self._sql.list_of(
+        decisions = self._sql.list_of(
             "list_decisions",
             lambda row: from_row(Decision, row, ballot=ballots.get(row["ballot_id"])),
         )
+        decisions.sort(key=attrgetter("position", "id"))
+        decisions.sort(key=attrgetter("decided_on", "meeting_id"), reverse=True)
+        return decisions
 
     def _with_ballot(self, row: Any) -> Decision:  # noqa: ANN401 - untyped database row
         ballot = None

@@ -48,9 +48,9 @@ SELECT * FROM cited_decisions WHERE ballot_id IS NULL;
 SELECT b.* FROM decisions d JOIN ballots b ON b.id = d.ballot_id;
 
 -- name: list_decisions
--- List all decisions, the latest first.
+-- List all decisions.
 -- Full scan: the register is shown and searched whole.
-SELECT * FROM cited_decisions ORDER BY decided_on DESC, id DESC;
+SELECT * FROM cited_decisions;
 
 -- name: list_dissents_of_meeting
 -- List the dissents to a meeting's ballots and typed resolutions, oldest first.

@@ -695,6 +695,13 @@ class Decision:
     clause: str | None
     """Such as "2.1". Minutes of version 1.0.0 have no clauses, so it is only the item's number."""
 
+    @property
+    def position(self) -> tuple[int, ...]:
+        """The key that sorts the decisions of one meeting as its minutes do."""
+        if self.clause is None:
+            return (self.id,)
+        return tuple(int(number) for number in self.clause.split("."))
+
 
 @dataclass(frozen=True)
 class Dissent:

@@ -92,7 +92,10 @@ def load_contents(context: Context, period: Period, language: Language) -> Conte
     """Read the database, but no file. Nobody's address or telephone number is included."""
     store = context.store
     translate = context.app.renderer.translator.for_language(language)
-    decisions = {decision.id: decision for decision in reversed(store.decisions.list_all())}
+    oldest_first = sorted(
+        store.decisions.list_all(), key=lambda decision: (decision.decided_on, decision.meeting_id)
+    )
+    decisions = {decision.id: decision for decision in oldest_first}
     valid_minutes = list_valid_minutes(context, language)
     period_minutes = [issued for issued in valid_minutes if issued.content.day in period]
     minutes = _omit_fruitless_votes(period_minutes, decisions.values())

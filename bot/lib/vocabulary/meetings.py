@@ -101,7 +101,7 @@ RESOLUTION_DETAIL = (
     r"(?:ответственн\w+|отв\.|исполнител\w+|сроки?|контроль)(?: (?:за )?(?:ис|вы)полнени\w+)?"
     r"|голосовали|responsible|owner|deadline|due|voted|votes"
 )
-"""The label of a line that only adds to a resolution: who is responsible, by when, how they voted."""
+"""The label of a line that only adds to a resolution: "responsible", "deadline", "voted"."""
 
 # Action items
 

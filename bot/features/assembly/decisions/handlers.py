@@ -147,6 +147,8 @@ def _list_repealing(context: Context, decision: Decision) -> list[Decision]:
     candidates = []
     for other in context.store.decisions.list_all():
         is_later = (other.decided_on, other.id) > (decision.decided_on, decision.id)
+        if other.meeting_id == decision.meeting_id:
+            is_later = other.position > decision.position
         is_strong_enough = other.ballot is not None or decision.ballot is None
         if is_later and is_strong_enough and other.body_id in {decision.body_id, ASSEMBLY_ID}:
             candidates.append(other)

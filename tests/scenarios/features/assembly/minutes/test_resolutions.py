@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -274,6 +275,17 @@ async def test_typed_decision_repeals_only_a_typed_one(world: World, meeting: Me
     shown = await world.presses(ORGANISER, ru("decision-repeal"), ru("form-send-repeal"))
 
     assert "Отменено решением: протокол № 2 от 02.03.2026, п. 1.1" in shown
+
+
+async def test_register_and_dossier_follow_the_clauses(world: World, meeting: Meeting):
+    await take_notes(world, meeting, 1, decided="Открыть счёт")
+    last = await steps.add_ballot(world, meeting, "Нанять юриста", item=2)
+    await steps.enter_hands(world, last, dict.fromkeys(range(1, 8), "for"))
+    await steps.close_ballot(world, last)
+    await issue_and_sign(world, meeting)
+
+    for text in (await read_register(world), (await download_dossier(world)).text):
+        assert re.findall(r"п\. (\d\.\d)", text) == ["1.1", "1.2", "2.1", "2.2"]
 
 
 async def test_citation_names_a_body_other_than_the_assembly(world: World):
