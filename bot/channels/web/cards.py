@@ -150,7 +150,7 @@ def find_linked_button(
 
 
 def without_offered(card: Card, offered: RenderedButton) -> Card:
-    """Remove the button that is offered above the card, unless it is one of several options."""
+    """Remove the button that the page offers separately, unless it is one of several options."""
     remaining = []
     for button in card.rendered.actions:
         if button.kind == ButtonKind.OPTION or button.data != offered.data:

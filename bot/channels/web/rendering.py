@@ -84,16 +84,14 @@ class PageRenderer:
         if not self.dispatcher.is_read_only_callback(data):
             unpressed = find_linked_button(codec, card.rendered.all_buttons, data)
         shown_card = card
-        unpressed_label = ""
         if unpressed:
             shown_card = without_offered(card, unpressed)
-            unpressed_label = unpressed.label
         return self.render_in_layout(
             visitor,
             viewer,
             "screen.html",
             card=shown_card,
-            unpressed_label=unpressed_label,
+            unpressed=unpressed,
             unpressed_data=data,
             **self._text_field_variables(card),
         )

@@ -531,6 +531,7 @@ async def test_emailed_link_reads_the_minutes_but_does_not_sign(tmp_path: Path):
         file = await browser.client.get(f"{links[ru('minutes-get-file')]}?file=generated")
         assert "2 марта 2026 г.\t№ 1" in text_lines(file.content)
         assert "«за» — 7" in await browser.opens(links[ru("minutes-sign")])
+        assert browser.text.index(QUESTION) < browser.text.index(ru("minutes-sign"))
         await browser.presses(ru("minutes-sign"))
         assert await count_decisions(world) == 0
 

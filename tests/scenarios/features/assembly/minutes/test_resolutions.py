@@ -8,7 +8,9 @@ from dataclasses import replace
 import pytest
 
 from bot.app.admin.checks import verify_journal
+from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
+from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import BallotKind, BallotSubjectKind, Meeting, Option
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import save_wording
@@ -24,7 +26,13 @@ from tests.support.steps import assembly as steps
 from tests.support.steps.agenda import list_items, open_item
 from tests.support.steps.callbacks import press
 from tests.support.steps.dossier import download_dossier
-from tests.support.steps.minutes import issue_minutes, open_minutes, read_minutes, sign_minutes
+from tests.support.steps.minutes import (
+    issue_minutes,
+    load_content,
+    open_minutes,
+    read_minutes,
+    sign_minutes,
+)
 from tests.support.steps.people import as_organiser
 from tests.support.steps.records import texts, wait
 from tests.support.steps.voters import add_representative
@@ -136,8 +144,12 @@ async def test_sign_follows_the_last_part_of_a_long_list(world: World, meeting: 
         await open_minutes(world, meeting, CHAIR)
 
     browser = await telegram_user_browser(world, CHAIR)
-    await browser.opens(f"/minutes/{meeting.id}")
-    assert browser.text.index("конец 39") < browser.text.index(ru("minutes-sign"))
+    seen = fingerprint(await load_content(world, meeting), [])
+    codec = world.app.context.renderer.codec
+    sign = codec.encode(callbacks.SignMinutes(meeting.id, 1, seen))
+    for path in (f"/minutes/{meeting.id}", to_path(codec, sign)):
+        await browser.opens(path)
+        assert browser.text.index("конец 39") < browser.text.index(ru("minutes-sign"))
 
 
 async def test_signer_sees_all_that_the_file_prints_as_binding(world: World, meeting: Meeting):
