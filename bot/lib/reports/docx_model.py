@@ -92,7 +92,7 @@ class Table:
     bold_row_count: int = 0
     """How many of the first rows are bold, such as the winners of a ballot."""
     is_kept_together: bool = False
-    """Whether it stays on one page. Only for a short table."""
+    """Whether it stays on one page, with the paragraph that follows. Only for a short table."""
 
     def visible_column_indexes(self) -> list[int]:
         """Return the columns that have any content or are to be filled in by hand."""

@@ -102,8 +102,9 @@ def build_docx(document: Document) -> bytes:
         elif isinstance(block, TitlePage):
             _add_title_page(file, block)
         else:
-            _add_table(file, block, precedes_signature=precedes_signature)
-            gap = paragraph(style=Style.GAP, keep_with_next=precedes_signature)
+            keep_with_next = precedes_signature or block.is_kept_together
+            _add_table(file, block, keep_with_next=keep_with_next)
+            gap = paragraph(style=Style.GAP, keep_with_next=keep_with_next)
             _add_paragraph(file, gap)  # Word merges adjacent tables
     content = BytesIO()
     file.save(content)
@@ -184,8 +185,8 @@ def _add_picture(file: DocxFile, block: Picture) -> None:
     properties.set("descr", normalise_text(block.alt_text))
 
 
-def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> None:
-    """Add a table, keeping its last row on the same page as a signature that follows."""
+def _add_table(file: DocxFile, block: Table, *, keep_with_next: bool) -> None:
+    """Add a table; with `keep_with_next`, its last row is on the same page as what follows."""
     visible = block.visible_column_indexes()
     total_width = sum(block.columns[index].relative_width for index in visible)
     table = file.add_table(1, 0, "Table Grid")
@@ -206,14 +207,14 @@ def _add_table(file: DocxFile, block: Table, *, precedes_signature: bool) -> Non
         for row in table.rows[1:]:
             row.height = HANDWRITING_ROW_HEIGHT
     _format_cells(table, block)
-    _keep_rows_together(table, block, precedes_signature=precedes_signature)
+    _keep_rows_together(table, block, keep_with_next=keep_with_next)
 
 
-def _keep_rows_together(table: DocxTable, block: Table, *, precedes_signature: bool) -> None:
+def _keep_rows_together(table: DocxTable, block: Table, *, keep_with_next: bool) -> None:
     rows_kept_with_next = {0}
     if block.is_kept_together:
         rows_kept_with_next.update(range(len(block.rows)))
-    if precedes_signature:
+    if keep_with_next:
         rows_kept_with_next.add(len(block.rows))
     for index in rows_kept_with_next:
         for cell in table.rows[index].cells:

@@ -8,9 +8,9 @@ from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Attendance, Content, NamedVote, Result, Section
-from bot.features.assembly.minutes.phrases import Phrases, one_line, short_date, upper_first
+from bot.features.assembly.minutes.phrases import Phrases, short_date, upper_first
 from bot.features.assembly.minutes.voting_part import BUILT_IN_CHOICE_TEXT_KEYS
-from bot.features.assembly.models import BUILT_IN_CHOICES, Ballot, BallotKind, VoteSource
+from bot.features.assembly.models import ABSTAIN, BUILT_IN_CHOICES, Ballot, BallotKind, VoteSource
 from bot.features.people.models import PowerOfAttorney
 from bot.lib.reports.docx_model import Block, Column, Paragraph, Strong, Style, Table, paragraph
 
@@ -86,11 +86,13 @@ class Appendices:
             marks = "; ".join(self._list_marks(result.ballot, vote))
             day = short_date(self.phrases.day(vote.at)) if vote.at else ""
             rows.append((str(number), _marked_name(vote), person or "—", marks, day))
-        choice_width = 45 if result.ballot.max_marks > 1 else 34
+        choice_width = 36
+        if result.ballot.max_marks > 1 or result.ballot.is_election:
+            choice_width = 50
         columns = (
             *self._participant_columns(),
             self._column("minutes-doc-column-choice", choice_width),
-            self._column("minutes-doc-column-day", 25),
+            self._column("minutes-doc-column-day", 31),
         )
         return Table(columns, tuple(rows), has_bold_header=True)
 
@@ -154,16 +156,19 @@ class Appendices:
         if wording.is_round(result, section.results):
             subject = translate("minutes-doc-round", subject=subject, number=result.round_number)
         key = "minutes-doc-vote-cancelled" if result.ballot.cancel_reason else "minutes-doc-vote"
-        question = wording.with_full_stop(one_line(wording.question_text(result.ballot)))
+        question = wording.with_full_stop(self.phrases.question(result))
         return paragraph(
             Strong(translate(key, subject=subject)), f" {question}", keep_with_next=True
         )
 
     def _vote_table(self, result: Result) -> Table:
-        """Return a row for each choice that was made. Those who did not vote come last."""
+        """Return a row for each choice that was made, and last for those who did not vote.
+
+        Options stand as in the table of the result, most votes first.
+        """
         ballot = result.ballot
         votes_by_label: dict[str, list[NamedVote]] = {}
-        for key in ballot.keys:
+        for key in wording.list_keys_in_order(result):
             votes_by_label[self._choice_label(ballot, key)] = []
         for vote in sorted(result.votes, key=lambda vote: vote.choice is None):
             for mark in self._list_marks(ballot, vote):
@@ -174,7 +179,11 @@ class Appendices:
             if votes:
                 names = "; ".join(_marked_name(vote) for vote in votes)
                 rows.append((label, str(len(votes)), names))
-        choice_width = 46 if ballot.kind is BallotKind.RANKING else 26
+        choice_width = 26
+        if ballot.kind is BallotKind.RANKING:
+            choice_width = 46
+        elif ballot.is_election:
+            choice_width = 32
         columns = (
             self._column("minutes-doc-column-choice", choice_width),
             replace(self._column("minutes-doc-column-count", 10), is_centred=True),
@@ -192,6 +201,8 @@ class Appendices:
         return marks
 
     def _choice_label(self, ballot: Ballot, key: str) -> str:
+        if key == ABSTAIN:  # the tally's label is a plural, which does not suit one organisation
+            return self.phrases.translate("minutes-doc-vote-abstain")
         if key in BUILT_IN_CHOICES:
             return self.phrases.translate(BUILT_IN_CHOICE_TEXT_KEYS[key])
         return wording.list_titles(ballot, [key])

@@ -230,7 +230,14 @@ def _to_result(context: Context, ballot: Ballot, box: BallotBox) -> Result:
         round_number=len(earlier_rounds) + 1,
         earlier_winners=tuple(earlier_winners),
         earlier_round=_find_earlier_round(context, ballot),
+        elected_body=_name_elected_body(context, ballot),
     )
+
+
+def _name_elected_body(context: Context, ballot: Ballot) -> str | None:
+    if not ballot.is_election or ballot.is_procedural or ballot.subject_id is None:
+        return None
+    return context.store.bodies.get(ballot.subject_id).name
 
 
 def _find_earlier_round(context: Context, ballot: Ballot) -> EarlierRound | None:

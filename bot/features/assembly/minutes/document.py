@@ -75,11 +75,7 @@ class MinutesDocument:
         closing = [blocks.pop(), paragraph(style=Style.GAP), *self._legal_force(content.sections)]
         if appendices:
             closing.append(self._appendix_names(list(appendices)))
-        for block in closing:
-            if isinstance(block, Paragraph):
-                blocks.append(replace(block, keep_with_next=True))
-            else:
-                blocks.append(block)
+        blocks += _keep_with_next(closing)
         blocks += self._signatures()
 
         for index, (title, appendix) in enumerate(appendices.items(), 1):
@@ -285,10 +281,12 @@ class MinutesDocument:
     def _title(self, section: Section) -> str:
         if not self.content.is_remote:
             return section.item.title
-        ballot = section.results[-1].ballot
-        if ballot.is_on_legal_form:
+        result = section.results[-1]
+        if result.ballot.is_on_legal_form:
             return self._translate("minutes-doc-legal-form-item")
-        return one_line(wording.question_text(ballot))
+        if result.elected_body:
+            return self.phrases.election_title(result)
+        return self.phrases.question(result)
 
     # Agenda items
 
@@ -312,8 +310,11 @@ class MinutesDocument:
         blocks += self._labelled("minutes-doc-heard", item.heard)
         blocks += self._labelled("minutes-doc-spoke", item.spoke)
         for result in section.results:
-            blocks += VotingPart(self.phrases, section, result, self._title(section)).list_blocks()
-            blocks += self._voted_resolution(section, result)
+            vote = VotingPart(self.phrases, section, result, self._title(section)).list_blocks()
+            resolution = self._voted_resolution(section, result)
+            if resolution:
+                vote = _keep_with_next(vote)
+            blocks += [*vote, *resolution]
             for dissent in dissents:
                 if dissent.ballot_id == result.ballot.id:
                     blocks.append(self._dissent(dissent))
@@ -473,6 +474,17 @@ class MinutesDocument:
         key = "minutes-doc-signed" if edition.signed_by else "minutes-doc-signed-on-paper"
         day = self.phrases.day(edition.signed_at)
         return [paragraph(self._translate(key, name=edition.signer_name, day=day))]
+
+
+def _keep_with_next(blocks: Sequence[Block]) -> list[Block]:
+    """Return the blocks with each paragraph kept on the same page as what follows it."""
+    kept: list[Block] = []
+    for block in blocks:
+        if isinstance(block, Paragraph):
+            kept.append(replace(block, keep_with_next=True))
+        else:
+            kept.append(block)
+    return kept
 
 
 def _numbered(number: int | str, text: str, style: Style) -> Paragraph:

@@ -100,6 +100,8 @@ class Result:
     """The titles of the options that won in its earlier rounds, which are results of their own."""
     earlier_round: EarlierRound | None = field(default=None, compare=False)
     """The round before it, unless that is in the same minutes."""
+    elected_body: str | None = field(default=None, compare=False)
+    """The name of the body that it fills or adds to; None unless it is an election."""
 
 
 @dataclass(frozen=True)

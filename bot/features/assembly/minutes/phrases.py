@@ -8,7 +8,8 @@ from datetime import date, datetime
 from functools import cached_property
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.minutes.models import Content, Participant
+from bot.features.assembly.minutes import wording
+from bot.features.assembly.minutes.models import Content, Participant, Result
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import is_full_name
@@ -56,6 +57,26 @@ class Phrases:
         if self.language is Language.RU:
             return text.replace("«", "„").replace("»", "“")
         return text
+
+    def election_title(self, result: Result) -> str:
+        """Return an election as an agenda item, such as «О выборах в орган «Совет»»."""
+        if result.ballot.is_by_election:
+            return self.translate("minutes-doc-by-election-item", body=result.elected_body)
+        return self.translate("minutes-doc-election-item", body=result.elected_body)
+
+    def question(self, result: Result) -> str:
+        """Return what was voted on, in one line.
+
+        The ready-made question of an election is only the beginning of a sentence, which the
+        candidates complete. The election's title stands in its place.
+        """
+        question = one_line(wording.question_text(result.ballot))
+        if result.elected_body:
+            ready_made = Text.of("absentee-election", body=result.elected_body)
+            for language in Language:
+                if question == one_line(self.translator.to_plain_text(ready_made, language)):
+                    return self.election_title(result)
+        return question
 
     def name(self, person: Participant | None) -> str:
         """Return a name as it was given; "" for an officer of whom only a nickname is known."""

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Result, Section
-from bot.features.assembly.minutes.phrases import Phrases, one_line, upper_first
+from bot.features.assembly.minutes.phrases import Phrases, upper_first
 from bot.features.assembly.models import (
     AGAINST,
     AGAINST_ALL,
@@ -26,6 +27,9 @@ BUILT_IN_CHOICE_TEXT_KEYS = {
     "against_all": "minutes-doc-choice-against_all",
 }
 """The labels of the built-in choices in a table."""
+
+_FULL_STOP = re.compile(r"(?<=\w{4})\.$")
+"""The end of a sentence, which a quote drops, as opposed to that of an initial or abbreviation."""
 
 
 @dataclass(frozen=True)
@@ -105,10 +109,14 @@ class VotingPart:
         return _join(text, reference)
 
     def _find_question(self) -> str:
-        """Return what was voted on; "" if the item's title or the resolution says the same."""
+        """Return what was voted on; "" if the item's title or the resolution says the same.
+
+        Where an item has several resolutions, an adopted motion is named too.
+        """
         ballot = self.ballot
-        question = one_line(wording.question_text(ballot))
-        is_in_resolution = ballot.is_for_or_against or ballot.is_election
+        question = self.phrases.question(self.result)
+        is_only_motion = ballot.is_for_or_against and len(self.section.resolutions) <= 1
+        is_in_resolution = is_only_motion or ballot.is_election
         if is_in_resolution and wording.is_resolution(self.result):
             return ""
         if question.rstrip(".") == self.item_title.rstrip("."):
@@ -126,15 +134,24 @@ class VotingPart:
                 text += ","
         elif self.ballot.is_secret:
             text = " " + translate("minutes-doc-in-secret")
+        elif self._says_it_was_open():
+            text = " " + translate("minutes-doc-openly")
         if question:
+            question = _FULL_STOP.sub("", question)
             text += " " + translate(question_key, question=self.phrases.inside_quotes(question))
         return text
+
+    def _says_it_was_open(self) -> bool:
+        """Return False for a motion, and for a choice whose absentee minutes say so at the top."""
+        if self.ballot.is_election:
+            return True
+        if self.ballot.is_for_or_against:
+            return False
+        return not (self.phrases.content.is_remote and self._find_question())
 
     def _introduce_table(self) -> str:
         vote = self._describe_vote("minutes-doc-on-question")
         counts = _join(self._count_seats(), self._count_papers())
-        if not vote:
-            return _join(":", counts)
         if self._find_question() and not counts:
             return vote
         return _join(f"{vote}.", counts)

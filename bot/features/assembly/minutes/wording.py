@@ -174,16 +174,20 @@ def _numbers(result: Result) -> Text:
     )
 
 
+def list_keys_in_order(result: Result) -> list[str]:
+    """Return a ballot's choices: the options with most votes first, and then the built-in ones."""
+    keys = result.ballot.keys
+    options = [key for key in keys if key not in BUILT_IN_CHOICES]
+    options.sort(key=lambda key: -result.outcome.tallies[key])
+    return options + [key for key in keys if key in BUILT_IN_CHOICES]
+
+
 def list_tallies(result: Result) -> list[Text]:
     """Return the votes for each choice, with the leading option first, and who did not vote."""
     ballot = result.ballot
     outcome = result.outcome
-    keys = list(ballot.keys)
-    if not ballot.is_for_or_against:
-        keys.sort(key=lambda key: (key in BUILT_IN_CHOICES, -outcome.tallies[key]))
-
     tallies = []
-    for key in keys:
+    for key in list_keys_in_order(result):
         choice = _CHOICE_LABELS[key] if key in BUILT_IN_CHOICES else list_titles(ballot, [key])
         tallies.append(Text.of("minutes-tally", choice=choice, votes=outcome.tallies[key]))
     not_voting = outcome.took_part - outcome.voted - outcome.invalid

@@ -1,0 +1,86 @@
+"""How minutes name a vote, keep it with its resolution, and list it in the appendix."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import docx
+import pytest
+
+from bot.features.assembly.models import BallotKind, BallotSubjectKind, Option
+from bot.framework.i18n import Language
+from tests.support.samples import minutes as samples
+from tests.support.samples.minutes import hold_meeting, name_of, vote_by_hands
+from tests.support.steps import assembly as steps
+from tests.support.steps.minutes import issue_minutes, read_minutes
+from tests.support.steps.voters import VOTER_BASE
+from tests.support.word_text import text_lines
+from tests.support.world import World
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await samples.add_members(world)
+    return world
+
+
+@pytest.mark.parametrize(
+    ("kind", "russian", "english"),
+    [
+        (BallotSubjectKind.BODY, "О выборах в орган «Совет»", "Election to the body “Совет”"),
+        (
+            BallotSubjectKind.BY_ELECTION,
+            "О довыборах в орган «Совет»",
+            "By-election to the body “Совет”",
+        ),
+    ],
+)
+async def test_absentee_election_has_a_title(
+    cluster: World, kind: BallotSubjectKind, russian: str, english: str
+) -> None:
+    body_id = await steps.add_body(cluster, "Совет", [1])
+    vote = await steps.add_meeting(cluster, is_remote=True)
+    ballot = await steps.add_ballot(
+        cluster,
+        vote,
+        "Избрать в состав органа «Совет»",
+        kind=BallotKind.CHOICE,
+        options=(Option("2", name_of(2)), Option("3", name_of(3))),
+        subject_kind=kind,
+        subject_id=body_id,
+    )
+    for number, choice in enumerate([*"ABBBB", "abstain"], 1):
+        await steps.cast_vote(cluster, ballot, VOTER_BASE + number, choice)
+    await samples.close(cluster, vote)
+
+    lines = await read_minutes(cluster, vote)
+    assert f"1.\t{russian}." in lines
+    assert "ГОЛОСОВАЛИ открыто. Мест — 1, кандидатов — 2, подано бюллетеней — 6." in lines
+    assert "Воздержаться" in lines
+    assert "Воздержались" not in lines
+    assert f"1.\t{english}." in text_lines(await samples.render(cluster, vote, Language.EN))
+
+
+async def test_appendix_has_most_votes_first(cluster: World) -> None:
+    meeting = await hold_meeting(cluster)
+    options = steps.options("Академпарк", "Экспоцентр")
+    await vote_by_hands(
+        cluster, meeting, "Где?", "ABBBBBB", kind=BallotKind.CHOICE, options=options
+    )
+    await issue_minutes(cluster, meeting)
+
+    lines = await read_minutes(cluster, meeting)
+    titles = [line for line in lines if line in {"Академпарк", "Экспоцентр"}]
+    assert titles == ["Экспоцентр", "Академпарк"] * 2
+
+
+async def test_vote_names_its_motion_among_others_and_stays_with_it(cluster: World) -> None:
+    meeting = await hold_meeting(cluster, "Разное")
+    await vote_by_hands(cluster, meeting, "Утвердить логотип.", "+++++++")
+    await samples.take_notes(cluster, meeting, 1, decided="Собраться в марте")
+    await issue_minutes(cluster, meeting)
+
+    file = docx.Document(BytesIO(await samples.render(cluster, meeting, Language.RU)))
+    [vote] = [each for each in file.paragraphs if each.text.startswith("ГОЛОСОВАЛИ")]
+    assert "по предложению «Утвердить логотип»" in vote.text
+    assert vote.paragraph_format.keep_with_next
