@@ -182,6 +182,8 @@ class Question:
     """Replaces `options` where they depend on the form's subject, which it gets."""
     labels: Callable[[Context], Mapping[int, str]] | None = None
     """The same with those that are no longer offered, which a record may still have."""
+    find_new_label: Callable[[Answers], str | None] = lambda _answers: None
+    """Returns the label of the picked option if another answer, not yet submitted, renames it."""
     exclusions: Callable[[Context], Sequence[Exclusion]] = lambda _context: ()
     """Returns the options of a picker that other answers rule out."""
     preselected: str = ""

@@ -83,7 +83,9 @@ def answers_in_words(
     """Apply `in_words` to all answers, for showing them."""
     readable = dict(answers)
     for question in form.questions:
-        if question.key in answers:
+        if new_label := question.find_new_label(answers):
+            readable[question.key] = new_label
+        elif question.key in answers:
             readable[question.key] = in_words(context, question, answers[question.key], subject)
     return readable
 

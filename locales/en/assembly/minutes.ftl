@@ -63,12 +63,14 @@ minutes-file-extract = Extract from Minutes No. { $number } of { $day }, item { 
 
 form-name-minutes_issue = issue of minutes
 form-send-minutes_issue = Issue
-question-minutes_signer = <b>Who should be asked to sign?</b> The chair, or a representative of an organisation that took part. Choose nobody if they will be signed on paper.
+question-minutes_chair = <b>Who is the chair?</b> If you choose nobody, the minutes leave a blank.
+label-minutes_chair = Chair
+question-minutes_signer = <b>Who should be asked to sign?</b> The chair of a meeting, or a representative of an organisation that took part. Choose nobody if they will be signed on paper.
 label-minutes_signer = Signer
 question-minutes_secretary_name = <b>How should the minutes name the secretary?</b> Enter the full name. The bot will remember it.
 label-minutes_secretary_name = Secretary
 question-minutes_chair_name = <b>How should the minutes name the chair?</b> Enter the full name. The bot will remember it. Without an answer, the minutes leave a blank.
-label-minutes_chair_name = Chair
+label-minutes_chair_name = Chair’s name
 question-minutes_signer_name = <b>How should the minutes name the person who signs them?</b> Enter the full name. The bot will remember it. Without an answer, the minutes leave a blank.
 label-minutes_signer_name = Signer’s name
 minutes-name-known = Known so far as { $name }.
@@ -95,7 +97,7 @@ minutes-will-reissue = <b>Issue edition { $edition } of Minutes No. { $number }?
 minutes-will-close = This closes the meeting.
 minutes-will-be-sent = All members will get the minutes.
 minutes-turnout = Present: { $count } of { $of }.
-minutes-no-chair = No chair is named. You can name one by editing the meeting.
+minutes-no-chair = No chair is named. Choose one, or the minutes will leave a blank.
 minutes-skipped = { $count ->
         [1] Item { $numbers } will be minuted as not considered.
        *[other] Items { $numbers } will be minuted as not considered.
@@ -150,7 +152,7 @@ minutes-are-outdated = The results or resolutions have changed since the minutes
 minutes-are-signed = The minutes are already signed.
 minutes-have-scan = This edition already has a scan. To add another, reissue the minutes.
 minutes-scan-failed = One of the scan’s files could not be received. Attach it again, as a PDF or a photo.
-minutes-not-signer = The chair may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.
+minutes-not-signer = The chair of a meeting may sign, or a representative of an organisation that took part who was listed before the issue. Whoever issued the minutes may not.
 minutes-have-new-dissent = There is more than was shown with that button. Read the resolutions and dissents, and press “Sign” again.
 minutes-lack-item = The minutes do not have this item: it was added after their issue.
 

@@ -441,6 +441,8 @@ class Actions:
         offices = ("secretary", "chair", "signer")  # «Человек 7» is not a full name
         names = {f"minutes_{office}_name": "Анна Орлова" for office in offices}
         reply = self.cluster.fill_in(user, callbacks.IssueMinutes(meeting.id), names)
+        if meeting.chair is None and not meeting.is_remote:
+            meeting.chair = self._find_proposed_chair(meeting)
         if not self._agree(reply, self.model.issue(user, meeting)):
             return
         query = "SELECT asked_id FROM latest_minutes WHERE meeting_id = ?"
@@ -450,6 +452,14 @@ class Actions:
         )
         if asked_id not in {None, *map(self.person_id, signers)}:
             raise DisagreementError(f"person {asked_id} is asked to sign, and cannot")
+
+    def _find_proposed_chair(self, meeting: Meeting) -> int | None:
+        """Return the chair of another meeting whom the issue form has named for this one too."""
+        chair_id = self.cluster.value("SELECT chair_id FROM meetings WHERE id = ?", meeting.id)
+        for other in self.model.meetings:
+            if other.chair and self.person_id(other.chair) == chair_id:
+                return other.chair
+        return None
 
     def sign(self, user: int, meeting: Meeting, number: int) -> None:
         reply = self.cluster.press(user, sign_button(meeting, number))

@@ -13,6 +13,7 @@ a charter nothing is final at once, so staff always issue its minutes.
 * `content`: collects the content from the records as they stand.
 * `state`: compares the latest edition with the records, and finds what prevents an issue.
 * `signers`: who may issue, who may sign, and whom to propose as the signer.
+* `chairs`: whom the issue form offers and proposes as the chair.
 * `wording`: the sentences that state a decision and its numbers, for screens and files alike.
 * `document`, `voting_part`, `appendices`, `phrases`: the layout of the Word files.
 * `files`: an edition's stored file, drafts and extracts. `release_1_0`: the words of old editions.

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import cast
 from zoneinfo import ZoneInfo
 
-from bot.features.assembly.minutes import signers
+from bot.features.assembly.minutes import chairs, signers
 from bot.features.assembly.minutes.content import collect
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Suggestions, Widget
@@ -24,7 +25,10 @@ MAX_NIGHT_MEETING = timedelta(hours=12)
 """An end such as "00:30" is on the day after the beginning, if the meeting is then no longer."""
 MAX_LINE_CHARS = 300
 
+CHAIR = "minutes_chair"
 SIGNER = "minutes_signer"
+SIGNER_FITS_CHAIR = "minutes_signer_fits_chair"
+"""Not a question: the answer to CHAIR for which the signer was proposed."""
 COUNTERS = "minutes_counters"
 TELL = "minutes_tell"
 """Whether to send a new edition to everybody, although its results and attendance are the same."""
@@ -39,8 +43,9 @@ CHAIR_NAME = "minutes_chair_name"
 SECRETARY_NAME = "minutes_secretary_name"
 SIGNER_NAME = "minutes_signer_name"
 """The full names of officers. Each is asked only if no full name of that person is known."""
+NAMED_CHAIR = "minutes_named_chair"
 NAMED_SIGNER = "minutes_named_signer"
-"""Not a question: the id of the person whose name SIGNER_NAME asks for."""
+"""Not questions: the ids of the people whose names CHAIR_NAME and SIGNER_NAME ask for."""
 
 WRONG = "minutes_wrong"
 RIGHT = "minutes_right"
@@ -53,6 +58,11 @@ PAGES = "minutes_pages"
 def _list_signers(context: Context, meeting_id: int) -> dict[int, str]:
     meeting = context.store.meetings.get(meeting_id)
     return signers.list_candidates(context, meeting, collect(context, meeting))
+
+
+def _list_chairs(context: Context, meeting_id: int) -> dict[int, str]:
+    meeting = context.store.meetings.get(meeting_id)
+    return chairs.list_candidates(context, meeting, collect(context, meeting))
 
 
 def known_name_key(question_key: str) -> str:
@@ -80,6 +90,25 @@ def _name_question(key: str, *, optional: bool) -> Question:
 def _is_signer_being_named(answers: Answers) -> bool:
     """Return False once another signer is chosen, who must not get the name of the first."""
     return bool(answers.get(SIGNER)) and answers.get(NAMED_SIGNER) == answers.get(SIGNER)
+
+
+def _is_chair_being_named(answers: Answers) -> bool:
+    return bool(answers.get(CHAIR)) and answers.get(NAMED_CHAIR) == answers.get(CHAIR)
+
+
+def _pick_person(key: str, options: Callable[[Context, int], dict[int, str]]) -> Question:
+    """Build a picker whose answer the review shows with the full name that has just been typed."""
+
+    def find_typed_name(answers: Answers) -> str | None:
+        person_id = answers.get(key)
+        if _is_chair_being_named(answers) and person_id == answers[CHAIR]:
+            return answers.get(CHAIR_NAME)
+        if _is_signer_being_named(answers) and person_id == answers[SIGNER]:
+            return answers.get(SIGNER_NAME)
+        return None
+
+    question = questions.pick(key, subject_options=options, optional=True)
+    return replace(question, find_new_label=find_typed_name)
 
 
 def read_time(answers: Answers, key: str) -> datetime | None:
@@ -139,14 +168,15 @@ _BEGAN_QUESTION = Question(
 _ENDED_QUESTION = replace(_BEGAN_QUESTION, key=ENDED, parse=_parse_ended, parse_many=None)
 
 _parse_line = line_parser(MAX_LINE_CHARS)
-_SIGNER_QUESTION = questions.pick(SIGNER, subject_options=_list_signers, optional=True)
+_SIGNER_QUESTION = _pick_person(SIGNER, _list_signers)
 _TELL_QUESTION = questions.switch(TELL, default=False)
 
 ISSUE_FORM = Form(
     "minutes_issue",
     (
         _name_question(SECRETARY_NAME, optional=False),
-        _name_question(CHAIR_NAME, optional=True),
+        _pick_person(CHAIR, _list_chairs),
+        replace(_name_question(CHAIR_NAME, optional=True), when=_is_chair_being_named),
         _SIGNER_QUESTION,
         replace(_name_question(SIGNER_NAME, optional=True), when=_is_signer_being_named),
         _BEGAN_QUESTION,

@@ -11,6 +11,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
 from bot.features.assembly.decisions.typed import has_stray_resolution
 from bot.features.assembly.minutes import (
+    chairs,
     files,
     forms,
     officers,
@@ -20,7 +21,7 @@ from bot.features.assembly.minutes import (
     typos,
     views,
 )
-from bot.features.assembly.minutes.content import collect, minutes_date
+from bot.features.assembly.minutes.content import collect, minutes_date, name_person
 from bot.features.assembly.minutes.models import Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state, needs_signature
 from bot.features.assembly.minutes.summary import excerpt
@@ -144,13 +145,21 @@ def get_scan(request: Request, minutes: Meeting, number: int) -> Screen:
 
 
 def default_answers(request: Request, minutes: Meeting) -> Answers:
-    """Propose a signer, and ask only for missing names; refuse if nothing can be issued."""
+    """Propose the officers, and ask only for missing names; refuse if nothing can be issued."""
     state = load_state(request, minutes)
     services.check_may_issue(request, state)
+    chair_id = chairs.propose(request, state, collect(request, minutes, state.content))
+    return _propose_answers(request, state, chair_id)
+
+
+def _propose_answers(request: Request, state: MinutesState, chair_id: int | None) -> Answers:
+    minutes = replace(state.meeting, chair_id=chair_id)
     content = collect(request, minutes, state.content)
     signer_id = signers.propose(request, state, content)
     unnamed = officers.list_unnamed(request, content, signer_id)
-    hidden = [key for key in (forms.SECRETARY_NAME, forms.CHAIR_NAME) if key not in unnamed]
+    hidden = []
+    if forms.SECRETARY_NAME not in unnamed:
+        hidden.append(forms.SECRETARY_NAME)
     if minutes.is_remote:
         hidden += [forms.BEGAN, forms.ENDED]
     if not content.results:
@@ -158,7 +167,9 @@ def default_answers(request: Request, minutes: Meeting) -> Answers:
     if state.is_news(content):
         hidden.append(forms.TELL)  # everybody is told anyway
     return {
+        forms.CHAIR: str(chair_id or ""),
         forms.SIGNER: str(signer_id or ""),
+        forms.SIGNER_FITS_CHAIR: str(chair_id or ""),
         forms.COUNTERS: content.counters or "",
         forms.HELD_AT: minutes.held_at.isoformat(),
         **officers.describe_unnamed(unnamed),
@@ -197,6 +208,30 @@ def check_times(request: Request, draft: Draft, answer: str) -> None:
         raise Refusal("date-end-early")
 
 
+def _read_chair_id(meeting: Meeting, answers: Answers) -> int | None:
+    if forms.CHAIR not in answers:  # there was nobody to choose from
+        return meeting.chair_id
+    if chair := answers[forms.CHAIR]:
+        return int(chair)
+    return None
+
+
+def propose_chair_as_signer(request: Request, draft: Draft, chair: str) -> Screen | None:
+    """Put a newly chosen chair in place of the proposed signer. The issuer's own choice stays."""
+    earlier_chair = draft.answers.get(forms.SIGNER_FITS_CHAIR)
+    if earlier_chair is None or chair in {"", earlier_chair}:  # it is None at the submission
+        return None
+    signer = draft.answers.get(forms.SIGNER)
+    if not signer or signer not in {draft.initial_answers.get(forms.SIGNER), earlier_chair}:
+        return None
+    meeting = request.store.meetings.get(draft.subject)
+    if int(chair) not in signers.list_candidates(request, meeting, collect(request, meeting)):
+        return None
+    answers = {**draft.answers, forms.SIGNER: chair, forms.SIGNER_FITS_CHAIR: chair}
+    draft = engine.advance(forms.ISSUE_FORM, replace(draft, answers=answers))
+    return save_and_show_step(request, draft)
+
+
 def _describe_times(request: Request, content: Content) -> Text:
     """Say which times the minutes will state, and how to supply one that is not known."""
     translator = Translator(ZoneInfo(content.time_zone))
@@ -220,8 +255,8 @@ def describe_issue(request: Request, minutes: Meeting, answers: Answers) -> Text
     if not minutes.is_remote:
         lines.append(_describe_times(request, content))
         lines.append(Text.of("minutes-turnout", count=content.voter_count, of=len(content.voters)))
-        if not content.chair:
-            lines.append(Text("minutes-no-chair"))
+    if _read_chair_id(minutes, answers) is None:
+        lines.append(Text("minutes-no-chair"))
     for ballot in state.ballots:
         if ballot.awaits_signature:
             question = mark_if_procedural(ballot, short_question(ballot))
@@ -308,11 +343,16 @@ def _issue(
     refresh=show_minutes,
     initial=default_answers,
     preview=describe_issue,
-    checks={forms.BEGAN: check_times, forms.ENDED: check_times},
+    checks={
+        forms.BEGAN: check_times,
+        forms.ENDED: check_times,
+        forms.CHAIR: propose_chair_as_signer,
+    },
 )
 def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen:
     if changed := _show_if_changed(request, minutes, answers):
         return changed
+    minutes = chairs.save(request, minutes, _read_chair_id(minutes, answers))
     content = collect(request, minutes, load_state(request, minutes).content)
     officers.save_names(request, content, _read_signer_id(answers), answers)
     meeting = _with_times(request, minutes, answers)
@@ -323,7 +363,9 @@ def submit_issue(request: Request, minutes: Meeting, answers: Answers) -> Screen
 
 def default_typo_answers(request: Request, minutes: Meeting) -> Answers:
     _get_edition(request, minutes.id)  # refuses minutes that have not been issued
-    answers = default_answers(request, minutes)
+    state = load_state(request, minutes)
+    services.check_may_issue(request, state)
+    answers = _propose_answers(request, state, minutes.chair_id)
     return {key: answers[key] for key in (forms.SIGNER, HIDDEN_KEY, PRESET_KEY)}
 
 
@@ -501,7 +543,7 @@ def _find_issuer_task(request: Request, state: MinutesState) -> Task | None:
     has_time = request.now < services.signature_due_at(request, edition)
     if has_time and services.is_asked_to_sign(request, state, edition.asked_id):
         return None
-    signer = request.store.people.get(edition.asked_id).name
+    signer = name_person(request, edition.asked_id).name
     phone = _find_phone(request, edition.asked_id)
     return _task(request, meeting, _Duty.CALL_SIGNER, show, signer=signer, phone=phone)
 

@@ -1,8 +1,8 @@
 """Asks in the issue form for the full names of those who sign the minutes, and remembers them.
 
 Somebody may be known only as «Оля», or by a Telegram nickname. The issuer types the full name once.
-It is stored beside the person's own name, which stays as it is, and only minutes use it. A name
-that is not given is printed as a blank.
+It is stored beside the person's own name, which stays as it is, and only minutes and their screens
+use it. A name that is not given is printed as a blank.
 """
 
 from __future__ import annotations
@@ -45,6 +45,8 @@ def describe_unnamed(unnamed: dict[str, Participant]) -> dict[str, str]:
     entries = {}
     for key, officer in unnamed.items():
         entries[forms.known_name_key(key)] = officer.name or ""
+    if chair := unnamed.get(forms.CHAIR_NAME):
+        entries[forms.NAMED_CHAIR] = str(chair.person_id)
     if signer := unnamed.get(forms.SIGNER_NAME):
         entries[forms.NAMED_SIGNER] = str(signer.person_id)
     return entries
@@ -54,13 +56,26 @@ def save_names(request: Request, content: Content, signer_id: int | None, answer
     """Remember the full names that the issuer has typed.
 
     Raises:
-        QuestionNeededError: If she chose another signer, whose full name is not known.
+        QuestionNeededError: If she chose another chair or signer, whose full name is not known.
     """
     unnamed = list_unnamed(request, content, signer_id)
-    if forms.SIGNER_NAME in unnamed and forms.SIGNER_NAME not in answers:
-        updates = {**describe_unnamed(unnamed), forms.SIGNER_NAME: None}
-        raise QuestionNeededError(Refusal("minutes-signer-needs-name"), updates)
+    typed_names = {}  # by person id; "" if the question was skipped
+    if forms.SIGNER_NAME in answers:  # the signer may have become the chair since
+        typed_names[signer_id] = answers[forms.SIGNER_NAME]
     for key, officer in unnamed.items():
-        if officer.person_id and answers.get(key):
-            request.store.people.set_full_name(officer.person_id, answers[key])
+        if key in answers:
+            typed_names[officer.person_id] = answers[key]
+
+    not_asked = {}
+    for key in (forms.CHAIR_NAME, forms.SIGNER_NAME):
+        if key in unnamed and unnamed[key].person_id not in typed_names:
+            not_asked[key] = unnamed[key]
+    if not_asked:
+        updates = {**describe_unnamed(not_asked), **dict.fromkeys(not_asked)}
+        raise QuestionNeededError(Refusal("minutes-signer-needs-name"), updates)
+
+    for officer in unnamed.values():
+        name = typed_names.get(officer.person_id)
+        if officer.person_id and name:
+            request.store.people.set_full_name(officer.person_id, name)
             request.audit("full name saved", person=request.store.people.get(officer.person_id).ref)

@@ -44,9 +44,12 @@ def list_representatives(context: Context, content: Content) -> list[tuple[Listi
 
 
 def list_signer_ids(context: Context, content: Content) -> set[int]:
-    """Return the chair and the present representatives of the voters that took part."""
+    """Return the present representatives of the voters that took part, and a meeting's chair.
+
+    The chair of an absentee vote is whoever the issuer names, and has witnessed nothing.
+    """
     ids = {listing.person_id for listing, _name in list_representatives(context, content)}
-    if content.chair and content.chair.person_id:
+    if content.chair and content.chair.person_id and not content.is_remote:
         ids.add(content.chair.person_id)
     return ids
 
@@ -70,20 +73,40 @@ def list_candidates(context: Context, meeting: Meeting, content: Content) -> dic
         and context.store.people.is_reachable(chair.person_id, context.app.channels)
     ):
         labels[chair.person_id] = chair.name or ""
+    reachable = []
     for listing, name in list_representatives(context, content):
         if listing.channel in context.app.channels:
-            label = f"{listing.name}, {name}" if listing.name else name
-            labels.setdefault(listing.person_id, label)
+            reachable.append((listing, name))
+    for person_id, text in label_representatives(context, reachable).items():
+        labels.setdefault(person_id, text)
     labels.pop(context.actor_id, None)
     return labels
+
+
+def label_representatives(
+    context: Context, representatives: Collection[tuple[Listing, str]]
+) -> dict[int, str]:
+    """Return {person id: label} for a picker, with the names that the minutes print."""
+    person_ids = {listing.person_id for listing, _name in representatives}
+    people = context.store.minutes.list_participants(person_ids)
+    labels: dict[int, str] = {}
+    for listing, organisation in representatives:
+        person = people[listing.person_id][listing.organisation_id]
+        labels.setdefault(listing.person_id, label(person.name, organisation))
+    return labels
+
+
+def label(name: str | None, organisation: str | None) -> str:
+    return ", ".join(part for part in (name, organisation) if part)
 
 
 def propose(context: Context, state: MinutesState, content: Content) -> int | None:
     """Return the id of the person whom the form proposes as the signer.
 
     That is the first of these who can be asked: a new chair, whoever signed or was asked last time,
-    the chair, an attendee, any other candidate. The last two are not proposed if the minutes need
-    no signature. It returns None if nobody fits, or if the last issuer chose to ask nobody.
+    the chair, an attendee, any other candidate. If the minutes need no signature, it is only
+    whoever was asked last time. It returns None if nobody fits, or if the last issuer chose to ask
+    nobody.
     """
     candidates = list_candidates(context, state.meeting, content)
     earlier_ids = []
@@ -93,11 +116,12 @@ def propose(context: Context, state: MinutesState, content: Content) -> int | No
             return None
 
     chair_id = _chair_id(content)
-    if chair_id == _chair_id(state.content):
-        preferred_ids = [*earlier_ids, chair_id]
-    else:
-        preferred_ids = [chair_id, *earlier_ids]
+    preferred_ids = earlier_ids
     if needs_signature(context, state, content):
+        if chair_id == _chair_id(state.content):
+            preferred_ids = [*earlier_ids, chair_id]
+        else:
+            preferred_ids = [chair_id, *earlier_ids]
         preferred_ids += [voter.attendee.person_id for voter in content.voters if voter.attendee]
         preferred_ids += candidates
 

@@ -106,7 +106,7 @@ def _accept_scan(context: Context, state: MinutesState, number: int, scan: Await
         signed_at=edition.signed_at or context.now,
         scan=scan.references,
         scanned_by=scan.sender_id,
-        scanner_name=context.store.people.get(scan.sender_id).name,
+        scanner_name=name_person(context, scan.sender_id).name,
     )
     for reference in scan.references.split():
         context.store.files.mark_shared(reference)

@@ -9,7 +9,7 @@ from datetime import date
 from bot.features.assembly import callbacks
 from bot.features.assembly.decisions.views import item_dissent_buttons
 from bot.features.assembly.minutes import signers, wording
-from bot.features.assembly.minutes.content import collect, fingerprint, list_dissents
+from bot.features.assembly.minutes.content import collect, fingerprint, list_dissents, name_person
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
 from bot.features.assembly.minutes.summary import (
@@ -121,7 +121,7 @@ def _status_line(request: Request, state: MinutesState, edition: Edition) -> Tex
     if state.awaited_scan:
         return Text("minutes-line-awaiting-scan")
     if edition.asked_id is not None:
-        return Text.of("minutes-line-asked", name=request.store.people.get(edition.asked_id).name)
+        return Text.of("minutes-line-asked", name=name_person(request, edition.asked_id).name)
     key = "minutes-line-paper" if edition.needs_signature else "minutes-line-automatic"
     return Text(key)
 

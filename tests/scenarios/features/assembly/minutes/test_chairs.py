@@ -1,0 +1,156 @@
+"""The issue form takes the chair, and that gives nobody a new way to make a result final."""
+
+from __future__ import annotations
+
+import pytest
+
+from bot.features.assembly import callbacks
+from bot.features.assembly.models import Meeting
+from tests.support.labels import ru
+from tests.support.samples import minutes as samples
+from tests.support.samples.minutes import CHAIR, NAMES, hold_meeting, vote_by_hands
+from tests.support.steps import assembly as steps
+from tests.support.steps.callbacks import press
+from tests.support.steps.minutes import (
+    issue_minutes,
+    load_content,
+    open_minutes,
+    person_id,
+    read_minutes,
+    sign_minutes,
+)
+from tests.support.steps.people import as_organiser
+from tests.support.users import ORGANISER
+from tests.support.web_client import telegram_user_browser
+from tests.support.world import World
+
+BLANK_CHAIR = "Председатель\t\t\t" + "_" * 24
+LAST_MEMBER = CHAIR + 7
+"""Represents the organisation that neither attends nor votes."""
+
+
+@pytest.fixture
+async def cluster(world: World) -> World:
+    await samples.add_members(world)
+    return world
+
+
+async def choose(world: World, label_key: str, name: str, account: int = ORGANISER) -> str:
+    await world.presses(account, ru(label_key))
+    return await world.says(account, name)
+
+
+async def sign_a_meeting(world: World, chair: int) -> None:
+    meeting = await hold_meeting(world, present=8, chair_id=await person_id(world, chair))
+    await issue_minutes(world, meeting)
+    await sign_minutes(world, meeting, chair)
+
+
+async def entered_absentee_vote(world: World) -> Meeting:
+    """Return a closed vote whose result awaits a signature, since staff entered the votes."""
+    vote = await steps.add_meeting(world, is_remote=True)
+    ballot = await steps.add_ballot(world, vote, "Утвердить смету")
+    await steps.enter_hands(world, ballot, dict.fromkeys(range(1, 8), "for"))
+    await samples.close(world, vote)
+    return vote
+
+
+async def test_chosen_chair_is_asked_and_signs_as_the_chair(cluster: World) -> None:
+    meeting = await hold_meeting(cluster, chair_id=None)
+    review = await press(cluster, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    assert ru("minutes-no-chair") in review
+    assert ru("minutes-no-chair") not in await choose(cluster, "label-minutes_chair", "Орлова")
+    issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert f"Ждёт подписи: {NAMES[2]}" in issued
+
+    lines = await read_minutes(cluster, meeting)
+    assert f"Председатель\t\t\t{NAMES[2]}" in lines
+    assert "От участников" not in " ".join(lines)
+    assert ru("minutes-line-edited") not in await open_minutes(cluster, meeting)
+
+
+async def test_signer_whom_the_issuer_chose_stays(cluster: World) -> None:
+    meeting = await hold_meeting(cluster, chair_id=None)
+    await press(cluster, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    await choose(cluster, "label-minutes_signer", "Ершов")
+    await choose(cluster, "label-minutes_chair", "Орлова")
+    issued = await cluster.presses(ORGANISER, ru("form-send-minutes_issue"))
+    assert f"Ждёт подписи: {NAMES[6]}" in issued
+
+
+async def test_chair_is_chosen_on_the_website(cluster: World) -> None:
+    vote = await entered_absentee_vote(cluster)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens(f"/minutes/{vote.id}")
+    await browser.presses(ru("minutes-issue"))
+    await browser.presses(ru("form-correct"))
+    await browser.fills(minutes_chair=str(await person_id(cluster, CHAIR + 2)))
+    assert f"Ждёт подписи: {NAMES[2]}" in await browser.presses(ru("form-send-minutes_issue"))
+    assert f"Председатель\t\t\t{NAMES[2]}" in await read_minutes(cluster, vote)
+
+
+async def test_last_chair_is_proposed_only_for_a_meeting_that_they_attended(cluster: World) -> None:
+    await sign_a_meeting(cluster, LAST_MEMBER)
+    missed = await hold_meeting(cluster, chair_id=None)
+    await issue_minutes(cluster, missed)
+    assert BLANK_CHAIR in await read_minutes(cluster, missed)
+
+    attended = await hold_meeting(cluster, chair_id=None, present=8)
+    assert f"Ждёт подписи: {NAMES[7]}" in await issue_minutes(cluster, attended)
+    assert f"Председатель\t\t\t{NAMES[7]}" in await read_minutes(cluster, attended)
+
+
+async def test_automatic_minutes_get_a_chair_only_by_a_reissue(cluster: World) -> None:
+    await sign_a_meeting(cluster, CHAIR)
+    vote = await samples.absentee_vote(cluster)
+    assert BLANK_CHAIR in await read_minutes(cluster, vote)
+
+    assert ru("minutes-line-automatic") in await issue_minutes(cluster, vote)
+    assert f"Председатель\t\t\t{NAMES[0]}" in await read_minutes(cluster, vote)
+
+
+async def test_absentee_chair_who_did_not_vote_cannot_sign(cluster: World) -> None:
+    await sign_a_meeting(cluster, LAST_MEMBER)
+    vote = await entered_absentee_vote(cluster)
+    assert f"Ждёт подписи: {NAMES[7]}" not in await issue_minutes(cluster, vote)
+    chair = (await load_content(cluster, vote)).chair
+    assert chair.name == NAMES[7]
+
+    edition = await cluster.app.database.read(lambda store: store.minutes.find_latest(vote.id))
+    assert chair.person_id not in edition.signer_ids
+    await open_minutes(cluster, vote, LAST_MEMBER)
+    assert ru("minutes-sign") not in await cluster.all_labels(LAST_MEMBER)
+
+
+async def test_somebody_who_was_not_at_the_meeting_is_not_offered(cluster: World) -> None:
+    meeting = await hold_meeting(cluster, chair_id=None)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    await browser.opens(f"/minutes/{meeting.id}")
+    await browser.presses(ru("minutes-issue"))
+    form = await browser.presses(ru("form-correct"))
+    assert NAMES[6] in form
+    assert NAMES[7] not in form
+
+
+async def test_full_name_is_asked_once_and_shown_on_the_screens(cluster: World) -> None:
+    world = cluster
+    renamed_id = await person_id(world, CHAIR)
+    await as_organiser(world, lambda request: request.store.people.rename(renamed_id, "Катя"))
+    meeting = await hold_meeting(world, chair_id=None)
+    await vote_by_hands(world, meeting, "Утвердить план", "+++++++")
+    full_name = "Мамонова Екатерина Владимировна"
+
+    await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id))
+    await choose(world, "label-minutes_signer", "Катя")
+    assert "Катя" in await world.presses(ORGANISER, ru("form-send-minutes_issue"))
+    screens = [
+        await world.says(ORGANISER, full_name),
+        await choose(world, "label-minutes_chair", "Катя"),
+        await world.presses(ORGANISER, ru("form-send-minutes_issue")),
+        await sign_minutes(world, meeting, CHAIR),
+        await press(world, ORGANISER, callbacks.IssueMinutes(meeting.id)),
+    ]
+    for screen in screens:
+        assert full_name in screen
+        assert "Катя" not in screen
+    assert f"Председатель\t\t\t{full_name}" in await read_minutes(world, meeting)
