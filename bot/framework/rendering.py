@@ -102,11 +102,14 @@ class _Rendering:
         pages = self._split_into_pages(tables, actions, has_source=screen.source is not None)
         page = min(self.viewport.page, len(pages) - 1)
         files = [block.references for block in blocks if isinstance(block, Attachments)]
+        live = screen.live
+        if page > 0:  # a refresh would return to the first page
+            live = None
         rendered = RenderedScreen(
             html="",
             alert=self._plain_text(screen.alert),
             document=" ".join(files),
-            live=self._encode(screen.live),
+            live=self._encode(live),
             blocks=tuple(self._blocks(blocks, pages[page].start, pages[page].stop)),
             actions=actions,
             source=self._encode(screen.source),

@@ -325,7 +325,7 @@ class Screen:
     """The callback that rebuilds this screen, which makes it a live card.
 
     A card sent as a direct reply is refreshed periodically; one sent through the outbox is
-    refreshed on `Context.refresh_live_cards`.
+    refreshed on `Context.refresh_live_cards`. Only the first page of a list is live.
     """
     permanent: bool = False
     """Whether to send it as a new message that later screens do not replace."""

@@ -94,6 +94,7 @@ hall-on-paper = Hand out the papers, count them and enter the numbers.
 hall-secret-too-late = The meeting is over, so nobody can cast a secret vote in the bot. If the vote was on paper, choose that with “Edit”.
 hall-hint-prepared = “Vote” sends the question to those present. For a show of hands, press “Unanimously” or tick who is against.
 hall-hint = Tick the raised hands. They can be corrected until the minutes are signed.
+hall-hint-open = Votes from phones come in by themselves. Tick any raised hands, and press “Close and count”.
 hall-hint-search = To find an organisation, type part of its name.
 hall-nobody-found = No such organisation votes in this ballot. Try another part of its name.
 hall-column-name = Organisation

@@ -92,6 +92,12 @@ class Hall:
         hands = [vote for vote in self.box.votes.values() if not vote.source.is_pressed]
         return bool(self.ballot.verdict) and any(hand.choice == FOR for hand in hands)
 
+    @property
+    def awaits_hands_for(self) -> bool:
+        """Whether it is a motion put to a show of hands, in which some are still to be entered."""
+        has_only_hands = bool(self.box.votes) and not self.ballot.is_pressed
+        return self.ballot.is_for_or_against and has_only_hands and bool(self.list_others(FOR))
+
     def list_others(self, mark: str) -> list[RollEntry]:
         """Return those present who have no vote yet, or whose raised hands leave room for it."""
         others = []
@@ -149,8 +155,7 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     blocks += ballot_views.question_blocks(request, _without_hints_once_open(ballot))
     blocks += _describe_state(hall)
     if entries:
-        hint = Text("hall-hint") if ballot.opened_at else Text("hall-hint-prepared")
-        blocks.append(hint)
+        blocks.append(_hint(hall))
     if is_paged:
         blocks.append(Text("hall-hint-search"))
     columns = ("hall-column-name", "hall-column-vote")
@@ -161,18 +166,29 @@ def hall_screen(request: Request, hall: Hall, mark: str = "", found: Sequence[in
     buttons = [action.as_option() for action in actions]
     if hall.has_table and ballot.opened_at and len(row_marks) == 1:
         buttons += _mark_buttons(ballot, chosen_mark=mark)
-    buttons.append(_last_row_button(ballot))
+    buttons.append(_closing_button(hall))
     if not ballot.opened_at and not entries:
         buttons += ballot_views.reading_buttons(ballot)
-    buttons.append(Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id)))
+    to_item = Button(Text("hall-to-item"), callbacks.ShowAgendaItem(ballot.agenda_item_id))
+    if ballot.is_open:  # it then shares the last row with the page buttons
+        to_item = to_item.as_back()
+    buttons.append(to_item)
 
     ask_for_mark = callbacks.AskForHands(ballot.id, mark)
     source = callbacks.ShowHands(ballot.id) if mark == marks[0] else ask_for_mark
-    # A refresh would return to the first page of the whole list.
-    live = source if ballot.is_open and not is_paged and not found else None
+    # A refresh would replace what a search found with the whole list.
+    live = source if ballot.is_open and not found else None
     return screen(
         *blocks, buttons=buttons, source=source, live=live, text_input=TextInput(ask_for_mark)
     )
+
+
+def _hint(hall: Hall) -> Text:
+    if not hall.ballot.opened_at:
+        return Text("hall-hint-prepared")
+    if hall.ballot.is_open and hall.stage is Stage.RUNNING and not hall.awaits_hands_for:
+        return Text("hall-hint-open")
+    return Text("hall-hint")
 
 
 def _without_hints_once_open(ballot: Ballot) -> Ballot:
@@ -225,12 +241,20 @@ def _describe_state(hall: Hall) -> list[Block | None]:
     return blocks
 
 
-def _last_row_button(ballot: Ballot) -> Button:
-    """Return the button that shares the last row with the way back."""
+def _closing_button(hall: Hall) -> Button:
+    """Return "Close and count" if the ballot can be counted, or else the way to its words.
+
+    Counting is the primary step, except where "The others: For" counts. Either way, a chat never
+    puts it under "More".
+    """
+    ballot = hall.ballot
     if not ballot.opened_at:
         return Button(Text("record-edit"), EditRecord.of(ballot))
     if ballot.is_open and not ballot.is_on_paper:
-        return Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
+        close = Button(Text("hall-close"), callbacks.CloseInHall(ballot.id))
+        if hall.awaits_hands_for:
+            return close.as_fallback()
+        return close.as_primary()
     return Button(Text("hall-to-ballot"), callbacks.ShowBallot(ballot.id))
 
 

@@ -7,7 +7,7 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly import callbacks
-from bot.features.assembly.models import AGAINST, BallotKind, Meeting, Procedure, Verdict
+from bot.features.assembly.models import AGAINST, Ballot, BallotKind, Meeting, Procedure, Verdict
 from bot.features.assembly.operations.meetings import close_meeting
 from tests.support.labels import ru, ru_prefix
 from tests.support.snapshots import cached_step
@@ -364,6 +364,49 @@ async def test_no_screen_has_more_than_six_rows_apart_from_the_choices(world, me
     ):
         assert count_rows() <= 6
         await world.presses(ORGANISER, label)
+
+
+async def put_choice_to_vote(world: World, meeting: Meeting, *titles: str) -> Ballot:
+    ballot = await assembly.add_ballot(
+        world, meeting, is_open=False, kind=BallotKind.CHOICE, options=assembly.options(*titles)
+    )
+    await open_hands(world, ballot)
+    await world.presses(ORGANISER, ru("hall-vote"))
+    return await assembly.load_ballot(world, ballot.id)
+
+
+async def wait_for_refresh(world: World) -> str:
+    world.clock.tick(seconds=5)
+    await world.settle()
+    return world.screen(ORGANISER)
+
+
+@pytest.mark.parametrize("option_count", [2, 12])
+async def test_the_screen_follows_the_phones_and_counting_is_in_view(world, meeting, option_count):
+    titles = [f"Кандидат от отрасли {number}" for number in range(option_count)]
+    ballot = await put_choice_to_vote(world, meeting, *titles)
+    assert [ru("hall-close")] in list_rows(world)
+    for number in (1, 2, 3, 4):
+        await assembly.cast_vote(world, ballot, VOTER_BASE + number, "A")
+    assert ru("hall-turnout", voted=4, present=6) in await wait_for_refresh(world)
+    assert world.labels(ORGANISER).count(ru("hall-close")) == 1
+    assert any(label.startswith("Остальные (2)") for label in world.labels(ORGANISER))
+    assert ru("ballot-verdict-adopted") in await world.presses(ORGANISER, ru("hall-close"))
+
+
+def list_rows(world: World) -> list[list[str]]:
+    rows = world.messages(ORGANISER)[-1]["buttons"]
+    return [[button["text"] for button in row] for row in rows]
+
+
+async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
+    ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
+    second_page = await world.presses(ORGANISER, ru("page-later-arrow"))
+    await assembly.cast_vote(world, ballot, MEMBER, "A")
+    assert await wait_for_refresh(world) == second_page
+    await world.presses(ORGANISER, ru("page-earlier-arrow"))
+    await assembly.cast_vote(world, ballot, MEMBER + 1, "A")
+    assert ru("hall-turnout", voted=2, present=6) in await wait_for_refresh(world)
 
 
 # Paper
