@@ -142,6 +142,7 @@ result-leaders = { $count ->
        *[other] In the run-off: { $options }
     }
 result-tied = Tied: { $options }
+result-evenly-split = The votes are tied: { $options }
 result-tally = { $choice }: { $votes }
 result-choice-for = For
 result-choice-against = Against

@@ -142,6 +142,7 @@ result-leaders = { $count ->
        *[other] Во второй тур выходят: { $options }
     }
 result-tied = Поровну: { $options }
+result-evenly-split = Голоса разделились поровну: { $options }
 result-tally = { $choice }: { $votes }
 result-choice-for = За
 result-choice-against = Против

@@ -9,7 +9,7 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.ballots.views import lines
-from bot.features.assembly.counting.rules import may_have_next_round
+from bot.features.assembly.counting.rules import list_evenly_split, may_have_next_round
 from bot.features.assembly.models import AbsenteeVote, Ballot, Meeting, Outcome, Stage, Verdict
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.views import body_name
@@ -221,6 +221,7 @@ def short_result(ballot: Ballot, outcome: Outcome) -> list[Text]:
         keys = ballot.keys
     else:
         keys = outcome.winners or (*outcome.leaders, *outcome.tied)
+        keys += list_evenly_split(ballot, outcome)
     if keys:
         tallies = [ballot_views.tally(ballot, outcome, key).text for key in keys]
         result.append(ballot_views.join_texts(tallies))

@@ -10,8 +10,10 @@ from bot.features.assembly.action_items.services import list_visible
 from bot.features.assembly.agenda import rules, services
 from bot.features.assembly.attendance import cards as attendance_cards
 from bot.features.assembly.ballots import views as ballot_views
-from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage, Verdict
+from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
+from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
 from bot.features.assembly.operations.agenda import find_current
+from bot.features.assembly.operations.ballots import count
 from bot.features.assembly.operations.roll import list_seats
 from bot.features.assembly.policies import runs_meeting
 from bot.features.roadmap.callbacks import ShowActionItems
@@ -227,11 +229,14 @@ def _minuting_buttons(request: Request, state: _ItemState) -> list[Button]:
         onwards = Button(Text("item-issue"), callbacks.IssueMinutes(state.meeting.id))
 
     if any(seat.is_present for seat in list_seats(request, state.meeting)):
-        primary = _pending_ballot_button(state.ballots) or onwards
+        primary = _pending_ballot_button(request, state.ballots) or onwards
     else:
         primary = attendance_cards.who_came_button(state.meeting)
 
     buttons = [primary.as_primary(), onwards]  # `_merge_buttons` drops a repeat
+    unsettled = _list_unsettled(request, state.ballots)
+    if unsettled and not isinstance(primary.callback, callbacks.NextRoundInHall):
+        buttons.append(ballot_views.next_round_button(unsettled[-1]))
     if not state.is_current:
         buttons.append(Button(Text("item-current"), _show(state.current)))
     buttons.append(Button(Text("item-motion"), callbacks.NewMotion(item.id)))
@@ -240,11 +245,11 @@ def _minuting_buttons(request: Request, state: _ItemState) -> list[Button]:
     return buttons
 
 
-def _pending_ballot_button(ballots: Sequence[Ballot]) -> Button | None:
+def _pending_ballot_button(context: Context, ballots: Sequence[Ballot]) -> Button | None:
     """Return the way to the ballot that the item is waiting for; None if there is none.
 
     That is an open ballot, else the latest prepared amendment or next round, else the first
-    prepared motion, else the next round of a ballot that ended undecided.
+    prepared motion, else the next round of a choice that ended in a run-off or a tie.
     """
     open_ballots = [ballot for ballot in ballots if ballot.is_open]
     if open_ballots:
@@ -256,12 +261,21 @@ def _pending_ballot_button(ballots: Sequence[Ballot]) -> Button | None:
         next_ballot = urgent[-1] if urgent else prepared[0]
         return Button(Text("item-put"), callbacks.ShowHands(next_ballot.id))
 
-    repeated_ids = {ballot.previous_id for ballot in ballots}
-    for ballot in ballots:
-        is_undecided = ballot.verdict in {Verdict.RUN_OFF, Verdict.TIE}
-        if is_undecided and ballot.awaits_signature and ballot.id not in repeated_ids:
-            return next_round_button(ballot)
+    for ballot in _list_unsettled(context, ballots):
+        if needs_next_round(ballot, count(context, ballot)):
+            return ballot_views.next_round_button(ballot)
     return None
+
+
+def _list_unsettled(context: Context, ballots: Sequence[Ballot]) -> list[Ballot]:
+    """Return the counted ballots that left their question open, and have no next round yet."""
+    unsettled = []
+    for ballot in ballots:
+        if not ballot.awaits_signature or context.store.ballots.find_next_round(ballot.id):
+            continue
+        if is_unsettled(ballot, count(context, ballot)):
+            unsettled.append(ballot)
+    return unsettled
 
 
 def _reading_buttons(request: Request, state: _ItemState) -> list[Button]:
@@ -309,10 +323,6 @@ def _other_buttons(request: Request, state: _ItemState) -> list[Button | None]:
 
 def has_legal_form_ballot(ballots: Sequence[Ballot]) -> bool:
     return any(ballot.is_on_legal_form and not ballot.cancel_reason for ballot in ballots)
-
-
-def next_round_button(ballot: Ballot) -> Button:
-    return Button(Text("hall-next-round"), callbacks.NextRoundInHall(ballot.id))
 
 
 def _show(item: AgendaItem) -> callbacks.ShowAgendaItem:

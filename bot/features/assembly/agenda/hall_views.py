@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.agenda import rules
-from bot.features.assembly.agenda.cards import is_on_web, next_round_button
+from bot.features.assembly.agenda.cards import is_on_web
 from bot.features.assembly.agenda.rules import ABSENT
 from bot.features.assembly.attendance.cards import who_came_button
 from bot.features.assembly.ballots import views as ballot_views
@@ -269,7 +269,7 @@ def _opened_actions(request: Request, hall: Hall, mark: str) -> list[Button]:
         actions.append(Button(label, callbacks.EnterPaperCount(ballot.id)))
     is_undecided = may_have_next_round(ballot, count_box(ballot, hall.box))
     if is_undecided and not request.store.ballots.find_next_round(ballot.id):
-        actions.append(next_round_button(ballot))
+        actions.append(ballot_views.next_round_button(ballot))
     return actions
 
 

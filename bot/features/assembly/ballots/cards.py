@@ -14,7 +14,7 @@ from bot.features.assembly.ballots.voters import (
     list_own_voters,
 )
 from bot.features.assembly.counting.ballot_file import file_sha256, write_ballot_file
-from bot.features.assembly.counting.rules import count_box, may_have_next_round
+from bot.features.assembly.counting.rules import count_box, is_unsettled, may_have_next_round
 from bot.features.assembly.decisions import views as decisions
 from bot.features.assembly.models import Ballot, BallotBox, Meeting, Stage
 from bot.features.assembly.operations import integrity, votes
@@ -243,11 +243,14 @@ def _list_staff_buttons(
     buttons = []
     is_staff = request.actor.is_organiser
     is_over = meeting.stage(request.now) is Stage.AFTER
-    is_undecided = may_have_next_round(ballot, count_box(ballot, box))
-    needs_remote_round = is_undecided and (meeting.is_remote or is_over)
-    if is_staff and needs_remote_round and not request.store.ballots.find_next_round(ballot.id):
-        next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
-        buttons.append(next_round.as_primary())
+    outcome = count_box(ballot, box)
+    has_next_round = request.store.ballots.find_next_round(ballot.id) is not None
+    if meeting.is_remote or is_over:
+        if is_staff and may_have_next_round(ballot, outcome) and not has_next_round:
+            next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
+            buttons.append(next_round.as_primary())
+    elif is_unsettled(ballot, outcome) and not has_next_round:
+        buttons.append(views.next_round_button(ballot).as_primary())
     if ballot.final_at:
         return buttons
 

@@ -15,6 +15,7 @@ from bot.features.assembly.counting.majorities import (
     asks_for_too_little,
     needs_more_than_simple_majority,
 )
+from bot.features.assembly.counting.rules import list_evenly_split
 from bot.features.assembly.decisions.wording import bilingual_text, voted_resolution
 from bot.features.assembly.models import (
     ABSTAIN,
@@ -33,7 +34,7 @@ from bot.features.assembly.models import (
     Verdict,
     VotingTerms,
 )
-from bot.features.assembly.operations.ballots import get_body_terms, must_be_edited
+from bot.features.assembly.operations.ballots import count, get_body_terms, must_be_edited
 from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import MAX_LABEL_WIDTH, label_width, shorten_label
 from bot.framework.records.models import Response
@@ -223,7 +224,9 @@ def round_note(context: Context, ballot: Ballot) -> Text | None:
         return None
 
     previous = earlier_rounds[0]
-    if previous.verdict in _NEXT_ROUND_REASONS:
+    if list_evenly_split(previous, count(context, previous)):
+        reason = _NEXT_ROUND_REASONS[Verdict.TIE]
+    elif previous.verdict in _NEXT_ROUND_REASONS:
         reason = _NEXT_ROUND_REASONS[previous.verdict]
     elif previous.seats > 1:
         reason = Text("ballot-round-after-empty-seats")
@@ -400,6 +403,11 @@ def details_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-details"), callbacks.ShowBallotDetails(ballot.id))
 
 
+def next_round_button(ballot: Ballot) -> Button:
+    """Return the button that prepares the next round in the same hall."""
+    return Button(Text("hall-next-round"), callbacks.NextRoundInHall(ballot.id))
+
+
 def card_button(ballot: Ballot) -> Button:
     return Button(Text("ballot-to-card"), callbacks.ShowBallot(ballot.id))
 
@@ -476,6 +484,8 @@ def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
     if outcome.tied:
         tied = join_titles(outcome.tied)
         texts.append(Text.of("result-tied", options=tied, count=len(outcome.tied)))
+    if split_keys := list_evenly_split(ballot, outcome):
+        texts.append(Text.of("result-evenly-split", options=join_titles(split_keys)))
     return Text.of("lines", lines=tuple(texts))
 
 

@@ -257,6 +257,41 @@ def may_have_next_round(ballot: Ballot, outcome: Outcome) -> bool:
     return not is_decided or bool(_list_runners_up(ballot, outcome))
 
 
+def list_evenly_split(ballot: Ballot, outcome: Outcome) -> tuple[str, ...]:
+    """Return the choices that share the lead in a ballot that was not adopted, as at 4:4.
+
+    The verdict is then NOT_ADOPTED and not TIE, because none of them has the majority.
+    """
+    votes = outcome.leader_votes
+    if outcome.verdict is not Verdict.NOT_ADOPTED or not votes:
+        return ()
+    if ballot.is_for_or_against:
+        return (FOR, AGAINST) if outcome.tallies[AGAINST] == votes else ()
+    if ballot.kind is BallotKind.RANKING or votes <= outcome.tallies.get(AGAINST_ALL, 0):
+        return ()
+    leaders = tuple(key for key in _list_option_keys(ballot) if outcome.tallies[key] == votes)
+    if len(leaders) > max(ballot.seats, 1):
+        return leaders
+    return ()
+
+
+def needs_next_round(ballot: Ballot, outcome: Outcome) -> bool:
+    """Return whether a choice ended in a run-off or with equal votes, so that voting goes on."""
+    if ballot.is_for_or_against or not may_have_next_round(ballot, outcome):
+        return False
+    is_split = bool(list_evenly_split(ballot, outcome))
+    return is_split or outcome.verdict in {Verdict.RUN_OFF, Verdict.TIE}
+
+
+def is_unsettled(ballot: Ballot, outcome: Outcome) -> bool:
+    """Return whether a next round is worth offering: it may have one, and was not voted down."""
+    if not may_have_next_round(ballot, outcome):
+        return False
+    if ballot.is_for_or_against and outcome.verdict is Verdict.NOT_ADOPTED:
+        return bool(list_evenly_split(ballot, outcome))
+    return True
+
+
 def classify_press(
     listing: Listing,
     entry: RollEntry,

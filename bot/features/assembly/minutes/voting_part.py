@@ -5,13 +5,12 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from bot.features.assembly.counting.rules import list_evenly_split
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Result, Section
 from bot.features.assembly.minutes.phrases import Phrases, upper_first
 from bot.features.assembly.models import (
-    AGAINST,
     AGAINST_ALL,
-    FOR,
     Ballot,
     BallotKind,
     Outcome,
@@ -334,9 +333,9 @@ class VotingPart:
     def _explain_failure(self) -> str:
         translate = self.phrases.translate
         tallies = self.outcome.tallies
+        if list_evenly_split(self.ballot, self.outcome):
+            return translate("minutes-doc-tie")
         if self.ballot.is_for_or_against:
-            if tallies[FOR] and tallies[FOR] == tallies[AGAINST]:
-                return translate("minutes-doc-tie")
             return translate("minutes-sentence", text=wording.adoption_text(self.result))
         if 2 * tallies.get(AGAINST_ALL, 0) > self.outcome.voted:
             return translate("minutes-doc-against-all")

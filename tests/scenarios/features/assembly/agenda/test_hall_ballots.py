@@ -409,6 +409,42 @@ async def test_a_vote_does_not_turn_the_secretarys_page_back(world, meeting):
     assert ru("hall-turnout", voted=2, present=6) in await wait_for_refresh(world)
 
 
+async def test_equal_votes_for_two_options_are_called_a_tie_and_get_a_next_round(world, meeting):
+    ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
+    for number, choice in zip(PRESENT, "AAABBB", strict=True):
+        await assembly.cast_vote(world, ballot, VOTER_BASE + number, choice)
+    tie = ru("result-evenly-split", options="Орлова; Ким")
+    assert tie in await world.presses(ORGANISER, ru("hall-close"))
+    assert world.labels(ORGANISER)[0] == ru("hall-next-round")
+    assert (await assembly.load_ballot(world, 1)).verdict is Verdict.NOT_ADOPTED
+
+    await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
+    assert tie in world.screen(ORGANISER)
+    assert ru("ballot-round-after-tie") in await world.presses(ORGANISER, ru("hall-next-round"))
+    await send_callback(world, ORGANISER, callbacks.ShowBallot(1))
+    assert ru("ballot-round-after-tie") in await world.presses(
+        ORGANISER, ru("ballot-to-next-round")
+    )
+    assert await world.rows("SELECT previous_id FROM ballots ORDER BY id") == [(None,), (1,)]
+
+
+@pytest.mark.parametrize(
+    ("present", "against", "is_offered"), [(2, 0, True), (6, 3, True), (6, 4, False)]
+)
+async def test_a_motion_is_offered_again_unless_it_was_voted_down(
+    world, meeting, present, against, is_offered
+):
+    other = await assembly.add_meeting(world, "О взносах", "Разное")
+    await assembly.check_in(world, other, PRESENT[:present])
+    ballot = await assembly.add_ballot(world, other)
+    hands = dict.fromkeys(PRESENT[:present], "for") | dict.fromkeys(PRESENT[:against], AGAINST)
+    await assembly.enter_hands(world, ballot, hands)
+    await open_hands(world, ballot)
+    await world.presses(ORGANISER, ru("hall-close"))
+    assert world.labels(ORGANISER)[0] == ru("item-next")
+    assert (ru("hall-next-round") in world.labels(ORGANISER)) == is_offered
+
+
 # Paper
 
 
