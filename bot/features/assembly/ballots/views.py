@@ -206,6 +206,7 @@ def list_notes(context: Context, ballot: Ballot) -> list[Text]:
     """Return what a voter should know besides the question and the options."""
     notes = [
         round_note(context, ballot),
+        _seats_note(context, ballot),
         _election_note(ballot),
         _resolution_note(ballot),
         _majority_note(context, ballot),
@@ -284,6 +285,19 @@ def _majority_note(context: Context, ballot: Ballot) -> Text | None:
     if ballot.seats and needs_more_than_simple_majority(terms):
         return Text.of("ballot-needs-majority", majority=majority_text(terms))
     return None
+
+
+def _seats_note(context: Context, ballot: Ballot) -> Text | None:
+    """Say how many seats an election fills, and in which body unless its own words say that."""
+    if not ballot.is_election or ballot.is_procedural:
+        return None
+    shows_resolution = bool(ballot.resolution) and ballot.verdict in {None, Verdict.ADOPTED}
+    if shows_resolution or not ballot.subject_id:
+        return Text.of("ballot-seats", seats=ballot.seats)
+    body = context.store.bodies.get(ballot.subject_id)
+    if body.name and body.name in ballot.question:
+        return Text.of("ballot-seats", seats=ballot.seats)
+    return Text.of("ballot-seats-in-body", seats=ballot.seats, body=body.name)
 
 
 def _election_note(ballot: Ballot) -> Text | None:

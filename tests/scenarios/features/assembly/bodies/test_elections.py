@@ -115,7 +115,11 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     await cluster.says(ORGANISER, NAMES[2], NAMES[3])
     await cluster.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-proposal"))
 
-    assert ru("ballot-is-by-election") in cluster.screen(PEOPLE[0])
+    notice = cluster.screen(PEOPLE[0])
+    assert ru("ballot-is-by-election") in notice
+    assert ru("ballot-seats", seats=1) in notice
+    assert f"Дополнительно избрать в состав органа «{COUNCIL}»" in notice
+    assert ru("ballot-seats-in-body", body=COUNCIL, seats=1) not in notice
     for person in PEOPLE[:4]:
         await cluster.presses(person, NAMES[2])
     await reach_deadline(cluster, await latest_vote(cluster))
@@ -159,8 +163,13 @@ async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
         ru("ballot-election-effect-add"),
         ru("record-save"),
     )
+    prepared = await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
+    assert ru("ballot-seats-in-body", body=COUNCIL, seats=1) in prepared
     await press(cluster, ORGANISER, callbacks.PutToVote(1))
-    assert ru("ballot-is-by-election") in await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
+    card = await press(cluster, PEOPLE[0], callbacks.ShowBallot(1))
+    assert ru("ballot-is-by-election") in card
+    assert ru("ballot-seats", seats=1) in card
+    assert card.count(COUNCIL) == 1
 
     await cluster.execute("UPDATE ballots SET subject_kind = 'body'")
     assert await as_organiser(cluster, lambda r: integrity.find_mismatches(r.store, 1))
