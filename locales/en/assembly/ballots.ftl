@@ -28,6 +28,11 @@ ballot-corrected = <i>Editorial correction: { $text }</i>
 ballot-procedural = <i>An amendment or a point of procedure: only minuted, not a decision.</i>
 ballot-seats = Seats to fill: { $seats }.
 ballot-seats-in-body = An election to the body “{ $body }”. Seats to fill: { $seats }.
+ballot-quorum = { $needed ->
+        [0] No quorum is needed.
+       *[other] The quorum is { $needed } of { $eligible }.
+    }
+ballot-quorum-and-majority = { $quorum } A decision needs { $majority }.
 ballot-needs-majority = A decision needs { $majority }.
 ballot-most-votes-overruled = <b>“Most votes” does not apply under the body’s present rules.</b> A decision needs { $majority }.
 ballot-ranking-must-change = A ranking cannot be held: the body now needs more than a simple majority. Change its kind to “Choice” or, if it is a next round, delete it and call it again.
@@ -61,6 +66,7 @@ ballot-publicity-paper = Secret ballot on paper, in the hall.
 ballot-deadline = Deadline: { $at }.
 ballot-awaits-count = Voting is over, and the count is still to come.
 ballot-turnout = Voted: { $voted } of { $eligible }
+ballot-turnout-in-hall = Voted: { $voted } of { $present } present
 ballot-voter-pending = { $name } has not voted yet.
 ballot-voter-contact = { $name } has not voted yet. Its representative votes; as a contact, you are only informed.
 ballot-voter-voted = { $name } has voted.

@@ -28,6 +28,11 @@ ballot-corrected = <i>Редакционная поправка: { $text }</i>
 ballot-procedural = <i>Поправка или порядок ведения: только в протокол, не в реестр решений.</i>
 ballot-seats = Число мест: { $seats }.
 ballot-seats-in-body = Выборы в орган «{ $body }». Число мест: { $seats }.
+ballot-quorum = { $needed ->
+        [0] Кворум не нужен.
+       *[other] Кворум — { $needed } из { $eligible }.
+    }
+ballot-quorum-and-majority = { $quorum } Для решения нужно: { $majority }.
 ballot-needs-majority = Для решения нужно: { $majority }.
 ballot-most-votes-overruled = <b>По нынешним правилам органа «Больше голосов» не действует.</b> Для решения нужно: { $majority }.
 ballot-ranking-must-change = Голосовать по предпочтению нельзя: по нынешним правилам органа простого большинства мало. Измените вид на «Выбор варианта», а если это следующий тур — удалите его и назначьте заново.
@@ -61,6 +66,7 @@ ballot-publicity-paper = Тайное голосование бумажными 
 ballot-deadline = Срок: { $at }.
 ballot-awaits-count = Голоса больше не принимаются, итог ещё не подведён.
 ballot-turnout = Проголосовали: { $voted } из { $eligible }
+ballot-turnout-in-hall = Проголосовали: { $voted } из { $present } присутствующих
 ballot-voter-pending = { $name }: голоса ещё нет.
 ballot-voter-contact = { $name }: голоса ещё нет. Голосует представитель, а вы получаете сообщения для сведения.
 ballot-voter-voted = { $name }: голос подан.

@@ -87,6 +87,7 @@ def question_blocks(
         wording = ballot_views.question_blocks(context, ballot, lists_options=lists_options)
         return [*wording, left_out_line(context, vote, ballot)]
     blocks: list[Block | None] = []
+    common_terms = _find_common_terms(context, vote)
     for number, ballot in enumerate(vote.ballots, 1):
         question = _numbered_question(number, ballot)
         if ballot.cancel_reason:
@@ -100,8 +101,20 @@ def question_blocks(
             details.append(Text.of("absentee-options", options=titles))
         if ballot.is_secret:
             details.append(Text("absentee-is-secret"))
-        blocks.append(lines(question, *details, left_out_line(context, vote, ballot)))
+        own_terms = None
+        if common_terms is None:
+            own_terms = ballot_views.terms_note(context, ballot)
+        blocks.append(lines(question, *details, own_terms, left_out_line(context, vote, ballot)))
+    blocks.append(common_terms)
     return blocks
+
+
+def _find_common_terms(context: Context, vote: AbsenteeVote) -> Text | None:
+    """Return the line with the quorum and the majority, if it is the same for every question."""
+    notes = [ballot_views.terms_note(context, ballot) for ballot in list_standing(vote)]
+    if notes and all(note == notes[0] for note in notes):
+        return notes[0]
+    return None
 
 
 def takes_one_press(vote: AbsenteeVote) -> bool:

@@ -136,9 +136,7 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
     state: list[Block | None] = [views.lines(views.publicity_text(ballot), deadline)]
     notes: list[Text | None] = []
     if not ballot.is_on_paper:
-        voted, eligible = request.store.votes.count_turnout(ballot.id)
-        turnout = Text.of("ballot-turnout", voted=voted, eligible=eligible)
-        state.append(Progress(turnout, voted, eligible))
+        state.append(_turnout(request, meeting, ballot))
         notes += [voter_line(request, ballot, voter) for voter in voters]
     notes += _explain_missing_vote(request, ballot, box)
     if shows_choices:
@@ -150,6 +148,16 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
     if shows_choices and len(buttons) > MAX_CHOICES_BELOW_STATE and not request.sender.session:
         return screen(*state, *question, buttons=buttons)
     return screen(*question, *state, buttons=buttons)
+
+
+def _turnout(request: Request, meeting: Meeting, ballot: Ballot) -> Progress:
+    """Return how many have voted. In a hall that is out of those present, as on the projector."""
+    voted, eligible = request.store.votes.count_turnout(ballot.id)
+    if meeting.is_remote:
+        return Progress(Text.of("ballot-turnout", voted=voted, eligible=eligible), voted, eligible)
+    roll = request.store.votes.list_roll(ballot.id)
+    present = sum(entry.is_present and not entry.is_left_out for entry in roll)
+    return Progress(Text.of("ballot-turnout-in-hall", voted=voted, present=present), voted, present)
 
 
 def _deadline_line(meeting: Meeting, ballot: Ballot, *, is_taking_votes: bool) -> Text | None:

@@ -16,7 +16,6 @@ from bot.features.assembly.decisions.views import dissent_blocks
 from bot.features.assembly.models import (
     Ballot,
     BallotBox,
-    BallotKind,
     LegalForce,
     Meeting,
     Outcome,
@@ -135,7 +134,7 @@ def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
     )
     facts: dict[str, Value] = {
         "ballot-fact-quorum": quorum,
-        "ballot-fact-majority": _describe_majority(ballot),
+        "ballot-fact-majority": views.describe_majority(ballot),
     }
     if ballot.seats > 1:
         facts["ballot-fact-seats"] = ballot.seats
@@ -146,14 +145,6 @@ def _describe_rules(ballot: Ballot, box: BallotBox) -> dict[str, Value]:
     else:
         facts["ballot-fact-force"] = _LEGAL_FORCE_LABELS[terms.legal_force]
     return facts
-
-
-def _describe_majority(ballot: Ballot) -> Text:
-    if not ballot.seats:
-        return Text("ballot-rule-order-only")
-    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
-        return Text("ballot-rule-schulze")
-    return views.majority_text(ballot.terms)
 
 
 def _describe_count(ballot: Ballot, box: BallotBox) -> list[Block | None]:

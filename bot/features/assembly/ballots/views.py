@@ -14,6 +14,7 @@ from bot.features.assembly.counting.majorities import (
     apply_body_terms,
     asks_for_too_little,
     needs_more_than_simple_majority,
+    quorum_needed,
 )
 from bot.features.assembly.counting.rules import list_evenly_split
 from bot.features.assembly.decisions.wording import bilingual_text, voted_resolution
@@ -192,7 +193,8 @@ def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = T
     elif lists_options:
         options += [option_line(option) for option in ballot.options]
 
-    paragraphs = [lines(*wording), lines(*list_notes(context, ballot)), lines(*options)]
+    notes = lines(*list_notes(context, ballot), terms_note(context, ballot))
+    paragraphs = [lines(*wording), notes, lines(*options)]
     return [paragraph for paragraph in paragraphs if paragraph is not None]
 
 
@@ -267,21 +269,40 @@ def majority_text(terms: VotingTerms) -> Text:
     return Text.of("ballot-rule-majority", rule=terms.threshold.value, base=terms.base.value)
 
 
+def describe_majority(ballot: Ballot) -> Text:
+    """Say what it takes to win, which in a ranking is not a share of the votes."""
+    if not ballot.seats:
+        return Text("ballot-rule-order-only")
+    if ballot.kind is BallotKind.RANKING and ballot.has_selection:
+        return Text("ballot-rule-schulze")
+    return majority_text(ballot.terms)
+
+
+def terms_note(context: Context, ballot: Ballot) -> Text | None:
+    """State an open ballot's quorum and majority in one line; None if it is not open."""
+    if not ballot.is_open:
+        return None
+    _voted, eligible = context.store.votes.count_turnout(ballot.id)
+    needed = quorum_needed(ballot.terms.quorum, eligible)
+    quorum = Text.of("ballot-quorum", needed=needed, eligible=eligible)
+    if not ballot.seats:
+        return quorum
+    return Text.of("ballot-quorum-and-majority", quorum=quorum, majority=describe_majority(ballot))
+
+
 def _majority_note(context: Context, ballot: Ballot) -> Text | None:
-    """Say that leading is not enough, in an uncounted choice that needs a special majority.
+    """Say that leading is not enough, in a prepared choice that needs a special majority.
 
     If the body's rules have changed since the ballot was prepared, say what that means for it.
     """
-    if ballot.is_for_or_against or ballot.verdict or ballot.cancel_reason:
+    if ballot.is_for_or_against or ballot.opened_at or ballot.cancel_reason:
         return None
     if must_be_edited(context, ballot):
         return Text("ballot-ranking-must-change")
-    terms = ballot.terms
-    if not ballot.opened_at:
-        body_terms = get_body_terms(context, ballot)
-        terms = apply_body_terms(ballot, body_terms)
-        if asks_for_too_little(ballot, body_terms):
-            return Text.of("ballot-most-votes-overruled", majority=majority_text(terms))
+    body_terms = get_body_terms(context, ballot)
+    terms = apply_body_terms(ballot, body_terms)
+    if asks_for_too_little(ballot, body_terms):
+        return Text.of("ballot-most-votes-overruled", majority=majority_text(terms))
     if ballot.seats and needs_more_than_simple_majority(terms):
         return Text.of("ballot-needs-majority", majority=majority_text(terms))
     return None

@@ -445,6 +445,17 @@ async def test_a_motion_is_offered_again_unless_it_was_voted_down(
     assert (ru("hall-next-round") in world.labels(ORGANISER)) == is_offered
 
 
+async def test_members_read_the_terms_and_the_same_turnout_as_the_secretary(world, meeting):
+    ballot = await put_choice_to_vote(world, meeting, "Орлова", "Ким")
+    terms = "Кворум — 4 из 7. Для решения нужно: больше половины участвующих"
+    assert world.screen(MEMBER).count(terms) == 1
+    await assembly.cast_vote(world, ballot, MEMBER, "A")
+    assert ru("hall-turnout", voted=1, present=6) in await wait_for_refresh(world)
+    await send_callback(world, MEMBER, callbacks.ShowBallot(1))
+    assert ru("ballot-turnout-in-hall", voted=1, present=6) in world.screen(MEMBER)
+    assert world.screen(MEMBER).count(terms) == 1
+
+
 # Paper
 
 
