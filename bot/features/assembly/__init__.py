@@ -77,6 +77,7 @@ Each imports only from those below it, and links to those above it through callb
 * `counting`: pure rules for majorities, the Schulze method, own votes and the ballot file.
 
 The modules beside this one serve them all: `models`, `callbacks`, `policies` and `views`.
+Questions and options are shown through `ballot_words`, which translates the ready-made ones.
 `handlers` merges what the subpackages register, and `setup_checklist` leads a new cluster to its
 first meeting.
 """

@@ -217,6 +217,7 @@ minutes-doc-provenance = { $source ->
 # A ballot's decision and its line of numbers, on paper and on the screen.
 
 minutes-comma = { $first }, { $second }
+minutes-ranked-place = { $place }) { $titles }
 minutes-semicolon = { $first }; { $second }
 minutes-space = { $first } { $second }
 minutes-sentence = { $text }.

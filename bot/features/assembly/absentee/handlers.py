@@ -8,6 +8,10 @@ from dataclasses import replace
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import forms, guide, overview, services, views
 from bot.features.assembly.absentee.proposals import propose
+from bot.features.assembly.ballot_words import (
+    show_question,
+    show_title,
+)
 from bot.features.assembly.ballots import election_form, record
 from bot.features.assembly.ballots import forms as ballot_forms
 from bot.features.assembly.ballots import views as ballot_views
@@ -67,7 +71,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
     model=AbsenteeVote,
     load=services.find,
     policy=MEETING_POLICY,
-    title=lambda vote: vote.title,
+    title=lambda vote: show_question(vote.title),
     show=callbacks.ShowAbsenteeVote,
     show_list=callbacks.ShowBallots(),
     editing=Editing(
@@ -179,7 +183,7 @@ def _open_part(request: Request, vote: AbsenteeVote) -> Screen:
     elif vote.cancel_reason and is_staff:
         buttons.append(record.corrected_button(vote.ballots[0]))
     if vote.cancel_reason:
-        return screen(Text.of("as-is", text=vote.title), buttons=buttons)
+        return screen(show_question(vote.title), buttons=buttons)
     return screen(*views.question_blocks(request, vote, has_buttons=has_choices), buttons=buttons)
 
 
@@ -239,9 +243,11 @@ def _describe_fixed_content(ballot: Ballot) -> list[Text]:
     fixed_keys = ballot_forms.list_fixed_keys(ballot)
     lines = []
     if ballot_forms.QUESTION in fixed_keys:
-        lines.append(Text.of("as-is", text=ballot.question))
+        lines.append(show_question(ballot.question))
     if ballot_forms.OPTIONS in fixed_keys:
-        lines += [Text.of("ballot-listed-option", option=option.title) for option in ballot.options]
+        lines += [
+            Text.of("ballot-listed-option", option=show_title(option)) for option in ballot.options
+        ]
     return lines
 
 

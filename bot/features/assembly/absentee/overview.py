@@ -7,6 +7,9 @@ from datetime import datetime
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.absentee import rules, views
+from bot.features.assembly.ballot_words import (
+    show_question,
+)
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.models import Ballot, Meeting, Stage
 from bot.features.assembly.operations.absentee import shorten
@@ -26,8 +29,12 @@ routes = Routes(Permission.READ, section=callbacks.ShowBallots)
 
 def _to_row(item: Meeting | Ballot, now: datetime) -> Row:
     if isinstance(item, Meeting):
-        return Row(item.title, [views.status(item, now)], link=callbacks.ShowAbsenteeVote(item.id))
-    title = shorten(item.correction or item.question)
+        return Row(
+            show_question(item.title),
+            [views.status(item, now)],
+            link=callbacks.ShowAbsenteeVote(item.id),
+        )
+    title = show_question(item.correction or item.question, shorten)
     return Row(title, [ballot_views.status(item)], link=callbacks.ShowBallot(item.id))
 
 
@@ -96,7 +103,7 @@ def _list_staff_tasks(request: Request) -> list[Task]:
         return []
     tasks = []
     for ballot in request.store.absentee_votes.list_undecided():
-        text = Text.of("absentee-task-next-round", question=shorten(ballot.question))
+        text = Text.of("absentee-task-next-round", question=show_question(ballot.question, shorten))
         next_round = Button(Text("ballot-call-next-round"), callbacks.NextRound(ballot.id))
         tasks.append(Task(None, text, next_round))
     for vote in request.store.absentee_votes.list_running():
@@ -105,7 +112,7 @@ def _list_staff_tasks(request: Request) -> list[Task]:
             continue
         awaited = sum(not response.answered_at for response in responses.list_for(request, vote))
         if awaited:
-            text = Text.of("absentee-task-call", title=vote.title, count=awaited)
+            text = Text.of("absentee-task-call", title=show_question(vote.title), count=awaited)
             call = Button(Text("call-list-button"), ShowCallList.of(vote))
             tasks.append(Task(vote.ends_at, text, call, priority=PRIORITY_AT_RISK))
     return tasks

@@ -6,6 +6,10 @@ from collections.abc import Mapping
 from datetime import datetime
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    show_question,
+    show_titles,
+)
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.ballots.views import lines
@@ -67,7 +71,7 @@ def left_out_line(context: Context, vote: Meeting, ballot: Ballot) -> Text | Non
 def _numbered_question(number: int, ballot: Ballot) -> Text:
     if ballot.cancel_reason:  # its words may have been the mistake
         return Text.of("absentee-withdrawn", number=number, reason=ballot.cancel_reason)
-    wording = [Text.of("absentee-numbered", number=number, question=ballot.question)]
+    wording = [Text.of("absentee-numbered", number=number, question=show_question(ballot.question))]
     if ballot.correction:
         wording.append(Text.of("ballot-corrected", text=ballot.correction))
     return Text.of("lines", lines=tuple(wording))
@@ -97,8 +101,7 @@ def question_blocks(
         if any(option.hint for option in ballot.options):
             details += [ballot_views.option_line(option) for option in ballot.options]
         elif ballot.options:
-            titles = "; ".join(option.title for option in ballot.options)
-            details.append(Text.of("absentee-options", options=titles))
+            details.append(Text.of("absentee-options", options=show_titles(ballot.options)))
         if ballot.is_secret:
             details.append(Text("absentee-is-secret"))
         own_terms = None
@@ -188,16 +191,20 @@ def notice(context: Context, vote: AbsenteeVote) -> Screen:
 
 def cancellation_notice(vote: AbsenteeVote) -> Screen:
     """Return the notice of a cancellation. It names the vote, so that voters know which it was."""
-    return screen(Text.of("absentee-cancelled-notice", title=vote.title, reason=vote.cancel_reason))
+    return screen(
+        Text.of(
+            "absentee-cancelled-notice", title=show_question(vote.title), reason=vote.cancel_reason
+        )
+    )
 
 
 def extension_notice(vote: AbsenteeVote) -> Screen:
-    text = Text.of("absentee-extended", title=vote.title, at=Deadline(vote.ends_at))
+    text = Text.of("absentee-extended", title=show_question(vote.title), at=Deadline(vote.ends_at))
     return screen(text, buttons=[open_button(vote)])
 
 
 def not_opened_notice(vote: AbsenteeVote, refusal: Refusal) -> Screen:
-    text = Text.of("absentee-not-opened", title=vote.title)
+    text = Text.of("absentee-not-opened", title=show_question(vote.title))
     return screen(text, refusal_text(refusal), buttons=[open_button(vote)])
 
 

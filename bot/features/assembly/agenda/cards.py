@@ -9,6 +9,9 @@ from bot.features.assembly import callbacks
 from bot.features.assembly.action_items.services import list_visible
 from bot.features.assembly.agenda import rules, services
 from bot.features.assembly.attendance import cards as attendance_cards
+from bot.features.assembly.ballot_words import (
+    show_question,
+)
 from bot.features.assembly.ballots import views as ballot_views
 from bot.features.assembly.counting.rules import is_unsettled, needs_next_round
 from bot.features.assembly.models import AgendaItem, Ballot, Meeting, Stage
@@ -363,7 +366,8 @@ def _ballot_lines(ballots: Sequence[Ballot]) -> Text | None:
         return None
     lines = []
     for ballot in ballots:
-        question = ballot_views.mark_if_procedural(ballot, ballot.correction or ballot.question)
+        wording = show_question(ballot.correction or ballot.question)
+        question = ballot_views.mark_if_procedural(ballot, wording)
         status = ballot_views.status(ballot)
         lines.append(
             Text.of("item-ballot", number=str(ballot.id), question=question, status=status)
@@ -372,5 +376,8 @@ def _ballot_lines(ballots: Sequence[Ballot]) -> Text | None:
 
 
 def _ballot_button(ballot: Ballot) -> Button:
-    title = shorten_label(f"{ballot.id}. {' '.join(ballot.question.split())}")
+    def to_label(question: str) -> str:
+        return shorten_label(f"{ballot.id}. {' '.join(question.split())}")
+
+    title = show_question(ballot.question, to_label)
     return Button(Text.of("item-ballot-button", title=title), callbacks.ShowBallot(ballot.id))

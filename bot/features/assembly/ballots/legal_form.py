@@ -5,51 +5,41 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
+from bot.features.assembly.ballot_words import (
+    LEGAL_FORM_QUESTION,
+    LEGAL_FORM_TITLES,
+    in_both_languages,
+)
 from bot.features.assembly.ballots.resolutions import find_title
-from bot.features.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Bilingual, Option
+from bot.features.assembly.models import LEGAL_FORM_KEYS, Ballot, BallotKind, Option
 from bot.features.roadmap.rules import LEGAL_FORM_CODE
-from bot.framework.i18n import Language
 from bot.framework.request import Context, Request
 from bot.framework.screen import Text
 
 
 class _OptionTexts(NamedTuple):
-    title: Text
     hint: Text
     resolution: Text
 
 
 _TEXTS = {
     "association": _OptionTexts(
-        Text("guide-option-association"),
         Text("guide-hint-association"),
         Text("guide-resolution-association"),
     ),
-    "ano": _OptionTexts(
-        Text("guide-option-ano"), Text("guide-hint-ano"), Text("guide-resolution-ano")
-    ),
-    "ooo": _OptionTexts(
-        Text("guide-option-ooo"), Text("guide-hint-ooo"), Text("guide-resolution-ooo")
-    ),
-    "nao": _OptionTexts(
-        Text("guide-option-nao"), Text("guide-hint-nao"), Text("guide-resolution-nao")
-    ),
-    "fund": _OptionTexts(
-        Text("guide-option-fund"), Text("guide-hint-fund"), Text("guide-resolution-fund")
-    ),
+    "ano": _OptionTexts(Text("guide-hint-ano"), Text("guide-resolution-ano")),
+    "ooo": _OptionTexts(Text("guide-hint-ooo"), Text("guide-resolution-ooo")),
+    "nao": _OptionTexts(Text("guide-hint-nao"), Text("guide-resolution-nao")),
+    "fund": _OptionTexts(Text("guide-hint-fund"), Text("guide-resolution-fund")),
     "economic_partnership": _OptionTexts(
-        Text("guide-option-economic_partnership"),
         Text("guide-hint-economic_partnership"),
         Text("guide-resolution-economic_partnership"),
     ),
     "existing_organisation": _OptionTexts(
-        Text("guide-option-existing_organisation"),
         Text("guide-hint-existing_organisation"),
         Text("guide-resolution-existing_organisation"),
     ),
-    "other": _OptionTexts(
-        Text("guide-option-other"), Text("guide-hint-other"), Text("guide-resolution-other")
-    ),
+    "other": _OptionTexts(Text("guide-hint-other"), Text("guide-resolution-other")),
 }
 """The words of each of `LEGAL_FORM_KEYS`. The hints follow from the guide to legal forms."""
 
@@ -63,7 +53,7 @@ def build_ballot(request: Request) -> Ballot:
     if request.actor.is_organiser:
         milestone_id = request.store.action_items.find_id_by_code(LEGAL_FORM_CODE)
     return Ballot(
-        question=request.app.in_default_language(Text("guide-question")),
+        question=request.app.in_default_language(LEGAL_FORM_QUESTION),
         kind=BallotKind.CHOICE,
         options=tuple(_build_option(request, key) for key in LEGAL_FORM_KEYS),
         milestone_id=milestone_id,
@@ -73,8 +63,8 @@ def build_ballot(request: Request) -> Ballot:
 def find_option(context: Context, title: str) -> Option | None:
     """Return the ready-made option that a typed title names in either language, with that title."""
     keys_by_title = {}
-    for key, texts in _TEXTS.items():
-        titles = _in_both_languages(context, texts.title)
+    for key, ready_made in LEGAL_FORM_TITLES.items():
+        titles = in_both_languages(ready_made.key)
         keys_by_title[titles.ru] = key
         keys_by_title[titles.en] = key
     known_title = find_title(title, keys_by_title)
@@ -87,12 +77,7 @@ def _build_option(context: Context, key: str) -> Option:
     texts = _TEXTS[key]
     return Option(
         key,
-        context.app.in_default_language(texts.title),
-        hint=_in_both_languages(context, texts.hint),
-        resolution=_in_both_languages(context, texts.resolution),
+        context.app.in_default_language(LEGAL_FORM_TITLES[key]),
+        hint=in_both_languages(texts.hint.key),
+        resolution=in_both_languages(texts.resolution.key),
     )
-
-
-def _in_both_languages(context: Context, text: Text) -> Bilingual:
-    translate = context.app.renderer.translator.to_plain_text
-    return Bilingual(ru=translate(text, Language.RU), en=translate(text, Language.EN))

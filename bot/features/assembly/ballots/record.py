@@ -5,6 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    show_question,
+)
 from bot.features.assembly.ballots import downloads, forms
 from bot.features.assembly.ballots.hall import correct_sent_ballot
 from bot.features.assembly.ballots.new_body import add_new_body
@@ -105,7 +108,7 @@ BALLOT = RecordType[Ballot](
     model=Ballot,
     load=lambda context, ballot_id: context.store.ballots.find(ballot_id),
     policy=PART_POLICY,
-    title=lambda ballot: absentee.shorten(ballot.correction or ballot.question),
+    title=lambda ballot: show_question(ballot.correction or ballot.question, absentee.shorten),
     show=callbacks.ShowBallot,
     show_list=callbacks.ShowBallots(),
     editing=Editing(

@@ -7,6 +7,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    title_words,
+)
 from bot.features.assembly.ballots import cards, views
 from bot.features.assembly.ballots.voters import list_own_voters
 from bot.features.assembly.counting.rules import count_box
@@ -42,7 +45,10 @@ def is_typed_vote(text: str) -> bool:
 def names_a_choice(ballot: Ballot, text: str) -> bool:
     """Return whether a text is a vote, an option's title, or "I vote for" and part of a title."""
     text = fold_case(text).strip(' .!«»"')
-    titles = [fold_case(option.title).strip(' .!«»"') for option in ballot.options]
+    titles = []
+    for option in ballot.options:
+        words = title_words(option)
+        titles += [fold_case(title).strip(' .!«»"') for title in (words.ru, words.en)]
     if is_typed_vote(text) or text in titles:
         return True
     match = _VOTE_FOR_SOMEBODY.fullmatch(text)

@@ -7,6 +7,12 @@ from itertools import chain
 from string import ascii_uppercase
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    bilingual_text,
+    show_question,
+    show_title,
+    show_titles,
+)
 from bot.features.assembly.ballots.roll_changes import roll_change_line
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import choice_from_keys, selected_keys, winning_options
@@ -17,7 +23,7 @@ from bot.features.assembly.counting.majorities import (
     quorum_needed,
 )
 from bot.features.assembly.counting.rules import list_evenly_split
-from bot.features.assembly.decisions.wording import bilingual_text, voted_resolution
+from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.models import (
     ABSTAIN,
     AGAINST,
@@ -119,27 +125,27 @@ def number(ballot: Ballot) -> Text:
     return Text.of("ballot-heading", number=str(ballot.id))
 
 
-def short_question(ballot: Ballot) -> str:
-    return shorten_label(" ".join(ballot.question.split()))
+def short_question(ballot: Ballot) -> Text:
+    return show_question(" ".join(ballot.question.split()), shorten_label)
 
 
-def mark_if_procedural(ballot: Ballot, question: str) -> Text:
+def mark_if_procedural(ballot: Ballot, question: Text) -> Text:
     """Return a ballot's words for a list, saying so if it is only minuted."""
     if ballot.is_procedural:
         return Text.of("ballot-marked-procedural", question=question)
-    return Text.of("as-is", text=question)
+    return question
 
 
 def key_text(ballot: Ballot, key: str) -> Text:
     """Return the label of one of `Ballot.keys`."""
     if key in BUILT_IN_CHOICES:
         return _CHOICE_LABELS[key]
-    return Text.of("as-is", text=_option_title(ballot, key))
+    return show_title(_get_option(ballot, key))
 
 
-def _option_title(ballot: Ballot, key: str) -> str:
-    titles = {option.key: option.title for option in ballot.options}
-    return titles[key]
+def _get_option(ballot: Ballot, key: str) -> Option:
+    options = {option.key: option for option in ballot.options}
+    return options[key]
 
 
 def choice_text(ballot: Ballot, choice: str) -> Text:
@@ -181,7 +187,7 @@ def verdict_text(ballot: Ballot, verdict: Verdict) -> Text:
 
 def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = True) -> list[Block]:
     """Return the wording with its correction and notes. A single candidate is always named."""
-    wording = [Text.of("as-is", text=ballot.question)]
+    wording = [show_question(ballot.question)]
     if ballot.correction:
         wording.append(Text.of("ballot-corrected", text=ballot.correction))
     if ballot.is_procedural:
@@ -189,7 +195,7 @@ def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = T
 
     options = []
     if len(ballot.options) == 1:
-        options.append(Text.of("ballot-single-option", option=ballot.options[0].title))
+        options.append(Text.of("ballot-single-option", option=show_title(ballot.options[0])))
     elif lists_options:
         options += [option_line(option) for option in ballot.options]
 
@@ -200,8 +206,10 @@ def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = T
 
 def option_line(option: Option) -> Text:
     if option.hint is None:
-        return Text.of("ballot-listed-option", option=option.title)
-    return Text.of("ballot-hinted-option", option=option.title, hint=bilingual_text(option.hint))
+        return Text.of("ballot-listed-option", option=show_title(option))
+    return Text.of(
+        "ballot-hinted-option", option=show_title(option), hint=bilingual_text(option.hint)
+    )
 
 
 def list_notes(context: Context, ballot: Ballot) -> list[Text]:
@@ -253,7 +261,7 @@ def resolutions_screen(ballot: Ballot) -> Screen:
     """Return each option with what is resolved if it wins."""
 
     def to_row(option: Option) -> Row:
-        title = Text.of("ballot-option-title", option=option.title)
+        title = Text.of("ballot-option-title", option=show_title(option))
         return Row(title, [voted_resolution(ballot, [option])])
 
     return screen(
@@ -506,7 +514,7 @@ def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
     texts = [Text.of("result-verdict", verdict=verdict, state=_result_state(ballot, outcome))]
     winners = winning_options(ballot, outcome)
     if winners:
-        titles = "; ".join(option.title for option in winners)
+        titles = show_titles(winners)
         if ballot.is_election:
             texts.append(Text.of("result-elected", options=titles))
         else:
@@ -571,9 +579,9 @@ def tally(ballot: Ballot, outcome: Outcome, key: str, *, is_short: bool = False)
     if key in BUILT_IN_CHOICES:
         label = _TALLY_LABELS[key]
         return Progress(Text.of("result-tally", choice=label, votes=votes), votes, outcome.voted)
-    title = _option_title(ballot, key)
+    title = key_text(ballot, key)
     if is_short:
-        title = shorten_label(title)
+        title = show_title(_get_option(ballot, key), shorten_label)
     if ballot.kind is not BallotKind.RANKING:
         return Progress(Text.of("result-tally", choice=title, votes=votes), votes, outcome.voted)
     index = next(index for index, place in enumerate(outcome.order) if key in place)

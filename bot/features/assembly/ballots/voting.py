@@ -6,6 +6,9 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    show_question,
+)
 from bot.features.assembly.ballots import cards, views
 from bot.features.assembly.ballots.voters import (
     Voter,
@@ -270,7 +273,7 @@ def tell_entries(job: JobContext) -> None:
     else:
         button = Button(Text("record-open"), callbacks.ShowAbsenteeVote(meeting_id))
     notice = screen(
-        Heading(Text.of("ballot-entered-title", title=meeting.title)),
+        Heading(Text.of("ballot-entered-title", title=show_question(meeting.title))),
         views.lines(*lines),
         Text("ballot-entered-if-wrong"),
         buttons=[button],
@@ -413,7 +416,7 @@ def start_voting(request: Request, absentee_vote: AbsenteeVote, acting_for: Acti
     if not request.store.votes.list_awaited_ballot_ids(absentee_vote.id, organisation_id):
         all_answered = Text("ballot-all-answered")
     return screen(
-        Heading(absentee_vote.title),
+        Heading(show_question(absentee_vote.title)),
         all_answered,
         Table(open_ballots, to_row),
         buttons=[Button(Text("form-back"), callbacks.ShowAbsenteeVote(absentee_vote.id)).as_back()],

@@ -5,6 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import (
+    show_question,
+)
 from bot.features.assembly.decisions.views import dissent_text, list_dissents, list_item_roll_ids
 from bot.features.assembly.models import AgendaItem, Ballot, Dissent, Meeting, VoteSource
 from bot.features.assembly.operations.votes import find_source, is_staff_in
@@ -54,7 +57,9 @@ def choose_subject(request: Request, minutes: Meeting) -> Screen:
     rows = []
     for ballot in request.store.ballots.list_for_meeting(minutes.id):
         if ballot.opened_at:
-            rows.append(Row(ballot.question, link=callbacks.AddDissent(ballot.id, 0)))
+            rows.append(
+                Row(show_question(ballot.question), link=callbacks.AddDissent(ballot.id, 0))
+            )
     for item in request.store.agenda.list_for(minutes.id):
         if list_item_roll_ids(request, item):
             title = Text.of("dissent-to-typed", title=item.title)
@@ -112,7 +117,7 @@ def _announce(
         [dissent.organisation_id], [*meeting.officer_ids, *store.organisers.list_ids()]
     )
     notice = screen(
-        Heading(Text.of("dissent-notice", question=question)),
+        Heading(Text.of("dissent-notice", question=show_question(question))),
         dissent_text(dissent),
         buttons=[Button(Text("record-open"), show)],
     )

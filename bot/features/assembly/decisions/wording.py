@@ -7,7 +7,12 @@ from collections.abc import Sequence
 from datetime import date
 from textwrap import shorten
 
-from bot.features.assembly.models import WINNER_PLACE, Ballot, Bilingual, Decision, Option, Verdict
+from bot.features.assembly.ballot_words import (
+    bilingual_text,
+    show_question,
+    show_titles,
+)
+from bot.features.assembly.models import WINNER_PLACE, Ballot, Decision, Option, Verdict
 from bot.framework.request import Context
 from bot.framework.screen import ShortDate, Text
 from bot.lib.vocabulary.ballots import (
@@ -57,10 +62,6 @@ def resolution(question: str, winners: Sequence[str] = ()) -> Text:
     return Text.of("resolution-answer", question=question, winners=names)
 
 
-def bilingual_text(words: Bilingual) -> Text:
-    return Text.of("in-own-language", ru=words.ru, en=words.en)
-
-
 def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
     """Return what a ballot resolves if these options win; `winners` is empty for a motion.
 
@@ -78,7 +79,7 @@ def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
     if not winners or starts_with_verb(ballot.question):
         return resolution(ballot.question, titles)
     key = "resolution-elect" if ballot.is_election else "resolution-answer"
-    return Text.of(key, question=ballot.question, winners="; ".join(titles))
+    return Text.of(key, question=show_question(ballot.question), winners=show_titles(winners))
 
 
 def ordering_resolution(question: str, places: Sequence[str]) -> Text:

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
+from bot.features.assembly.ballot_words import (
+    translate_ballot,
+)
 from bot.features.assembly.counting.ballot_file import check_code
 from bot.features.assembly.counting.choices import selected_keys
 from bot.features.assembly.minutes import wording
@@ -205,7 +208,7 @@ class Appendices:
             return self.phrases.translate("minutes-doc-vote-abstain")
         if key in BUILT_IN_CHOICES:
             return self.phrases.translate(BUILT_IN_CHOICE_TEXT_KEYS[key])
-        return wording.list_titles(ballot, [key])
+        return wording.list_titles(translate_ballot(ballot, self.phrases.language), [key])
 
     def _footnotes(self) -> list[Paragraph]:
         """Explain the asterisk if there is one, and say where the votes came from."""

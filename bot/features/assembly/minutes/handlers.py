@@ -8,6 +8,7 @@ from zlib import crc32
 from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.ballots.views import mark_if_procedural, short_question
 from bot.features.assembly.decisions.typed import has_stray_resolution
 from bot.features.assembly.minutes import (
@@ -77,7 +78,11 @@ def show_all_minutes(request: Request) -> Screen:
     def to_row(edition: Edition) -> Row:
         meeting = meetings[edition.meeting_id]
         title = views.title(edition, minutes_date(meeting, request.app.zone))
-        details = [meeting.title, body_name(bodies[edition.body_id]), views.status(edition)]
+        details = [
+            show_question(meeting.title),
+            body_name(bodies[edition.body_id]),
+            views.status(edition),
+        ]
         return Row(title, details, link=callbacks.ShowMinutes(meeting.id))
 
     blocks: list[Block] = [Heading(Text("minutes-all")), Table(editions, to_row)]
@@ -512,7 +517,7 @@ def _task(
 ) -> Task:
     text_key, button_key = _TASK_TEXT_KEYS[duty]
     day = minutes_date(meeting, request.app.zone)
-    text = Text.of(text_key, title=meeting.title, day=day, **values)
+    text = Text.of(text_key, title=show_question(meeting.title), day=day, **values)
     return Task(None, text, Button(Text(button_key), callback))
 
 

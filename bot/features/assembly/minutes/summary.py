@@ -10,6 +10,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from textwrap import shorten
 
+from bot.features.assembly.ballot_words import (
+    show_question,
+)
 from bot.features.assembly.ballots.views import mark_if_procedural
 from bot.features.assembly.decisions.wording import typed_resolution
 from bot.features.assembly.minutes import wording
@@ -26,6 +29,11 @@ MAX_REFERENCE_CHARS = 60
 
 def excerpt(text: str, limit: int = MAX_EXCERPT_CHARS) -> str:
     return shorten(text, limit, placeholder="…")
+
+
+def show_reference(question: str) -> Text:
+    """Return enough of a question to tell which one is meant."""
+    return show_question(question, lambda words: excerpt(words, MAX_REFERENCE_CHARS))
 
 
 def summarise(content: Content, dissents: Sequence[Dissent]) -> list[Text]:
@@ -81,7 +89,8 @@ def _resolution_paragraph(section: Section, resolution: Resolution) -> Text:
 
 
 def _result_paragraph(result: Result, results: Sequence[Result]) -> Text:
-    question = mark_if_procedural(result.ballot, excerpt(wording.question_text(result.ballot)))
+    words = show_question(wording.question_text(result.ballot), excerpt)
+    question = mark_if_procedural(result.ballot, words)
     return _with_numbers(Text.of("minutes-other-result", question=question), result, results)
 
 
@@ -115,6 +124,6 @@ def _dissent_paragraph(content: Content, dissent: Dissent) -> Text:
     return Text.of(
         "minutes-dissent-by",
         name=dissent.organisation,
-        question=excerpt(question, MAX_REFERENCE_CHARS),
+        question=show_reference(question),
         text=excerpt(dissent.text),
     )

@@ -7,15 +7,16 @@ from dataclasses import replace
 from datetime import date
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.ballot_words import show_question
 from bot.features.assembly.decisions.views import item_dissent_buttons
 from bot.features.assembly.minutes import signers, wording
 from bot.features.assembly.minutes.content import collect, fingerprint, list_dissents, name_person
 from bot.features.assembly.minutes.models import FORMAT, Content, Edition
 from bot.features.assembly.minutes.state import MinutesState, load_state
 from bot.features.assembly.minutes.summary import (
-    MAX_REFERENCE_CHARS,
     excerpt,
     list_assignments,
+    show_reference,
     summarise,
 )
 from bot.features.assembly.models import Dissent, Meeting, Stage
@@ -171,7 +172,7 @@ def _draft_screen(request: Request, state: MinutesState) -> Screen:
     heading = Text("minutes-draft") if is_runner else Text("minutes-not-issued")
     return screen(
         Heading(heading),
-        Text.of("as-is", text=meeting.title),
+        show_question(meeting.title),
         *obstacle.blocks,
         *summarise(content, content.dissents),
         buttons=buttons,
@@ -268,7 +269,7 @@ def _is_edited(request: Request, meeting: Meeting, content: Content) -> bool:
 
 
 def _subject_line(content: Content) -> Text:
-    return Text.of("minutes-subject", title=content.title, body=content.body)
+    return Text.of("minutes-subject", title=show_question(content.title), body=content.body)
 
 
 def card_part(request: Request, meeting: Meeting) -> Screen:
@@ -413,7 +414,7 @@ def list_entered(content: Content) -> dict[int, Text]:
             name = attendance.attendee.name if attendance.attendee else None
             lines[attendance.organisation_id] = [Text.of("minutes-entered-presence", name=name)]
     for result in content.results:
-        question = excerpt(result.ballot.question, MAX_REFERENCE_CHARS)
+        question = show_reference(result.ballot.question)
         for vote in result.votes:
             if vote.choice and vote.is_entered:
                 choice = wording.choice_text(result.ballot, vote.choice)

@@ -5,6 +5,9 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 
+from bot.features.assembly.ballot_words import (
+    translate_ballot,
+)
 from bot.features.assembly.counting.rules import list_evenly_split
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Result, Section
@@ -43,7 +46,7 @@ class VotingPart:
 
     @property
     def ballot(self) -> Ballot:
-        return self.result.ballot
+        return translate_ballot(self.result.ballot, self.phrases.language)
 
     @property
     def outcome(self) -> Outcome:

@@ -6,6 +6,10 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from zoneinfo import ZoneInfo
 
+from bot.features.assembly.ballot_words import (
+    show_question,
+    show_titles,
+)
 from bot.features.assembly.counting.choices import selected_keys, winning_options
 from bot.features.assembly.decisions.wording import voted_resolution
 from bot.features.assembly.minutes.models import Content, Resolution, Result, Section
@@ -52,10 +56,15 @@ def list_titles(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> s
     return separator.join(titles[key] for key in keys)
 
 
+def _titles_text(ballot: Ballot, keys: Iterable[str], separator: str = "; ") -> Text:
+    options = {option.key: option for option in ballot.options}
+    return show_titles([options[key] for key in keys], separator)
+
+
 def choice_text(ballot: Ballot, choice: str) -> Text:
     if choice in BUILT_IN_CHOICES:
         return _CHOICE_LABELS[choice]
-    return Text.of("as-is", text=list_titles(ballot, selected_keys(ballot, choice)))
+    return _titles_text(ballot, selected_keys(ballot, choice))
 
 
 def is_resolution(result: Result) -> bool:
@@ -118,17 +127,19 @@ def clause_text(section: Section, resolution: Resolution) -> Text:
     result = section.get_result(resolution.ballot_id)
     ballot = replace(result.ballot, question=_printed_question(result.ballot))
     if result.outcome.verdict is Verdict.ORDERED:
-        return Text.of("minutes-resolved-order", question=ballot.question, order=_order(result))
+        return Text.of(
+            "minutes-resolved-order", question=show_question(ballot.question), order=_order(result)
+        )
     return voted_resolution(ballot, winning_options(ballot, result.outcome))
 
 
-def _order(result: Result) -> str:
+def _order(result: Result) -> Text:
     """Return the options by place, as in "1) A; 2) B, C"."""
     places = []
     for place, keys in enumerate(result.outcome.order, 1):
-        titles = list_titles(result.ballot, keys, ", ")
-        places.append(f"{place}) {titles}")
-    return "; ".join(places)
+        titles = _titles_text(result.ballot, keys, ", ")
+        places.append(Text.of("minutes-ranked-place", place=place, titles=titles))
+    return join(places, "minutes-semicolon")
 
 
 def numbers_line(result: Result, results: Sequence[Result]) -> Text:
@@ -147,7 +158,7 @@ def numbers_line(result: Result, results: Sequence[Result]) -> Text:
     parts.append(_numbers(result))
     is_deciding_round = is_round(result, results) and is_resolution(result)
     if has_several_seats and is_deciding_round and result.outcome.winners:
-        names = list_titles(ballot, result.outcome.winners).removesuffix(".")
+        names = _titles_text(ballot, result.outcome.winners)
         parts.append(Text.of("minutes-round-winners", names=names))
     return join(parts, "minutes-space")
 
@@ -188,7 +199,7 @@ def list_tallies(result: Result) -> list[Text]:
     outcome = result.outcome
     tallies = []
     for key in list_keys_in_order(result):
-        choice = _CHOICE_LABELS[key] if key in BUILT_IN_CHOICES else list_titles(ballot, [key])
+        choice = _CHOICE_LABELS[key] if key in BUILT_IN_CHOICES else _titles_text(ballot, [key])
         tallies.append(Text.of("minutes-tally", choice=choice, votes=outcome.tallies[key]))
     not_voting = outcome.took_part - outcome.voted - outcome.invalid
     if not_voting and not ballot.is_on_paper:
@@ -204,9 +215,9 @@ def _verdict_text(result: Result) -> Text:
     if outcome.verdict is Verdict.NO_QUORUM:
         return Text.of("minutes-no-quorum", count=outcome.took_part, quorum=outcome.quorum)
     if outcome.verdict is Verdict.RUN_OFF:
-        return Text.of("minutes-run-off", names=list_titles(ballot, outcome.leaders))
+        return Text.of("minutes-run-off", names=_titles_text(ballot, outcome.leaders))
     if outcome.verdict is Verdict.TIE:
-        return Text.of("minutes-tie", names=list_titles(ballot, outcome.tied))
+        return Text.of("minutes-tie", names=_titles_text(ballot, outcome.tied))
 
     verdict = adoption_text(result)
     if ballot.kind is BallotKind.RANKING and not ballot.is_for_or_against:

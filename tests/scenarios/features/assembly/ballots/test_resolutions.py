@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from io import BytesIO
+from zipfile import ZipFile
+
 import pytest
 
 from bot.features.assembly import callbacks
 from bot.features.assembly.minutes import typos
+from bot.features.assembly.minutes.files import minutes_file
 from bot.features.assembly.models import LEGAL_FORM_KEYS, AbsenteeVote, Ballot
 from bot.features.assembly.operations import integrity
+from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
 from tests.support.labels import en, ru
 from tests.support.records.clients import PageClient
@@ -101,6 +106,59 @@ async def test_an_english_reader_gets_english_words(cluster: World):
 
     assert en("guide-hint-ano") in await open_card(cluster, ANNA, ballot)
     assert en("guide-resolution-ano") in await cluster.presses(ANNA, en("ballot-resolutions"))
+
+
+def assert_is_english(shown: str) -> None:
+    assert ru("guide-question")[:20] not in shown
+    for key in LEGAL_FORM_KEYS:
+        if key not in {"ano", "ooo"}:  # the names of organisations have these
+            assert ru(f"guide-option-{key}") not in shown
+
+
+async def test_ready_made_question_and_titles_are_english_from_notice_to_minutes(cluster: World):
+    await cluster.says(ANNA, "/language")
+    await cluster.presses(ANNA, en("language-en"))
+    seen_count = len(cluster.messages(ANNA))
+    vote = await send_legal_forms(cluster)
+    [ballot] = vote.ballots
+    assert en("guide-question") in cluster.screen(ANNA)
+    assert ru("guide-question") in cluster.screen(BORIS)
+
+    await cluster.presses(ANNA, en("guide-option-fund"))
+    for voter in (BORIS, VERA, GLEB):
+        await cluster.presses_keys(voter, "guide-option-fund")
+    await reach_deadline(cluster, vote)
+    assert en("result-winners", options=en("guide-option-fund")) in await open_card(
+        cluster, ANNA, ballot
+    )
+    for message in cluster.messages(ANNA)[seen_count:]:
+        assert_is_english(f"{message['text']} {message['buttons']}")
+    for callback in (
+        callbacks.ShowBallots(),
+        callbacks.ShowBallotDetails(ballot.id),
+        callbacks.ShowMinutes(vote.id),
+    ):
+        assert_is_english(await press(cluster, ANNA, callback))
+
+    file = await as_organiser(
+        cluster, lambda r: minutes_file(r, r.store.minutes.find_latest(vote.id), Language.EN)
+    )
+    document = file.render()
+    minutes = ZipFile(BytesIO(document)).read("word/document.xml").decode()
+    assert_is_english(minutes)
+    assert en("guide-option-fund") in minutes
+    stored = await assembly.load_ballot(cluster, ballot.id)
+    assert (stored.question, stored.options) == (ru("guide-question"), ballot.options)
+
+
+async def test_reworded_question_and_title_are_the_same_for_everybody(cluster: World):
+    await cluster.says(ANNA, "/language")
+    await cluster.presses(ANNA, en("language-en"))
+    question = (ru("label-ballot_question"), "Какую форму выбрать?")
+    await send_legal_forms(cluster, question, (OPTIONS, "Фонд развития\nАссоциация"))
+
+    assert "Какую форму выбрать?" in cluster.screen(ANNA)
+    assert cluster.labels(ANNA)[:2] == ["Фонд развития", en("guide-option-association")]
 
 
 async def test_page_has_each_hint_inside_its_button_and_the_resolutions_below(cluster: World):
