@@ -8,6 +8,7 @@ from datetime import date, datetime
 from functools import cached_property
 from zoneinfo import ZoneInfo
 
+from bot.features.assembly.ballot_words import translate_ballot
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Content, Participant, Result
 from bot.framework.i18n import Language, Translator
@@ -70,7 +71,7 @@ class Phrases:
         The ready-made question of an election is only the beginning of a sentence, which the
         candidates complete. The election's title stands in its place.
         """
-        question = one_line(wording.question_text(result.ballot))
+        question = one_line(wording.question_text(translate_ballot(result.ballot, self.language)))
         if result.elected_body:
             ready_made = Text.of("absentee-election", body=result.elected_body)
             for language in Language:
