@@ -22,5 +22,5 @@ ballot-secret-no-entry = A secret vote cannot be entered for an organisation. An
 ballot-nothing-marked = Mark at least one option.
 ballot-no-such-choice = There is no such option. Open the ballot again.
 ballot-too-many-marks = You can mark at most { $most }.
-attendance-is-final = { $name } took part in a ballot whose result is final, so its check-in stays.
+attendance-is-final = { $name } took part in deciding a question whose result is final, so its check-in stays.
 attendance-has-vote = A representative of { $name } voted at this meeting, so its check-in stays.
