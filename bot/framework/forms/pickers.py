@@ -103,7 +103,7 @@ class StaleAnswer:
 def find_stale_answer(context: Context, form: Form, draft: Draft) -> StaleAnswer | None:
     """Find a picker whose answer has an id that is no longer offered, or is ruled out.
 
-    What an edited record already had is not checked for being offered.
+    What an edited record already had is not checked again, unless the edit itself rules it out.
     """
     for question in applicable_questions(form, draft.answers):
         if not question.is_picker:
@@ -111,6 +111,8 @@ def find_stale_answer(context: Context, form: Form, draft: Draft) -> StaleAnswer
         ids = set(picked_ids(draft.answers.get(question.key, "")))
         for exclusion in question.exclusions(context):
             excluded_ids = ids.intersection(exclusion.ids)
+            if form.is_edit and exclusion.applies(draft.initial_answers):
+                excluded_ids -= set(picked_ids(draft.initial_answers.get(question.key, "")))
             if excluded_ids and exclusion.applies(draft.answers):
                 names = in_words(context, question, to_picked(excluded_ids), draft.subject)
                 refusal = Refusal(exclusion.refusal_key, names=names)

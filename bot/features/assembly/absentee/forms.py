@@ -260,3 +260,9 @@ def to_answers(vote: AbsenteeVote) -> Answers:
         answers |= ballot_forms.to_answers(vote.ballots[0])
         answers.pop(ballot_forms.IS_PROCEDURAL, None)
     return answers
+
+
+def current_candidates(context: Context, vote: AbsenteeVote) -> Answers:
+    if len(vote.ballots) != 1:
+        return {}
+    return ballot_forms.current_candidates(context, vote.ballots[0])

@@ -78,6 +78,7 @@ ABSENTEE_VOTE = RecordType[AbsenteeVote](
         permission=Permission.MANAGE,
         form=forms.ABSENTEE_FORM,
         to_answers=forms.to_answers,
+        related_answers=forms.current_candidates,
         editable=_list_editable,
         save=services.save_edit,
     ),

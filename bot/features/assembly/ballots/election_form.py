@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.features.assembly.bodies import winners
@@ -125,6 +126,17 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
         EFFECT: ADD if ballot.is_by_election else REPLACE,
         CANDIDATES: to_picked(int(option.key) for option in ballot.options),
     }
+
+
+def follow_merges(context: Context, candidate_ids: Iterable[int]) -> set[int]:
+    """Return the candidates, with its successor in the place of each that has been merged."""
+    successor_ids = set()
+    for candidate_id in candidate_ids:
+        organisation = context.store.organisations.get(candidate_id)
+        while organisation.merged_into_id is not None:
+            organisation = context.store.organisations.get(organisation.merged_into_id)
+        successor_ids.add(organisation.id)
+    return successor_ids
 
 
 def read_subject_kind(answers: Answers) -> BallotSubjectKind:

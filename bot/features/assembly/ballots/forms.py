@@ -417,6 +417,14 @@ def to_answers(ballot: Ballot) -> dict[str, str]:
     return answers
 
 
+def current_candidates(context: Context, ballot: Ballot) -> Answers:
+    """Return the answer that shows the editor of an election who stands in it after any merges."""
+    candidate_ids = picked_ids(to_answers(ballot).get(CANDIDATES, ""))
+    if not candidate_ids:
+        return {}
+    return {CANDIDATES: to_picked(election_form.follow_merges(context, candidate_ids))}
+
+
 def _content_to_answers(ballot: Ballot) -> dict[str, str]:
     """Return the answers about a ballot's kind, options and seats."""
     seats = str(ballot.seats or NO_SEATS)
@@ -538,7 +546,8 @@ def _with_content(context: Context, answers: Answers, ballot: Ballot) -> Ballot:
     subject_id = None
     if answers[KIND] == ELECTION:
         kind = BallotKind.CHOICE
-        options = _build_candidates(context, picked_ids(answers[CANDIDATES]))
+        candidate_ids = election_form.follow_merges(context, picked_ids(answers[CANDIDATES]))
+        options = _build_candidates(context, candidate_ids)
         seats = _read_seats(answers[ELECTED_SEATS])
         subject_kind = election_form.read_subject_kind(answers)
         subject_id = election_form.read_body_id(answers)
@@ -570,7 +579,7 @@ def _read_seats(answer: str) -> int:
     return 0 if answer == NO_SEATS else int(answer)
 
 
-def _build_candidates(context: Context, organisation_ids: Sequence[int]) -> tuple[Option, ...]:
+def _build_candidates(context: Context, organisation_ids: set[int]) -> tuple[Option, ...]:
     """Return an option for each organisation, with the organisation's id as its key."""
     options = []
     for organisation_id, name in questions.list_organisation_names(context).items():

@@ -115,6 +115,7 @@ BALLOT = RecordType[Ballot](
         permission=Permission.RUN_MEETING,
         form=forms.BALLOT_FORM,
         to_answers=forms.to_answers,
+        related_answers=forms.current_candidates,
         editable=list_editable,
         save=_save,
     ),

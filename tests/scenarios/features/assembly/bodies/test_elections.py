@@ -175,6 +175,47 @@ async def test_by_election_in_a_hall_is_edited_and_committed(cluster: World):
     assert await as_organiser(cluster, lambda r: integrity.find_mismatches(r.store, 1))
 
 
+async def prepare_hall_election(world: World, effect: str) -> None:
+    """Organisations 2, 3 and 4 stand for one seat of a council that has organisation 1."""
+    await create_body(world, COUNCIL, NAMES[0])
+    await start_hall_ballot(world)
+    await world.presses(ORGANISER, *ELECTION_KIND, COUNCIL, effect)
+    await world.says(ORGANISER, *NAMES[1:4])
+    await world.presses(ORGANISER, ru("form-complete"), "1", ru("form-send-ballot"))
+
+
+async def reword_prepared_ballot(world: World) -> Ballot:
+    await world.presses(ORGANISER, ru("label-ballot_question"))
+    await world.says(ORGANISER, "Избрать в новый совет")
+    await world.presses(ORGANISER, ru("record-save"))
+    return await assembly.load_ballot(world, 1)
+
+
+@pytest.mark.parametrize(("successor_id", "candidate_ids"), [(6, {3, 4, 6}), (3, {3, 4})])
+async def test_edit_of_an_election_puts_the_successor_in_place_of_a_merged_candidate(
+    cluster: World, successor_id: int, candidate_ids: set[int]
+):
+    await prepare_hall_election(cluster, ru("ballot-election-effect-replace"))
+    await as_organiser(cluster, lambda r: r.store.organisations.merge(2, 5, r.now))
+    await as_organiser(cluster, lambda r: r.store.organisations.merge(5, successor_id, r.now))
+
+    form = await press(cluster, ORGANISER, EditRecord(1, "ballot"))
+    assert NAMES[successor_id - 1] in form
+    assert "#2" not in form
+    ballot = await reword_prepared_ballot(cluster)
+    assert len(ballot.options) == len(candidate_ids)
+    assert set(ballot.options) == {Option(str(id_), NAMES[id_ - 1]) for id_ in candidate_ids}
+
+
+async def test_by_election_can_be_reworded_after_a_candidate_has_joined_the_body(cluster: World):
+    await prepare_hall_election(cluster, ru("ballot-election-effect-add"))
+    await edit_list(cluster, 1, 2)
+    await press(cluster, ORGANISER, EditRecord(1, "ballot"))
+    ballot = await reword_prepared_ballot(cluster)
+    assert ballot.question == "Избрать в новый совет"
+    assert len(ballot.options) == 3
+
+
 async def test_page_proposes_a_by_election_and_takes_no_sitting_member(cluster: World):
     await create_body(cluster, COUNCIL, NAMES[0])
     page = await telegram_user_browser(cluster, ORGANISER)
