@@ -19,6 +19,7 @@ ACTIONS = (
     *("vote", "take_back", "enter_hand", "enter_other_hands", "enter_papers", "close_ballot"),
     *("add_next_round", "reword", "cancel_ballot", "issue", "sign", "upload_scan"),
     *("edit_listing", "appoint", "dismiss"),
+    *("type_resolution", "reword_resolution", "remove_resolution"),
 )
 MUST_BE_REACHED = (
     *(f"{action} {outcome}" for action in ACTIONS for outcome in ("accepted", "refused")),
@@ -28,7 +29,9 @@ MUST_BE_REACHED = (
     *(f"final: {kind}, open, by a scan" for kind in ("remote", "hall")),
     *(f"verdict: {verdict}" for verdict in ("adopted", "not_adopted", "no_quorum")),
     *("restarts", "extended votes", "signed reissues", "finishing steps", "reminders: 2"),
-    "final elections",
+    *("final elections", "final by-elections", "elections signed out of order"),
+    *(f"typed: {state}" for state in ("final", "corrected", "without a quorum")),
+    *(f"typed: {change}" for change in ("outdated", "reissued", "dropped")),
 )
 
 

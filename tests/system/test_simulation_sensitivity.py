@@ -9,8 +9,10 @@ from datetime import timedelta
 import pytest
 
 from bot.features.assembly.agenda import hall_views
+from bot.features.assembly.ballots import election_form
 from bot.features.assembly.counting import rules
-from bot.features.assembly.models import AbsenteeVote
+from bot.features.assembly.minutes import summary
+from bot.features.assembly.models import AbsenteeVote, BallotSubjectKind
 from bot.features.assembly.operations import votes
 from bot.features.people.listings import losses
 from bot.framework.records import responses
@@ -121,6 +123,19 @@ def remind_every_day(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(responses, "reminder_times", list_mornings)
 
 
+def let_a_by_election_replace_the_members(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(election_form, "read_subject_kind", lambda _answers: BallotSubjectKind.BODY)
+
+
+def shorten_a_typed_resolution_for_the_signer(monkeypatch: pytest.MonkeyPatch) -> None:
+    typed_resolution = summary.typed_resolution
+
+    def show_excerpt(text, correction):
+        return typed_resolution(summary.excerpt(text), correction)
+
+    monkeypatch.setattr(summary, "typed_resolution", show_excerpt)
+
+
 FAULTS = {
     let_staff_take_back_a_vote_that_is_not_own: Invariant.PRESSED_VOTES,
     let_an_organiser_vote_over_her_colleague: Invariant.PRESSED_VOTES,
@@ -130,6 +145,8 @@ FAULTS = {
     leave_out_those_present_who_did_not_vote: Invariant.COUNT,
     let_entered_votes_decide: Invariant.FINALITY,
     overwrite_signed_minutes_at_a_reissue: Invariant.PERMANENCE,
+    shorten_a_typed_resolution_for_the_signer: Invariant.SIGNING,
+    let_a_by_election_replace_the_members: Invariant.BODIES,
     journal_the_choice: Invariant.SECRECY,
     remind_every_day: Invariant.REMINDERS,
     hide_the_button_that_closes_a_ballot: Invariant.PROGRESS,

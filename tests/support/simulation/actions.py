@@ -7,12 +7,13 @@ repeated later, like an old button, or by somebody else, like a forged one.
 from __future__ import annotations
 
 import re
+from base64 import b32encode
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
+from hashlib import shake_128
 from zlib import crc32
-from zoneinfo import ZoneInfo
 
 from bot.features.assembly import callbacks
 from bot.features.people import callbacks as people
@@ -24,6 +25,7 @@ from bot.runtime.inbound.reply import Reply
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import Question, Rules, split_marks
 from tests.support.simulation.model import (
+    ZONE,
     Ballot,
     Election,
     Listing,
@@ -31,11 +33,10 @@ from tests.support.simulation.model import (
     Model,
     Organisation,
     Papers,
+    Resolution,
 )
 from tests.support.steps.voting import TRACKING_CODE
 
-ZONE = ZoneInfo("Asia/Novosibirsk")
-_NO_DISSENTS = crc32(b"[]")
 _EXPIRED_POWER = {
     "listing_power": "yes",
     "listing_power_date": "2025-01-10",
@@ -59,6 +60,7 @@ class Proposal:
     elected_body: int | None = None
     candidates: tuple[int, ...] = ()
     """In an election, the organisation behind each of the question's options."""
+    is_by_election: bool = False
 
     def to_answers(self, words: str) -> dict[str, str]:
         answers = {
@@ -75,22 +77,29 @@ class Proposal:
         if self.elected_body:
             answers["ballot_kind"] = "election"
             answers["ballot_elected_body"] = str(self.elected_body)
-            answers["ballot_election_effect"] = "replace"
+            answers["ballot_election_effect"] = "add" if self.is_by_election else "replace"
             answers["ballot_candidates"] = " ".join(map(str, self.candidates))
             answers["ballot_elected_seats"] = str(self.question.seats)
         return answers
 
     def is_valid(self, model: Model) -> bool:
-        """An old proposal may name an organisation that has been merged since."""
+        """An old proposal may name an organisation that has been merged since.
+
+        Those who already sit on a body do not stand in its by-election.
+        """
+        if self.is_by_election and model.bodies[self.elected_body].members & set(self.candidates):
+            return False
         return {self.left_out, *self.candidates} <= {None, *model.list_participants()}
 
-    def add_to(self, meeting: Meeting, ballot_id: int, words: str) -> Ballot:
+    def add_to(self, model: Model, meeting: Meeting, ballot_id: int, words: str) -> Ballot:
+        """A body that has nobody yet is elected as a whole, whatever was asked for."""
         rules = Rules(majority="two_thirds" if self.needs_two_thirds else "majority")
         left_out = {self.left_out} - {None}
         ballot = Ballot(ballot_id, meeting, words, self.question, self.procedure, rules, left_out)
         if self.elected_body:
             candidates = dict(zip(self.question.options, self.candidates, strict=True))
-            ballot.election = Election(self.elected_body, candidates)
+            is_by_election = self.is_by_election and model.is_filled(self.elected_body)
+            ballot.election = Election(self.elected_body, candidates, is_by_election)
         meeting.ballots.append(ballot)
         return ballot
 
@@ -126,6 +135,11 @@ class Actions:
 
     def person_id(self, account: int) -> int:
         return self.cluster.value("SELECT person_id FROM identities WHERE address = ?", account)
+
+    def item_id(self, meeting: Meeting) -> int:
+        """Return the id of a meeting's only agenda item; 0 once the meeting is deleted."""
+        query = "SELECT coalesce(min(id), 0) FROM agenda_items WHERE meeting_id = ?"
+        return self.cluster.value(query, meeting.id)
 
     def _listing_id(self, organisation: int, account: int) -> int:
         """Return the id of the latest listing, even if it has ended."""
@@ -294,7 +308,7 @@ class Actions:
         meeting = Meeting(meeting_id, body, model.now, deadline, secretary=None, is_remote=True)
         model.add_meeting(meeting)
         for ballot_id, words in enumerate(texts, self.cluster.last_id("ballots") - count + 1):
-            model.open_ballot(proposal.add_to(meeting, ballot_id, words))
+            model.open_ballot(proposal.add_to(model, meeting, ballot_id, words))
 
     def _read_deadline(self, meeting_id: int, *, not_before: datetime) -> datetime:
         """The model has no calendar of working days, and checks only the least length."""
@@ -334,8 +348,7 @@ class Actions:
     def prepare_ballot(self, user: int, meeting: Meeting, proposal: Proposal) -> None:
         """Type a plain motion in the chat; use the full form for anything else."""
         words = self._make_text("Утвердить план")
-        query = "SELECT coalesce(min(id), 0) FROM agenda_items WHERE meeting_id = ?"
-        item_id = self.cluster.value(query, meeting.id)
+        item_id = self.item_id(meeting)
         if proposal == Proposal():
             reply = self.cluster.fill_in(user, callbacks.NewMotion(item_id), words)
         else:
@@ -343,7 +356,7 @@ class Actions:
             reply = self.cluster.fill_in(user, callbacks.NewBallot(item_id), answers)
         is_valid = proposal.is_valid(self.model)
         if self._agree(reply, is_valid and self.model.runs(user, meeting)):
-            proposal.add_to(meeting, self.cluster.last_id("ballots"), words)
+            proposal.add_to(self.model, meeting, self.cluster.last_id("ballots"), words)
 
     def put_to_vote(self, user: int, ballot: Ballot) -> None:
         reply = self.cluster.press(user, callbacks.PutToVote(ballot.id))
@@ -411,13 +424,12 @@ class Actions:
     def reword(self, user: int, ballot: Ballot) -> None:
         """Post new words even where the form does not offer that, and then a correction too.
 
-        An edit of a prepared election drops the candidates that were merged since, which the model
-        does not follow. Such a ballot is left alone.
+        An election is left alone if its candidates have merged with each other, because the model
+        does not know one with as many seats as candidates.
         """
-        if ballot.election and ballot.state == "prepared":
-            candidates = set(ballot.election.candidates.values())
-            if not candidates.issubset(self.model.list_participants()):
-                return
+        election = ballot.election
+        if election and len(self.model.list_successors(election)) < len(election.candidates):
+            return
         words, old_words = self._make_text("Утвердить отчёт"), ballot.words
         must_accept = self.model.reword(user, ballot, words)
         answers = {"ballot_question": words}
@@ -434,6 +446,38 @@ class Actions:
         """Words change nothing in the model. The menu ends any screen that would take them."""
         self.cluster.send(user, Command("menu"))
         self.cluster.say(user, text)
+
+    # Typed resolutions
+
+    def type_resolution(self, user: int, meeting: Meeting, is_long: bool) -> None:
+        """Add a line under "Decided". Its random letters make it unlike any other."""
+        digest = shake_128(self._make_text("").encode()).digest(150 if is_long else 50)
+        subject = f"Одобрить проект {b32encode(digest).decode().lower()}"
+        resolution = Resolution(subject, self._make_wording(subject))
+        lines = [*(each.words for each in meeting.resolutions), resolution.words]
+        reply = self._save_notes(user, meeting, lines)
+        self._agree(reply, self.model.type_resolution(user, meeting, resolution))
+
+    def reword_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> None:
+        if resolution not in meeting.resolutions:
+            return
+        words = self._make_wording(resolution.subject)
+        reply = self._save_notes(user, meeting, [meeting.notes.replace(resolution.words, words)])
+        self._agree(reply, self.model.reword_resolution(user, meeting, resolution, words))
+
+    def remove_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> None:
+        if resolution not in meeting.resolutions:
+            return
+        lines = [each.words for each in meeting.resolutions if each is not resolution]
+        reply = self._save_notes(user, meeting, lines)
+        self._agree(reply, self.model.remove_resolution(user, meeting, resolution))
+
+    def _make_wording(self, subject: str) -> str:
+        return f"{subject} {self._make_text('в редакции')}."
+
+    def _save_notes(self, user: int, meeting: Meeting, lines: list[str]) -> Reply:
+        edit = EditRecord(self.item_id(meeting), "agenda_item")
+        return self.cluster.fill_in(user, edit, {"item_decided": "\n".join(lines)})
 
     # Minutes
 
@@ -462,8 +506,14 @@ class Actions:
         return None
 
     def sign(self, user: int, meeting: Meeting, number: int) -> None:
-        reply = self.cluster.press(user, sign_button(meeting, number))
-        self._agree(reply, self.model.sign(user, meeting, number))
+        """Whoever can sign reads the minutes first, and finds the button under them."""
+        button = sign_button(meeting, number)
+        must_accept = self.model.sign(user, meeting, number)
+        if must_accept:
+            minutes = self.cluster.press(user, callbacks.ShowMinutes(meeting.id))
+            if button not in self.cluster.list_buttons(minutes):
+                raise DisagreementError(f"{button} is not under {minutes.rendered.html}")
+        self._agree(self.cluster.press(user, button), must_accept)
 
     def upload_scan(self, user: int, meeting: Meeting, number: int) -> None:
         scan = FileMessage(self._make_text("document:scan").replace(" ", ""), "Скан.pdf", 1000)
@@ -516,7 +566,9 @@ class Actions:
 
 
 def sign_button(meeting: Meeting, number: int) -> callbacks.SignMinutes:
-    return callbacks.SignMinutes(meeting.id, number, _NO_DISSENTS)
+    """It carries a checksum of the dissents, which nobody adds here, and of the typed notes."""
+    shown = [edition.notes for edition in meeting.editions[number - 1 : number] if edition.notes]
+    return callbacks.SignMinutes(meeting.id, number, crc32(repr(shown).encode()))
 
 
 def _describe_papers(ballot: Ballot, papers: Papers) -> Mapping[str, str]:

@@ -19,6 +19,7 @@ from tests.support.simulation.cluster import Cluster, Row
 from tests.support.simulation.counting import split_marks
 from tests.support.simulation.model import ASSEMBLY, Ballot, Meeting, Papers
 from tests.support.simulation.promises import Promises
+from tests.support.simulation.resolutions import Resolutions
 from tests.support.steps.voting import TRACKING_CODE
 
 _LABELS = {
@@ -56,6 +57,8 @@ class Invariant(StrEnum):
     SECRECY = "a secret choice reaches nobody else"
     COUNT = "the count is right"
     FINALITY = "a result is final by own votes or a signature, and in no other way"
+    SIGNING = "the Sign button stands only under every resolution, in full"
+    CLAUSES = "a typed resolution is a clause if there was a quorum, and keeps its number"
     BODIES = "a body has the members that staff listed or a final election gave it"
     OPENNESS = "nobody changes the voters or their people unseen"
     RESULTS = "everybody gets the result, and finds their own vote in it"
@@ -96,7 +99,8 @@ def _read_ballots(cluster: Cluster) -> dict[int, StoredBallot]:
         stored[row["id"]].row = row
     for table in ("ballot_rolls", "votes", "secret_votes", "decisions"):
         for row in cluster.rows(f"SELECT * FROM {table} ORDER BY 1, 2"):
-            getattr(stored[row["ballot_id"]], table).append(row)
+            if row["ballot_id"] is not None:  # a typed decision has none
+                getattr(stored[row["ballot_id"]], table).append(row)
     return stored
 
 
@@ -114,10 +118,12 @@ class Checker:
         self._seen_secret_votes = 0
         self._found_codes: set[str] = set()
         self._promises = Promises(actions)
+        self._resolutions = Resolutions(actions)
 
     def check(self) -> None:
         """Raise InvariantError for the first invariant that does not hold."""
         self._stored = _read_ballots(self._cluster)
+        shown = list(self._cluster.chats.shown)
         checks = {
             Invariant.PERMANENCE: self._find_changes_of_final,
             Invariant.PRESSED_VOTES: self._promises.find_changed_votes,
@@ -126,6 +132,8 @@ class Checker:
             Invariant.SECRECY: self._find_leaks,
             Invariant.COUNT: self._find_wrong_counts,
             Invariant.FINALITY: self._find_wrong_finality,
+            Invariant.SIGNING: partial(self._resolutions.find_unseen_resolutions, shown),
+            Invariant.CLAUSES: self._resolutions.find_wrong_clauses,
             Invariant.BODIES: self._find_wrong_members,
             Invariant.OPENNESS: self._promises.find_unseen_changes,
             Invariant.RESULTS: self._find_unseen_results,
@@ -149,6 +157,7 @@ class Checker:
 
     def _find_changes_of_final(self) -> Iterator[str]:
         """Only an editorial correction may be added to a result, and a signature to minutes."""
+        yield from self._resolutions.find_changes_of_final()
         for ballot, stored in self._list_ballots():
             stored.row.pop("correction", None)
             for decision in stored.decisions:  # the minutes that cite it may be issued later
@@ -256,7 +265,7 @@ class Checker:
             +Counter(bars) != Counter(tallies)
             or turnout not in text
             or _VERDICTS[result.verdict] not in text
-            or set(winners[1].split("; ") if winners else ()) != _list_winners(ballot)
+            or set(winners[1].split("; ") if winners else ()) != ballot.winning_titles
         ):
             yield f"expected {result} and {turnout!r} on {card.html}"
         if ballot.procedure == "secret":
@@ -269,7 +278,7 @@ class Checker:
                 yield f"ballot {ballot.id} is {state}, not {ballot.state}: {ballot}"
             is_decided = ballot.state == "final" and bool(ballot.count().winners)
             registered = [set(row["winners"].splitlines()) for row in stored.decisions]
-            if registered != ([_list_winners(ballot)] if is_decided else []):
+            if registered != ([ballot.winning_titles] if is_decided else []):
                 yield f"the register has {registered} for {ballot}"
         actual = {key: bool(row["signed_at"]) for key, row in self._editions.items()}
         expected = {
@@ -279,6 +288,7 @@ class Checker:
         }
         if actual != expected:
             yield f"whether the editions are signed: {actual}, not {expected}"
+        yield from self._resolutions.find_wrong_decisions()
 
     def _find_wrong_members(self) -> Iterator[str]:
         for body_id, body in self._model.bodies.items():
@@ -394,12 +404,6 @@ def _read_bars(screen: RenderedScreen) -> dict[str, int]:
 
 def _list_titles(ballot: Ballot) -> dict[str, str]:
     return dict(zip(ballot.question.letters, ballot.question.options, strict=True))
-
-
-def _list_winners(ballot: Ballot) -> set[str]:
-    """Return their titles; none for a motion."""
-    winners = ballot.count().winners
-    return {title for letter, title in _list_titles(ballot).items() if letter in winners}
 
 
 def _match_labels(ballot: Ballot) -> str:

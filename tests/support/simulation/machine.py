@@ -14,6 +14,7 @@ from copy import deepcopy
 from dataclasses import replace
 from datetime import timedelta
 from functools import cache, partial
+from itertools import pairwise
 from typing import TypeVar
 
 from hypothesis import HealthCheck, Phase, note, seed, settings
@@ -29,7 +30,15 @@ from tests.support.simulation.actions import Actions, DisagreementError, Proposa
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import MAJORITIES, QUORUMS, Question, Rules
 from tests.support.simulation.invariants import REMINDERS_QUERY, Checker, Invariant, InvariantError
-from tests.support.simulation.model import ASSEMBLY, ROLES, Ballot, Meeting, Model, Papers
+from tests.support.simulation.model import (
+    ASSEMBLY,
+    ROLES,
+    Ballot,
+    Meeting,
+    Model,
+    Papers,
+    Resolution,
+)
 from tests.support.users import ORGANISER, SECOND_ORGANISER, STRANGER
 from tests.support.world import START_TIME
 
@@ -77,6 +86,8 @@ def _found_cluster() -> tuple[Model, bytes]:
 def _describe(value: object) -> str:
     if isinstance(value, Ballot | Meeting):
         return f"{type(value).__name__.lower()} {value.id}"
+    if isinstance(value, Resolution):
+        return value.subject[:24]
     return repr(value)
 
 
@@ -153,8 +164,23 @@ class Simulation(RuleBasedStateMachine):
             self.counters["signed reissues"] += any(e.is_signed for e in meeting.editions[1:])
             for ballot in meeting.list_ballots("final"):
                 self.counters[f"final: {kind}, {ballot.procedure}, by {ballot.made_final_by}"] += 1
-                self.counters["final elections"] += bool(ballot.election and ballot.count().winners)
                 self.counters[f"verdict: {ballot.count().verdict}"] += 1
+                if ballot.election and ballot.winning_titles:
+                    name = "by-elections" if ballot.election.is_by_election else "elections"
+                    self.counters[f"final {name}"] += 1
+            self._count_typed(meeting)
+        self.counters["elections signed out of order"] += self.model.late_elections
+
+    def _count_typed(self, meeting: Meeting) -> None:
+        for resolution in meeting.resolutions:
+            self.counters["typed: final"] += bool(resolution.final_words)
+            self.counters["typed: corrected"] += bool(resolution.correction)
+        for edition in meeting.editions:
+            self.counters["typed: without a quorum"] += bool(edition.notes and not edition.typed)
+        for old, new in pairwise(meeting.editions):
+            self.counters["typed: reissued"] += bool(old.typed.keys() & new.typed.keys())
+            self.counters["typed: dropped"] += bool(old.typed.keys() - new.typed.keys())
+            self.counters["typed: outdated"] += not old.is_signed and old.typed != new.typed
 
     # Drawing. The first of the options is the simplest, which is what Hypothesis shrinks to.
 
@@ -197,18 +223,27 @@ class Simulation(RuleBasedStateMachine):
         return proposal
 
     def make_election(self, proposal: Proposal) -> Proposal:
-        """It is never secret: the search for leaks could not tell a candidate from a voter."""
+        """It is never secret: the search for leaks could not tell a candidate from a voter.
+
+        A by-election is mostly among those who are not members, and so often among only two.
+        """
+        body = self.pick(self.model.bodies.keys() - {ASSEMBLY})
         candidates = self.model.list_participants()
         if len(candidates) < len(OPTIONS):
             return proposal
+        outsiders = [id_ for id_ in candidates if id_ not in self.model.bodies[body].members]
+        is_by_election = self.one_in(2 if len(outsiders) > 1 else 8)
+        if is_by_election and len(outsiders) > 1:
+            candidates = outsiders
         while len(candidates) > len(OPTIONS):
             candidates.remove(self.pick(candidates))
         names = tuple(self.model.organisations[id_].name for id_ in candidates)
         return replace(
             proposal,
-            question=Question(names, proposal.question.seats),
-            elected_body=self.pick(self.model.bodies.keys() - {ASSEMBLY}),
+            question=Question(names, min(proposal.question.seats, len(names) - 1)),
+            elected_body=body,
             candidates=tuple(candidates),
+            is_by_election=is_by_election,
         )
 
     def do(self, action: Callable[..., None], *args: object, **kwargs: object) -> None:
@@ -241,6 +276,8 @@ class Simulation(RuleBasedStateMachine):
             self.change_organisations: 3,
             partial(self.merge_organisations, idle): 6 if may_merge else 1,
             self.change_body: 2,
+            self.hold_elections: 1,
+            self.revise_minutes: 1,
             self.type_text: 1,
             self.let_time_pass: 2,
         }
@@ -420,6 +457,48 @@ class Simulation(RuleBasedStateMachine):
         in_hours = self.pick([0, 0, 0, 3, -24, 9 * 24])
         self.do(self.actions.call_meeting, self.pick_user(), self.pick_body(), in_hours, *officers)
 
+    def hold_elections(self) -> None:
+        """Two meetings each elect somebody by a show of hands, and are signed in any order."""
+        meetings = [self.elect_by_hands(), self.elect_by_hands()]
+        if self.one_in(2):
+            meetings.reverse()
+        for meeting in meetings:
+            self.do(self.actions.issue, ORGANISER, meeting)
+            self.checker.check()
+            self.do(self.actions.upload_scan, ORGANISER, meeting, 1)
+            self.checker.check()
+
+    def elect_by_hands(self) -> Meeting:
+        """The meeting is held now, or was yesterday and is entered afterwards."""
+        actions = self.actions
+        self.do(actions.call_meeting, ORGANISER, ASSEMBLY, self.pick([0, -24]), None, None)
+        meeting = self.model.meetings[-1]
+        self.do(actions.check_in_everybody, ORGANISER, meeting)
+        proposal = self.make_election(Proposal(Question(OPTIONS)))
+        self.do(actions.prepare_ballot, ORGANISER, meeting, proposal)
+        for ballot in meeting.ballots:
+            self.do(actions.put_to_vote, ORGANISER, ballot)
+            mark = self.pick(ballot.question.letters)
+            self.do(actions.enter_other_hands, ORGANISER, ballot, mark, set(ballot.present))
+        return meeting
+
+    def revise_minutes(self) -> None:
+        """Enter yesterday's meeting with typed resolutions, and change it between its editions."""
+        actions = self.actions
+        self.do(actions.call_meeting, ORGANISER, self.pick_body(), -24, None, None)
+        meeting = self.model.meetings[-1]
+        if not self.one_in(4):
+            self.do(actions.check_in_everybody, ORGANISER, meeting)
+        self.do(actions.type_resolution, ORGANISER, meeting, self.one_in(2))
+        for _ in range(2):
+            self.do(actions.issue, ORGANISER, meeting)
+            self.checker.check()
+            if not self.one_in(4):
+                self.do(actions.upload_scan, ORGANISER, meeting, len(meeting.editions))
+                self.checker.check()
+            self.pick([self.edit_notes, self.edit_notes, self.change_attendance])(meeting)
+            self.checker.check()
+
     def work_on(self, meetings: list[Meeting]) -> None:
         """Do something that is likely at a meeting's stage."""
         meeting = self.pick(meetings)
@@ -437,6 +516,7 @@ class Simulation(RuleBasedStateMachine):
             partial(self.change_attendance, meeting): (4 if meeting.came else 20) * is_hall,
             partial(self.prepare_ballot, meeting): (1 if prepared + open_ else 4 if counted else 16)
             * is_hall,
+            partial(self.edit_notes, meeting): (6 if is_signable else 3) * is_hall,
             partial(self.end, meeting): 0 if meeting.is_over else 1 if is_hall and is_begun else 6,
             partial(self.issue, meeting): 0 if not is_due else 1 if is_signable else 8,
             partial(self.sign, meeting): 8 if is_signable else 0,
@@ -453,7 +533,7 @@ class Simulation(RuleBasedStateMachine):
         on_meeting = [self.issue, self.sign, self.cancel, self.finish]
         if not meeting.is_remote:
             on_ballots += [self.hold]
-            on_meeting += [self.change_attendance, self.prepare_ballot]
+            on_meeting += [self.change_attendance, self.prepare_ballot, self.edit_notes]
         moves = [partial(move, meeting.ballots) for move in on_ballots if meeting.ballots]
         self.pick([*moves, *(partial(move, meeting) for move in on_meeting)])()
 
@@ -532,6 +612,16 @@ class Simulation(RuleBasedStateMachine):
         proposal = self.pick_proposal("open", "open", "secret", "paper")
         self.do(self.actions.prepare_ballot, self.pick_officer(meeting), meeting, proposal)
 
+    def edit_notes(self, meeting: Meeting) -> None:
+        """Type, reword or remove a resolution."""
+        actions = self.actions
+        user = self.pick_officer(meeting)
+        if meeting.resolutions and not self.one_in(3):
+            action = self.pick([actions.reword_resolution, actions.remove_resolution])
+            self.do(action, user, meeting, self.pick(meeting.resolutions))
+        else:
+            self.do(actions.type_resolution, user, meeting, self.one_in(2))
+
     def end(self, meeting: Meeting) -> None:
         """Finish it, or let its time come, perhaps while the bot is off."""
         if self.one_in(3):
@@ -550,7 +640,11 @@ class Simulation(RuleBasedStateMachine):
         self.do(self.actions.cancel_meeting, self.pick_officer(meeting), meeting)
 
     def issue(self, meeting: Meeting) -> None:
+        """Typed resolutions are often mended as soon as the minutes have been read."""
         self.do(self.actions.issue, self.pick_officer(meeting), meeting)
+        if self.actions.was_accepted and meeting.resolutions and self.one_in(3):
+            self.checker.check()
+            self.edit_notes(meeting)
 
     def sign(self, meeting: Meeting) -> None:
         """Staff try too, and so the issuer often does. Signed minutes are sometimes reissued."""
@@ -561,8 +655,10 @@ class Simulation(RuleBasedStateMachine):
         else:
             user = self.pick_user(STAFF if self.one_in(4) else signers)
             self.do(self.actions.sign, user, meeting, number)
-        if self.actions.was_accepted and self.one_in(4):
+        if self.actions.was_accepted and self.one_in(2 if meeting.resolutions else 4):
             self.checker.check()
+            if meeting.resolutions:
+                self.edit_notes(meeting)
             self.issue(meeting)
 
 

@@ -8,11 +8,13 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
+from zoneinfo import ZoneInfo
 
 from tests.support.simulation.counting import QUORUMS, Question, Result, Rules, count
 
 ASSEMBLY = 1
+ZONE = ZoneInfo("Asia/Novosibirsk")
 ROLES = ("main", "representative", "contact")
 """From the highest to the lowest."""
 CHECK_IN_LEAD = timedelta(hours=1)
@@ -41,8 +43,21 @@ class Body:
     rules: Rules = field(default_factory=Rules)
     members: set[int] = field(default_factory=set)
     """Not used by the general assembly, whose list is the register."""
-    election: Election | None = None
-    """The one that filled it, until staff edit its list."""
+    filled_by: Election | None = None
+    """The last to be voted of the final elections of the whole body."""
+    seated_by: dict[int, Election] = field(default_factory=dict)
+    """For each elected member, the last to be voted of the elections that it won."""
+
+    def seat(self, organisation: int, election: Election) -> None:
+        self.members.add(organisation)
+        earlier = self.seated_by.get(organisation)
+        if earlier is None or election.is_after(earlier):
+            self.seated_by[organisation] = election
+
+    def keep_only(self, members: set[int]) -> None:
+        for organisation in self.members - members:
+            self.seated_by.pop(organisation, None)
+        self.members &= members
 
 
 @dataclass(eq=False)
@@ -52,9 +67,26 @@ class Election:
     body: int
     candidates: dict[str, int]
     """The organisation that each option's title stands for."""
-    first_counted_at: datetime | None = None
-    winners: set[int] = field(default_factory=set)
-    """Of its final rounds."""
+    is_by_election: bool = False
+    """Whether its winners join the members, and do not replace them."""
+    order: tuple[date, datetime, int] | tuple[()] = ()
+    """The meeting's day, the time of the count and the id of its first round, once counted."""
+
+    def is_after(self, other: Election) -> bool:
+        return self.order > other.order
+
+
+@dataclass(eq=False)
+class Resolution:
+    """One that was typed without a ballot. It stays the same one when it is reworded."""
+
+    subject: str
+    """What all its wordings begin with."""
+    words: str
+    """As the notes have it now."""
+    final_words: str | None = None
+    correction: str | None = None
+    """Other words than the final ones, once they have been signed too."""
 
 
 @dataclass(eq=False)
@@ -73,6 +105,12 @@ class Edition:
     """`Meeting.list_results` at the issue."""
     took_part: set[int]
     chair: int | None
+    notes: str
+    """`Meeting.notes` at the issue."""
+    typed: dict[Resolution, str]
+    """`Meeting.list_typed` at the issue."""
+    resolved: list[str] = field(default_factory=list)
+    """The words of all its resolutions, voted or typed, which a signer must be shown."""
     signers: set[int] = field(default_factory=set)
     """Those who could sign at the issue."""
     needs_signature: bool = True
@@ -92,10 +130,17 @@ class Meeting:
     is_called: bool = True
     """False if it was recorded after the event."""
     ballots: list[Ballot] = field(default_factory=list, repr=False)
+    resolutions: list[Resolution] = field(default_factory=list, repr=False)
+    """Those that its notes have under "Decided"."""
+    began_at: datetime | None = None
+    """When its first business was done, if that was within its time."""
     came: set[int] = field(default_factory=set)
     left: set[int] = field(default_factory=set)
     closed_roll: dict[int, bool] | None = None
     """As `Model.list_invited` when it was closed."""
+    closed_at: datetime | None = None
+    quorum: str = "none"
+    """Its body's rule when it was closed."""
     is_cancelled: bool = False
     """Or deleted."""
     is_owed_a_day: bool = False
@@ -109,7 +154,30 @@ class Meeting:
 
     @property
     def is_outdated(self) -> bool:
-        return bool(self.editions) and self.editions[-1].results != self.list_results()
+        """What is typed after a signature waits for the next edition."""
+        if not self.editions:
+            return False
+        edition = self.editions[-1]
+        if not edition.is_signed and edition.typed != self.list_typed():
+            return True
+        return edition.results != self.list_results()
+
+    @property
+    def notes(self) -> str:
+        return "\n".join(resolution.words for resolution in self.resolutions)
+
+    @property
+    def has_quorum(self) -> bool:
+        """Of a closed meeting in a hall. An empty one has none, whatever the rule."""
+        voters = {id_ for id_, has_vote in self.closed_roll.items() if has_vote}
+        came = voters & self.came
+        return bool(came) and QUORUMS[self.quorum](len(came), len(voters))
+
+    def list_typed(self) -> dict[Resolution, str]:
+        """Return the typed resolutions that minutes would have now, with their words."""
+        if not (self.resolutions and self.has_quorum):
+            return {}
+        return {resolution: resolution.words for resolution in self.resolutions}
 
     def list_ballots(self, *states: str) -> list[Ballot]:
         return [ballot for ballot in self.ballots if ballot.state in states]
@@ -169,6 +237,13 @@ class Ballot:
     def took_part(self) -> int:
         return self.papers.issued if self.papers else len(self.present | self.votes.keys())
 
+    @property
+    def winning_titles(self) -> set[str]:
+        """None for a motion."""
+        titles = zip(self.question.letters, self.question.options, strict=True)
+        winners = self.count().winners
+        return {title for letter, title in titles if letter in winners}
+
     def count(self) -> Result:
         choices = list(self.papers.choices) if self.papers else []
         choices += [vote.choice for vote in self.votes.values()]
@@ -201,6 +276,8 @@ class Model:
     """In the order of opening."""
     past_members: dict[datetime, dict[int, dict[int, bool]]] = field(default_factory=dict)
     """What `list_members` gave for each body, at each moment that the clock has left."""
+    late_elections: int = 0
+    """How many became final after one that was voted later."""
 
     @property
     def ballots(self) -> list[Ballot]:
@@ -322,15 +399,25 @@ class Model:
             self.add_listing(survivor, person, replace(listing, role=role, listed_by=user))
         old.people, old.merged_into = {}, survivor
         for body in self.bodies.values():
+            election = body.seated_by.pop(duplicate, None)
+            if election and survivor not in body.members:
+                body.seat(survivor, election)
             body.members = set(map(self.follow_merges, body.members))
         return True
 
     def save_body(self, body_id: int, rules: Rules, members: set[int]) -> None:
         body = self.bodies.setdefault(body_id, Body())
-        if members != body.members:
-            body.election = None
         body.rules = rules
-        body.members = members
+        body.keep_only(members)
+        body.members |= members
+
+    def is_filled(self, body: int) -> bool:
+        """Return whether it has members, or winners who await a signature."""
+        for ballot in self.ballots:
+            is_awaited = ballot.state == "counted" and ballot.election
+            if is_awaited and ballot.election.body == body and ballot.winning_titles:
+                return True
+        return bool(self.bodies[body].members)
 
     def set_has_vote(self, user: int, organisation: int, *, has_vote: bool) -> bool:
         if user not in self.staff or organisation not in self.list_participants():
@@ -415,9 +502,15 @@ class Model:
         if meeting.is_over:
             return
         meeting.closed_roll = self._list_final_roll(meeting)
+        meeting.closed_at = self.now
+        meeting.quorum = self.bodies[meeting.body].rules.quorum
         for ballot in meeting.list_ballots("open"):
             if ballot.procedure != "paper":
                 self._count(ballot)
+
+    def _begin(self, meeting: Meeting) -> None:
+        if self.is_running(meeting) and self.now <= meeting.ends_at:
+            meeting.began_at = meeting.began_at or self.now
 
     def finish_meeting(self, user: int, meeting: Meeting) -> bool:
         if meeting.is_remote:
@@ -463,11 +556,19 @@ class Model:
     def _count(self, ballot: Ballot) -> None:
         ballot.state = "counted"
         ballot.is_counted = True
-        election = ballot.election
-        if election and not election.first_counted_at:
-            election.first_counted_at = self.now
-            if ballot.meeting.is_remote:
-                election.first_counted_at = min(self.now, ballot.meeting.ends_at)
+        if ballot.election and not ballot.election.order:
+            ballot.election.order = self._find_order(ballot)
+
+    def _find_order(self, ballot: Ballot) -> tuple[date, datetime, int]:
+        """A ballot that is entered afterwards was voted on the day of its meeting."""
+        meeting = ballot.meeting
+        if meeting.is_remote:
+            counted_at = min(self.now, meeting.ends_at)
+            held_at = counted_at
+        else:
+            counted_at = self.now
+            held_at = meeting.began_at or min(meeting.starts_at, meeting.closed_at or self.now)
+        return held_at.astimezone(ZONE).date(), counted_at, ballot.id
 
     def _make_final(self, ballot: Ballot, reason: str) -> None:
         ballot.state = "final"
@@ -476,15 +577,21 @@ class Model:
             self._seat_winners(ballot, ballot.election)
 
     def _seat_winners(self, ballot: Ballot, election: Election) -> None:
-        """The winners of all final rounds become the body, unless a later election filled it."""
-        titles = dict(zip(ballot.question.letters, ballot.question.options, strict=True))
-        winners = {election.candidates[titles[letter]] for letter in ballot.count().winners}
-        election.winners |= winners
+        """Leave the list as the order of voting gives it, whatever the order of signing.
+
+        So an election of the whole body undoes all earlier ones, and no later by-election.
+        """
         body = self.bodies[election.body]
-        is_superseded = body.election and body.election.first_counted_at > election.first_counted_at
-        if winners and not is_superseded:
-            body.members = set(map(self.follow_merges, election.winners))
-            body.election = election
+        if not ballot.winning_titles:
+            return
+        self.late_elections += any(won.is_after(election) for won in body.seated_by.values())
+        if body.filled_by and body.filled_by.is_after(election):
+            return
+        if not election.is_by_election and body.filled_by is not election:
+            body.filled_by = election
+            body.keep_only({id_ for id_, won in body.seated_by.items() if won.is_after(election)})
+        for title in ballot.winning_titles:
+            body.seat(self.follow_merges(election.candidates[title]), election)
 
     # Attendance
 
@@ -529,6 +636,10 @@ class Model:
         return True
 
     def _remove_attendance(self, meeting: Meeting, organisation: int) -> bool:
+        """A final typed resolution was taken by all the voters who came."""
+        has_final = any(resolution.final_words for resolution in meeting.resolutions)
+        if has_final and self.list_invited(meeting)[organisation]:
+            return False
         standing = meeting.list_ballots("open", "counted", "final")
         attended = [ballot for ballot in standing if organisation in ballot.present]
         if any(b.state == "final" or _has_pressed(b, organisation) for b in attended):
@@ -551,6 +662,7 @@ class Model:
         voters = self.list_voters(invited, ballot.left_out)
         if not voters:
             return False
+        self._begin(meeting)
         ballot.state = "open"
         ballot.roll = {id_: self.list_representatives(id_) for id_ in voters}
         ballot.left_out = {id_ for id_, votes in invited.items() if votes and id_ not in voters}
@@ -743,7 +855,16 @@ class Model:
         else:
             ballot.words = words
             ballot.version += ballot.state != "prepared"
+        if ballot.state == "prepared" and ballot.election and not ballot.election.order:
+            candidates = self.list_successors(ballot.election)
+            ballot.election.candidates = candidates
+            ballot.question = replace(ballot.question, options=tuple(candidates))
         return True
+
+    def list_successors(self, election: Election) -> dict[str, int]:
+        """Return the candidates by name, with its successor for each that has been merged."""
+        ids = set(map(self.follow_merges, election.candidates.values()))
+        return {self.organisations[id_].name: id_ for id_ in sorted(ids)}
 
     def cancel_ballot(self, user: int, ballot: Ballot) -> bool:
         """An absentee vote goes with its last open question."""
@@ -753,6 +874,31 @@ class Model:
         ballot.state = "cancelled"
         if meeting.is_remote and not (meeting.is_over or meeting.list_ballots("open")):
             meeting.is_cancelled = True
+        return True
+
+    # Typed resolutions
+
+    def type_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
+        if not self.runs(user, meeting):
+            return False
+        if not meeting.resolutions and self.now >= meeting.starts_at:
+            self._begin(meeting)
+        meeting.resolutions.append(resolution)
+        return True
+
+    def reword_resolution(
+        self, user: int, meeting: Meeting, resolution: Resolution, words: str
+    ) -> bool:
+        """The notes can always be mended. Words that are final stay so."""
+        if not self.runs(user, meeting):
+            return False
+        resolution.words = words
+        return True
+
+    def remove_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> bool:
+        if resolution.final_words or not self.runs(user, meeting):
+            return False
+        meeting.resolutions.remove(resolution)
         return True
 
     # Minutes
@@ -770,7 +916,14 @@ class Model:
         took_part = {id_ for id_ in meeting.came if self.list_invited(meeting)[id_]}
         if meeting.is_remote:
             took_part = {id_ for b in meeting.list_ballots("counted", "final") for id_ in b.votes}
-        edition = Edition(meeting.list_results(), took_part, meeting.chair)
+        edition = Edition(
+            meeting.list_results(), took_part, meeting.chair, meeting.notes, meeting.list_typed()
+        )
+        for resolution, words in edition.typed.items():
+            edition.resolved += {words, resolution.final_words or words}
+        for ballot in meeting.list_ballots("counted", "final"):
+            if ballot.count().winners:
+                edition.resolved += ballot.winning_titles or [ballot.words]
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.needs_signature = issuer is not None
         meeting.editions.append(edition)
@@ -799,6 +952,10 @@ class Model:
         edition.is_signed, edition.has_scan = True, on_paper
         for ballot in meeting.list_ballots("counted"):
             self._make_final(ballot, "a scan" if on_paper else "a signature")
+        for resolution, words in edition.typed.items():
+            resolution.final_words = resolution.final_words or words
+            if words != resolution.final_words:
+                resolution.correction = words
         return True
 
 
