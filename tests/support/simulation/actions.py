@@ -22,6 +22,7 @@ from bot.framework.feature import Command
 from bot.framework.records.callbacks import EditRecord, RemoveRecord
 from bot.runtime.inbound.events import FileMessage
 from bot.runtime.inbound.reply import Reply
+from tests.support.labels import ru
 from tests.support.simulation.cluster import Cluster
 from tests.support.simulation.counting import Question, Rules, split_marks
 from tests.support.simulation.model import (
@@ -455,29 +456,35 @@ class Actions:
         subject = f"Одобрить проект {b32encode(digest).decode().lower()}"
         resolution = Resolution(subject, self._make_wording(subject))
         lines = [*(each.words for each in meeting.resolutions), resolution.words]
-        reply = self._save_notes(user, meeting, lines)
-        self._agree(reply, self.model.type_resolution(user, meeting, resolution))
+        must_accept = self.model.type_resolution(user, meeting, resolution)
+        self._save_notes(user, meeting, "\n".join(lines), must_accept)
 
     def reword_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> None:
         if resolution not in meeting.resolutions:
             return
         words = self._make_wording(resolution.subject)
-        reply = self._save_notes(user, meeting, [meeting.notes.replace(resolution.words, words)])
-        self._agree(reply, self.model.reword_resolution(user, meeting, resolution, words))
+        notes = meeting.notes.replace(resolution.words, words)
+        must_accept = self.model.reword_resolution(user, meeting, resolution, words)
+        self._save_notes(user, meeting, notes, must_accept)
 
     def remove_resolution(self, user: int, meeting: Meeting, resolution: Resolution) -> None:
         if resolution not in meeting.resolutions:
             return
         lines = [each.words for each in meeting.resolutions if each is not resolution]
-        reply = self._save_notes(user, meeting, lines)
-        self._agree(reply, self.model.remove_resolution(user, meeting, resolution))
+        must_accept = self.model.remove_resolution(user, meeting, resolution)
+        self._save_notes(user, meeting, "\n".join(lines), must_accept)
 
     def _make_wording(self, subject: str) -> str:
         return f"{subject} {self._make_text('в редакции')}."
 
-    def _save_notes(self, user: int, meeting: Meeting, lines: list[str]) -> Reply:
+    def _save_notes(self, user: int, meeting: Meeting, notes: str, must_accept: bool) -> None:
+        """An old button of a cancelled meeting opens a form without fields, which saves nothing."""
         edit = EditRecord(self.item_id(meeting), "agenda_item")
-        return self.cluster.fill_in(user, edit, {"item_decided": "\n".join(lines)})
+        reply = self.cluster.fill_in(user, edit, {"item_decided": notes})
+        if meeting.is_cancelled and ru("form-unchanged") in reply.rendered.html:
+            self.was_accepted = False
+        else:
+            self._agree(reply, must_accept)
 
     # Minutes
 

@@ -8,8 +8,10 @@ The first organiser stays one throughout. The second is dishonest: see `Simulati
 
 from __future__ import annotations
 
+import sys
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
 from copy import deepcopy
 from dataclasses import replace
 from datetime import timedelta
@@ -91,6 +93,13 @@ def _describe(value: object) -> str:
     return repr(value)
 
 
+class _EnoughSteps(BaseException):
+    """Stops Hypothesis, which does not count the runs that it abandons and would go on for long.
+
+    It would take an `Exception` for a failure.
+    """
+
+
 class Simulation(RuleBasedStateMachine):
     """It has one rule, which draws a move by weight.
 
@@ -98,7 +107,7 @@ class Simulation(RuleBasedStateMachine):
     would get as far as a signature.
     """
 
-    def __init__(self, counters: Counter[str]) -> None:
+    def __init__(self, counters: Counter[str], total_steps: int) -> None:
         """`counters` gets the number of steps, of each action, and of what the runs reached."""
         super().__init__()
         model, database = _found_cluster()
@@ -109,6 +118,7 @@ class Simulation(RuleBasedStateMachine):
         self._history: list[partial[None]] = []
         self._disagreement: DisagreementError | None = None
         self._is_checked = False
+        self._total_steps = total_steps
 
     @rule(data=st.data())
     def step(self, data: st.DataObject) -> None:
@@ -139,7 +149,10 @@ class Simulation(RuleBasedStateMachine):
                 self._count_what_was_reached()
                 self._finish_everything()
         finally:
+            self.counters["failures"] += isinstance(sys.exception(), Exception)
             self.cluster.close()
+        if self.counters["steps"] >= self._total_steps and not self.counters["failures"]:
+            raise _EnoughSteps
 
     def _finish_everything(self) -> None:
         for _ in range(MAX_FINISHING_STEPS):
@@ -465,7 +478,7 @@ class Simulation(RuleBasedStateMachine):
         for meeting in meetings:
             self.do(self.actions.issue, ORGANISER, meeting)
             self.checker.check()
-            self.do(self.actions.upload_scan, ORGANISER, meeting, 1)
+            self.sign(meeting)
             self.checker.check()
 
     def elect_by_hands(self) -> Meeting:
@@ -480,7 +493,22 @@ class Simulation(RuleBasedStateMachine):
             self.do(actions.put_to_vote, ORGANISER, ballot)
             mark = self.pick(ballot.question.letters)
             self.do(actions.enter_other_hands, ORGANISER, ballot, mark, set(ballot.present))
+        if self.one_in(2):
+            self.hold_secret_ballot(meeting)
         return meeting
+
+    def hold_secret_ballot(self, meeting: Meeting) -> None:
+        """It is on paper if the meeting is over, and otherwise electronic."""
+        procedure = "paper" if meeting.is_over else "secret"
+        self.do(self.actions.prepare_ballot, ORGANISER, meeting, Proposal(procedure=procedure))
+        ballot = meeting.ballots[-1]
+        self.do(self.actions.put_to_vote, ORGANISER, ballot)
+        if meeting.is_over:
+            self.enter_in([ballot])
+        else:
+            self.vote_in([ballot])
+            self.checker.check()
+            self.do(self.actions.close_ballot, ORGANISER, ballot)
 
     def revise_minutes(self) -> None:
         """Enter yesterday's meeting with typed resolutions, and change it between its editions."""
@@ -682,6 +710,7 @@ def simulate(steps: int, *, first_seed: int = 0, shrinks: bool = True) -> Counte
             report_multiple_bugs=False,
             suppress_health_check=list(HealthCheck),
         )
-        factory = seed(f"{first_seed} {remaining}")(lambda: Simulation(counters))
-        run_state_machine_as_test(factory, settings=options)
+        factory = seed(f"{first_seed} {remaining}")(lambda: Simulation(counters, steps))
+        with suppress(_EnoughSteps):
+            run_state_machine_as_test(factory, settings=options)
     return counters

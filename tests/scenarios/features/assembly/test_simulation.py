@@ -12,3 +12,5 @@ from tests.support.simulation.machine import simulate
 def test_rules_hold_whatever_people_do():
     counters = simulate(700)
     assert any(name.startswith("final: ") for name in counters), counters
+    assert counters["final by-elections"], counters
+    assert counters["typed: final"], counters
