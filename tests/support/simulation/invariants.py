@@ -163,6 +163,9 @@ class Checker:
             for decision in stored.decisions:  # the minutes that cite it may be issued later
                 del decision["clause"]
                 del decision["minutes_day"]
+                correction = decision.pop("correction")
+                if ballot.state == "final" and correction != ballot.final_correction:
+                    yield f"the register has the correction {correction!r} for {ballot}"
             if stored.row.get("final_at"):
                 self._final.setdefault(ballot.id, stored)
             if self._final.get(ballot.id, stored) != stored:

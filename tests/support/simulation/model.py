@@ -109,6 +109,8 @@ class Edition:
     """`Meeting.notes` at the issue."""
     typed: dict[Resolution, str]
     """`Meeting.list_typed` at the issue."""
+    corrections: dict[int, str | None] = field(default_factory=dict)
+    """`Meeting.list_corrections` at the issue."""
     resolved: list[str] = field(default_factory=list)
     """The words of all its resolutions, voted or typed, which a signer must be shown."""
     signers: set[int] = field(default_factory=set)
@@ -154,11 +156,14 @@ class Meeting:
 
     @property
     def is_outdated(self) -> bool:
-        """What is typed after a signature waits for the next edition."""
+        """What is typed or corrected after a signature waits for the next edition."""
         if not self.editions:
             return False
         edition = self.editions[-1]
-        if not edition.is_signed and edition.typed != self.list_typed():
+        has_other_words = (
+            edition.typed != self.list_typed() or edition.corrections != self.list_corrections()
+        )
+        if has_other_words and edition.needs_signature and not edition.is_signed:
             return True
         return edition.results != self.list_results()
 
@@ -178,6 +183,9 @@ class Meeting:
         if not (self.resolutions and self.has_quorum):
             return {}
         return {resolution: resolution.words for resolution in self.resolutions}
+
+    def list_corrections(self) -> dict[int, str | None]:
+        return {ballot.id: ballot.correction for ballot in self.ballots if ballot.is_counted}
 
     def list_ballots(self, *states: str) -> list[Ballot]:
         return [ballot for ballot in self.ballots if ballot.state in states]
@@ -215,6 +223,8 @@ class Ballot:
     version: int = 0
     """How many times its words have changed since it opened."""
     correction: str | None = None
+    final_correction: str | None = None
+    """The one that it had when it became final, or that was signed since."""
     roll: dict[int, set[int]] = field(default_factory=dict)
     """Each voter with its representatives at the opening."""
     present: set[int] = field(default_factory=set)
@@ -573,6 +583,7 @@ class Model:
     def _make_final(self, ballot: Ballot, reason: str) -> None:
         ballot.state = "final"
         ballot.made_final_by = reason
+        ballot.final_correction = ballot.correction
         if ballot.election:
             self._seat_winners(ballot, ballot.election)
 
@@ -925,6 +936,7 @@ class Model:
             if ballot.count().winners:
                 edition.resolved += ballot.winning_titles or [ballot.words]
         edition.signers = self._list_witnesses(edition) - {issuer}
+        edition.corrections = meeting.list_corrections()
         edition.needs_signature = issuer is not None
         meeting.editions.append(edition)
 
@@ -952,6 +964,8 @@ class Model:
         edition.is_signed, edition.has_scan = True, on_paper
         for ballot in meeting.list_ballots("counted"):
             self._make_final(ballot, "a scan" if on_paper else "a signature")
+        for ballot in meeting.list_ballots("final"):
+            ballot.final_correction = edition.corrections[ballot.id]
         for resolution, words in edition.typed.items():
             resolution.final_words = resolution.final_words or words
             if words != resolution.final_words:
