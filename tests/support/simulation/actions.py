@@ -503,6 +503,7 @@ class Actions:
         )
         if asked_id not in {None, *map(self.person_id, signers)}:
             raise DisagreementError(f"person {asked_id} is asked to sign, and cannot")
+        meeting.editions[-1].needs_signature |= asked_id is not None
 
     def _find_proposed_chair(self, meeting: Meeting) -> int | None:
         """Return the chair of another meeting whom the issue form has named for this one too."""

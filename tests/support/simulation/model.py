@@ -168,6 +168,14 @@ class Meeting:
         return edition.results != self.list_results()
 
     @property
+    def needs_signature(self) -> bool:
+        """Whether a new edition would: all do, but those that repeat what was final at once."""
+        is_all_final = self.list_ballots("final") and not self.list_ballots("counted")
+        if not (self.is_remote and is_all_final) or any(e.is_signed for e in self.editions):
+            return True
+        return bool(self.editions) and self.editions[0].corrections != self.list_corrections()
+
+    @property
     def notes(self) -> str:
         return "\n".join(resolution.words for resolution in self.resolutions)
 
@@ -937,7 +945,7 @@ class Model:
                 edition.resolved += ballot.winning_titles or [ballot.words]
         edition.signers = self._list_witnesses(edition) - {issuer}
         edition.corrections = meeting.list_corrections()
-        edition.needs_signature = issuer is not None
+        edition.needs_signature = meeting.needs_signature
         meeting.editions.append(edition)
 
     def _list_witnesses(self, edition: Edition) -> set[int]:
