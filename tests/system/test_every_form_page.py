@@ -145,7 +145,7 @@ async def test_every_form_has_labelled_inputs_and_a_submit_button(world: World) 
     page = await telegram_user_browser(world, users.ORGANISER)
     for name, route in world.app.context.forms.items():
         needs_subject = any(question.subject_options for question in route.form.questions)
-        needs_subject |= "ballot_kind" in {question.key for question in route.form.questions}
+        needs_subject |= name in {"ballot", "ballot_edit"}  # its body decides what it offers
         draft = new_draft(route.form, subject_id=int(needs_subject))
         with patch("bot.channels.web.actions.get_resumable_draft", return_value=draft):
             await page.opens(f"/forms/{name}")

@@ -72,7 +72,7 @@ async def add_assembly(cluster: Cluster) -> None:
     await steps.add_body(cluster, "BodyName", [OWN, NEIGHBOUR, THIRD])
     await steps.add_body(cluster, "Рабочая группа", [OWN], cancel_reason="DissolvingReason")
     # Otherwise the form that issues minutes would begin by asking for the officers' full names.
-    await cluster.execute("UPDATE people SET full_name = name || ' Surname'")
+    await cluster.execute("UPDATE people SET full_name = 'Имя Фамилия' WHERE name IS NOT NULL")
     await _add_past_meetings(cluster)
     await _add_present_meetings(cluster)
     await _add_absentee_votes(cluster)

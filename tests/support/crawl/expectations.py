@@ -160,6 +160,7 @@ _OWNED = {
     "inbox_answer": """SELECT id FROM inbox_answers
         WHERE item_id IN (SELECT id FROM inbox_items WHERE person_id = :me)""",
     "attended_meeting": _ATTENDED,
+    "attended_item": f"SELECT id FROM agenda_items WHERE meeting_id IN ({_ATTENDED})",
     "attended_ballot": f"SELECT id FROM ballots WHERE meeting_id IN ({_ATTENDED})",
 }
 """Object type -> the query for the ids that count as a person's own."""
@@ -179,6 +180,7 @@ class Grant:
 _STAFF, _SELF = Grant(STAFF), Grant(EVERYBODY, "person")
 _MEMBERS, _MAIN = Grant(MEMBERS, "organisation"), Grant(MAIN_REPRESENTATIVES, "organisation")
 _OFFICERS, _TELLERS = Grant(OFFICERS, "meeting"), Grant(OFFICERS, "ballot")
+_ITEM_OFFICERS = Grant(OFFICERS, "agenda_item")
 _VOTERS = Grant(VOTERS, "organisation")
 _INFORMED = Grant(INFORMED, "organisation")
 _INVITEE = Grant(EVERYBODY, "inviter", "organisation_id")
@@ -254,8 +256,13 @@ _ROUTE_GRANTS = {
     # A signature makes the meeting's results final.
     ("SignMinutes", "minutes"): [Grant(VOTERS, "attended_meeting", "meeting_id")],
     ("SignMinutes", "ballots"): [Grant(VOTERS, "attended_meeting", "meeting_id")],
-    ("SignMinutes", "decisions"): [_TELLERS, Grant(VOTERS, "attended_ballot", "ballot_id")],
-    ("form minutes_scan", "decisions"): [_TELLERS],
+    ("SignMinutes", "decisions"): [
+        _TELLERS,
+        _ITEM_OFFICERS,
+        Grant(VOTERS, "attended_ballot", "ballot_id"),
+        Grant(VOTERS, "attended_item", "agenda_item_id"),
+    ],
+    ("form minutes_scan", "decisions"): [_TELLERS, _ITEM_OFFICERS],
     ("GiveConsent", "sessions"): [Grant({Role.STRANGER, Role.LISTED})],
     ("form own_email", "sign_in_codes"): [Grant(EVERYBODY)],
     # Nobody changes another person's address: a new address is a new person.
