@@ -96,10 +96,6 @@ class DissentRepository(Repository):
     def delete(self, dissent: Dissent) -> None:
         self._sql.change("delete_dissent", **asdict(dissent))
 
-    def list_all(self) -> list[Dissent]:
-        """Return all dissents, oldest first."""
-        return self._sql.list_of("list_all_dissents", Dissent)
-
     def list_for_meeting(self, meeting_id: int) -> list[Dissent]:
         """Return the dissents to a meeting's ballots and typed resolutions, oldest first."""
         return self._sql.list_of("list_dissents_of_meeting", Dissent, meeting_id=meeting_id)

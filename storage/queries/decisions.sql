@@ -66,13 +66,6 @@ LEFT JOIN seats s ON s.meeting_id = i.meeting_id AND s.organisation_id = d.organ
 WHERE i.meeting_id = :meeting_id
 ORDER BY at, ballot_id, agenda_item_id, organisation_id;
 
--- name: list_all_dissents
--- List all dissents, oldest first.
--- Full scan: the dossier has all minutes.
-SELECT d.*, r.name AS organisation FROM dissents d
-JOIN ballot_rolls r ON r.ballot_id = d.ballot_id AND r.organisation_id = d.organisation_id
-ORDER BY d.at, d.ballot_id, d.organisation_id;
-
 -- name: insert_dissent!
 -- Insert a dissent to a ballot or to the typed resolutions of an agenda item.
 INSERT INTO dissents (ballot_id, agenda_item_id, organisation_id, text, author_id, is_entered, at)

@@ -1,4 +1,4 @@
-"""The editions that version 1.0.0 issued are stored with the words that they had."""
+"""The editions that version 1.0.0 issued keep the words that they had, and are cited by item."""
 
 from __future__ import annotations
 
@@ -12,13 +12,19 @@ from pathlib import Path
 
 import pytest
 
+from bot.features.assembly import callbacks
+from bot.features.assembly.decisions.wording import decision_source
 from bot.features.assembly.minutes import files
 from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import LazyFile
 from storage.store import Store
+from tests.support.labels import ru
 from tests.support.paths import FIXTURES
+from tests.support.releases.activity import CHAIR
 from tests.support.releases.saved import RELEASES_DIR, install_release, start_cluster
+from tests.support.steps.callbacks import press
+from tests.support.steps.records import texts
 from tests.support.word_text import text_lines
 from tests.support.world import World
 
@@ -86,3 +92,39 @@ async def test_extract_quotes_the_resolutions_as_the_minutes_worded_them(upgrade
     quoted = [words for extract in extracts for words in list_resolutions(extract)]
     assert quoted
     assert quoted == list_resolutions(minutes)
+
+
+async def test_decisions_are_cited_by_minutes_and_agenda_item(upgraded: World) -> None:
+    def list_citations(store: Store) -> list[tuple[str, str]]:
+        pairs = []
+        for decision in store.decisions.list_all():
+            edition = store.minutes.find_latest(decision.meeting_id)
+            if edition:
+                day = store.minutes.load_content(edition).day
+                item = store.agenda.get(decision.agenda_item_id)
+                expected = f"протокол № {edition.number} от {day:%d.%m.%Y}, вопрос {item.number}"
+                cited = upgraded.app.context.in_default_language(decision_source(decision))
+                pairs.append((cited, expected))
+        return pairs
+
+    pairs = await upgraded.app.database.read(list_citations)
+
+    assert len(pairs) > 10
+    assert [cited for cited, expected in pairs if not cited.endswith(expected)] == []
+
+
+async def test_signer_is_shown_typed_resolutions_and_they_stay_out_of_the_register(
+    upgraded: World,
+) -> None:
+    [(typed,)] = await upgraded.rows(
+        f"SELECT max(decided) FROM agenda_items WHERE meeting_id = {UNSIGNED_MEETING_ID}"
+    )
+    count_before = len(await upgraded.rows("SELECT id FROM decisions"))
+
+    await press(upgraded, CHAIR, callbacks.ShowMinutes(UNSIGNED_MEETING_ID))
+    assert f"{typed.rstrip('.')}. (Без голосования.)" in " ".join(texts(upgraded, CHAIR)[-3:])
+    await upgraded.presses(CHAIR, ru("minutes-sign"))
+
+    assert len(await upgraded.rows("SELECT id FROM decisions")) > count_before
+    assert await upgraded.rows("SELECT id FROM decisions WHERE ballot_id IS NULL") == []
+    assert await upgraded.rows("SELECT id FROM decisions WHERE clause LIKE '%.%'") == []
