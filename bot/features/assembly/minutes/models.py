@@ -331,6 +331,7 @@ class Edition:
     signed_by: int | None = None
     """Who pressed "Sign"; None if only the paper was signed."""
     signer_name: str | None = None
+    """With their organisation or place, like `scanner_name`. Version 1.0.0 stored only the name."""
     scan: str = ""
     """The references of the signed paper's files, separated by spaces."""
     scanned_by: int | None = None

@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from bot.features.assembly import callbacks
+from bot.features.assembly.minutes import signing
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import Meeting
 from bot.features.assembly.operations.meetings import close_meeting
@@ -276,7 +277,7 @@ async def test_scan_signs_only_once_its_file_has_arrived(world: World, meeting: 
     await wait(world, seconds=5)
     assert await count_decisions(world) == 1
     assert file_names(world, MEMBER) == ["скан.pdf"]
-    assert "Ольга Секретарёва" in world.screen(MEMBER)
+    assert "Ольга Секретарёва, организатор" in world.screen(MEMBER)
 
 
 async def test_awaited_scan_does_not_sign_a_later_edition(world: World, meeting: Meeting):
@@ -289,6 +290,27 @@ async def test_awaited_scan_does_not_sign_a_later_edition(world: World, meeting:
     assert await count_decisions(world) == 0
 
 
+async def test_guest_who_signs_under_a_members_name_is_shown_as_a_guest(world: World):
+    await samples.add_members(world)
+    guest_account = 777
+    await world.says(guest_account, "/start")
+    guest_id = await person_id(world, guest_account)
+    held = await hold_meeting(world, chair_id=guest_id)
+    await world.execute(
+        "INSERT INTO meeting_guests (meeting_id, person_id, listed_at) VALUES (:id, :guest_id, 0)",
+        id=held.id,
+        guest_id=guest_id,
+    )
+    await as_organiser(world, lambda r: r.store.people.set_full_name(guest_id, samples.NAMES[0]))
+    await issue_minutes(world, held)
+
+    seen = fingerprint(await load_content(world, held), [])
+    await steps.as_person(world, guest_account, lambda r: signing.sign(r, held, 1, seen))
+    await wait(world)
+
+    assert f"Подписан: {samples.NAMES[0]}, гость собрания" in world.screen(MEMBER)
+
+
 async def test_signature_appears_in_the_notices_that_were_sent(world: World, meeting: Meeting):
     await issue_minutes(world, meeting)
     assert ru("minutes-final-when-signed") in world.screen(MEMBER)
@@ -297,7 +319,7 @@ async def test_signature_appears_in_the_notices_that_were_sent(world: World, mee
     await wait(world)
 
     for account in (MEMBER, ABSENTEE):
-        assert "Подписан: Демидова Анна Павловна" in world.screen(account)
+        assert f"Подписан: Демидова Анна Павловна, {samples.name_of(1)}" in world.screen(account)
         assert ru("minutes-final-when-signed") not in world.screen(account)
     assert not any(ru("minutes-you-are-asked") in text for text in texts(world, CHAIR))
 
