@@ -49,7 +49,8 @@ def list_item_roll_ids(context: Context, agenda_item: AgendaItem) -> list[int]:
 
     Members learn of such resolutions from the minutes, so nobody can until those are issued.
     """
-    if not (agenda_item.decided and context.store.minutes.find_latest(agenda_item.meeting_id)):
+    is_typed = agenda_item.decided and context.store.minutes.find_latest(agenda_item.meeting_id)
+    if not (is_typed or list_dissents(context, agenda_item)):
         return []
     seats = context.store.seats.list_for(agenda_item.meeting_id)
     return [seat.organisation_id for seat in seats if seat.votes]

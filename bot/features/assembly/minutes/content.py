@@ -172,9 +172,12 @@ def list_results(context: Context, meeting: Meeting) -> list[Result]:
 
 
 def list_dissents(context: Context, meeting_id: int, content: Content) -> list[Dissent]:
-    """Return the dissents to the content's results and typed resolutions as they stand now."""
+    """Return the dissents to the content's results and items as they stand now.
+
+    One to typed resolutions stays even if they are gone, since they may only have been moved.
+    """
     ballot_ids = {result.ballot.id for result in content.results}
-    item_ids = {section.item.id for section in content.sections if section.item.decided}
+    item_ids = {section.item.id for section in content.sections}
     dissents = []
     for dissent in context.store.dissents.list_for_meeting(meeting_id):
         if dissent.ballot_id in ballot_ids or dissent.agenda_item_id in item_ids:

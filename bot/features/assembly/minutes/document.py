@@ -302,7 +302,8 @@ class MinutesDocument:
     def _section(self, section: Section, dissents: Sequence[Dissent]) -> list[Block]:
         """Return what was reported, said, voted on, resolved and assigned under one item."""
         item = section.item
-        if not (section.was_considered or section.resolutions):
+        has_dissent = any(dissent.is_about(section.item) for dissent in dissents)
+        if not (section.was_considered or section.resolutions or has_dissent):
             return [paragraph(self._translate("minutes-doc-not-considered"))]
         blocks: list[Block] = []
         if item.speaker:

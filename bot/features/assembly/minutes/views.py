@@ -94,10 +94,14 @@ def _dissent_button(meeting_id: int, content: Content) -> Button | None:
     return Button(Text("dissent-button"), callbacks.ChooseDissent(meeting_id))
 
 
-def _withdraw_buttons(request: Request, content: Content) -> list[Button]:
+def _withdraw_buttons(request: Request, meeting_id: int, content: Content) -> list[Button]:
     """Return those that withdraw a dissent to typed resolutions, which have no ballot's card."""
+    dissents = request.store.dissents.list_for_meeting(meeting_id)
+    item_ids = {dissent.agenda_item_id for dissent in dissents}
     buttons = []
     for section in content.sections:
+        if section.item.id not in item_ids:
+            continue
         for button in item_dissent_buttons(request, section.item):
             if isinstance(button.callback, callbacks.WithdrawItemDissent):
                 buttons.append(button)
@@ -253,7 +257,7 @@ def _issued_buttons(
     dissent = _dissent_button(meeting.id, content)
     if is_voter and dissent:
         buttons.append(dissent)
-    buttons += _withdraw_buttons(request, content)
+    buttons += _withdraw_buttons(request, meeting.id, content)
     buttons.append(Button(Text("minutes-files"), callbacks.ShowMinutesFiles(meeting.id)))
     if may_issue:
         buttons.append(issue_button(state))

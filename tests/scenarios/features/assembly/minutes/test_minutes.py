@@ -39,6 +39,7 @@ from tests.support.steps.minutes import (
 )
 from tests.support.steps.people import add_colleague, as_organiser, list_by_email
 from tests.support.steps.records import file_names, texts, wait
+from tests.support.steps.voters import add_representative
 from tests.support.users import COLLEAGUE, ORGANISER, SECOND_ORGANISER
 from tests.support.web_client import WebSite, telegram_user_browser
 from tests.support.word_text import text_lines
@@ -293,8 +294,9 @@ async def test_awaited_scan_does_not_sign_a_later_edition(world: World, meeting:
 async def test_guest_who_signs_under_a_members_name_is_shown_as_a_guest(world: World):
     await samples.add_members(world)
     guest_account = 777
-    await world.says(guest_account, "/start")
+    await add_representative(world, 8, guest_account)
     guest_id = await person_id(world, guest_account)
+    await world.execute("UPDATE listings SET ended_at = 1 WHERE person_id = :id", id=guest_id)
     held = await hold_meeting(world, chair_id=guest_id)
     await world.execute(
         "INSERT INTO meeting_guests (meeting_id, person_id, listed_at) VALUES (:id, :guest_id, 0)",

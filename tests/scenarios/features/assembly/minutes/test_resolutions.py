@@ -388,6 +388,19 @@ async def test_member_dissents_from_a_typed_resolution(world: World, meeting: Me
     assert reason not in await world.presses(MEMBER, ru_prefix("dissent-withdraw", "name"))
 
 
+async def test_dissent_stays_when_its_resolution_is_moved(world: World, meeting: Meeting):
+    await issue_minutes(world, meeting)
+    await world.presses(MEMBER, ru("dissent-button"), ru("dissent-to-typed", title="О взносах"))
+    await world.says(MEMBER, "Мы против взноса")
+    await take_notes(world, meeting, 2, decided="", is_reached=False)
+    await take_notes(world, meeting, 1, decided=FEE)
+
+    await issue_minutes(world, meeting)
+
+    assert "Мы против взноса" in world.screen(CHAIR)
+    assert any("Мы против взноса" in line for line in await read_minutes(world, meeting))
+
+
 @pytest.mark.parametrize(
     "change",
     [
