@@ -193,6 +193,10 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
     is_repeated = previous and (previous.person_id, previous.choice) == (request.actor.id, choice)
     if previous and is_repeated and (previous.is_own or previous.source is source):
         return Receipt(previous, previous)
+    # A pressed vote is published under the name that its receipt shows.
+    name = request.store.organisations.get(organisation_id).name
+    if name != entry.name:
+        request.store.votes.rename(ballot.id, organisation_id, name)
     vote = _new_vote(request, organisation_id, choice, source)
     _save_pressed_vote(request, meeting, ballot, vote)
     return Receipt(vote, previous)

@@ -21,3 +21,19 @@ async def test_a_mended_name_reaches_the_roll_and_swapped_names_do_not(world: Wo
 
     rows = await world.rows("SELECT name FROM ballot_rolls ORDER BY organisation_id LIMIT 3")
     assert rows == [(mended,), (name_of(2),), (name_of(3),)]
+
+
+async def test_a_vote_is_published_under_the_name_that_its_voter_saw(world: World):
+    await samples.add_members(world)
+    rename = "UPDATE organisations SET short_name = :name WHERE id = :id"
+    for organisation_id, name in {2: f"{name_of(3)}.", 3: f"{name_of(2)}."}.items():
+        await world.execute(rename, name=name, id=organisation_id)
+    ballot = await open_remote_ballot(world)
+    for organisation_id in (2, 3):
+        await world.execute(rename, name=name_of(organisation_id), id=organisation_id)
+        await steps.cast_vote(world, ballot, 500 + organisation_id, "against")
+
+    await steps.close_ballot(world, ballot)
+
+    rows = await world.rows("SELECT name FROM ballot_rolls ORDER BY organisation_id LIMIT 3")
+    assert rows == [(name_of(1),), (name_of(2),), (name_of(3),)]
