@@ -204,12 +204,23 @@ def question_blocks(context: Context, ballot: Ballot, *, lists_options: bool = T
     return [paragraph for paragraph in paragraphs if paragraph is not None]
 
 
+def _describe_option(option: Option) -> Text | None:
+    """Return the line that stands beside an option: a resolution that staff typed, else its hint.
+
+    Typed words may say anything, so nobody votes for them without having them in view.
+    """
+    if option.resolution and option.resolution.is_typed:
+        return bilingual_text(option.resolution)
+    if option.hint:
+        return bilingual_text(option.hint)
+    return None
+
+
 def option_line(option: Option) -> Text:
-    if option.hint is None:
+    description = _describe_option(option)
+    if description is None:
         return Text.of("ballot-listed-option", option=show_title(option))
-    return Text.of(
-        "ballot-hinted-option", option=show_title(option), hint=bilingual_text(option.hint)
-    )
+    return Text.of("ballot-hinted-option", option=show_title(option), hint=description)
 
 
 def list_notes(context: Context, ballot: Ballot) -> list[Text]:
@@ -416,8 +427,8 @@ def choice_buttons(ballot: Ballot, organisation_id: int, chosen: str = "") -> li
 
 def _find_hint(ballot: Ballot, key: str) -> Text | None:
     for option in ballot.options:
-        if option.key == key and option.hint:
-            return bilingual_text(option.hint)
+        if option.key == key:
+            return _describe_option(option)
     return None
 
 
