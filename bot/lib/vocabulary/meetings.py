@@ -94,8 +94,11 @@ DECISION = "решение|решения|decisions?|resolutions?"
 DECIDED_FILLER = "единогласно|следующее|unanimously|the following"
 """What may stand between that heading and its colon: "unanimously", "the following"."""
 
-RESOLUTION_OPENING = r"(?:не )?[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b|(?:not )?to\s"
-"""How a resolution goes on if "decided" has no colon: with an infinitive, perhaps after "not"."""
+RESOLUTION_OPENING = r".*\b[а-яё]+(?:ть|ти|чь)(?:ся|сь)?\b|(?:not )?to\s"
+"""How a resolution goes on if "decided" has no colon: with an infinitive, anywhere in Russian."""
+
+HEARD_OPENING = "слушали|заслушали"
+"""The first word of a sentence about the report, which needs no colon: "we heard"."""
 
 RESOLUTION_DETAIL = (
     r"(?:ответственн\w+|отв\.|исполнител\w+|сроки?|контроль)(?: (?:за )?(?:ис|вы)полнени\w+)?"

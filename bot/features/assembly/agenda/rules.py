@@ -36,11 +36,13 @@ _SECTION_HEADING = re.compile(
 )
 """A heading such as "Decided:". The name of the group that matched is a `NoteSection`."""
 _DECIDED_SENTENCE = re.compile(
-    rf"(?:^|(?<=[.!?;] ))(?:{vocabulary.DECIDED})(?: (?:{vocabulary.DECIDED_FILLER}))?"
-    rf"(?: ?[:–—] ?| - |$| (?P<without_colon>(?={vocabulary.RESOLUTION_OPENING})))",
+    rf"(?:^|(?<=[.!?;] ))(?:{vocabulary.DECIDED})"
+    rf"(?:(?: (?:{vocabulary.DECIDED_FILLER}))?(?: ?[:–—] ?| - |$)"
+    rf"| (?P<without_colon>(?={vocabulary.RESOLUTION_OPENING})))",
     re.IGNORECASE,
 )
 """Other ways to begin a resolution: in the middle of a line, with a dash, or as "Decided to"."""
+_HEARD_SENTENCE = re.compile(rf"(?:{vocabulary.HEARD_OPENING}) ", re.IGNORECASE)
 _NUMBER = re.compile("[0-9]{1,6}")
 _RANKING_LINE = re.compile("([0-9 ,]+)[=:] *([0-9]{1,6})")
 """An order of options and the number of papers that have it, such as "3 1 = 5"."""
@@ -105,11 +107,15 @@ def _append_lines(notes: dict[NoteSection, str], text: str, section: NoteSection
         if heading and heading.lastgroup:
             section = NoteSection(heading.lastgroup)
             words = words[heading.end() :]
+        line_section = section
+        if heard := _HEARD_SENTENCE.match(words):
+            line_section = NoteSection.HEARD
+            words = words[heard.end() :]
         decided = _DECIDED_SENTENCE.search(words)
         if decided is None:
-            _append_line(notes, section, words)
+            _append_line(notes, line_section, words)
             continue
-        _append_line(notes, section, words[: decided.start()].strip())
+        _append_line(notes, line_section, words[: decided.start()].strip())
         _append_line(notes, NoteSection.DECIDED, words[decided.end() :])
         if decided["without_colon"] is None:  # "Decided to" is a sentence, and heads nothing
             section = NoteSection.DECIDED

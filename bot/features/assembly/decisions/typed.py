@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from difflib import SequenceMatcher
 
-from bot.features.assembly.decisions.wording import starts_with_verb
+from bot.features.assembly.decisions.wording import capitalise, starts_with_verb
 from bot.features.assembly.models import AgendaItem
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
@@ -47,7 +47,7 @@ def split_resolutions(item: AgendaItem) -> list[str]:
             resolutions[-1].append(line)
         else:
             resolutions.append([own_mark.sub("", line)])
-    return [_capitalise("\n".join(lines)) for lines in resolutions]
+    return [capitalise("\n".join(lines)) for lines in resolutions]
 
 
 def _continues(lines: Sequence[str], line: str) -> bool:
@@ -70,14 +70,6 @@ def _describe_mark(line: str) -> str | None:
         return None
     without_numbers = re.sub(r"[0-9]+", "0", mark[0].strip())
     return re.sub(r"[^\W0-9]+", "a", without_numbers)
-
-
-def _capitalise(text: str) -> str:
-    """Begin a text with a capital, unless its first word is a name such as "iPhone"."""
-    first_word = text.split(maxsplit=1)[0]
-    if not first_word.islower():
-        return text
-    return text[0].upper() + text[1:]
 
 
 def match_resolutions(earlier: Mapping[str, str], texts: Sequence[str]) -> dict[int, str]:

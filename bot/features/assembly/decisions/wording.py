@@ -34,6 +34,14 @@ def starts_with_verb(text: str) -> bool:
     return bool(_STARTS_WITH_VERB.match(text))
 
 
+def capitalise(text: str) -> str:
+    """Begin a text with a capital, unless its first word is a name such as "iPhone"."""
+    first_word = text.split(maxsplit=1)[0]
+    if not first_word.islower():
+        return text
+    return text[0].upper() + text[1:]
+
+
 def as_statement(question: str) -> str:
     """Turn a ballot's question into a statement: "Approve the plan?" gives "Approve the plan.".
 
@@ -45,7 +53,7 @@ def as_statement(question: str) -> str:
         return ""
     if question.endswith("?") and not _RESOLUTION_START.match(last_sentence):
         return ""
-    statement = question.rstrip("?: ")
+    statement = capitalise(question.rstrip("?: "))
     return statement if statement.endswith((".", "!", "…")) else f"{statement}."
 
 

@@ -40,6 +40,7 @@ def test_a_heading_chooses_the_section_of_the_lines_after_it() -> None:
     [
         ("Решили доработать устав\nКим против", "Ким против", "доработать устав"),
         ("Обсудили проект. Решили: отложить\nСобраться", "Обсудили проект.", "отложить\nСобраться"),
+        ("Решили следующее собрание провести в марте", "", "следующее собрание провести в марте"),
         ("Решили - взнос 5 000", "", "взнос 5 000"),
         ("РЕШИЛИ\n1. Отложить", "", "1. Отложить"),
         ("Решили единогласно: отложить", "", "отложить"),
@@ -55,6 +56,12 @@ def test_a_resolution_is_recognised_however_it_is_introduced(text: str, spoke: s
     empty = replace(ITEM, spoke="")
     for item in (rules.add_note(empty, text), rules.sort_notes(replace(empty, spoke=text))):
         assert (item.spoke, item.decided) == (spoke, decided)
+
+
+def test_a_sentence_that_begins_with_heard_goes_to_the_report():
+    item = rules.add_note(ITEM, "Слушали Орлову о бюджете\nКим возразил")
+
+    assert (item.heard, item.spoke) == ("Орлову о бюджете", "First\nКим возразил")
 
 
 def test_english_headings_are_those_that_the_minutes_print():
