@@ -21,7 +21,7 @@ from bot.framework.screen import Button, Row, Screen, Text
 from bot.lib.parsing.rich_text import RichText
 
 if TYPE_CHECKING:
-    from bot.features.assembly.models import Ballot, BallotSubjectKind, Outcome
+    from bot.features.assembly.models import Ballot, BallotSubjectKind, Bilingual, Outcome
     from bot.framework.acting import ActingFor
     from bot.framework.records.declaration import RecordType
     from bot.lib.reports.spreadsheet_writer import Table
@@ -102,10 +102,8 @@ class BallotSubject:
     """Raises Refusal to stop a ballot from being prepared or opened."""
     on_opened: Callable[[Context, Ballot], None] = lambda _context, _ballot: None
     """Called in the transaction that opens a ballot, which shows it to the voters."""
-    word_resolution: Callable[[Context, Ballot], str | None] = lambda _context, ballot: (
-        ballot.resolution
-    )
-    """Returns the `Ballot.resolution` with which a ballot opens, which says what will happen."""
+    word_resolution: Callable[[Context, Ballot], Bilingual | None] = lambda _context, _ballot: None
+    """Returns the `Ballot.subject_resolution` with which a ballot opens."""
     list_preview_notes: Callable[[Request, Ballot], list[Text]] = lambda _request, _ballot: []
     """Returns what the organiser should know before publishing."""
 

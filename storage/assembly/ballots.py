@@ -82,6 +82,9 @@ def _columns(ballot: Ballot) -> dict[str, object]:
     terms = params.pop("terms")
     if ballot.paper_count is not None:
         params["paper_count"] = json.dumps(params["paper_count"], sort_keys=True)
+    if ballot.subject_resolution is not None:
+        words = astuple(ballot.subject_resolution)
+        params["subject_resolution"] = json.dumps(words, ensure_ascii=False)
     options = [astuple(option) for option in ballot.options]
     return {
         **params,
@@ -95,6 +98,9 @@ def ballot_from_row(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
     paper_count = None
     if row["paper_count"]:
         paper_count = PaperCount(**json.loads(row["paper_count"]))
+    subject_resolution = None
+    if row["subject_resolution"]:
+        subject_resolution = Bilingual(*json.loads(row["subject_resolution"]))
     return from_row(
         Ballot,
         row,
@@ -102,6 +108,7 @@ def ballot_from_row(row: Any) -> Ballot:  # noqa: ANN401 - untyped database row
         options=tuple(_to_option(fields) for fields in json.loads(row["options"])),
         left_out_ids=tuple(json.loads(row["left_out_ids"])),
         paper_count=paper_count,
+        subject_resolution=subject_resolution,
     )
 
 

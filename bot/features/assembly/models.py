@@ -431,6 +431,8 @@ class Ballot:
     """Its options, without the built-in choices; empty for a motion."""
     resolution: str | None = None
     """What a choice resolves, with WINNER_PLACE for the winners. An option's own comes first."""
+    subject_resolution: Bilingual | None = None
+    """The same for an election, in the product's own words. It is set when the ballot opens."""
     seats: int = 1
     """How many options win; 0 if they are only put in order."""
     max_marks: int = 1

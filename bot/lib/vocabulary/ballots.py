@@ -90,6 +90,14 @@ WINNER_PLACE_PATTERNS = (
 
 # Polls and bodies
 
+UNDECLINED_BODY_PATTERN = (
+    # Any masculine or neuter adjectives, such as "supervisory"
+    r"(?:[А-ЯЁа-яё][а-яё-]+(?:ый|ий|ой|ое|ее) )*"
+    # "council", "board", "committee", "organising committee", "presidium", "bureau", "secretariat"
+    r"(?:[Сс]овет|[Пп]равление|[Кк]омитет|[Оо]ргкомитет|[Пп]резидиум|[Бб]юро|[Сс]екретариат)(?: |$)"
+)
+"""The start of a body's name whose accusative is the same as its nominative."""
+
 NONE_SUITS_PATTERN = (
     # An optional "me" or "us". Then "not one", "no way", "never", "nothing", "on none", or else
     # "does not suit", "will not be able", "cannot".

@@ -49,7 +49,7 @@ absentee-preview-questions = There are { $count } questions, each voted on separ
 absentee-preview-resolutions = Each option has its own resolution. The first one’s is: <i>{ $example }</i>
 absentee-preview-charter = A charter or the law may reserve some questions for a meeting.
 absentee-preview-at-meeting = <b>Check the ballot.</b> It will be opened in the hall when its item is reached.
-absentee-election = Elect as members of “{ $body }”
+absentee-election = Election to { $body }
 
 # The notice and the card.
 

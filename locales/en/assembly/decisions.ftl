@@ -3,8 +3,9 @@
 resolution-proposal = To adopt the proposal: “{ $question }”
 resolution-with-winners = { $text }: { $winners }.
 resolution-answer = On the question “{ $question }”, to choose: { $winners }.
-resolution-elect-all = To elect the body “{ $body }”, consisting of: { $winners }.
-resolution-elect-more = To elect as further members of the body “{ $body }”: { $winners }.
+body-in-quotes = “{ $name }”
+resolution-elect-all = To elect { $body }, consisting of: { $winners }.
+resolution-elect-more = To elect as further members of { $body }: { $winners }.
 resolution-elect = On the question “{ $question }”, to elect: { $winners }.
 in-own-language = { "en" ->
         [en] { $en }

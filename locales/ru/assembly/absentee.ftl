@@ -50,7 +50,7 @@ absentee-preview-questions = Вопросов: { $count }, по каждому �
 absentee-preview-resolutions = У каждого варианта свой текст решения. У первого: <i>{ $example }</i>
 absentee-preview-charter = Устав или закон могут требовать, чтобы отдельные вопросы решались только на собрании.
 absentee-preview-at-meeting = <b>Проверьте голосование.</b> Его откроют в зале, когда дойдёт очередь до вопроса.
-absentee-election = Избрать в состав органа «{ $body }»
+absentee-election = Выборы в { $body }
 
 # The notice and the card.
 

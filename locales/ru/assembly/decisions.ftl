@@ -3,8 +3,9 @@
 resolution-proposal = Принять предложение: «{ $question }»
 resolution-with-winners = { $text }: { $winners }.
 resolution-answer = По вопросу «{ $question }» выбрать: { $winners }.
-resolution-elect-all = Избрать орган «{ $body }» в составе: { $winners }.
-resolution-elect-more = Дополнительно избрать в состав органа «{ $body }»: { $winners }.
+body-in-quotes = орган «{ $name }»
+resolution-elect-all = Избрать { $body } в составе: { $winners }.
+resolution-elect-more = Дополнительно избрать в { $body }: { $winners }.
 resolution-elect = По вопросу «{ $question }» избрать: { $winners }.
 in-own-language = { "ru" ->
         [en] { $en }

@@ -23,7 +23,7 @@ from bot.features.assembly.models import AbsenteeVote, Ballot, Body, LegalForce,
 from bot.features.assembly.operations import absentee, ballots
 from bot.features.assembly.operations.roll import build_roll
 from bot.features.assembly.policies import MEETING_POLICY
-from bot.features.assembly.views import body_name
+from bot.features.assembly.views import body_as_object, body_name
 from bot.features.people.reachability import list_unable_to_vote, unreachable_names_lines
 from bot.framework.confirmation import Confirmation
 from bot.framework.feature import Feature, merge_features
@@ -367,7 +367,8 @@ def show_body(request: Request, body: Body) -> Screen:
 def propose_election(request: Request, body: Body) -> Screen:
     if body.is_assembly or body.cancel_reason:
         raise Refusal("button-expired")
-    question = request.app.in_default_language(Text.of("absentee-election", body=body.name))
+    title = Text.of("absentee-election", body=body_as_object(body.name or ""))
+    question = request.app.in_default_language(title)
     answers = {ballot_forms.KIND: ballot_forms.ELECTION, election_form.ELECTED_BODY: str(body.id)}
     return propose(request, Ballot(question=question), answers=answers)
 

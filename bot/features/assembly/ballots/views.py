@@ -261,8 +261,12 @@ def _resolution_note(ballot: Ballot) -> Text | None:
     """Quote what an uncounted choice will resolve, if that is one text for every winner."""
     if ballot.verdict:
         return None
-    if len(ballot.options) == 1 and (ballot.resolution or ballot.has_option_resolutions):
+    has_resolution = ballot.resolution or ballot.subject_resolution or ballot.has_option_resolutions
+    if len(ballot.options) == 1 and has_resolution:
         return Text.of("ballot-resolution", text=voted_resolution(ballot, ballot.options))
+    if ballot.subject_resolution:
+        words = bilingual_text(ballot.subject_resolution)
+        return Text.of("ballot-resolution-with-place", text=words)
     if ballot.resolution and not ballot.has_option_resolutions:
         return Text.of("ballot-resolution-with-place", text=ballot.resolution)
     return None
@@ -331,11 +335,11 @@ def _seats_note(context: Context, ballot: Ballot) -> Text | None:
     """Say how many seats an election fills, and in which body unless its own words say that."""
     if not ballot.is_election or ballot.is_procedural:
         return None
-    shows_resolution = bool(ballot.resolution) and ballot.verdict in {None, Verdict.ADOPTED}
+    shows_resolution = ballot.subject_resolution and ballot.verdict in {None, Verdict.ADOPTED}
     if shows_resolution or not ballot.subject_id:
         return Text.of("ballot-seats", seats=ballot.seats)
     body = context.store.bodies.get(ballot.subject_id)
-    if body.name and body.name in ballot.question:
+    if body.name and body.name.casefold() in ballot.question.casefold():
         return Text.of("ballot-seats", seats=ballot.seats)
     return Text.of("ballot-seats-in-body", seats=ballot.seats, body=body.name)
 
@@ -530,7 +534,7 @@ def _verdict_lines(ballot: Ballot, outcome: Outcome) -> Text:
             texts.append(Text.of("result-elected", options=titles))
         else:
             texts.append(Text.of("result-winners", options=titles))
-        if ballot.resolution or winners[0].resolution:
+        if ballot.resolution or ballot.subject_resolution or winners[0].resolution:
             texts.append(Text.of("ballot-resolution", text=voted_resolution(ballot, winners)))
     if outcome.leaders:
         leaders = join_titles(outcome.leaders)

@@ -12,9 +12,11 @@ from datetime import date, datetime
 
 from bot.features.assembly.bodies import services
 from bot.features.assembly.bodies.winners import elected_body_id, has_winners, list_winner_ids
-from bot.features.assembly.models import WINNER_PLACE, Ballot, BallotSubjectKind, Outcome
+from bot.features.assembly.models import WINNER_PLACE, Ballot, BallotSubjectKind, Bilingual, Outcome
 from bot.features.assembly.operations.ballots import decision_date
+from bot.features.assembly.views import body_as_object
 from bot.features.people.models import Act
+from bot.framework.i18n import Language
 from bot.framework.request import Context
 from bot.framework.screen import Text
 from bot.lib.refusal import Refusal
@@ -29,7 +31,7 @@ def check_may_elect(context: Context, ballot: Ballot) -> None:
         raise Refusal("body-is-dissolved", name=body.name)
 
 
-def word_resolution(context: Context, ballot: Ballot) -> str | None:
+def word_resolution(context: Context, ballot: Ballot) -> Bilingual | None:
     """Return an election's resolution, which names the body and says whether its members stay.
 
     It is never made from the question. Those words are free, and most votes are enough for an
@@ -44,7 +46,12 @@ def word_resolution(context: Context, ballot: Ballot) -> str | None:
         is_addition |= has_winners(context, earlier)
     body = context.store.bodies.get(elected_body_id(ballot))
     key = "resolution-elect-more" if is_addition else "resolution-elect-all"
-    return context.app.in_default_language(Text.of(key, body=body.name, winners=WINNER_PLACE))
+    text = Text.of(key, body=body_as_object(body.name or ""), winners=WINNER_PLACE)
+    translator = context.app.renderer.translator
+    return Bilingual(
+        ru=translator.to_plain_text(text, Language.RU),
+        en=translator.to_plain_text(text, Language.EN),
+    )
 
 
 def seat_winners(context: Context, ballot: Ballot, outcome: Outcome) -> None:

@@ -12,7 +12,7 @@ from bot.features.assembly.ballot_words import (
     show_question,
     show_titles,
 )
-from bot.features.assembly.models import WINNER_PLACE, Ballot, Decision, Option, Verdict
+from bot.features.assembly.models import WINNER_PLACE, Ballot, Bilingual, Decision, Option, Verdict
 from bot.framework.request import Context
 from bot.framework.screen import ShortDate, Text
 from bot.lib.vocabulary.ballots import (
@@ -79,15 +79,25 @@ def voted_resolution(ballot: Ballot, winners: Sequence[Option]) -> Text:
     titles = [option.title for option in winners]
     if len(winners) == 1 and winners[0].resolution:
         return bilingual_text(winners[0].resolution)
+    if winners and ballot.subject_resolution:
+        words = ballot.subject_resolution
+        return bilingual_text(
+            Bilingual(ru=_fill_in(words.ru, titles), en=_fill_in(words.en, titles))
+        )
     if winners and ballot.resolution:
-        names = "; ".join(titles)
-        if ballot.resolution.endswith(f"{WINNER_PLACE}."):
-            names = names.removesuffix(".")  # as in "Lad Ltd."
-        return Text.of("as-is", text=ballot.resolution.replace(WINNER_PLACE, names))
+        return Text.of("as-is", text=_fill_in(ballot.resolution, titles))
     if not winners or starts_with_verb(ballot.question):
         return resolution(ballot.question, titles)
     key = "resolution-elect" if ballot.is_election else "resolution-answer"
     return Text.of(key, question=show_question(ballot.question), winners=show_titles(winners))
+
+
+def _fill_in(resolution: str, titles: Sequence[str]) -> str:
+    """Put the winners' titles in their place."""
+    names = "; ".join(titles)
+    if resolution.endswith(f"{WINNER_PLACE}."):
+        names = names.removesuffix(".")  # as in "Lad Ltd."
+    return resolution.replace(WINNER_PLACE, names)
 
 
 def ordering_resolution(question: str, places: Sequence[str]) -> Text:

@@ -11,6 +11,7 @@ from zoneinfo import ZoneInfo
 from bot.features.assembly.ballot_words import translate_ballot
 from bot.features.assembly.minutes import wording
 from bot.features.assembly.minutes.models import Content, Participant, Result
+from bot.features.assembly.views import body_as_object
 from bot.framework.i18n import Language, Translator
 from bot.framework.screen import Text
 from bot.lib.parsing.person_names import is_full_name
@@ -60,20 +61,26 @@ class Phrases:
         return text
 
     def election_title(self, result: Result) -> str:
-        """Return an election as an agenda item, such as «О выборах в орган «Совет»»."""
+        """Return an election as an agenda item, such as «О выборах в совет»."""
         if result.ballot.is_by_election:
-            return self.translate("minutes-doc-by-election-item", body=result.elected_body)
-        return self.translate("minutes-doc-election-item", body=result.elected_body)
+            return self.translate(
+                "minutes-doc-by-election-item", body=body_as_object(result.elected_body or "")
+            )
+        return self.translate(
+            "minutes-doc-election-item", body=body_as_object(result.elected_body or "")
+        )
 
     def question(self, result: Result) -> str:
         """Return what was voted on, in one line.
 
-        The ready-made question of an election is only the beginning of a sentence, which the
-        candidates complete. The election's title stands in its place.
+        The ready-made question of an election is the same for a by-election, and is in the
+        cluster's language. The election's title stands in its place.
         """
         question = one_line(wording.question_text(translate_ballot(result.ballot, self.language)))
         if result.elected_body:
-            ready_made = Text.of("absentee-election", body=result.elected_body)
+            ready_made = Text.of(
+                "absentee-election", body=body_as_object(result.elected_body or "")
+            )
             for language in Language:
                 if question == one_line(self.translator.to_plain_text(ready_made, language)):
                     return self.election_title(result)

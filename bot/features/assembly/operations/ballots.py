@@ -84,7 +84,7 @@ def open_ballot(context: Context, ballot: Ballot) -> Ballot:
     subject = find_subject(context, ballot)
     if subject:
         subject.check_may_open(context, ballot)
-        ballot = replace(ballot, resolution=subject.word_resolution(context, ballot))
+        ballot = replace(ballot, subject_resolution=subject.word_resolution(context, ballot))
     if must_be_edited(context, ballot):
         raise Refusal("ballot-ranking-must-change")
 
@@ -287,8 +287,6 @@ def save_wording(context: Context, edited: Ballot) -> Ballot:
     if edited.milestone_id != old.milestone_id:
         old = replace(old, milestone_id=edited.milestone_id)
         context.store.ballots.update(old)
-    if old.is_election:  # its resolution was worded when it opened, and is not in the form
-        edited = replace(edited, resolution=old.resolution)
     new = replace(
         old,
         question=edited.question,

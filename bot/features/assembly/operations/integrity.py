@@ -63,7 +63,8 @@ def _describe_definition_2(ballot: Ballot, box: BallotBox) -> object:
     options = []
     for option in ballot.options:
         options.append([_describe_words(option.hint), _describe_words(option.resolution)])
-    return [_describe_definition_1(ballot, box), ballot.resolution, options]
+    resolutions = [ballot.resolution, _describe_words(ballot.subject_resolution)]
+    return [_describe_definition_1(ballot, box), resolutions, options]
 
 
 def _describe_words(words: Bilingual | None) -> object:

@@ -39,6 +39,7 @@ COMMITTED = {
         "kind": BallotKind.RANKING,
         "options": (Option("x", "x"), Option("y", "y")),
         "resolution": "To meet in ___.",
+        "subject_resolution": Bilingual("a", "b"),
         "seats": 2,
         "max_marks": 2,
         "procedure": Procedure.SECRET,

@@ -118,7 +118,7 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     notice = cluster.screen(PEOPLE[0])
     assert ru("ballot-is-by-election") in notice
     assert ru("ballot-seats", seats=1) in notice
-    assert f"Дополнительно избрать в состав органа «{COUNCIL}»" in notice
+    assert f"Дополнительно избрать в {COUNCIL.lower()}" in notice
     assert ru("ballot-seats-in-body", body=COUNCIL, seats=1) not in notice
     for person in PEOPLE[:4]:
         await cluster.presses(person, NAMES[2])
@@ -132,7 +132,7 @@ async def test_remote_by_election_adds_its_winner_and_the_card_says_how_each_cam
     resolution = await as_organiser(
         cluster, lambda r: r.app.in_default_language(decision_text(r.store.decisions.get(2)))
     )
-    assert resolution == f"Дополнительно избрать в состав органа «{COUNCIL}»: {NAMES[2]}."
+    assert resolution == f"Дополнительно избрать в {COUNCIL.lower()}: {NAMES[2]}."
 
 
 async def test_sitting_members_stand_when_the_whole_body_is_elected(cluster: World):

@@ -10,11 +10,13 @@ import pytest
 from bot.app.admin.checks import verify_journal
 from bot.channels.web.urls import to_path
 from bot.features.assembly import callbacks
+from bot.features.assembly.decisions.wording import decision_text
 from bot.features.assembly.minutes.content import fingerprint
 from bot.features.assembly.models import BallotKind, BallotSubjectKind, Meeting, Option
 from bot.features.assembly.operations import attendance
 from bot.features.assembly.operations.ballots import save_wording
 from bot.features.assembly.operations.roll import list_seats
+from bot.framework.i18n import Language
 from bot.framework.records.callbacks import EditRecord
 from bot.lib.refusal import Refusal
 from tests.support import engines
@@ -313,8 +315,8 @@ async def test_citation_names_a_body_other_than_the_assembly(world: World):
 @pytest.mark.parametrize(
     ("kind", "resolution"),
     [
-        (BallotSubjectKind.BODY, "Избрать орган «Совет» в составе: Лад."),
-        (BallotSubjectKind.BY_ELECTION, "Дополнительно избрать в состав органа «Совет»: Лад."),
+        (BallotSubjectKind.BODY, "Избрать совет в составе: Лад."),
+        (BallotSubjectKind.BY_ELECTION, "Дополнительно избрать в совет: Лад."),
     ],
 )
 async def test_election_resolves_what_it_does_whatever_its_question(
@@ -339,6 +341,11 @@ async def test_election_resolves_what_it_does_whatever_its_question(
     await sign_minutes(world, held, CHAIR)
     assert resolution in await read_register(world)
     assert "устав" not in await read_register(world)
+    [decision] = await world.app.database.read(lambda store: store.decisions.list_all())
+    english = world.app.context.renderer.translator.to_plain_text(
+        decision_text(decision), Language.EN
+    )
+    assert re.fullmatch("To elect .*“Совет”.*: Лад.", english)
 
 
 async def test_point_of_procedure_stays_one_once_a_vote_is_pressed(world: World, meeting: Meeting):

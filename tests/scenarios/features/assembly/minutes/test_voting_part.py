@@ -27,11 +27,11 @@ async def cluster(world: World) -> World:
 @pytest.mark.parametrize(
     ("kind", "russian", "english"),
     [
-        (BallotSubjectKind.BODY, "О выборах в орган «Совет»", "Election to the body “Совет”"),
+        (BallotSubjectKind.BODY, "О выборах в совет", "Election to “Совет”"),
         (
             BallotSubjectKind.BY_ELECTION,
-            "О довыборах в орган «Совет»",
-            "By-election to the body “Совет”",
+            "О довыборах в совет",
+            "By-election to “Совет”",
         ),
     ],
 )
@@ -43,7 +43,7 @@ async def test_absentee_election_has_a_title(
     ballot = await steps.add_ballot(
         cluster,
         vote,
-        "Избрать в состав органа «Совет»",
+        "Выборы в совет",
         kind=BallotKind.CHOICE,
         options=(Option("2", name_of(2)), Option("3", name_of(3))),
         subject_kind=kind,
