@@ -170,7 +170,7 @@ minutes-doc-appendices = { $count ->
         [one] Appendix
        *[other] Appendices
     }: { $names }.
-minutes-doc-signed = The minutes were signed in Veche by { $name } on { $day }.
+minutes-doc-signed = The minutes were signed in Veche on { $day } by { $name }.
 minutes-doc-signed-on-paper = The minutes were signed on paper; the scan was received on { $day }.
 minutes-doc-unsigned = The minutes have not been signed yet.
 minutes-doc-extract-true = Certified as a true extract.

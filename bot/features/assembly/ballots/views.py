@@ -339,7 +339,7 @@ def _seats_note(context: Context, ballot: Ballot) -> Text | None:
     if shows_resolution or not ballot.subject_id:
         return Text.of("ballot-seats", seats=ballot.seats)
     body = context.store.bodies.get(ballot.subject_id)
-    if body.name and body.name.casefold() in ballot.question.casefold():
+    if body.name and body.name in ballot.question:
         return Text.of("ballot-seats", seats=ballot.seats)
     return Text.of("ballot-seats-in-body", seats=ballot.seats, body=body.name)
 

@@ -115,7 +115,8 @@ async def test_minutes_and_extract_read_in_english(world: World) -> None:
     assert extract[4] == "2 March 2026\tNo. 1"
     assert f"{turnout}. The quorum is 4. There was a quorum." in extract
     assert "VOTED: for – 5, against – 1, abstained – 1. Carried." in extract
-    assert "The minutes were signed in Veche by Демидова Анна Павловна on 2 March 2026." in extract
+    signer = f"Демидова Анна Павловна, {samples.name_of(1)}"
+    assert f"The minutes were signed in Veche on 2 March 2026 by {signer}." in extract
 
 
 async def test_extract_has_one_item_under_its_own_number(world: World) -> None:
