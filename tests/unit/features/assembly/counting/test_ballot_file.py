@@ -17,6 +17,9 @@ from bot.cli.main import main
 from bot.features.assembly.counting.ballot_file import (
     MAX_FILE_BYTES,
     BallotFileError,
+    check_code,
+    digest,
+    file_sha256,
     recount_ballot_file,
     write_ballot_file,
 )
@@ -117,6 +120,14 @@ DAMAGED = {
     "not a valid choice": [GOOD.replace('"for"\n', '"yes"\n', 1)],
     "differs from the recount": [GOOD.replace('"against"\n', '"for"\n', 1)],
 }
+
+
+def test_the_bytes_of_a_file_and_so_its_check_code_never_change():
+    assert check_code(file_sha256(GOOD)) == "9827-671F"
+
+
+def test_the_order_of_fields_does_not_change_a_digest():
+    assert digest({"for": 2, "against": 1}) == digest({"against": 1, "for": 2})
 
 
 @pytest.mark.parametrize("problem", DAMAGED)

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.features.assembly.counting.choices import winning_options
+from bot.features.assembly.counting.choices import check_choice, winning_options
 from bot.features.assembly.counting.majorities import quorum_needed, votes_needed
 from bot.features.assembly.counting.rules import count_box, count_choices
 from bot.features.assembly.models import (
@@ -24,6 +24,7 @@ from bot.features.assembly.models import (
     Verdict,
     VotingTerms,
 )
+from bot.lib.refusal import Refusal
 from tests.support.samples.ballots import MOTION, make_box, make_choice, outcome_from_tallies
 
 DEFAULT_TERMS = VotingTerms()
@@ -366,3 +367,17 @@ def test_a_secret_ballot_in_which_too_few_voted_has_no_numbers(present):
 def test_too_few_papers_give_no_numbers():
     ballot = replace(MOTION, procedure=Procedure.PAPER, paper_count=PaperCount(2, 0, {"for": 2}))
     assert count_box(ballot, make_box({}, range(1, 11))).is_withheld
+
+
+def test_invalid_papers_are_reported_and_are_not_votes():
+    paper_count = PaperCount(4, 1, {"A": 3, "B": 2})
+    ballot = make_choice("abc", max_marks=2, procedure=Procedure.PAPER, paper_count=paper_count)
+    outcome = count_box(ballot, make_box({}, range(5)))
+    assert outcome.invalid == 1
+    assert outcome.voted == 3
+    assert winning_options(ballot, outcome) == ballot.options[:1]
+
+
+def test_a_single_candidate_cannot_be_marked_like_an_option():
+    with pytest.raises(Refusal, match="ballot-no-such-choice"):
+        check_choice(make_choice("a"), "A")

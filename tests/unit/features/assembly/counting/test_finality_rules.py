@@ -62,3 +62,12 @@ def test_one_secret_vote_that_is_not_own_needs_a_signature():
 def test_an_entered_vote_does_not_complete_the_roll():
     assert has_every_own_vote(mix("for for for for for"))
     assert not has_every_own_vote(mix("for for for for", "for"))
+
+
+def test_the_own_votes_of_two_people_are_enough():
+    assert is_decided_by_own_votes(replace(MOTION, terms=NO_QUORUM_NEEDED), mix("for for"))
+
+
+def test_the_order_of_those_who_lost_does_not_need_a_signature():
+    ballot = make_choice("abc", terms=NO_QUORUM_NEEDED, max_marks=2)
+    assert is_decided_by_own_votes(ballot, mix("A A AB", "AC AC"))

@@ -1,0 +1,248 @@
+"""What can be done to a ballot at each stage of its life, whichever screen asks for it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from bot.features.assembly.models import (
+    AGAINST,
+    FOR,
+    Ballot,
+    BallotKind,
+    BallotSubjectKind,
+    PaperCount,
+    Procedure,
+    Verdict,
+)
+from bot.features.assembly.operations import ballots, integrity, meetings, votes
+from bot.framework.request import Request
+from bot.lib.refusal import Refusal
+from tests.support.snapshots import cached_step
+from tests.support.steps import assembly as steps
+from tests.support.steps.people import as_organiser
+from tests.support.steps.voters import add_voters
+from tests.support.world import World
+
+TOTALS = PaperCount(3, 0, {FOR: 3})
+CHANGES: dict[str, Callable[[Request, Ballot], object]] = {
+    "open": ballots.open_ballot,
+    "close": ballots.close_ballot,
+    "finalise": ballots.finalise,
+    "cancel": lambda request, ballot: ballots.cancel_ballot(request, ballot, "Ошибка"),
+    "reword": lambda request, ballot: ballots.save_wording(request, replace(ballot, question="?")),
+    "vote": lambda request, ballot: votes.cast_vote(request, ballot, 3, FOR),
+    "hand": lambda request, ballot: votes.enter_hands(request, ballot, {3: FOR}),
+    "absent": lambda request, ballot: votes.mark_absent(request, ballot, 1),
+    "totals": lambda request, ballot: votes.enter_paper_count(request, ballot, TOTALS),
+    "next round": ballots.add_next_round,
+}
+BALLOT = Ballot(id=1, question="")
+"""Stands for the first ballot."""
+
+
+@cached_step
+async def prepare(world: World, stage: str, procedure: Procedure = Procedure.OPEN) -> None:
+    """Bring a motion in a hall of three to this stage. It is counted with two hands in favour."""
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    await steps.check_in(world, meeting)
+    await steps.add_ballot(world, meeting, is_open=stage != "prepared", procedure=procedure)
+    if stage == "cancelled":
+        await change(world, "cancel")
+    if stage in {"counted", "final"} and procedure is Procedure.PAPER:
+        await change(world, "totals")
+    elif stage in {"counted", "final"}:
+        await steps.enter_hands(world, BALLOT, {1: FOR, 2: FOR})
+        await change(world, "close")
+    if stage == "final":
+        await change(world, "finalise")
+
+
+async def change(world: World, name: str) -> None:
+    await as_organiser(world, lambda request: CHANGES[name](request, request.store.ballots.get(1)))
+
+
+async def edit(world: World, **fields: Any) -> Ballot:
+    def work(request: Request) -> None:
+        ballots.save_wording(request, replace(request.store.ballots.get(1), **fields))
+
+    await as_organiser(world, work)
+    return await steps.load_ballot(world, 1)
+
+
+async def check_refused(world: World, names: list[str], key: str) -> None:
+    for name in names:
+        with pytest.raises(Refusal, match=f"^{key}$"):
+            await change(world, name)
+
+
+@pytest.mark.parametrize("stage", ["final", "cancelled"])
+async def test_nothing_changes_a_finished_ballot(world: World, stage: str):
+    await prepare(world, stage)
+    await check_refused(world, sorted(CHANGES.keys() - {"next round"}), f"ballot-is-{stage}")
+    await check_refused(world, ["next round"], "ballot-has-no-next-round")
+
+
+@pytest.mark.parametrize("procedure", [Procedure.OPEN, Procedure.PAPER])
+async def test_a_prepared_ballot_takes_no_votes(world: World, procedure: Procedure):
+    await prepare(world, "prepared", procedure)
+    await check_refused(world, ["close", "vote", "absent", "totals"], "ballot-is-not-open")
+
+
+async def test_an_open_ballot_is_not_reopened_or_made_final(world: World):
+    await prepare(world, "open")
+    await check_refused(world, ["open"], "ballot-is-opened")
+    await check_refused(world, ["finalise"], "ballot-is-not-counted")
+    await check_refused(world, ["totals"], "ballot-is-not-open")
+
+
+async def test_a_paper_ballot_takes_only_totals(world: World):
+    await prepare(world, "open", Procedure.PAPER)
+    await check_refused(world, ["close"], "ballot-needs-totals")
+    await check_refused(world, ["hand", "vote"], "ballot-secret-no-entry")
+    with pytest.raises(Refusal, match="ballot-is-on-paper"):
+        await steps.cast_vote(world, BALLOT, 501, FOR)
+
+
+async def test_a_counted_ballot_takes_no_pressed_vote_and_is_not_closed_again(world: World):
+    await prepare(world, "counted")
+    await check_refused(world, ["close"], "ballot-is-not-open")
+    with pytest.raises(Refusal, match="ballot-is-not-open"):
+        await steps.cast_vote(world, BALLOT, 503, AGAINST)
+
+
+@pytest.mark.parametrize(
+    ("procedure", "names"),
+    [(Procedure.OPEN, ["reword", "hand", "absent"]), (Procedure.PAPER, ["totals"])],
+)
+async def test_no_correction_covers_up_an_altered_count(world, procedure, names):
+    await prepare(world, "counted", procedure)
+    await world.execute("UPDATE ballots SET verdict = 'not_adopted'")
+    await check_refused(world, names, "ballot-differs-from-journal")
+
+
+async def test_a_ballot_from_which_everybody_is_left_out_does_not_open(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    with pytest.raises(Refusal, match="ballot-has-no-voters"):
+        await steps.add_ballot(world, meeting, left_out_ids=(1, 2, 3), left_out_reason="Сделка")
+
+
+async def test_a_cancelled_meeting_opens_no_ballot(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    await as_organiser(world, lambda request: meetings.cancel_meeting(request, meeting, "Буран"))
+    with pytest.raises(Refusal, match="record-is-cancelled"):
+        await steps.add_ballot(world, meeting)
+
+
+async def test_a_choice_that_was_not_offered_is_neither_pressed_nor_entered(world: World):
+    await prepare(world, "open")
+    with pytest.raises(Refusal, match="ballot-no-such-choice"):
+        await steps.cast_vote(world, BALLOT, 501, "A")
+    with pytest.raises(Refusal, match="ballot-no-such-choice"):
+        await steps.enter_hands(world, BALLOT, {1: "A"})
+    with pytest.raises(Refusal, match="ballot-not-on-roll"):
+        await steps.enter_hands(world, BALLOT, {4: FOR})
+
+
+async def test_a_member_cannot_vote_for_another_organisation(world: World):
+    await prepare(world, "open")
+    with pytest.raises(Refusal, match="acting-for-nobody"):
+        await steps.as_person(world, 501, lambda r: CHANGES["vote"](r, r.store.ballots.get(1)))
+
+
+async def test_a_pressed_vote_is_not_removed_by_marking_its_voter_absent(world: World):
+    await prepare(world, "open")
+    await steps.cast_vote(world, BALLOT, 501, AGAINST)
+    await check_refused(world, ["absent"], "attendance-has-vote")
+
+
+async def test_one_who_was_out_of_the_hall_loses_the_hand_and_the_ballot_is_recounted(world):
+    await prepare(world, "counted")
+    await change(world, "absent")
+
+    assert await world.rows("SELECT organisation_id FROM votes") == [(2,)]
+    assert await world.rows("SELECT organisation_id FROM ballot_rolls WHERE is_present = 0") == [
+        (1,)
+    ]
+    assert (await steps.finalise(world, BALLOT)).verdict is Verdict.NOT_ADOPTED
+
+
+async def test_a_reworded_ballot_can_still_become_final(world: World):
+    await prepare(world, "counted")
+    ballot = await edit(world, question="Перенести вопрос", is_procedural=True)
+
+    assert ballot.question == "Перенести вопрос"
+    assert ballot.wording_version == 1
+    await change(world, "finalise")
+    assert await world.rows("SELECT id FROM decisions") == []
+
+
+async def test_options_and_resolution_are_reworded_but_no_option_is_added(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    await steps.add_ballot(world, meeting, kind=BallotKind.CHOICE, options=steps.options("А", "Б"))
+
+    ballot = await edit(world, options=steps.options("А", "В"), resolution="Выбрать ___.")
+
+    assert ballot.options == steps.options("А", "В")
+    assert ballot.resolution == "Выбрать ___."
+    assert await world.app.database.read(lambda store: integrity.find_mismatches(store, 1)) == []
+    with pytest.raises(Refusal, match="ballot-words-are-fixed"):
+        await edit(world, options=steps.options("А", "Б", "В"))
+
+
+async def test_after_a_pressed_vote_only_a_correction_is_added_and_none_is_removed(world: World):
+    await prepare(world, "open")
+    await edit(world, correction="Опечатка")
+    assert (await edit(world, correction="Первая")).correction == "Первая"
+    await steps.cast_vote(world, BALLOT, 501, FOR)
+
+    assert (await edit(world, correction="Вторая")).correction == "Первая → Вторая"
+    assert (await edit(world)).correction == "Первая → Вторая"
+    for fields in ({"correction": None}, {"question": "Иное"}, {"is_procedural": True}):
+        with pytest.raises(Refusal, match="ballot-words-are-fixed"):
+            await edit(world, **fields)
+
+
+def test_the_words_that_say_what_happens_to_a_subject_are_fixed():
+    adoption = Ballot(question="Принять устав", subject_kind=BallotSubjectKind.DOCUMENT)
+    assert not ballots.may_take_wording(adoption, replace(adoption, question="Отклонить устав"))
+    assert not ballots.may_change_procedural(adoption)
+
+    election = replace(adoption, subject_kind=BallotSubjectKind.BODY, options=steps.options("А"))
+    assert ballots.may_take_wording(election, replace(election, question="Избрать совет"))
+    assert not ballots.may_take_wording(election, replace(election, options=steps.options("Б")))
+    assert not ballots.may_take_wording(election, replace(election, resolution="Распустить"))
+
+
+async def test_a_finished_ballot_is_not_offered_for_rewording(world: World):
+    await prepare(world, "final")
+    assert not ballots.may_reword(await steps.load_ballot(world, 1))
+    assert not ballots.may_reword(replace(BALLOT, cancel_reason="Ошибка"))
+
+
+async def test_a_failed_ballot_has_one_next_round(world: World):
+    await prepare(world, "open")
+    await change(world, "close")
+    await change(world, "next round")
+    await check_refused(world, ["next round"], "ballot-has-no-next-round")
+
+
+async def test_a_ballot_cannot_be_deleted_once_it_has_a_vote_or_a_result(world: World):
+    def is_relied_on(request: Request) -> bool:
+        return ballots.is_relied_on(request, request.store.ballots.get(1))
+
+    await prepare(world, "open")
+    assert not await as_organiser(world, is_relied_on)
+    await steps.enter_hands(world, BALLOT, {1: FOR})
+    assert await as_organiser(world, is_relied_on)
+    await steps.enter_hands(world, BALLOT, {1: None})
+    assert not await as_organiser(world, is_relied_on)
+    await change(world, "close")
+    assert await as_organiser(world, is_relied_on)

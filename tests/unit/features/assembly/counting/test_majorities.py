@@ -1,0 +1,50 @@
+"""The majority by which a ballot is counted, given what it asks for and what its body needs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import pytest
+
+from bot.features.assembly.counting.majorities import apply_body_terms, is_forbidden_ranking
+from bot.features.assembly.models import (
+    BallotKind,
+    BallotSubjectKind,
+    Threshold,
+    ThresholdBase,
+    VotingTerms,
+)
+from tests.support.samples.ballots import MOTION, make_choice
+
+SIMPLE = VotingTerms()
+MOST_VOTES = VotingTerms(threshold=Threshold.PLURALITY)
+TWO_THIRDS = VotingTerms(threshold=Threshold.TWO_THIRDS)
+OF_ALL = VotingTerms(base=ThresholdBase.ELIGIBLE)
+TWO_THIRDS_OF_ALL = replace(TWO_THIRDS, base=ThresholdBase.ELIGIBLE)
+BY_MOST_VOTES = make_choice("abc", terms=MOST_VOTES)
+
+
+@pytest.mark.parametrize(
+    ("ballot", "body_terms", "terms"),
+    [
+        (replace(MOTION, terms=TWO_THIRDS), OF_ALL, TWO_THIRDS_OF_ALL),
+        (replace(MOTION, terms=OF_ALL), TWO_THIRDS, TWO_THIRDS_OF_ALL),
+        (replace(MOTION, terms=MOST_VOTES), SIMPLE, SIMPLE),
+        (make_choice("abc"), SIMPLE, SIMPLE),
+        (BY_MOST_VOTES, SIMPLE, MOST_VOTES),
+        (BY_MOST_VOTES, TWO_THIRDS, TWO_THIRDS),
+        (BY_MOST_VOTES, OF_ALL, OF_ALL),
+        (replace(BY_MOST_VOTES, subject_kind=BallotSubjectKind.BODY), OF_ALL, MOST_VOTES),
+    ],
+)
+def test_a_ballot_is_weaker_than_its_body_only_where_most_votes_are_allowed(
+    ballot, body_terms, terms
+):
+    assert apply_body_terms(ballot, body_terms) == terms
+
+
+def test_only_a_ranking_cannot_open_in_a_strict_body():
+    ranking = make_choice("abc", kind=BallotKind.RANKING)
+    assert is_forbidden_ranking(ranking, TWO_THIRDS)
+    assert not is_forbidden_ranking(ranking, SIMPLE)
+    assert not is_forbidden_ranking(BY_MOST_VOTES, TWO_THIRDS)
