@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly.models import FOR, Ballot, BallotKind, Meeting, Option
-from bot.features.assembly.operations import absentee, ballots
+from bot.features.assembly.operations import absentee, ballots, meetings
 from bot.framework.request import Request
 from tests.support.labels import ru
 from tests.support.snapshots import cached_step
@@ -69,3 +69,21 @@ async def test_an_organisation_has_answered_while_it_has_a_vote_on_every_questio
     await steps.cast_vote(world, plan, 502, FOR)
     await steps.enter_hands(world, plan, {1: None})
     assert await world.rows(answered) == [(2,)]
+
+
+async def test_a_cancellation_is_announced_as_a_new_result_only_after_the_close(world, vote):
+    await cancel(world, vote, 1)
+    assert (ballots.RESULT_JOB,) not in await world.rows("SELECT kind FROM jobs")
+    await as_organiser(world, lambda request: meetings.close_meeting(request, vote))
+    await cancel(world, vote, 2)
+    assert (ballots.RESULT_JOB,) in await world.rows("SELECT kind FROM jobs")
+
+
+async def test_the_questions_are_renumbered_when_one_is_deleted(world: World, vote: Meeting):
+    def delete_first(request: Request) -> None:
+        request.store.ballots.delete(1)
+        request.store.agenda.delete(1)
+        absentee.sync_with_ballots(request, vote)
+
+    await as_organiser(world, delete_first)
+    assert await world.rows("SELECT number FROM agenda_items") == [(1,)]

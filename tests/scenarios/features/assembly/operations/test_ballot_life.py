@@ -8,19 +8,24 @@ from typing import Any
 
 import pytest
 
+from bot.features.assembly.callbacks import ShowBallot
 from bot.features.assembly.models import (
     AGAINST,
     FOR,
     Ballot,
     BallotKind,
     BallotSubjectKind,
+    Dissent,
+    Option,
     PaperCount,
     Procedure,
     Verdict,
 )
 from bot.features.assembly.operations import ballots, integrity, meetings, votes
-from bot.framework.request import Request
+from bot.framework.request import Context, Request
 from bot.lib.refusal import Refusal
+from tests.support import engines
+from tests.support.samples.minutes import assign
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.people import as_organiser
@@ -72,6 +77,10 @@ async def edit(world: World, **fields: Any) -> Ballot:
 
     await as_organiser(world, work)
     return await steps.load_ballot(world, 1)
+
+
+async def list_mismatches(world: World) -> list[str]:
+    return await world.app.database.read(lambda store: integrity.find_mismatches(store, 1))
 
 
 async def check_refused(world: World, names: list[str], key: str) -> None:
@@ -192,7 +201,7 @@ async def test_options_and_resolution_are_reworded_but_no_option_is_added(world:
 
     assert ballot.options == steps.options("А", "В")
     assert ballot.resolution == "Выбрать ___."
-    assert await world.app.database.read(lambda store: integrity.find_mismatches(store, 1)) == []
+    assert await list_mismatches(world) == []
     with pytest.raises(Refusal, match="ballot-words-are-fixed"):
         await edit(world, options=steps.options("А", "Б", "В"))
 
@@ -246,3 +255,122 @@ async def test_a_ballot_cannot_be_deleted_once_it_has_a_vote_or_a_result(world: 
     assert not await as_organiser(world, is_relied_on)
     await change(world, "close")
     assert await as_organiser(world, is_relied_on)
+
+
+@pytest.mark.parametrize(
+    ("stage", "sql"),
+    [
+        ("open", "UPDATE ballots SET closed_at = 1, verdict = 'adopted', cancel_reason = 'x'"),
+        ("prepared", "UPDATE ballots SET opened_at = 1"),
+        ("counted", "UPDATE ballots SET final_at = 1, file_sha256 = 'a'"),
+        ("counted", "UPDATE ballots SET verdict = NULL, closed_at = NULL, cancel_reason = 'x'"),
+        ("counted", "DELETE FROM votes; DELETE FROM ballot_rolls; DELETE FROM ballots"),
+    ],
+)
+async def test_a_stage_that_was_forged_in_the_database_is_noticed(world, stage: str, sql: str):
+    await prepare(world, stage)
+    assert await list_mismatches(world) == []
+    engines.current.tamper(world.settings.database_path, sql)
+    assert await list_mismatches(world) != []
+
+
+async def test_a_ballot_that_was_deleted_before_any_vote_is_no_damage(world: World):
+    await prepare(world, "open")
+    await as_organiser(world, lambda request: request.store.ballots.delete(1))
+    assert await list_mismatches(world) == []
+
+
+async def test_totals_that_were_put_into_an_uncounted_paper_ballot_are_noticed(world: World):
+    await prepare(world, "open", Procedure.PAPER)
+    totals = '{"issued": 3, "invalid": 0, "totals": {"for": 3}}'
+    await world.execute("UPDATE ballots SET paper_count = :totals", totals=totals)
+    assert await list_mismatches(world) == ["votes"]
+
+
+async def test_a_resolution_that_was_changed_in_the_database_is_noticed(world: World):
+    await prepare(world, "open")
+    await world.execute("UPDATE ballots SET resolution = 'Распустить совет.'")
+    assert await list_mismatches(world) == ["definition"]
+
+
+async def test_the_decision_has_the_correction_that_stood_beside_the_question(world: World):
+    await prepare(world, "counted")
+    await edit(world, correction="План на год")
+    await change(world, "finalise")
+    assert await world.rows("SELECT correction FROM decisions") == [("План на год",)]
+    assert await list_mismatches(world) == []
+
+
+async def test_the_first_correction_may_follow_a_pressed_vote(world: World):
+    await prepare(world, "open")
+    await steps.cast_vote(world, BALLOT, 501, FOR)
+    assert (await edit(world, correction="План на год")).correction == "План на год"
+
+
+async def test_own_votes_in_a_hall_wait_for_the_signature_and_have_the_meetings_day(world: World):
+    await prepare(world, "open")
+    for account in (501, 502, 503):
+        await steps.cast_vote(world, BALLOT, account, FOR)
+    world.clock.tick(days=1)
+
+    ballot = await steps.close_ballot(world, BALLOT)
+
+    assert ballot.awaits_signature
+    assert ballot.closed_at == world.clock.now()
+    await change(world, "finalise")
+    assert await world.rows("SELECT decided_on FROM decisions") == [("2026-03-02",)]
+
+
+@pytest.mark.parametrize(
+    ("stage", "name"),
+    [("open", "hand"), ("open", "close"), ("open", "cancel"), ("counted", "finalise")],
+)
+async def test_each_change_refreshes_the_cards_that_were_sent(world, monkeypatch, stage, name):
+    await prepare(world, stage)
+    refreshed = []
+    monkeypatch.setattr(Context, "refresh_live_cards", lambda _, card: refreshed.append(card))
+    await change(world, name)
+    assert ShowBallot(1) in refreshed
+
+
+async def test_an_objection_keeps_only_its_own_ballot_from_being_deleted(world: World):
+    await prepare(world, "open")
+    other = await steps.add_ballot(
+        world, await as_organiser(world, lambda r: r.store.meetings.get(1))
+    )
+
+    def work(request: Request) -> None:
+        dissent = Dissent(1, 1, "", "Против", request.actor.id, is_entered=True, at=request.now)
+        request.store.dissents.save(dissent)
+        assert ballots.is_relied_on(request, request.store.ballots.get(1))
+        assert not ballots.is_relied_on(request, other)
+
+    await as_organiser(world, work)
+
+
+async def test_an_election_keeps_its_resolution_when_its_question_is_reworded(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    fields = {
+        "kind": BallotKind.CHOICE,
+        "options": (Option("1", "А"), Option("2", "Б")),
+        "subject_kind": BallotSubjectKind.BODY,
+    }
+    council_id = await steps.add_body(world, "Совет", [1])
+    opened = await steps.add_ballot(world, meeting, subject_id=council_id, **fields)
+
+    reworded = await edit(world, question="Кого избрать?", resolution=None)
+
+    assert "Совет" in reworded.resolution
+    assert reworded.resolution == opened.resolution
+    with pytest.raises(Refusal, match="body-assembly-not-elected"):
+        await steps.add_ballot(world, meeting, subject_id=1, **fields)
+
+
+async def test_the_milestone_can_be_changed_after_a_vote_was_pressed(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world)
+    await assign(world, meeting, 1, "Утвердить план", None)
+    ballot = await steps.add_ballot(world, meeting)
+    await steps.cast_vote(world, ballot, 501, FOR)
+    assert (await edit(world, milestone_id=1)).milestone_id == 1

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import TypeVar
 
 import pytest
 
-from bot.features.assembly.models import FOR, Meeting, Procedure, QuorumRule
+from bot.features.assembly.models import FOR, Meeting, Procedure, QuorumRule, Rsvp
 from bot.features.assembly.operations import ballots, meetings
+from bot.features.assembly.operations.roll import list_seats
 from bot.framework.request import Request
 from bot.lib.refusal import Refusal
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
+from tests.support.steps.minutes import issue_minutes, person_id, sign_minutes
 from tests.support.steps.people import as_organiser
 from tests.support.steps.voters import add_voters
 from tests.support.world import World
@@ -120,3 +123,32 @@ async def test_the_roll_of_a_meeting_entered_later_is_fixed_by_its_first_ballot(
 
     await steps.add_ballot(world, meeting)
     assert not await call(world, meetings.may_correct_roll)
+
+
+async def test_one_answer_keeps_a_meeting_from_being_deleted(world: World, meeting: Meeting):
+    def answer(request: Request) -> None:
+        [seat] = list_seats(request, meeting, [1])
+        answered = replace(seat, rsvp=Rsvp.NOT_COMING, rsvp_by=request.actor.id)
+        request.store.seats.save(meeting.id, [answered])
+
+    await as_organiser(world, answer)
+    assert await call(world, meetings.is_relied_on)
+
+
+async def test_minutes_without_a_ballot_fix_the_roll_and_once_signed_the_meeting(world: World):
+    await add_voters(world, 1, 2, 3)
+    meeting = await steps.add_meeting(world, called_at=None, chair_id=await person_id(world, 501))
+    await steps.check_in(world, meeting)
+    await issue_minutes(world, meeting)
+    assert not await call(world, meetings.may_correct_roll)
+
+    await sign_minutes(world, meeting, 501)
+    with pytest.raises(Refusal, match="ballot-is-final"):
+        await call(world, meetings.cancel_meeting, "Буран")
+
+
+async def test_a_closed_meeting_keeps_its_roll(world: World, meeting: Meeting):
+    await call(world, meetings.close_meeting)
+    await add_voters(world, 4)
+    assert len(await call(world, list_seats)) == 3
+    assert "meeting closed" in str(await world.rows("SELECT entry FROM journal"))

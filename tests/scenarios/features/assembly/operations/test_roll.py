@@ -1,10 +1,19 @@
-"""The names under which organisations stand on a ballot's roll."""
+"""Who stands on the roll of a meeting or a ballot, and under which name."""
 
 from __future__ import annotations
 
+from bot.features.assembly.models import Member, Rsvp, Seat
+from bot.features.assembly.operations.roll import list_seats, to_seats
+from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.features.people.organisations.services import merge
+from bot.framework.request import Request
+from tests.support import users
 from tests.support.samples import minutes as samples
 from tests.support.samples.minutes import name_of
 from tests.support.steps import assembly as steps
+from tests.support.steps.minutes import person_id
+from tests.support.steps.people import add_colleague, as_organiser, change_status
+from tests.support.steps.voters import add_voters
 from tests.support.steps.voting import open_remote_ballot
 from tests.support.world import World
 
@@ -37,3 +46,49 @@ async def test_a_vote_is_published_under_the_name_that_its_voter_saw(world: Worl
 
     rows = await world.rows("SELECT name FROM ballot_rolls ORDER BY organisation_id LIMIT 3")
     assert rows == [(name_of(1),), (name_of(2),), (name_of(3),)]
+
+
+def test_seats_follow_the_members_and_one_who_came_stays_without_a_vote():
+    stored = [
+        Seat(1, "Old name", votes=True, rsvp=Rsvp.COMING),
+        Seat(2, "Came", votes=True, is_present=True),
+        Seat(3, "Only answered", votes=True, rsvp=Rsvp.COMING),
+    ]
+    assert to_seats([Member(1, "New name", votes=False)], stored) == [
+        Seat(2, "Came", votes=False, is_present=True),
+        Seat(1, "New name", votes=False, rsvp=Rsvp.COMING),
+    ]
+
+
+async def test_a_newcomer_joins_a_meeting_only_until_its_end(world: World):
+    await add_voters(world, 1)
+    meeting = await steps.add_meeting(world)
+    world.clock.tick(hours=1)
+    await add_voters(world, 2)
+    world.clock.tick(hours=2)
+    await add_voters(world, 3)
+
+    seats = await as_organiser(world, lambda request: list_seats(request, meeting))
+    assert {seat.organisation_id for seat in seats} == {1, 2}
+
+
+async def test_a_ballots_roll_has_neither_observers_nor_contacts(world: World):
+    await add_voters(world, 1, 2)
+    await add_colleague(world, users.participant(1), role=ListingRole.CONTACT)
+    await change_status(world, name_of(2), OrganisationStatus.OBSERVES)
+    ballot = await open_remote_ballot(world)
+
+    [entry] = await world.app.database.read(lambda store: store.votes.list_roll(ballot.id))
+    assert entry.representative_ids == (await person_id(world, 501),)
+
+
+async def test_a_merge_does_not_give_a_vote_to_one_who_was_left_out(world: World):
+    def merge_second_into_third(request: Request) -> None:
+        merge(request, request.store.organisations.get(2), request.store.organisations.get(3))
+
+    await add_voters(world, 1, 2, 3)
+    await as_organiser(world, merge_second_into_third)
+    await open_remote_ballot(world, left_out_ids=(2,), left_out_reason="Сторона сделки")
+
+    left_out = await world.rows("SELECT organisation_id FROM ballot_rolls WHERE is_left_out = 1")
+    assert left_out == [(3,)]

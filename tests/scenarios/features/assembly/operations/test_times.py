@@ -148,3 +148,8 @@ async def test_a_time_that_has_not_come_is_never_real(world: World):
     world.clock.current_time = at("11:45")
     real = await edit_times(world, span("12:00-15:00"), closed_at=at("11:40"))
     assert real == span("10:10-11:40")
+
+
+def test_a_beginning_can_be_corrected_while_the_end_is_unknown():
+    issued = times.as_issued(HELD, at("18:00"), began_at=at("10:00"), ended_at=None)
+    assert issued == replace(HELD, began_at=at("10:00"))

@@ -29,9 +29,20 @@ def count(ballot: Ballot, choices: str) -> Outcome:
         ({"seats": 3, "max_marks": 1}, "A A A", "bcd", 2, 1),
         ({"seats": 4, "max_marks": 4}, "A B C", "abcd", 4, 4),
         ({"seats": 5, "max_marks": 4}, "AB AB AB", "cd", 2, 2),
+        ({"seats": 2, "max_marks": 2}, "AB AC BC AB AC BC", "abc", 2, 2),
+        ({"seats": 5, "max_marks": 4}, "A B C", "abcd", 5, 4),
         ({"max_marks": 4, **RANKING}, "AB BA", "ab", 1, 2),
     ],
-    ids=["run-off", "one vacant", "one mark", "repeat", "more seats than options", "ranking"],
+    ids=[
+        "run-off",
+        "one vacant",
+        "one mark",
+        "repeat",
+        "more seats than options",
+        "tie",
+        "nobody elected",
+        "ranking",
+    ],
 )
 def test_the_next_round_is_for_what_is_still_open(fields, choices, keys, seats, max_marks):
     ballot = make_choice("abcd", **fields)
