@@ -288,7 +288,8 @@ async def test_totals_that_were_put_into_an_uncounted_paper_ballot_are_noticed(w
 
 
 async def test_a_resolution_that_was_changed_in_the_database_is_noticed(world: World):
-    await prepare(world, "open")
+    await prepare(world, "prepared")
+    await change(world, "open")
     await world.execute("UPDATE ballots SET resolution = 'Распустить совет.'")
     assert await list_mismatches(world) == ["definition"]
 
@@ -374,3 +375,12 @@ async def test_the_milestone_can_be_changed_after_a_vote_was_pressed(world: Worl
     ballot = await steps.add_ballot(world, meeting)
     await steps.cast_vote(world, ballot, 501, FOR)
     assert (await edit(world, milestone_id=1)).milestone_id == 1
+
+
+async def test_one_who_was_out_takes_part_again_by_pressing_a_vote(world: World):
+    await prepare(world, "open")
+    absent = "SELECT organisation_id FROM ballot_rolls WHERE is_present = 0"
+    await change(world, "absent")
+    assert await world.rows(absent) == [(1,)]
+    await steps.cast_vote(world, BALLOT, 501, FOR)
+    assert await world.rows(absent) == []

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date
+
 import pytest
 
 from bot.features.assembly.models import AGAINST, FOR, UNDISCLOSED, Ballot, Procedure, VoteSource
@@ -13,6 +15,7 @@ from tests.support.samples.minutes import name_of
 from tests.support.snapshots import cached_step
 from tests.support.steps import assembly as steps
 from tests.support.steps.people import add_colleague, as_organiser, change_status, list_by_email
+from tests.support.steps.staff import add_organiser, remove_organiser
 from tests.support.steps.voters import add_representative, add_voters
 from tests.support.steps.voting import open_remote_ballot
 from tests.support.users import ORGANISER
@@ -117,3 +120,38 @@ async def test_an_organiser_casts_a_secret_vote_only_if_it_is_own(cluster: World
     with pytest.raises(Refusal, match="ballot-secret-no-entry"):
         await as_organiser(cluster, lambda request: votes.cast_vote(request, ballot, 3, FOR))
     assert (await steps.cast_vote(cluster, ballot, 777, FOR)).vote.source is VoteSource.LISTED_LATE
+
+
+async def test_an_organiser_lists_nobody_as_a_colleague_and_enters_for_the_others(cluster: World):
+    await add_representative(cluster, 2, ORGANISER)
+    ballot = await open_remote_ballot(cluster)
+    await add_representative(cluster, 2, 777)
+
+    assert (await steps.cast_vote(cluster, ballot, 777, FOR)).vote.source is VoteSource.LISTED_LATE
+    receipt = await as_organiser(cluster, lambda request: votes.cast_vote(request, ballot, 3, FOR))
+    assert receipt.vote.source is VoteSource.ENTERED
+
+
+async def test_stepping_down_just_before_the_opening_gives_no_second_own_vote(cluster: World):
+    await add_representative(cluster, 2, 777)
+    await add_representative(cluster, 3, 777)
+    await add_organiser(cluster, 777)
+    cluster.clock.tick(hours=1)
+    await remove_organiser(cluster, 777)
+    cluster.clock.tick(hours=1)
+    ballot = await open_remote_ballot(cluster)
+
+    await steps.as_person(cluster, 777, lambda r: votes.cast_vote(r, ballot, 2, FOR))
+    second = await steps.as_person(cluster, 777, lambda r: votes.cast_vote(r, ballot, 3, FOR))
+    assert second.vote.source is VoteSource.ORGANISER
+
+
+async def test_each_vote_rests_on_the_power_of_attorney_of_its_own_organisation(cluster: World):
+    await add_representative(cluster, 2, 777)
+    await add_representative(cluster, 3, 777, until=date(2026, 2, 1))
+    ballot = await open_remote_ballot(cluster)
+
+    valid = await steps.as_person(cluster, 777, lambda r: votes.cast_vote(r, ballot, 2, FOR))
+    expired = await steps.as_person(cluster, 777, lambda r: votes.cast_vote(r, ballot, 3, FOR))
+    assert valid.vote.is_own
+    assert expired.vote.source is VoteSource.EXPIRED_POWER
