@@ -11,6 +11,8 @@ from tests.support.simulation.machine import simulate
 
 STEPS = 20_000
 PARTS = 4
+EXTRA_STEPS = 1500
+MAX_EXTRA_RUNS = 4
 NIGHTLY_PARTS = [pytest.param(part, marks=pytest.mark.nightly) for part in range(2, PARTS + 1)]
 ACTIONS = (
     *("list_person", "remove_person", "merge_people", "merge_organisations", "save_body"),
@@ -38,4 +40,10 @@ MUST_BE_REACHED = (
 @pytest.mark.parametrize("part", [1, *NIGHTLY_PARTS])
 def test_rules_hold_in_a_long_simulation(part: int):
     counters = simulate(STEPS // PARTS, first_seed=part)
+    # The rarest states come only two or three times in a part, and any change of the code
+    # reshuffles the draws. So a part that has missed one goes on for a while.
+    for extra in range(1, MAX_EXTRA_RUNS + 1):
+        if all(counters[name] for name in MUST_BE_REACHED):
+            break
+        counters += simulate(EXTRA_STEPS, first_seed=part + extra * PARTS)
     assert [name for name in MUST_BE_REACHED if not counters[name]] == []

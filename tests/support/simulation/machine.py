@@ -324,6 +324,8 @@ class Simulation(RuleBasedStateMachine):
             old = self.pick(people)
             self.do(actions.list_person, user, organisation, person, people[old].role, replaced=old)
         elif change == "remove":
+            if self.one_in(2):  # removals are few, so an intruder must try often to try at all
+                user = self.pick(MEMBERS)
             self.do(actions.remove_person, user, organisation, self.pick(people))
         else:
             self.do(actions.merge_people, self.pick_user(), organisation, self.pick(people), person)
