@@ -360,10 +360,10 @@ async def test_an_election_keeps_its_resolution_when_its_question_is_reworded(wo
     council_id = await steps.add_body(world, "Совет", [1])
     opened = await steps.add_ballot(world, meeting, subject_id=council_id, **fields)
 
-    reworded = await edit(world, question="Кого избрать?", resolution=None)
+    reworded = await edit(world, question="Кого избрать?")
 
-    assert "Совет" in reworded.resolution
-    assert reworded.resolution == opened.resolution
+    assert "Совет" in reworded.subject_resolution.en
+    assert reworded.subject_resolution == opened.subject_resolution
     with pytest.raises(Refusal, match="body-assembly-not-elected"):
         await steps.add_ballot(world, meeting, subject_id=1, **fields)
 

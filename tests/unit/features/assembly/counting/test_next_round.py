@@ -7,9 +7,16 @@ from dataclasses import replace
 import pytest
 
 from bot.features.assembly.counting.majorities import fit_to_body
-from bot.features.assembly.counting.rules import count_box, may_have_next_round, next_round
+from bot.features.assembly.counting.rules import (
+    count_box,
+    is_unsettled,
+    list_evenly_split,
+    may_have_next_round,
+    needs_next_round,
+    next_round,
+)
 from bot.features.assembly.models import Ballot, BallotKind, Outcome, Threshold, VotingTerms
-from tests.support.samples.ballots import make_box, make_choice
+from tests.support.samples.ballots import MOTION, make_box, make_choice
 
 MOST_VOTES = VotingTerms(threshold=Threshold.PLURALITY)
 RANKING = {"kind": BallotKind.RANKING, "terms": MOST_VOTES}
@@ -95,3 +102,26 @@ def test_a_ranking_becomes_a_choice_in_a_body_that_needs_two_thirds(seats: int, 
     fitted = fit_to_body(ranking, VotingTerms(threshold=Threshold.TWO_THIRDS))
     assert fitted == make_choice("abc", seats=seats, max_marks=max_marks)
     assert fit_to_body(ranking, VotingTerms()) == ranking
+
+
+@pytest.mark.parametrize(
+    ("ballot", "choices", "split", "is_needed", "is_offered"),
+    [
+        (MOTION, "for against", ("for", "against"), False, True),
+        (MOTION, "for against against", (), False, False),
+        (MOTION, "abstain abstain", (), False, False),
+        (make_choice("ab"), "A B", ("a", "b"), True, True),
+        (make_choice("ab"), "A abstain", (), False, True),
+        (make_choice("ab"), "A B against_all", (), False, True),
+        (make_choice("ab"), "A A B", (), False, False),
+        (make_choice("abc"), "A A B B C", (), True, True),
+        (make_choice("abc", seats=2), "A B", (), False, True),
+        (make_choice("abc", cancel_reason="Ошибка"), "A A B B C", (), False, False),
+    ],
+)
+def test_equal_votes_call_for_a_next_round(ballot, choices, split, is_needed, is_offered):
+    outcome = count(ballot, choices)
+    counted = replace(ballot, verdict=outcome.verdict)
+    assert list_evenly_split(counted, outcome) == split
+    assert needs_next_round(counted, outcome) == is_needed
+    assert is_unsettled(counted, outcome) == is_offered
