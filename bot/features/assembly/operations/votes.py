@@ -188,10 +188,7 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
         return Receipt(request.store.votes.load_box(ballot).votes[organisation_id], previous)
 
     check_choice(ballot, choice)
-    # A colleague who presses the same choice takes the vote over, so that an organiser who pressed
-    # it first can no longer change it.
-    is_repeated = previous and (previous.person_id, previous.choice) == (request.actor.id, choice)
-    if previous and is_repeated and (previous.is_own or previous.source is source):
+    if previous and _is_repeated(previous, request.actor.id, choice, source):
         return Receipt(previous, previous)
     # A pressed vote is published under the name that its receipt shows.
     name = request.store.organisations.get(organisation_id).name
@@ -200,6 +197,20 @@ def cast_vote(request: Request, ballot: Ballot, organisation_id: int, choice: st
     vote = _new_vote(request, organisation_id, choice, source)
     _save_pressed_vote(request, meeting, ballot, vote)
     return Receipt(vote, previous)
+
+
+def _is_repeated(previous: Vote, person_id: int, choice: str, source: VoteSource) -> bool:
+    """Return whether a press would change nothing: the same person has pressed the same before.
+
+    A colleague who presses the same choice takes the vote over, so that an organiser who pressed it
+    first can no longer change it. A vote that was not own becomes so once its presser's would be.
+    """
+    if not previous.source.is_pressed or (previous.person_id, previous.choice) != (
+        person_id,
+        choice,
+    ):
+        return False
+    return previous.is_own or source is not VoteSource.OWN
 
 
 def _save_pressed_vote(request: Request, meeting: Meeting, ballot: Ballot, vote: Vote) -> None:
