@@ -40,6 +40,11 @@ FIXED_FIELDS = {
 """Question key -> the product's rule by which no state of the record lets it be edited."""
 REPLACING_FIELDS = {"listing_email", "listing_holder"}
 """Another address ends a listing and opens a new one: see people/test_listings.py."""
+ELECTION_FIELDS = {"ballot_new_body", "ballot_election_effect"}
+"""One creates a body, and the other needs candidates from outside it.
+
+See assembly/bodies/test_elections.py.
+"""
 LATER_FIELDS = {"ballot_correction"}
 """Asked only once somebody has voted: see assembly/absentee/test_absentee.py."""
 
@@ -71,7 +76,7 @@ every_field = pytest.mark.parametrize(
         )
         for name, record_type in ALL_FEATURES.record_types.items()
         for question in record_type.editing.form.questions
-        if question.key not in REPLACING_FIELDS | LATER_FIELDS
+        if question.key not in REPLACING_FIELDS | ELECTION_FIELDS | LATER_FIELDS
     ],
 )
 
@@ -89,6 +94,7 @@ async def create_with(
     answers = {
         q.key: plan[q.key].value if q.key in plan else q.default or "" for q in form.questions
     }
+    answers |= await client.read(partial(samples.look_up_facts, form=form))
     given = samples.plan_choices_for(form, question, answers)
     record_id = await create_once(world, channel, record_type.name, *given.items(), is_full=is_full)
     return record_id, await client.read_answers(record_type, record_id)

@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 
+from bot.features.assembly.ballots import election_form
 from bot.framework.feature import Route
 from bot.framework.forms.engine import Answers, Form, InputKind, ParseContext, Question, Widget
 from bot.framework.forms.fields import as_typed, find_condition
@@ -63,6 +64,15 @@ def find_opener(request: Request, record_type: RecordType) -> Route:
     return routes[0]
 
 
+def look_up_facts(request: Request, form: Form) -> dict[str, str]:
+    """Return what a form looks up to decide what it asks, such as whether bodies exist."""
+    facts: dict[str, str] = {}
+    for question in form.questions:
+        if question.look_up:
+            facts.update(question.look_up(request))
+    return facts
+
+
 def read_answers(request: Request, record_type: RecordType, record_id: int) -> dict[str, str]:
     """Return a record's `to_answers`, with the names of its files instead of their references."""
     answers = dict(record_type.read_answers(request, record_type.get(request, record_id)))
@@ -70,7 +80,7 @@ def read_answers(request: Request, record_type: RecordType, record_id: int) -> d
         if question.input_kind is InputKind.FILE and question.key in answers:
             files = request.store.files.list_by_reference(answers[question.key].split())
             answers[question.key] = " ".join(file.name for file in files)
-    return answers
+    return answers | look_up_facts(request, record_type.editing.form)
 
 
 def file_content(name: str) -> bytes:
@@ -95,6 +105,8 @@ def _list_candidates(request: Request, question: Question, answers: Answers) -> 
         ids = list(question.options(request))
         if question.key in _LINK_SIDES:  # the two must differ, whichever samples are combined
             ids = sorted(ids)[_LINK_SIDES.index(question.key) :: 2]
+        if question.key == election_form.ELECTED_BODY:  # this answer would become another id
+            ids.remove(int(election_form.NEW_BODY))
         picks = [[id_] for id_ in ids]
         if question.widget is Widget.CHECKBOXES:
             picks.insert(0, ids[:2])
@@ -108,6 +120,8 @@ def _list_candidates(request: Request, question: Question, answers: Answers) -> 
         yield from (Sample(name, name) for name in names)
     elif question.widget in {Widget.RADIO, Widget.SWITCH}:
         choices = [choice for choice in question.choices if question.offers(choice, answers)]
+        if question.key == election_form.EFFECT:  # no sample could join a body: all are members
+            choices.reverse()
         yield from (Sample(choice, choice) for choice in choices)
     else:
         context = ParseContext(answers, request.local_now, is_whole_answer=True)
@@ -142,7 +156,8 @@ def plan_answers(
     Unless `is_full`, only the first answer, the first free text and what the form insists on
     are entered, and defaults are accepted.
     """
-    planned, answers = {}, {}
+    planned = {}
+    answers = look_up_facts(request, form)
     for question in form.questions:
         if not question.when(answers):
             continue
