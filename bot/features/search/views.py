@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import asdict
 from datetime import date
 from textwrap import shorten
@@ -10,6 +10,7 @@ from textwrap import shorten
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.decisions.wording import decision_source
+from bot.features.assembly.models import Decision
 from bot.features.cooperation.callbacks import ShowProject
 from bot.features.documents.callbacks import ShowDocument
 from bot.features.home.views import menu_button
@@ -69,11 +70,15 @@ def results_screen(
     if not results.hits:
         return screen(heading, if_empty, buttons=[menu_button()])
 
+    decisions = {}
+    if any(hit.entry.kind is Kind.DECISION for hit in results.hits):
+        decisions = {decision.id: decision for decision in context.store.decisions.list_all()}
+
     def to_row(hit: Hit) -> Row:
         if hit.entry.kind is Kind.SECTION:
             return Row(hit.entry.title, link=sections[hit.entry.id].callback)
         terms = [term for term in results.terms if term.word in hit.words_in_text]
-        return _row(context, hit.entry, terms)
+        return _row(hit.entry, terms, decisions)
 
     best_word_count = results.hits[0].word_count
     best = [hit for hit in results.hits if hit.word_count == best_word_count]
@@ -118,7 +123,7 @@ def _shorten(text: str) -> str:
     return shortened
 
 
-def _row(context: Context, entry: Entry, terms: Sequence[Term]) -> Row:
+def _row(entry: Entry, terms: Sequence[Term], decisions: Mapping[int, Decision]) -> Row:
     day = date.fromisoformat(entry.day) if entry.day else None
     title = _shorten(entry.title or entry.text)
     link = CARD_CALLBACKS[entry.kind](entry.id)
@@ -127,7 +132,7 @@ def _row(context: Context, entry: Entry, terms: Sequence[Term]) -> Row:
         minutes = Text.of("search-minutes", number=str(entry.number), day=day)
         return Row(minutes, [title, quote], link)
     if entry.kind is Kind.DECISION:
-        decision = context.store.decisions.get(entry.id)
+        decision = decisions[entry.id]
         source = decision_source(decision)
         if decision.ballot is None and title != entry.title:  # the mark was cut off with the end
             source = Text.of("search-typed-decision", source=source)
