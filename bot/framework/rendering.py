@@ -205,14 +205,18 @@ class _Rendering:
         """Fill in `html` and `buttons`, adding "More" and the buttons that turn pages."""
         actions = rendered.actions
         is_paged = rendered.page_count > 1
+        blocks = list(rendered.blocks)
+        if hints := chat_layout.lay_out_hints(actions):
+            # The last block stays next to the buttons: a ballot with many puts its question there.
+            blocks.insert(-1, RenderedBlock("text", hints))
         if rendered.source:
-            html, list_rows = chat_layout.lay_out_blocks(rendered.blocks, MAX_ROWS)
+            html, list_rows = chat_layout.lay_out_blocks(blocks, MAX_ROWS)
             overflow = chat_layout.find_overflow(actions, len(list_rows), is_paged=is_paged)
         else:
             # "More" needs a source. So all buttons stay, and the list gets the remaining rows.
             counted_actions = [action for action in actions if not action.is_ballot_option]
             free_rows = MAX_ROWS - chat_layout.count_rows(counted_actions)
-            html, list_rows = chat_layout.lay_out_blocks(rendered.blocks, free_rows)
+            html, list_rows = chat_layout.lay_out_blocks(blocks, free_rows)
             overflow = []
 
         action_rows = chat_layout.lay_out_buttons(
@@ -221,8 +225,6 @@ class _Rendering:
             self._page_button(rendered, Text("page-earlier-arrow"), rendered.page - 1),
             self._page_button(rendered, Text("page-later-arrow"), rendered.page + 1),
         )
-        if hints := chat_layout.lay_out_hints(actions):
-            html += f"\n\n{hints}"
         if is_paged:
             html += f"\n\n{self._page_footer(rendered)}"
         return replace(rendered, html=html, buttons=(*list_rows, *action_rows))

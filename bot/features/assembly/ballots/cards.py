@@ -146,6 +146,8 @@ def _voting_part(request: Request, meeting: Meeting, ballot: Ballot, box: Ballot
     lists_options = not shows_choices or views.has_long_options(ballot)
     question = views.question_blocks(request, ballot, lists_options=lists_options)
     if shows_choices and len(buttons) > MAX_CHOICES_BELOW_STATE and not request.sender.session:
+        if not lists_options:
+            question.reverse()  # a phone shows only the end of the text: notes first, words last
         return screen(*state, *question, buttons=buttons)
     return screen(*question, *state, buttons=buttons)
 

@@ -210,7 +210,9 @@ async def test_secretary_rewords_a_resolution_until_somebody_votes(cluster: Worl
     ballot = await edit(cluster, ballot, RESOLUTION, f"фонд: {OWN_WORDS}")
     assert ballot.wording_version == 1
     assert list_resolutions(ballot)[3:5] == [ru("guide-resolution-nao"), OWN_WORDS]
-    assert OWN_WORDS in await press(cluster, ANNA, callbacks.ShowBallot(ballot.id))
+    card = await press(cluster, ANNA, callbacks.ShowBallot(ballot.id))
+    assert OWN_WORDS in card
+    assert card.endswith(ballot.question)
 
     await assembly.cast_vote(cluster, ballot, ANNA, "E")
     await press(cluster, ORGANISER, EditRecord.of(ballot))
