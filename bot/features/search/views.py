@@ -70,9 +70,7 @@ def results_screen(
     if not results.hits:
         return screen(heading, if_empty, buttons=[menu_button()])
 
-    decisions = {}
-    if any(hit.entry.kind is Kind.DECISION for hit in results.hits):
-        decisions = {decision.id: decision for decision in context.store.decisions.list_all()}
+    decisions = _load_decisions(context, results.hits)
 
     def to_row(hit: Hit) -> Row:
         if hit.entry.kind is Kind.SECTION:
@@ -99,6 +97,13 @@ def results_screen(
     for kind, hits in _group_by_kind(others).items():
         blocks.append(Table(hits, to_row, caption=_caption("search-group-partial", kind, hits)))
     return screen(*blocks, buttons=[menu_button()])
+
+
+def _load_decisions(context: Context, hits: Sequence[Hit]) -> dict[int, Decision]:
+    """Return the register by id, to cite the decisions that were found; {} if there are none."""
+    if all(hit.entry.kind is not Kind.DECISION for hit in hits):
+        return {}
+    return {decision.id: decision for decision in context.store.decisions.list_all()}
 
 
 def _group_by_kind(hits: Sequence[Hit]) -> dict[Kind, list[Hit]]:
