@@ -5,6 +5,7 @@ The tests share one cluster and one server.
 
 from __future__ import annotations
 
+import asyncio
 import re
 from collections.abc import AsyncIterator, Awaitable, Callable
 from typing import Literal
@@ -13,7 +14,7 @@ from urllib.parse import urljoin
 import pytest
 import pytest_asyncio
 from axe_playwright_python.async_playwright import Axe
-from playwright.async_api import Browser, BrowserContext, Page, expect
+from playwright.async_api import Browser, BrowserContext, Page, Route, expect
 
 from bot.sandbox.demo.cluster import requisites_text
 from tests.support import users
@@ -231,6 +232,7 @@ async def test_milestone_can_be_reported_with_the_keyboard_only(open_page: OpenP
     await expect(page.get_by_role("link", name=ru("page-skip"))).to_be_focused()
     await page.keyboard.press("Enter")
     await page.get_by_role("navigation").get_by_role("link", name=ru("menu-roadmap")).press("Enter")
+    await expect(page.locator("h1")).to_have_text(ru("menu-roadmap"))
     await page.locator("main").get_by_role("link", name="Каталог").press("Enter")
     await button(page, ru("report-new")).press("Enter")
     await expect(page.locator("h1")).to_be_focused()
@@ -238,6 +240,23 @@ async def test_milestone_can_be_reported_with_the_keyboard_only(open_page: OpenP
     await page.keyboard.type("Каталог готов")
     await page.get_by_role("button", name=ru("form-send-report")).press("Enter")
     await expect(page.locator("main")).to_contain_text("Каталог готов")
+
+
+async def test_a_slow_page_does_not_replace_one_that_was_opened_later(open_page: OpenPage) -> None:
+    page = await open_page(MILESTONE_OWNER, width=DESKTOP_WIDTH)
+    held_requests: asyncio.Queue[Route] = asyncio.Queue()
+    await page.route("**/roadmap", held_requests.put)
+    menu = page.get_by_role("navigation")
+    await menu.get_by_role("link", name=ru("menu-roadmap")).press("Enter")
+    slow_request = await held_requests.get()
+    await menu.get_by_role("link", name=ru("menu-documents")).press("Enter")
+    await expect(page.locator("h1")).to_have_text(ru("menu-documents"))
+
+    async with page.expect_event("requestfinished"):
+        await slow_request.continue_()
+    # One more round trip lets the page's script deal with the late answer.
+    await page.evaluate("fetch('/documents').then(response => response.text())")
+    assert await page.locator("h1").inner_text() == ru("menu-documents")
 
 
 async def test_organiser_attaches_a_file_to_an_announcement(

@@ -8,6 +8,7 @@ const listRows = () => [...document.querySelectorAll("tbody tr, .items li")];
 const optionButtons = (group) => [...group?.children ?? []];
 const searchUrl = (form) => Object.assign(new URL(form.action), { search: new URLSearchParams(new FormData(form)) }).href;
 let shownPath = currentPath();
+let navigationCount = 0;
 
 async function fetchPage(url, options) {
   const response = await fetch(url, options);
@@ -73,9 +74,12 @@ function showRefusal(alertBox) {
 async function navigate(url, options, button) {
   const rowIndex = listRows().indexOf(button?.closest("tr, li"));
   const optionsBefore = optionButtons(button?.closest(".options")), top = button?.getBoundingClientRect().top;
+  const navigationNumber = ++navigationCount;
   document.body.setAttribute("aria-busy", "true");
   try {
     const { finalUrl, isRefused, page } = await fetchPage(url, options);
+    // The user has followed another link meanwhile. As in a full page load, the last one wins.
+    if (navigationNumber !== navigationCount) return;
     if (isRefused) return showRefusal(page.querySelector("p.alert").cloneNode(true));
     const isNewUrl = finalUrl !== location.href.split("#")[0];
     replacePage(page);
