@@ -20,6 +20,7 @@ from typing import (
 
 MAX_CALLBACK_BYTES = 64
 _PERMANENT_PREFIX = "="
+_PROTECTED_PREFIX = "#"
 _BASE36_DIGITS = "0123456789abcdefghijklmnopqrstuvwxyz"
 _MAX_INT = 36**12 - 1
 
@@ -100,8 +101,8 @@ class CallbackCodec:
         return ":".join(parts)
 
     def decode(self, data: str) -> Callback:
-        """Parse button data, ignoring the permanent mark; raise UnknownCallbackError if invalid."""
-        data = data.removeprefix(_PERMANENT_PREFIX)
+        """Parse button data, ignoring its message's mark; raise UnknownCallbackError if invalid."""
+        data = _without_mark(data)
         tag = data.partition(":")[0]
         callback_type = self._types.get(tag)
         if callback_type is None:
@@ -136,7 +137,23 @@ def mark_permanent(data: str) -> str:
 
 def is_marked_permanent(data: str) -> bool:
     """Return whether the callback data belongs to a message that must not be replaced."""
-    return data.startswith(_PERMANENT_PREFIX)
+    return data.startswith((_PERMANENT_PREFIX, _PROTECTED_PREFIX))
+
+
+def mark_protected(data: str) -> str:
+    """Prefix callback data so that pressing the button changes nothing in its message."""
+    return _PROTECTED_PREFIX + _without_mark(data)
+
+
+def is_marked_protected(data: str) -> bool:
+    """Return whether the callback data belongs to a message that must not even be updated."""
+    return data.startswith(_PROTECTED_PREFIX)
+
+
+def _without_mark(data: str) -> str:
+    if is_marked_permanent(data):
+        return data[1:]
+    return data
 
 
 def max_encoded_bytes(callback_type: type[Callback]) -> int:

@@ -38,13 +38,14 @@ _EARLIER = RenderedButton("←", "")
 _LATER = RenderedButton("→", "")
 """Stand-ins for the buttons that turn pages, used in the same way."""
 _GROUP_BY_KIND: dict[str, int] = {
-    ButtonKind.OPTION: 0,
-    ButtonKind.PRIMARY: 1,
-    ButtonKind.SECONDARY: 2,
-    ButtonKind.SECTION: 2,
-    ButtonKind.DESTRUCTIVE: 3,
-    ButtonKind.FALLBACK: 4,
-    ButtonKind.BACK: 4,
+    ButtonKind.LEADING: 0,
+    ButtonKind.OPTION: 1,
+    ButtonKind.PRIMARY: 2,
+    ButtonKind.SECONDARY: 3,
+    ButtonKind.SECTION: 3,
+    ButtonKind.DESTRUCTIVE: 4,
+    ButtonKind.FALLBACK: 5,
+    ButtonKind.BACK: 5,
 }
 """The order of the keyboard. Only buttons of one group share a row."""
 

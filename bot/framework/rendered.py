@@ -8,12 +8,12 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from itertools import takewhile
 from typing import Any, Literal, NamedTuple
 
-from bot.framework.callbacks import mark_permanent
+from bot.framework.callbacks import mark_permanent, mark_protected
 from bot.framework.screen import ButtonKind
 from bot.lib.chart import Chart, load_chart
 
@@ -152,8 +152,15 @@ class RenderedScreen:
 
     def as_permanent(self) -> RenderedScreen:
         """Return a copy whose buttons respond with a new message instead of replacing this one."""
-        rows = [tuple(_as_permanent(button) for button in row) for row in self.buttons]
-        live = mark_permanent(self.live) if self.live else ""
+        return self._with_mark(mark_permanent)
+
+    def as_protected(self) -> RenderedScreen:
+        """Return a permanent copy that its buttons do not update either."""
+        return self._with_mark(mark_protected)
+
+    def _with_mark(self, mark: Callable[[str], str]) -> RenderedScreen:
+        rows = [tuple(_mark_button(button, mark) for button in row) for row in self.buttons]
+        live = mark(self.live) if self.live else ""
         return replace(self, buttons=tuple(rows), live=live)
 
     def to_json(self) -> str:
@@ -178,10 +185,10 @@ class RenderedScreen:
         return cls(**fields).as_permanent()
 
 
-def _as_permanent(button: RenderedButton) -> RenderedButton:
+def _mark_button(button: RenderedButton, mark: Callable[[str], str]) -> RenderedButton:
     if not button.data:  # it opens a URL
         return button
-    return button._replace(data=mark_permanent(button.data))
+    return button._replace(data=mark(button.data))
 
 
 def _load_block(fields: dict[str, Any]) -> RenderedBlock:

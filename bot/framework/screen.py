@@ -136,6 +136,8 @@ Value = (
 class ButtonKind(StrEnum):
     """The purpose of a button, from which each channel derives its place and look."""
 
+    LEADING = "leading"
+    """A primary button that a chat puts even above the options, which belong to something else."""
     OPTION = "option"
     """One of several equal answers, such as an RSVP. Under "More" only if there are many."""
     PRIMARY = "primary"
@@ -173,6 +175,9 @@ class Button:
 
     def as_primary(self) -> Button:
         return replace(self, kind=ButtonKind.PRIMARY)
+
+    def as_leading(self) -> Button:
+        return replace(self, kind=ButtonKind.LEADING)
 
     def as_section(self) -> Button:
         return replace(self, kind=ButtonKind.SECTION)
@@ -329,6 +334,11 @@ class Screen:
     """
     permanent: bool = False
     """Whether to send it as a new message that later screens do not replace."""
+    is_protected: bool = False
+    """Whether this permanent message stays as it is, whichever of its buttons is pressed.
+
+    That is for a screen that borrows buttons. Those of a poll would turn it into the poll.
+    """
     has_secret: bool = False
     """Whether this is the receipt of a secret vote.
 

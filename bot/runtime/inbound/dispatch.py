@@ -355,7 +355,9 @@ class Dispatcher:
         viewport = self._viewports.follow(request, event, response)
         rendered = request.render(response, language, viewport)
         permanent = is_permanent_reply(request, response, rendered, event)
-        if permanent:
+        if response.is_protected:
+            rendered = rendered.as_protected()
+        elif permanent:
             rendered = rendered.as_permanent()
         return Reply(
             rendered=rendered,

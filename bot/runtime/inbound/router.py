@@ -10,7 +10,7 @@ from bot.features.inbox import services as inbox
 from bot.features.people.accounts.rules import extract_link_code
 from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
-from bot.framework.callbacks import Callback
+from bot.framework.callbacks import Callback, is_marked_protected
 from bot.framework.feature import Command, FreeMessage, Handler, Route
 from bot.framework.forms.engine import Draft
 from bot.framework.forms.services import fit_to_form, save_and_show_step, show_step
@@ -82,6 +82,8 @@ class Router:
         response = self._handle_callback(request, press.data, is_new=is_new)
         if is_new:
             form_input.leave_abandoned_prompt(request, draft, press.data, response)
+        if is_marked_protected(press.data):
+            return _without_edit(response)
         return response
 
     def _route_input(
@@ -319,6 +321,13 @@ class Router:
         for data in buttons:
             with suppress(Refusal):
                 yield decode_and_authorise(request, data)
+
+
+def _without_edit(response: Screen) -> Screen:
+    """Return a response that leaves the pressed message as it is."""
+    if not response.blocks:  # it would replace the buttons, so only its pop-up remains
+        return replace(response, buttons=())
+    return replace(response, edit_in_place=False)
 
 
 def _rejected_file_screen(event: InboundEvent) -> Screen | None:
