@@ -11,6 +11,19 @@ search-passage = { $before }<b>{ $word }</b>{ $after }
 search-minutes = Minutes No. { $number } of { $day }
 search-needs = Needs:
 
+## Under the offer to send a typed message to the organisers
+
+search-not-a-vote = <b>This is not a vote:</b> only a pressed button counts in a ballot.
+search-awaited = Your answer is awaited: <b>{ $title }</b>
+search-changeable = You can still change your answer: <b>{ $title }</b>
+search-under-way = Now under way: <b>{ $title }</b>
+search-found-too = Found by your words: { $count }
+search-show-results = Show what was found
+search-these-words = Search for these words
+search-none-either = If you were looking for something, try other words.
+
+## Kinds of results
+
 search-kind-section = Sections
 search-kind-participant = Participants
 search-typed-decision = { $source }, without a vote
@@ -34,10 +47,11 @@ search-words-label-meeting_agenda = materials papers slides presentations discus
 search-words-minutes-all = last latest
 search-words-search-kind-decision = decided
 search-words-decisions = decided resolutions adopted register
-search-words-menu-button = start main hi hello hey good morning afternoon evening
+search-words-menu-button = start main hi hiya hello hey good morning afternoon evening
 search-words-menu-tasks = todo action items what i we need have should to do
 search-words-menu-meetings = list past previous
 search-words-menu-ballots = vote change absentee results election won second round run off end
+search-words-record-name-ballot = vote abstain against
 search-words-menu-announcements = news new latest
 search-words-menu-participants = list members cluster organisations directory
 search-words-menu-organisation = organization card details add invite colleague representative change update phone

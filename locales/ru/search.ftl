@@ -11,6 +11,19 @@ search-passage = { $before }<b>{ $word }</b>{ $after }
 search-minutes = Протокол № { $number } от { $day }
 search-needs = Ищет:
 
+## Under the offer to send a typed message to the organisers
+
+search-not-a-vote = <b>Это не голос:</b> в голосовании учитываются только нажатые кнопки.
+search-awaited = Ждём вашего ответа: <b>{ $title }</b>
+search-changeable = Ответ ещё можно изменить: <b>{ $title }</b>
+search-under-way = Сейчас идёт: <b>{ $title }</b>
+search-found-too = Нашлось по вашим словам: { $count }
+search-show-results = Показать найденное
+search-these-words = Искать по этим словам
+search-none-either = Если вы что-то искали, попробуйте другие слова.
+
+## Kinds of results
+
 search-kind-section = Разделы
 search-kind-participant = Участники
 search-typed-decision = { $source }, без голосования
@@ -35,12 +48,13 @@ search-words-label-meeting_agenda = повестка дня материалы �
 search-words-minutes-all = последний прошлый
 search-words-search-kind-decision = решили решено
 search-words-decisions = решили решено принятые реестр
-search-words-menu-button = начать старт главное привет здравствуйте добрый доброе день утро вечер
+search-words-menu-button = начать старт главное привет здравствуйте здрасте приветствую добрый доброе день утро вечер
 search-words-menu-tasks = задания поручения дела что мне нам от меня нас нужно надо делать сделать требуется ждут
 search-words-menu-meetings = список прошедшие прошлые
 search-words-menu-ballots =
     голос голосовать проголосовать переголосовать изменить бюллетень заочное итоги результаты выборы победил второй тур
     закончилось
+search-words-record-name-ballot = голос голосовать голосую голосуем проголосовать проголосовали переголосовать воздержаться против
 search-words-menu-announcements = новости нового рассылка последние
 search-words-menu-participants = список члены кластера организации справочник
 search-words-menu-organisation = карточка реквизиты добавить пригласить коллегу сотрудника представителя поменять сменить изменить телефон

@@ -264,12 +264,28 @@ def _may_join_held(item: InboxItem, message: FreeMessage, subject: Subject | Non
 
 
 def with_offer(request: Request, shown: Screen, held: InboxItem) -> Screen:
-    """Add to a screen the question whether to send a held item, and its button."""
+    """Add to the end of a screen the question whether to send a held item, and its button."""
+    question = _build_offer(request, held)
+    [send_button] = question.buttons
+    return shown.append(*question.blocks).append_buttons(send_button.as_fallback())
+
+
+def with_offer_first(request: Request, shown: Screen, held: InboxItem) -> Screen:
+    """Put the question whether to send a held item, and its button, above all else on a screen.
+
+    The button stays when another is pressed, since somebody may both answer and explain.
+    """
+    question = _build_offer(request, held)
+    [send_button] = question.buttons
+    shown = shown.prepend(*question.blocks).prepend_buttons(send_button.as_leading())
+    return replace(shown, permanent=True, is_protected=True)
+
+
+def _build_offer(request: Request, held: InboxItem) -> Screen:
     answered = None
     if held.answered_item_id is not None:
         answered = request.store.inbox.find(held.answered_item_id)
-    question = views.offer(held, answered, is_staff=request.actor.is_organiser)
-    return shown.append(*question.blocks).append_buttons(*question.buttons)
+    return views.offer(held, answered, is_staff=request.actor.is_organiser)
 
 
 def offer(request: Request, message: FreeMessage) -> Screen:

@@ -262,7 +262,7 @@ def offer(held: InboxItem, answered: InboxItem | None, *, is_staff: bool) -> Scr
         text = shorten("\n".join(beginnings), MAX_OFFER_CHARS)
         blocks.append(Text.of("inbox-offer-content", text=text, files=len(held.files.split())))
     send = Button(label, callbacks.SendToOrganisers(held.id))
-    return screen(*blocks, buttons=[send.as_fallback()])
+    return screen(*blocks, buttons=[send])
 
 
 def receipt(context: Context, item: InboxItem, *, is_addition: bool = False) -> Screen:

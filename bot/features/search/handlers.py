@@ -6,7 +6,8 @@ from dataclasses import replace
 
 from bot.features.inbox import services as inbox
 from bot.features.inbox.models import InboxItem, ItemState
-from bot.features.search import callbacks, rules, services, views
+from bot.features.search import callbacks, services, shapes, typed_text, views
+from bot.features.search.open_questions import list_open_questions
 from bot.features.search.sections import Section, find_asked, list_sections
 from bot.framework.feature import Feature, FreeMessage
 from bot.framework.permissions import Permission
@@ -22,19 +23,15 @@ routes = Routes(Permission.SEE_MEETINGS)
 @routes.page(callbacks.ShowSearch, path="/search")
 def show_search(request: Request) -> Screen:
     sections = list_sections(request)
-    section_screen = _open_section(request, request.query, sections)
-    if section_screen is not None:
-        return section_screen
+    section = find_asked(request, request.query, sections)
+    if section is not None:
+        return _show_section(request, section)
     results = _results(request, request.query, sections)
     return replace(results, source=callbacks.ShowSearch())
 
 
-def _open_section(request: Request, text: str, sections: list[Section]) -> Screen | None:
-    """Return the screen of the section that a text asks for, if it asks for one."""
-    callback = find_asked(request, text, sections)
-    if callback is None:
-        return None
-    return request.app.routes[type(callback)].handler(request, callback)
+def _show_section(request: Request, section: Section) -> Screen:
+    return request.app.routes[type(section.callback)].handler(request, section.callback)
 
 
 def _results(request: Request, text: str, sections: list[Section]) -> Screen:
@@ -42,27 +39,33 @@ def _results(request: Request, text: str, sections: list[Section]) -> Screen:
 
 
 def answer_text(request: Request, message: FreeMessage) -> Screen | None:
-    """Open the section that a typed text asks for, or else search for it and offer to send it.
+    """Answer a typed text as the name of a section, as a query or as a message.
 
-    The results stay in the chat, so that several of them can be opened in turn. A text that may
-    be a statement gets the offer under its section too.
+    Results stay in the chat, so that several of them can be opened in turn.
     """
     if message.content.file or message.forwarded_from is not None:
         return None
     html = sanitise_html(message.content.html).strip()
     text = strip_html(html)
+    reading = shapes.read(text)
     sections = list_sections(request)
-    section_screen = _open_section(request, text, sections)
-    if section_screen is not None and not rules.may_be_statement(text):
-        return section_screen
+    section = find_asked(request, text, sections)
+    if section is not None and typed_text.opens_section(text, reading, section):
+        return _show_section(request, section)
     if not request.has_permission(Permission.SEE_MEETINGS):
-        return section_screen
+        return None
 
     item = inbox.hold(request, message)
-    if section_screen is not None:
-        return inbox.with_offer(request, section_screen, item)
     source = callbacks.ShowResults(item.id, index=len(item.html) - len(html), count=len(html))
-    return replace(_chat_results(request, item, source, sections), permanent=True)
+    results = services.search(request, text, sections)
+    questions = list_open_questions(request, text)
+    if typed_text.is_query(text, reading, results, questions):
+        found = replace(views.results_screen(request, text, results, sections), source=source)
+        return replace(inbox.with_offer(request, found, item), permanent=True)
+    asked = typed_text.asked_part(request, questions)
+    found = typed_text.found_part(request, reading, results, sections, source)
+    shown = asked.append(*found.blocks).append_buttons(*found.buttons)
+    return inbox.with_offer_first(request, shown, item)
 
 
 @routes.page(callbacks.ShowResults, permission=Permission.USE_OWN_DATA)
@@ -71,18 +74,11 @@ def show_results(
 ) -> Screen:
     if inbox_item.email_ids:  # it may be forged, and so not the user's own words
         raise Refusal("button-expired")
-    results = _chat_results(request, inbox_item, callback, list_sections(request))
-    return replace(results, edit_in_place=True)
-
-
-def _chat_results(
-    request: Request, item: InboxItem, source: callbacks.ShowResults, sections: list[Section]
-) -> Screen:
-    text = strip_html(item.html[source.index : source.index + source.count])
-    results = replace(_results(request, text, sections), source=source)
-    if item.state is ItemState.HELD:
-        return inbox.with_offer(request, results, item)
-    return results
+    text = strip_html(inbox_item.html[callback.index : callback.index + callback.count])
+    results = _results(request, text, list_sections(request))
+    if inbox_item.state is ItemState.HELD:
+        results = inbox.with_offer(request, results, inbox_item)
+    return replace(results, source=callback, edit_in_place=True)
 
 
 FEATURE = routes.feature(hooks=Feature(message_handlers=(answer_text,)))

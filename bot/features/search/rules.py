@@ -9,7 +9,6 @@ from dataclasses import dataclass
 from bot.features.search.models import Entry, Hit, Kind
 from bot.lib.parsing.matching import Term, correct_typo, list_forms, list_keywords
 from bot.lib.parsing.text_folding import fold_case, fold_words
-from bot.lib.vocabulary.messages import STATEMENT_WORDS
 
 _MAX_TERMS_WITH_TYPOS = 3
 """The most keywords in a text whose typos are corrected.
@@ -118,10 +117,10 @@ def _list_hits(
 
 def _list_named_kinds(word: str, kind_names: Mapping[Kind, str]) -> set[Kind]:
     """Return the kinds that a word names, as "minutes" names `Kind.MINUTES`."""
-    return {kind for kind, names in kind_names.items() if _count_known([word], names)}
+    return {kind for kind, names in kind_names.items() if count_known([word], names)}
 
 
-def _count_known(words: Sequence[str], text: str) -> int:
+def count_known(words: Sequence[str], text: str) -> int:
     """Count the words that occur in a text in any grammatical form."""
     known_forms: set[str] = set()
     for word in fold_words(text):
@@ -139,12 +138,5 @@ def asks_for(text: str, names: str, details: str = "") -> bool:
     """
     words = fold_words(text)
     keywords = list_keywords(text) or words
-    is_covered = _count_known(keywords, f"{names} {details}") == len(keywords)
-    return is_covered and _count_known(words, names) > 0
-
-
-def may_be_statement(text: str) -> bool:
-    """Return whether a text may tell the organisers something, as "I won't come" does."""
-    if text.endswith("?"):
-        return False
-    return any(word in STATEMENT_WORDS for word in fold_words(text))
+    is_covered = count_known(keywords, f"{names} {details}") == len(keywords)
+    return is_covered and count_known(words, names) > 0

@@ -85,7 +85,7 @@ def _list_coming_meetings(request: Request) -> Iterator[Section]:
         yield Section("", assembly.ShowAgenda(meeting.id), agenda_names, f"{names} {meeting.title}")
 
 
-def find_asked(request: Request, text: str, sections: list[Section]) -> Callback | None:
+def find_asked(request: Request, text: str, sections: list[Section]) -> Section | None:
     """Return the page whose label was typed, or else the first that covers all the keywords."""
     words = fold_words(text)
     candidates = [section for section in sections if fold_words(section.label) == words]
@@ -94,5 +94,5 @@ def find_asked(request: Request, text: str, sections: list[Section]) -> Callback
     for section in candidates:
         is_page = request.app.routes[type(section.callback)].is_read_only
         if is_page and rules.asks_for(text, section.names, section.details):
-            return section.callback
+            return section
     return None

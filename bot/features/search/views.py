@@ -70,14 +70,7 @@ def results_screen(
     if not results.hits:
         return screen(heading, if_empty, buttons=[menu_button()])
 
-    decisions = _load_decisions(context, results.hits)
-
-    def to_row(hit: Hit) -> Row:
-        if hit.entry.kind is Kind.SECTION:
-            return Row(hit.entry.title, link=sections[hit.entry.id].callback)
-        terms = [term for term in results.terms if term.word in hit.words_in_text]
-        return _row(hit.entry, terms, decisions)
-
+    to_row = _make_row_builder(context, results, sections)
     best_word_count = results.hits[0].word_count
     best = [hit for hit in results.hits if hit.word_count == best_word_count]
     others = [hit for hit in results.hits[len(best) :] if hit.entry.kind is not Kind.SECTION]
@@ -97,6 +90,28 @@ def results_screen(
     for kind, hits in _group_by_kind(others).items():
         blocks.append(Table(hits, to_row, caption=_caption("search-group-partial", kind, hits)))
     return screen(*blocks, buttons=[menu_button()])
+
+
+def list_rows(
+    context: Context, hits: Sequence[Hit], results: Results, sections: Sequence[Section]
+) -> list[Row]:
+    """Return some of the hits as the screen of results shows them."""
+    to_row = _make_row_builder(context, results, sections)
+    return [to_row(hit) for hit in hits]
+
+
+def _make_row_builder(
+    context: Context, results: Results, sections: Sequence[Section]
+) -> Callable[[Hit], Row]:
+    decisions = _load_decisions(context, results.hits)
+
+    def to_row(hit: Hit) -> Row:
+        if hit.entry.kind is Kind.SECTION:
+            return Row(hit.entry.title, link=sections[hit.entry.id].callback)
+        terms = [term for term in results.terms if term.word in hit.words_in_text]
+        return _row(hit.entry, terms, decisions)
+
+    return to_row
 
 
 def _load_decisions(context: Context, hits: Sequence[Hit]) -> dict[int, Decision]:

@@ -283,20 +283,26 @@ def _send_reminders(
 
 
 def _build_reminder(context: Context, record: Record, due_at: datetime) -> Screen:
-    """Build a reminder, which repeats the notice's first facts and the buttons that answer it."""
     record_type = type_of(context, record)
-    blocks: list[Block] = [Heading(Text.of("reminder-title", title=record_type.title(record)))]
-    buttons = []
-    if record_type.messages.notice:
-        notice = record_type.messages.notice(context, record)
-        facts = [block for block in notice.blocks if isinstance(block, Facts)]
-        blocks += facts[:1]
-        for button in notice.buttons:
-            if button.kind in {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}:
-                buttons.append(button)
-    blocks.append(Text.of("reminder-due", type=record_type.name, at=Deadline(due_at)))
-    buttons.append(Button(Text("record-open"), record_type.show(record.id)))
-    return screen(*blocks, buttons=buttons)
+    question = repeat_question(context, record)
+    return screen(
+        Heading(Text.of("reminder-title", title=record_type.title(record))),
+        *question.blocks,
+        Text.of("reminder-due", type=record_type.name, at=Deadline(due_at)),
+        buttons=[*question.buttons, Button(Text("record-open"), record_type.show(record.id))],
+    )
+
+
+def repeat_question(context: Context, record: Record) -> Screen:
+    """Return the first facts of a record's notice and the buttons that answer it, if it has any."""
+    build_notice = type_of(context, record).messages.notice
+    if build_notice is None:
+        return screen()
+    notice = build_notice(context, record)
+    facts = [block for block in notice.blocks if isinstance(block, Facts)]
+    answer_kinds = {ButtonKind.PRIMARY, ButtonKind.OPTION, ButtonKind.FALLBACK}
+    buttons = [button for button in notice.buttons if button.kind in answer_kinds]
+    return screen(*facts[:1], buttons=buttons)
 
 
 def _may_remind_by_hand(request: Request, responses: Sequence[Response]) -> bool:

@@ -148,7 +148,7 @@ async def test_a_section_opens_by_its_name_or_a_synonym(
 )
 async def test_any_other_text_can_be_sent_to_the_organisers(cluster: World, text: str) -> None:
     assert "никому не отправлено" in await cluster.says(MEMBER, text)
-    assert ru("rsvp-coming") not in cluster.labels(MEMBER)
+    assert cluster.labels(MEMBER)[0] == SEND
     await cluster.presses(MEMBER, SEND)
     assert text in await let_staff_hear(cluster)
 
@@ -167,6 +167,7 @@ async def test_a_name_typed_into_a_picker_stays_in_the_form(cluster: World) -> N
 async def test_results_are_grouped_by_kind_and_quote_the_passage(cluster: World) -> None:
     await send_announcement(cluster, "Новости недели\nЗаявки на выставку принимаем до среды.")
     await send_poll(cluster, "Куда поедем?\n1. На выставку\n2. На завод")
+    await cluster.presses(MEMBER, "На завод")  # or the word would be taken for an answer
     await create_project(cluster, MEMBER, "Общий стенд на выставке")
     content = word_file("Общие положения.", "Расходы на выставки делятся поровну.")
     await documents.add_document(cluster, content, name="Положение.docx")
@@ -201,12 +202,16 @@ async def test_results_stay_and_keep_their_own_words(cluster: World) -> None:
     [
         *("СТЕРИЛИЗАЦИИ", "стерелизация", STERILISER_NAME, participant(7).inn, "Брдск"),
         *("кто у нас занимается стерилизацией", "ищу поставщика стерилизации", "Человек 507"),
-        "бердск " + " ".join(sha256(bytes([n])).hexdigest() for n in range(60)),
     ],
-    ids=lambda text: text[:20],
 )
 async def test_a_participant_is_found_by_its_card(cluster: World, text: str) -> None:
     assert STERILISER_NAME in await cluster.says(OBSERVER, text)
+
+
+async def test_a_very_long_query_is_searched_for_by_its_first_words(cluster: World) -> None:
+    numbers = [sha256(bytes([n])).hexdigest() for n in range(60)]
+    await cluster.says(OBSERVER, " ".join(["бердск", *numbers]))
+    assert STERILISER_NAME in await cluster.presses(OBSERVER, ru("search-these-words"))
 
 
 async def test_search_follows_a_correction(cluster: World) -> None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from bot.features.search.models import Entry, Kind
-from bot.features.search.rules import Results, asks_for, may_be_statement, search
+from bot.features.search.rules import Results, asks_for, search
 
 KIND_NAMES = dict.fromkeys(Kind, "") | {Kind.MINUTES: "протокол", Kind.DECISION: "решение"}
 ENTRIES = (
@@ -57,16 +57,3 @@ def test_a_typo_is_corrected_only_in_a_short_text() -> None:
 )
 def test_a_section_must_be_named_and_cover_every_keyword(text: str, is_asked: bool) -> None:
     assert asks_for(text, "собрание когда где", details="Бюджет на год") is is_asked
-
-
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [
-        ("Меня не будет на собрании", True),
-        ("I won't come", True),
-        ("Я не опоздал?", False),
-        ("собрание", False),
-    ],
-)
-def test_a_negation_or_the_first_person_may_be_a_statement(text: str, expected: bool) -> None:
-    assert may_be_statement(text) is expected
