@@ -15,9 +15,8 @@ import structlog
 from structlog.typing import Processor
 
 from bot.config.settings import Settings
+from bot.lib.redaction import REDACTED, redact_tokens
 
-REDACTED = "[hidden]"
-BOT_TOKEN_PATTERN = re.compile(r"(?<!\d)\d{6,}(?::|%3[Aa])[A-Za-z0-9_-]{30,}")
 _PASSWORD = re.compile(r"\w+://[^:@]*:(.*)@")  # urlsplit rejects some URLs that libpq accepts
 MIN_SECRET_CHARS = 6  # shorter secrets would match ordinary words
 NOISY_LOGGERS = frozenset(
@@ -28,7 +27,7 @@ MUTED_LOGGER = "telegram.request"
 
 
 class Redactor:
-    """Replaces known secrets, and anything that looks like a bot token, in a text."""
+    """Replaces known secrets, and anything that looks like a token or a code, in a text."""
 
     def __init__(self, secrets: Iterable[str] = ()) -> None:
         self._secrets: list[str] = []
@@ -46,7 +45,7 @@ class Redactor:
     def __call__(self, text: str) -> str:
         for secret in self._secrets:
             text = text.replace(secret, REDACTED)
-        return BOT_TOKEN_PATTERN.sub(REDACTED, text)
+        return redact_tokens(text)
 
 
 class LibraryLogFilter(logging.Filter):

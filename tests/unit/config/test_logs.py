@@ -131,3 +131,39 @@ def test_json_format_writes_one_object_per_line(read_log):
     logging.getLogger("anybody").info("another")
     lines = [json.loads(line) for line in read_log().splitlines()]
     assert [line["event"] for line in lines] == ["one\nline", "another"]
+
+
+@pytest.mark.parametrize(
+    ("text", "secret"),
+    [
+        ("button url 'http://localhost:8080/login/link/{}' is invalid", "q1w2e3-r4t5_y6u7i8o9p0"),
+        ("GET /login?next=%2Flogin%2Flink%2F{}", "q1w2e3r4t5y6u7i8o9p0"),
+        ("GET /e/7.meeting.3.739000.key{}/meetings/3", "0123456789abcdef" * 2),
+        ("GET /projector/{}", "3-0123456789abcdef0123"),
+        ("https://t.me/our_bot?start={}", "abcdefghijklmnopqrstuv"),
+        ("https://t.me/our_bot?startgroup={}", "1-2-1772420400-0123456789abcdef01234567"),
+        ("/start@our_bot {}", "abcdefghijklmnopqrstuv"),
+        ("no such code: 1-2-1772420400-{}", "0123456789abcdef01234567"),
+        ("KeyError('{}')", "Zk3_vQx9TbLm0-aWcRe7Yg"),
+        ("session\n{}", "Zk3_vQx9TbLm0-aWcRe7YgZk3_vQx9TbLm0-aWcRe7Y"),
+        ("550 rejected: One-time code: {}", "48151623"),
+        ("cannot use '{}'.", "04815162"),
+    ],
+)
+def test_tokens_and_codes_are_hidden_wherever_they_are_logged(read_log, text, secret):
+    line = text.format(secret)
+    structlog.get_logger("veche").warning("failed", reason=line)
+    logging.getLogger("uvicorn.error").error("request %s", line, exc_info=ValueError(line))
+    log_uncaught(ValueError, ValueError(line), None)
+    assert secret not in read_log()
+    assert read_log().count("[hidden]") >= 4
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["TranslationFailedError", "_show_or_apologise_now", "veche-20260302-0300.zip", "3a9f01"],
+)
+def test_names_and_ids_are_not_taken_for_tokens(read_log, text):
+    structlog.get_logger("veche").warning(text, update_id=12345678)
+    assert text in read_log()
+    assert "12345678" in read_log()

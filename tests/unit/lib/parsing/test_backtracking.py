@@ -6,8 +6,8 @@ import re
 
 import pytest
 
-from bot.config import logs
 from bot.features.assembly.action_items import parser as action_items
+from bot.lib import redaction
 from bot.lib.parsing import person_names, phone_and_email, requisites
 
 
@@ -18,7 +18,7 @@ from bot.lib.parsing import person_names, phone_and_email, requisites
         (phone_and_email._EXTENSION, ","),
         (person_names._NAME_POSITION_SEPARATOR, " "),
         (action_items._DEADLINE, ","),
-        (logs.BOT_TOKEN_PATTERN, "1"),
+        (redaction.BOT_TOKEN_PATTERN, "1"),
     ],
     ids=["email", "extension", "separator", "deadline", "token"],
 )
