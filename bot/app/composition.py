@@ -240,6 +240,7 @@ def build_app(
         translator=context.renderer.translator,
         list_commands=commands,
         cancel_receipts=cleanup.mark_receipts_redundant,
+        new_ref=context.new_ref,
     )
     quarantine = Quarantine(
         settings.data_dir / ATTEMPTS_FOLDER, database, dispatcher.alert_organisers

@@ -18,6 +18,7 @@ error-notice = <b>Error in the bot, code { $code }. Pass it on to whoever mainta
 error-quarantined = <b>The bot skipped an incoming message that made it fail three times.</b>
     The sender got no reply. Give this code to whoever maintains the bot: <code>{ $id }</code>.
 error-reply-lost = The bot was restarted and its reply may have been lost. If you came by a link, open it again.
+error-reply-refused = Sorry, we could not show you the answer. What you did may have been saved: send /menu and check. If this happens again, give the organisers this code: { $code }.
 error-clock-jump = <b>The server clock jumped by { $minutes } min. Tell whoever maintains the bot.</b>
     Ballots and reminders still follow the previous time. Unless the clock returns within { $wait } min, the bot will accept the new time.
 
@@ -60,6 +61,9 @@ weekday-7 = Sunday
 
 # Marks a message that may already have been delivered.
 delivery-repeat = <i>Repeat: you may have received this message already.</i>
+
+# Stands above buttons that could not be put under the message that was pressed.
+delivery-buttons = The earlier message cannot be changed, so its buttons are here.
 
 # Shown when a file could not be generated.
 delivery-without-file = <i>The file could not be generated, so here is the same information as text. Request the file again in a few minutes.</i>

@@ -3,8 +3,8 @@
 * Coming in: `updates` polls, or takes what `webhook` receives, and `decode` makes events of it.
 * Going out: `replies` answers an update, `channel` serves the outbox, and `live_cards` keeps open
   cards current, taking turns with replies through `edit_locks`.
-* Making calls: `sender`, with `message_layout`, `chart_photos` and `upload_cache`. Below it are
-  `client` and `request`, and `failures` says what an error means.
+* Making calls: `sender`, with `message_layout`, `fallbacks`, `chart_photos` and `upload_cache`.
+  Below it are `client` and `request`, and `failures` says what an error means.
 * `startup` checks the token and sets the webhook and the bot's profile.
 
 python-telegram-bot is used only as the API client. Its `Updater` acknowledges updates before they
@@ -14,6 +14,9 @@ Only Telegram's own JSON refusal is final. Any other answer, such as a relay's H
 status 403, counts as an outage and is retried: it closes no address, fails no message and does not
 blame the token. `request` extends the library's `HTTPXRequest` to make this distinction, and to
 tell a call that was never sent from one that may have arrived.
+
+A message that Telegram refuses is sent again without the refused part: a link button, for example,
+becomes a link in the text. If a reply passes in no form, the person gets an error code.
 
 A stored file is sent by its Telegram id. If that is refused, our copy is uploaded, as a plain
 document if need be; and if that fails too, those concerned are told. Only a chart is left out

@@ -16,6 +16,7 @@ from telegram.error import (
     TelegramError,
 )
 
+from bot.lib.redaction import redact_tokens
 from bot.runtime.delivery.channel import SendFailure, SendOutcome
 from bot.runtime.delivery.retry import MAX_RETRY_AFTER_SECONDS, MIN_RETRY_AFTER_SECONDS
 
@@ -52,13 +53,14 @@ _MAX_DETAIL_CHARS = 200
 
 
 def classify_error(error: BaseException) -> SendFailure:
-    """Map a client exception to a SendFailure, with the bot token masked in its detail.
+    """Map a client exception to a SendFailure, with all tokens masked in its detail.
 
     Forbidden, BadRequest, InvalidToken and Conflict are Telegram's own refusals: `BotApiRequest`
     turns other answers into network errors. The outcome is MAYBE_SENT if it is unknown whether
     Telegram processed the call.
     """
-    detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)[:_MAX_DETAIL_CHARS]
+    detail = _TOKEN_PATTERN.sub("<token>", str(error) or type(error).__name__)
+    detail = redact_tokens(detail)[:_MAX_DETAIL_CHARS]  # a refusal quotes the refused link
     if isinstance(error, RetryAfter):
         return SendFailure(
             SendOutcome.NOT_SENT, retry_after=_retry_after_seconds(error), detail=detail
@@ -67,16 +69,6 @@ def classify_error(error: BaseException) -> SendFailure:
         return SendFailure(SendOutcome.NOT_SENT, new_chat_id=error.new_chat_id, detail=detail)
     outcome = _outcome_for(error)
     return SendFailure(outcome, detail=detail, reason=_failure_reason(outcome, detail.lower()))
-
-
-def is_markup_error(failure: SendFailure) -> bool:
-    """Return whether Telegram rejected a message because it could not parse the HTML."""
-    return "parse entities" in failure.detail.lower()
-
-
-def is_topic_error(failure: SendFailure) -> bool:
-    """Return whether a group's topic is closed or gone, so that no other content would pass."""
-    return re.search("topic_|thread not found", failure.detail.lower()) is not None
 
 
 def is_text_caption_mismatch(failure: SendFailure) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from telegram import (
     InlineKeyboardButton,
@@ -38,10 +38,6 @@ class MessagePart:
     """File references, all of the same kind."""
     parse_mode: str | None = ParseMode.HTML
     topic_id: int | None = None
-
-    def without_formatting(self) -> MessagePart:
-        """Return a copy as plain text, with HTML tags removed. The buttons stay."""
-        return replace(self, text=_strip_tags(self.text), parse_mode=None)
 
 
 def split_into_messages(

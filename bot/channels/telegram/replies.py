@@ -38,6 +38,8 @@ UPLOAD_STATUS_DELAY_SECONDS = 1.0
 UPLOAD_STATUS_INTERVAL_SECONDS = 4.0
 MIN_BACKOFF_SECONDS = 1.0
 MAX_BACKOFF_SECONDS = 60.0
+MAX_SHORT_ALERT_CHARS = 100
+"""A length that fits a pop-up even if every character takes two UTF-16 units."""
 _MAX_TRACKED_CHATS = 10_000
 _PAGE_BUTTON_PREFIXES = (f"{ShowPage.TAG}:", mark_permanent(f"{ShowPage.TAG}:"))
 """How the data of a paging button begins. Turning a page does not send the chart again."""
@@ -69,6 +71,8 @@ class ReplySender:
     """A function that lists the (name, description) of each command for these roles."""
     cancel_receipts: Callable[[tuple[int, ...]], None]
     """A function that cancels the receipts that a reply has made redundant, by outbox id."""
+    new_ref: Callable[[], str]
+    """A function that returns a random string, from which an error code is made."""
     _keyboard_messages: dict[int, KeyboardMessage] = field(
         default_factory=lambda: RecentDict(_MAX_TRACKED_CHATS)
     )
@@ -87,8 +91,8 @@ class ReplySender:
     async def answer_callback(self, pending: PendingReply) -> None:
         """Stop the spinner on a pressed button and show the reply's alert, if any.
 
-        If the callback query has expired, the alert is sent as a message. Does nothing for other
-        events. Failures are logged, not raised.
+        If the callback query has expired or the answer is refused, the alert is sent as a message.
+        Does nothing for other events. Failures are logged, not raised.
         """
         event = pending.incoming.event
         with _log_delivery_failure(pending.incoming):
@@ -105,33 +109,73 @@ class ReplySender:
         answer = partial(
             self.sender.answer_callback, query_id, alert, url=url, show_alert=bool(alert)
         )
-        await self._retry(pending, answer)
+        if not await self._try_call(pending, answer):
+            text = (alert or url)[:MAX_SHORT_ALERT_CHARS]
+            await self._retry(
+                pending, partial(self.sender.answer_callback, query_id, text, show_alert=True)
+            )
 
     async def _answer_private_press(self, pending: PendingReply, query_id: str) -> None:
         rendered = pending.reply.rendered
         alert = rendered.alert
         show_alert = bool(alert) and not rendered.has_only_buttons
         answer = partial(self.sender.answer_callback, query_id, alert, show_alert=show_alert)
-        was_in_time = await self._retry(pending, answer)
-        if alert and not was_in_time:
-            alert_reply = Reply(RenderedScreen(html.escape(alert, quote=False)))
-            await self._send(self.prepare(pending.incoming, alert_reply))
+        try:
+            is_shown = await self._retry(pending, answer)
+        except DeliveryError as error:
+            if not alert or error.failure.outcome is not SendOutcome.REJECTED:
+                raise
+            is_shown = False
+            await self._try_call(pending, partial(self.sender.answer_callback, query_id))
+        if alert and not is_shown:
+            text = html.escape(alert, quote=False)
+            alert_reply = Reply(RenderedScreen(text), language=pending.reply.language)
+            await self._show_or_apologise(self.prepare(pending.incoming, alert_reply), self._send)
 
     async def deliver(self, pending: PendingReply) -> None:
         """Show a reply by editing the pressed message or sending a new one, with retries.
 
-        On success, cancels its queued receipts and updates the chat's command menu. Delivery
-        failures are logged, not raised.
+        On success, cancels its queued receipts and updates the chat's command menu. A reply that
+        Telegram refuses in every form becomes an apology. Failures are logged, not raised.
         """
         with _log_delivery_failure(pending.incoming):
             if pending.incoming.is_from_group:
                 await self._answer_in_group(pending)
                 return
             with self.live_cards.edit_locks.replying(pending.incoming.chat_id):
-                await self._edit_or_send(pending)
+                is_shown = await self._show_or_apologise(pending, self._edit_or_send)
+            if not is_shown:
+                return
             if pending.reply.receipt_ids:
                 self.cancel_receipts(pending.reply.receipt_ids)
             await self._update_command_menu(pending.incoming, pending.reply)
+
+    async def _show_or_apologise(
+        self, pending: PendingReply, show: Callable[[PendingReply], Awaitable[None]]
+    ) -> bool:
+        """Return whether `show` succeeded; if not, send an error code that is also in the log.
+
+        Raises:
+            DeliveryError: If the chat cannot be reached, or the apology is refused too.
+        """
+        cause: dict[str, object]
+        try:
+            await show(pending)
+        except DeliveryError as error:
+            if error.failure.outcome is not SendOutcome.REJECTED:
+                raise
+            cause = {"reason": error.failure.detail}
+        except Exception as error:  # noqa: BLE001 - any bug must end in an apology
+            cause = {"exc_info": error}
+        else:
+            return True
+        code = self.new_ref()[:6]
+        log.error("reply failed", update_id=pending.incoming.update_id, code=code, **cause)
+        language = pending.reply.language
+        text = self.translator.to_html(Text.of("error-reply-refused", code=code), language)
+        apology = Reply(RenderedScreen(text), language=language, keeps_previous_buttons=True)
+        await self._send(self.prepare(pending.incoming, apology))
+        return False
 
     async def _answer_in_group(self, pending: PendingReply) -> None:
         """Answer a command in its topic. A press needs nothing more, having had its pop-up."""
@@ -178,24 +222,34 @@ class ReplySender:
         return is_editable and await self._try_edit(pending, message_id)
 
     async def _replace_buttons(self, pending: PendingReply, message_id: int | None) -> None:
+        """Change the pressed message's buttons or, if it cannot be edited, send them anew."""
+        reply = pending.reply
         if message_id is not None:
             chat_id = pending.incoming.chat_id
-            rendered = pending.reply.rendered
-            await self._retry(
-                pending, lambda: self.sender.replace_buttons(chat_id, message_id, rendered)
-            )
+            edit = partial(self.sender.replace_buttons, chat_id, message_id, reply.rendered)
+            if await self._try_call(pending, edit):
+                return
+        text = self.translator.to_html(Text("delivery-buttons"), reply.language)
+        pending.reply = replace(reply, rendered=replace(reply.rendered, html=text))
+        await self._send(pending)
 
     async def _try_edit(self, pending: PendingReply, message_id: int) -> bool:
         pending.has_started = True
         chat_id = pending.incoming.chat_id
-        rendered = pending.reply.rendered
+        edit = partial(self.sender.edit_text, chat_id, message_id, pending.reply.rendered)
+        if not await self._try_call(pending, edit):
+            return False
+        self._remember_message(pending, message_id)
+        return True
+
+    async def _try_call(self, pending: PendingReply, call: Callable[[], Awaitable[object]]) -> bool:
+        """Make a call like `_retry`, but return False if Telegram refuses its content."""
         try:
-            await self._retry(pending, lambda: self.sender.edit_text(chat_id, message_id, rendered))
+            await self._retry(pending, call)
         except DeliveryError as error:
             if error.failure.outcome is not SendOutcome.REJECTED:
                 raise
             return False
-        self._remember_message(pending, message_id)
         return True
 
     async def _send(self, pending: PendingReply) -> None:

@@ -7,17 +7,17 @@ from contextlib import contextmanager
 from dataclasses import replace
 from typing import TypeVar
 
+import structlog
 from telegram import (
-    InlineKeyboardMarkup,
     InputFile,
     InputMediaDocument,
     InputMediaPhoto,
     LinkPreviewOptions,
     Message,
 )
-from telegram.constants import ChatAction, ChatMemberStatus, ParseMode
+from telegram.constants import ChatAction, ChatMemberStatus
 
-from bot.channels.telegram import failures
+from bot.channels.telegram import failures, fallbacks
 from bot.channels.telegram.chart_photos import ChartPhotos
 from bot.channels.telegram.client import BotApiClient
 from bot.channels.telegram.message_layout import (
@@ -38,6 +38,8 @@ DEFAULT_MESSAGES_PER_SECOND = 1.0
 SLOT_LIFETIME_SECONDS = 1.0
 """How long a turn to send stays valid. Messages that waited longer for a chart queue again."""
 T = TypeVar("T")
+
+log = structlog.get_logger("veche.sender")
 
 
 class TelegramSender:
@@ -124,15 +126,11 @@ class TelegramSender:
         await self.call_api(lambda client: client.send_chat_action(chat_id, action))
 
     async def edit_text(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
-        """Replace a message's text and buttons, using plain text if the HTML is rejected."""
-        part = MessagePart(rendered.html)
-        markup = inline_keyboard(rendered)
-        try:
-            await self._edit_part(chat_id, message_id, part, markup)
-        except DeliveryError as error:
-            if not failures.is_markup_error(error.failure):
-                raise
-            await self._edit_part(chat_id, message_id, part.without_formatting(), markup)
+        """Replace a message's text and buttons, without any part that Telegram refuses."""
+        part = MessagePart(rendered.html, inline_keyboard(rendered))
+        await self._edit_part(
+            chat_id, part, lambda client, part: _edit_text(client, chat_id, message_id, part)
+        )
 
     async def edit_text_or_caption(
         self, chat_id: int, message_id: int, rendered: RenderedScreen
@@ -157,15 +155,9 @@ class TelegramSender:
         return message_id
 
     async def _edit_caption(self, chat_id: int, message_id: int, rendered: RenderedScreen) -> None:
-        await self._edit(
-            chat_id,
-            lambda client: client.edit_message_caption(
-                chat_id,
-                message_id,
-                caption=rendered.html,
-                parse_mode=ParseMode.HTML,
-                reply_markup=inline_keyboard(rendered),
-            ),
+        part = MessagePart(rendered.html, inline_keyboard(rendered))
+        await self._edit_part(
+            chat_id, part, lambda client, part: _edit_caption(client, chat_id, message_id, part)
         )
 
     async def delete_or_replace(
@@ -229,19 +221,25 @@ class TelegramSender:
         return True
 
     async def _edit_part(
-        self, chat_id: int, message_id: int, part: MessagePart, markup: InlineKeyboardMarkup | None
+        self,
+        chat_id: int,
+        part: MessagePart,
+        edit: Callable[[BotApiClient, MessagePart], Awaitable[object]],
     ) -> None:
-        await self._edit(
-            chat_id,
-            lambda client: client.edit_message_text(
-                part.text,
-                chat_id,
-                message_id,
-                parse_mode=part.parse_mode,
-                reply_markup=markup,
-                link_preview_options=NO_LINK_PREVIEW,
-            ),
-        )
+        """Make an edit, and repeat it without the part that a refusal names.
+
+        Any other refusal is raised: it is more likely about the old message than the new content.
+        """
+        try:
+            await self._edit(chat_id, lambda client: edit(client, part))
+        except DeliveryError as error:
+            if error.failure.outcome is not SendOutcome.REJECTED:
+                raise
+            simpler = fallbacks.for_named_part(part, error.failure)
+            if len(simpler) != 1:  # one message cannot be edited into two
+                raise
+            log.info("edit simplified", reason=error.failure.detail)
+            await self._edit_part(chat_id, simpler[0], edit)
 
     async def _edit(self, chat_id: int, call: Callable[[BotApiClient], Awaitable[object]]) -> None:
         await self._rate_limiter.acquire_edit_slot(chat_id)
@@ -268,26 +266,27 @@ class TelegramSender:
     async def _send_part(self, chat_id: int, part: MessagePart) -> tuple[int, ...]:
         """Send one part, and try another way if Telegram rejects it.
 
-        Rejected HTML is sent as plain text, a rejected album file by file, and a rejected file as
-        an upload of our copy.
+        A rejected album is sent file by file, and a rejected file as an upload of our copy.
+        Anything else goes without the rejected part: see `fallbacks`.
         """
         try:
             return await self._send_once(chat_id, part)
         except DeliveryError as error:
-            if error.failure.outcome is not SendOutcome.REJECTED:
-                raise
-            if part.parse_mode and failures.is_markup_error(error.failure):
-                return await self._send_part(chat_id, part.without_formatting())
-            if failures.is_topic_error(error.failure):
+            failure = error.failure
+            if failure.outcome is not SendOutcome.REJECTED or fallbacks.is_hopeless(failure):
                 raise
             if part.album:
-                files = [replace(part, album=(), document=file) for file in part.album]
-                return await self._send_parts(chat_id, files)
-            if part.document and self.uploads:
-                return await self._send_refused_file(chat_id, part, part.document, self.uploads)
-            if part.document or not part.text:
+                simpler = [replace(part, album=(), document=file) for file in part.album]
+            elif part.document:
+                simpler = fallbacks.for_named_part(part, failure)
+                if not simpler and self.uploads:
+                    return await self._send_refused_file(chat_id, part, part.document, self.uploads)
+            else:
+                simpler = fallbacks.simplify(part, failure)
+            if not simpler:
                 raise
-        return await self._send_once(chat_id, part.without_formatting())
+        log.info("message simplified", reason=failure.detail)
+        return await self._send_parts(chat_id, simpler)
 
     async def _send_refused_file(
         self, chat_id: int, part: MessagePart, file: str | InputFile, uploads: UploadCache
@@ -304,8 +303,8 @@ class TelegramSender:
             except DeliveryError as error:
                 if error.failure.outcome is not SendOutcome.REJECTED:
                     raise
-                if part.parse_mode and failures.is_markup_error(error.failure):
-                    return await self._send_part(chat_id, part.without_formatting())
+                if simpler := fallbacks.for_named_part(part, error.failure):
+                    return await self._send_parts(chat_id, simpler)
         message_ids: tuple[int, ...] = ()
         if part.text:
             message_ids = await self._send_part(chat_id, replace(part, document=None))
@@ -377,6 +376,27 @@ async def _send_text(client: BotApiClient, chat_id: int, part: MessagePart) -> M
         message_thread_id=part.topic_id,
     )
     return _require_message(message)
+
+
+async def _edit_text(
+    client: BotApiClient, chat_id: int, message_id: int, part: MessagePart
+) -> object:
+    return await client.edit_message_text(
+        part.text,
+        chat_id,
+        message_id,
+        parse_mode=part.parse_mode,
+        reply_markup=part.markup,
+        link_preview_options=NO_LINK_PREVIEW,
+    )
+
+
+async def _edit_caption(
+    client: BotApiClient, chat_id: int, message_id: int, part: MessagePart
+) -> object:
+    return await client.edit_message_caption(
+        chat_id, message_id, caption=part.text, parse_mode=part.parse_mode, reply_markup=part.markup
+    )
 
 
 def _attachment_kind(file: str | InputFile) -> str:

@@ -378,7 +378,7 @@ class Dispatcher:
     def _handle_error(
         self, incoming: IncomingUpdate, error: Exception, store: Store
     ) -> Reply | None:
-        """Log an unexpected error and return an apology, or None if that fails too.
+        """Log an unexpected error and return an apology; None if even that cannot be shown.
 
         The update is recorded either way, or it would be redelivered for ever and block the others.
         """
@@ -407,7 +407,13 @@ class Dispatcher:
             if is_unavailable(reply_error):
                 raise
             log.exception("error reply failed", update_id=incoming.update_id)
+        if incoming.is_from_group or incoming.is_from_web:
             return None
+        # Even the person could not be loaded, so this apology needs no database.
+        language = language_from_code(incoming.sender.language_code, self._app.default_language)
+        text = Text.of("error-reply", code=error_code)
+        rendered = self._app.renderer.render(screen(text), language)
+        return Reply(rendered, send_as_new=True, language=language)
 
 
 def _alert_or_message(text: Text, event: InboundEvent) -> Screen:

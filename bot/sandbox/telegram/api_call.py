@@ -10,6 +10,9 @@ from bot.sandbox.telegram.parse_mode import parse_formatted_text
 from bot.sandbox.telegram.state import TelegramState
 from bot.sandbox.telegram.text import MAX_CAPTION_CHARS, MAX_TEXT_CHARS, utf16_length
 
+MAX_DATE_AHEAD_SECONDS = 1098 * 24 * 60 * 60
+"""Source: the dates that passed and failed in https://github.com/tdlib/telegram-bot-api/issues/852"""
+
 FormattedText = tuple[str, list[Json]]
 
 
@@ -110,6 +113,8 @@ class ApiCall(Params):
         )
         entities = []
         for entity in parsed:
+            if entity.get("unix_time", 0) > self.telegram.timestamp() + MAX_DATE_AHEAD_SECONDS:
+                raise bad_request("ENTITY_DATE_INVALID")
             if entity["type"] == "text_mention":
                 user_id = entity.pop("user_id")
                 if user_id != self.telegram.bot_id and user_id not in self.telegram.data.people:
