@@ -36,6 +36,7 @@ ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "start": FakeTelegram.start,
     "link": FakeTelegram.open_link,
     "say": FakeTelegram.say,
+    "rich": FakeTelegram.send_rich,
     "press": FakeTelegram.press,
     "contact": FakeTelegram.share_contact,
     "edit": FakeTelegram.edit,

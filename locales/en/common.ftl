@@ -1,7 +1,6 @@
 # Shared messages: errors, pagination, weekdays and time zones.
 
 button-expired = This button has expired. Choose an option below.
-not-understood = We cannot read this kind of message, so it changed nothing. Send a text, a file or a voice message. See also /menu and /help.
 edit-ignored = An edit of a message is not applied: the earlier text stands. Send the correction as a new message.
 command-unknown = This command is not available. Choose from the menu below or send /help.
 text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.

@@ -72,6 +72,14 @@ inbox-subject-application = Application to join
 inbox-about = About
 inbox-written-at = Sent
 inbox-email-subject = Email subject
+inbox-forwarded = Forwarded from { $author }:
+# These stand above what can be read of a message that is neither a text nor a file.
+content-contact = Contact:
+content-location = Location:
+content-poll = Telegram poll:
+content-checklist = Checklist:
+content-sticker = Sticker:
+content-other = A message that the bot cannot show in full. Ask the sender what it held.
 inbox-quoted = In reply to:
     <blockquote>{ $text }</blockquote>
 inbox-continued = { $text }

@@ -72,6 +72,14 @@ inbox-subject-application = Заявка на вступление
 inbox-about = О чём
 inbox-written-at = Отправлено
 inbox-email-subject = Тема письма
+inbox-forwarded = Переслано, автор — { $author }:
+# These stand above what can be read of a message that is neither a text nor a file.
+content-contact = Контакт:
+content-location = Место на карте:
+content-poll = Опрос в Telegram:
+content-checklist = Список задач:
+content-sticker = Стикер:
+content-other = Сообщение, которое бот не может показать целиком. Спросите у отправителя, что в нём было.
 inbox-quoted = В ответ на:
     <blockquote>{ $text }</blockquote>
 inbox-continued = { $text }

@@ -1,6 +1,7 @@
 """Telegram: receiving updates, answering them, and sending the outbox's messages.
 
-* Coming in: `updates` polls, or takes what `webhook` receives, and `decode` makes events of it.
+* Coming in: `updates` polls, or takes what `webhook` receives, and `decode` makes events of it,
+  with `rich_messages` and `other_content` for what is neither a plain text nor a file.
 * Going out: `replies` answers an update, `channel` serves the outbox, and `live_cards` keeps open
   cards current, taking turns with replies through `edit_locks`.
 * Making calls: `sender`, with `message_layout`, `fallbacks`, `chart_photos` and `upload_cache`.

@@ -7,6 +7,7 @@ import json
 import re
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import replace
 from typing import Any, TypeGuard
 
 import structlog
@@ -19,27 +20,33 @@ from telegram import (
     ChatMemberUpdated,
     Message,
     MessageEntity,
+    MessageOriginChannel,
+    MessageOriginChat,
     MessageOriginHiddenUser,
     MessageOriginUser,
     Update,
     User,
 )
 
+from bot.channels.telegram import other_content, rich_messages
 from bot.features.groups.models import ChatMembership, ChatUpgrade, GroupCommand, GroupPress
 from bot.framework.feature import Command
+from bot.framework.forms.questions import MAX_FILES
 from bot.framework.request import Sender
 from bot.lib.address import telegram_address
+from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, normalise_text
+from bot.runtime.file_store import is_program_name
 from bot.runtime.inbound.events import (
     ButtonPress,
     FileMessage,
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
+    OtherContent,
     ReachabilityChange,
     RepliedTo,
     TextMessage,
-    UnsupportedMessage,
 )
 
 MAX_NAME_CHARS = 64
@@ -49,6 +56,16 @@ MAX_STRING_CHARS = 1024 * 1024
 MAX_ENTITIES = 200
 MAX_ENTITY_DEPTH = 8
 
+UNKNOWN_AUTHOR = "?"
+_FILE_KINDS_BY_BLOCK = {
+    "photo": ("photo", "photo.jpg"),
+    "video": ("video", "video.mp4"),
+    "animation": ("document", "animation.mp4"),
+    "audio": ("audio", "audio.mp3"),
+    "voice_note": ("voice", "voice.ogg"),
+    "document": ("document", ""),
+}
+"""The kind of reference and the default name of the file in each block of a rich message."""
 _UPDATE_START = re.compile(r'\{\s*"update_id":\s*(\d{1,18})\b')
 _START_CODE = re.compile(r"\d{1,9}-[\w-]+")
 """The code that connects a group, without the link, quotes or words copied along with it."""
@@ -88,6 +105,32 @@ def parse_update(fields: Json) -> Update | None:
         return None
 
 
+def reduce_update(fields: Json) -> Json:
+    """Return what can still be answered of an update that `parse_update` has refused.
+
+    The library refuses a whole message if one object in it has changed in a newer Bot API. Of a
+    private message, the sender and the words are kept; of any other update, only the id.
+    """
+    only_id = {"update_id": fields["update_id"]}
+    message = fields.get("message")
+    if not isinstance(message, dict) or other_content.is_service_message(message):
+        return only_id
+    kept = {name: message.get(name) for name in ("message_id", "date", "chat", "from")}
+    words = message.get("text") or message.get("caption")
+    if isinstance(words, str):
+        # A caption is never run as a command, and is offered to the organisers.
+        kept["caption"] = words[:MAX_MESSAGE_UTF16_UNITS]
+    if "forward_origin" in message:
+        origin = {"type": "hidden_user", "date": 0, "sender_user_name": UNKNOWN_AUTHOR}
+        kept["forward_origin"] = origin
+    reduced = only_id | {"message": kept}
+    with suppress(Exception):
+        _check_limits(reduced)
+        if Update.de_json(reduced, None).effective_chat.type == Chat.PRIVATE:  # type: ignore[union-attr]
+            return reduced
+    return only_id
+
+
 def log_unreadable_update(update_id: int, error: BaseException) -> None:
     """Log without the error's message or traceback, which may quote what people wrote."""
     log.error("an update cannot be read", update_id=update_id, reason=type(error).__name__)
@@ -101,7 +144,8 @@ def _check_limits(update: object) -> None:
         children: list[object] = []
         for value in level:
             if isinstance(value, dict):
-                children += value.values()
+                # The library leaves a rich message alone, and `rich_messages` has its own limits.
+                children += [child for name, child in value.items() if name != "rich_message"]
             elif isinstance(value, list):
                 children += value
             elif isinstance(value, str) and len(value) > MAX_STRING_CHARS:
@@ -235,37 +279,81 @@ def _membership_event(change: ChatMemberUpdated) -> ChatMembership | Reachabilit
 
 
 def _edit_event(message: Message) -> MessageEdit | None:
-    """Return None unless a text was edited: a live location and a reaction arrive as edits too."""
-    if message.edit_date and (message.text or message.caption):
+    """Return None unless a person edited it: a live location and a reaction arrive as edits too."""
+    if message.edit_date and not message.location:
         return MessageEdit()
     return None
 
 
 def _message_event(message: Message) -> InboundEvent | None:
     """Return None for a service message, such as that of pinning: nobody wrote it."""
+    replied_to = _replied_to(message)
+    author = _forwarded_from(message)
     if message.text is not None:
         text = _replace_surrogates(message.text)
-        if text.startswith("/"):
+        if text.startswith("/") and author is None:
             return _parse_command(text)
-        replied_to = _replied_to(message)
-        markup = _message_html(message)
-        author = _forwarded_from(message)
-        return TextMessage(text, message.date, markup, replied_to, author)
-    if file_message := _file_event(message):
-        return file_message
-    if message.effective_attachment or message.checklist:
-        return UnsupportedMessage()
+        return TextMessage(text, message.date, _message_html(message), replied_to, author)
+    if event := _file_event(message) or _rich_event(message):
+        return replace(event, replied_to=replied_to, forwarded_from=author)
+    fields = message.to_dict()
+    if other_content.is_service_message(fields):
+        return None
+    kind, text = other_content.describe(fields)
+    phone = message.contact.phone_number if message.contact else ""
+    return OtherContent(kind, _replace_surrogates(text), phone, replied_to, author)
+
+
+def _rich_event(message: Message) -> TextMessage | FileMessage | None:
+    """Read a rich message as a text or, if it has only a file, as that file."""
+    rich_message = message.api_kwargs.get("rich_message")
+    markup = _replace_surrogates(rich_messages.to_html(rich_message))
+    files = []
+    for block in rich_messages.list_media(rich_message):
+        file = _file_in_block(block)
+        if file and not is_program_name(file.name):
+            files.append(file)
+    if not markup and len(files) == 1:
+        return files[0]
+    if not (markup or files):
+        return None
+    text = strip_html(markup)
+    return TextMessage(text, message.date, markup, is_rich=True, files=tuple(files[:MAX_FILES]))
+
+
+def _file_in_block(block: Json) -> FileMessage | None:
+    kind, default_name = _FILE_KINDS_BY_BLOCK[block["type"]]
+    file = block.get(block["type"])
+    if isinstance(file, list) and file:  # the sizes of a photo, the largest last
+        file = file[-1]
+    match file:
+        case {"file_id": str(file_id)}:
+            name = _replace_surrogates(str(file.get("file_name") or default_name))
+            return FileMessage(f"{kind}:{file_id}", name, int(file.get("file_size") or 1))
     return None
 
 
 def _forwarded_from(message: Message) -> str | None:
-    """Return the name of the person who wrote a forwarded message."""
-    origin = message.forward_origin
-    if isinstance(origin, MessageOriginUser):
-        return _to_sender(origin.sender_user).name
-    if isinstance(origin, MessageOriginHiddenUser):
-        return normalise_text(origin.sender_user_name)[:MAX_NAME_CHARS]
-    return None
+    """Return who wrote a forwarded message: a person, or a chat with the author's signature."""
+    match message.forward_origin:
+        case None:
+            return None
+        case MessageOriginUser(sender_user=user):
+            return _to_sender(user).name
+        case MessageOriginHiddenUser(sender_user_name=name):
+            return normalise_text(name)[:MAX_NAME_CHARS] or UNKNOWN_AUTHOR
+        case MessageOriginChat(sender_chat=chat, author_signature=signature):
+            return _signed_title(chat, signature)
+        case MessageOriginChannel(chat=chat, author_signature=signature):
+            return _signed_title(chat, signature)
+    return UNKNOWN_AUTHOR
+
+
+def _signed_title(chat: Chat, signature: str | None) -> str:
+    name = normalise_text(signature or "")[:MAX_NAME_CHARS]
+    if name:
+        return f"{_chat_title(chat)} ({name})"
+    return _chat_title(chat)
 
 
 def _replied_to(message: Message) -> RepliedTo | None:
@@ -312,7 +400,6 @@ def _file_event(message: Message) -> FileMessage | None:
                 file.file_size or default_size,
                 _message_html(message),
                 message.media_group_id or "",
-                replied_to=_replied_to(message),
             )
     return None
 

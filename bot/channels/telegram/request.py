@@ -21,7 +21,13 @@ import httpx
 from telegram.error import NetworkError, RetryAfter
 from telegram.request import HTTPXRequest
 
-from bot.channels.telegram.decode import Json, is_update, load_first_update, parse_update
+from bot.channels.telegram.decode import (
+    Json,
+    is_update,
+    load_first_update,
+    parse_update,
+    reduce_update,
+)
 from bot.channels.telegram.failures import NotSentError, clamp_retry_after
 
 CONNECT_TIMEOUT_SECONDS = 10.0
@@ -129,7 +135,7 @@ class BotApiRequest(HTTPXRequest):
 
 
 class UpdatesRequest(BotApiRequest):
-    """The pool for getUpdates. An update that the library cannot parse is reduced to its id.
+    """The pool for getUpdates. An update that the library cannot parse is reduced.
 
     It can then be acknowledged with the rest, and the library does not log people's messages.
     """
@@ -150,7 +156,7 @@ class UpdatesRequest(BotApiRequest):
                 if parse_update(fields):
                     updates.append(fields)
                 else:
-                    updates.append({"update_id": fields["update_id"]})
+                    updates.append(reduce_update(fields))
             response["result"] = updates
         return response
 

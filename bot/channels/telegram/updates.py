@@ -14,7 +14,13 @@ from functools import partial
 import structlog
 from telegram import Update
 
-from bot.channels.telegram.decode import Json, decode_update, log_unreadable_update, parse_update
+from bot.channels.telegram.decode import (
+    Json,
+    decode_update,
+    log_unreadable_update,
+    parse_update,
+    reduce_update,
+)
 from bot.channels.telegram.replies import ReplySender
 from bot.channels.telegram.sender import TelegramSender
 from bot.features.groups.models import GroupCommand
@@ -97,10 +103,10 @@ class UpdateReceiver:
     async def accept_json(self, fields: Json) -> None:
         """Handle a webhook's update and return after its commit; the reply follows later.
 
-        A malformed or quarantined update is logged and dropped, or it would block later ones.
+        A malformed update is reduced and a quarantined one dropped, or it would block later ones.
         Raises DatabaseUnavailableError if the database could not commit.
         """
-        if update := parse_update(fields):
+        if update := parse_update(fields) or parse_update(reduce_update(fields)):
             await self._accept_untrusted(update)
 
     async def _accept_untrusted(self, update: Update) -> None:

@@ -13,8 +13,9 @@ from bot.features.inbox.models import InboxAnswer, InboxItem, ItemState
 from bot.features.inbox.policies import ANSWER_POLICY, ITEM_POLICY
 from bot.framework.feature import Feature, FreeMessage, Task
 from bot.framework.forms.engine import HIDDEN_KEY, Answers
+from bot.framework.forms.services import fit_to_form, show_step
 from bot.framework.permissions import Permission
-from bot.framework.policies import authorise_callback
+from bot.framework.policies import authorise_callback, authorise_form
 from bot.framework.records import access
 from bot.framework.records.cards import card
 from bot.framework.records.declaration import (
@@ -261,8 +262,21 @@ def show_offer(request: Request, inbox_item: InboxItem) -> Screen:
 @routes.button(callbacks.SendToOrganisers, permission=_ANYBODY, refresh=show_offer)
 def send_held(request: Request, inbox_item: InboxItem) -> Screen:
     if inbox_item.state is ItemState.HELD:
-        return services.send_held(request, inbox_item).append_buttons(menu_button())
+        receipt = services.send_held(request, inbox_item)
+        return _above_open_form(request, receipt) or receipt.append_buttons(menu_button())
     return show_offer(request, inbox_item)
+
+
+def _above_open_form(request: Request, receipt: Screen) -> Screen | None:
+    """Show a receipt above the question that still awaits an answer in the chat, if one does."""
+    draft = request.store.drafts.find_open(request.actor.id)
+    if draft is None or request.sender.session:
+        return None
+    try:
+        authorise_form(request, draft.form, draft.subject)
+    except Refusal:
+        return None
+    return show_step(request, fit_to_form(request, draft)).prepend(*receipt.blocks)
 
 
 routes.menu_entry(

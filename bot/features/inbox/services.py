@@ -5,6 +5,7 @@ The two ways in, `receive` and `hold`, are described in the package's docstring.
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from datetime import datetime, timedelta
 from html import escape
@@ -82,6 +83,23 @@ def _with_subject(item: InboxItem, subject: Subject | None) -> InboxItem:
     if subject is None:
         return replace(item, subject_type=None, subject_id=None)
     return replace(item, subject_type=subject.type, subject_id=subject.id)
+
+
+def mark_as_forwarded(context: Context, html: str, author: str) -> str:
+    """Quote a forwarded text under its author's name, so that nobody takes it for the sender's."""
+    label = context.app.in_default_language(Text.of("inbox-forwarded", author=author))
+    heading = f"<i>{escape(label, quote=False)}</i>"
+    if not html:
+        return heading
+    unquoted = re.sub("</?blockquote[^>]*>", "", sanitise_html(html))  # quotations do not nest
+    return f"{heading}\n<blockquote>{unquoted}</blockquote>"
+
+
+def _content_of(context: Context, message: FreeMessage) -> RichText:
+    if message.forwarded_from is None:
+        return message.content
+    html = mark_as_forwarded(context, message.content.html, message.forwarded_from)
+    return replace(message.content, html=html)
 
 
 def _with_content(request: Request, item: InboxItem, content: RichText) -> InboxItem:
@@ -212,7 +230,7 @@ def _read_words(message: FreeMessage) -> set[str]:
 def _read_yes_or_no(message: FreeMessage) -> bool | None:
     """Return True for a plain "yes" or "send it", False for "no" or "don't send it", else None."""
     words = _read_words(message)
-    if message.content.file or not words:
+    if message.content.file or message.forwarded_from or not words:
         return None
     if words <= vocabulary.YES_WORDS:
         return True
@@ -251,7 +269,7 @@ def hold(request: Request, message: FreeMessage) -> InboxItem:
     item = _find_recent(request, message)
     if item is None or not _may_join_held(item, message, subject):
         item = new_item(request, request.actor.id, subject)
-    return request.store.inbox.save(_with_content(request, item, message.content))
+    return request.store.inbox.save(_with_content(request, item, _content_of(request, message)))
 
 
 def _may_join_held(item: InboxItem, message: FreeMessage, subject: Subject | None) -> bool:
@@ -423,7 +441,7 @@ def _take(
     if message.email:
         _receive_email(request, item, message.content, message.email)
         return None
-    saved = send(request, _with_content(request, item, message.content))
+    saved = send(request, _with_content(request, item, _content_of(request, message)))
     return views.receipt(request, saved, is_addition=bool(item.id) and held is None)
 
 

@@ -25,15 +25,15 @@ from bot.framework.records.copies import reopen_address
 from bot.framework.request import Context, Request, Sender
 from bot.framework.screen import Screen, Text, screen
 from bot.lib.address import EMAIL, Address, telegram_address
-from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
 from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
     InboundEvent,
     IncomingUpdate,
+    OtherContent,
     ReachabilityChange,
     TextMessage,
-    UnsupportedMessage,
+    max_text_length,
     text_length,
 )
 from bot.runtime.inbound.free_messages import PasteTracker
@@ -47,9 +47,6 @@ from storage.database import Database, DatabaseUnavailableError, is_unavailable
 from storage.live_cards import LiveCard
 from storage.store import Store
 
-_TEXT_TOO_LONG = Screen(
-    (Text.of("text-too-long", limit=MAX_MESSAGE_UTF16_UNITS),), send_as_new=True, is_refusal=True
-)
 T = TypeVar("T")
 
 log = structlog.get_logger(__name__)
@@ -230,8 +227,10 @@ class Dispatcher:
                 return self._build_reply(request, warning, incoming.event)
         if isinstance(incoming.event, ButtonPress | Command):
             self._last_pressed_at[address] = request.now
-        if text_length(incoming.event) > MAX_MESSAGE_UTF16_UNITS:
-            response: Screen | None = _TEXT_TOO_LONG
+        limit = max_text_length(incoming.event)
+        if text_length(incoming.event) > limit:
+            too_long = Text.of("text-too-long", limit=limit)
+            response: Screen | None = Screen((too_long,), send_as_new=True, is_refusal=True)
         else:
             response = self._router.route(request, incoming, draft, is_new=is_new)
         if response is None:
@@ -303,7 +302,7 @@ class Dispatcher:
         updates = []
         for chat_id, update_id, language in owed:
             sender = Sender(telegram_address(chat_id), name="", language_code=language)
-            updates.append(IncomingUpdate(update_id, chat_id, sender, UnsupportedMessage()))
+            updates.append(IncomingUpdate(update_id, chat_id, sender, OtherContent()))
         return updates
 
     def is_read_only_callback(self, data: str) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
+from enum import Enum, auto
 from hashlib import sha256
 
 from bot.features.groups.models import GroupEvent
@@ -13,6 +14,10 @@ from bot.framework.feature import Command, Quote, SourceEmail
 from bot.framework.forms.engine import Draft
 from bot.framework.request import Sender
 from bot.lib.parsing.rich_text import strip_html
+from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS
+
+MAX_RICH_TEXT_CHARS = 40_000
+"""Telegram's 32,768 characters of a rich message, with room for list numbers and tabs."""
 
 
 @dataclass(frozen=True)
@@ -69,6 +74,11 @@ class TextMessage:
     """The encoded `TextInput.target` if it was entered in a screen's own web field."""
     replied_to: RepliedTo | None = field(default=None, compare=False)
     forwarded_from: str | None = field(default=None, compare=False)
+    """The name of the person or chat that wrote it, if it was forwarded."""
+    is_rich: bool = field(default=False, compare=False, kw_only=True)
+    """Whether it came as a rich message, which Telegram lets be longer than others."""
+    files: tuple[FileMessage, ...] = field(default=(), compare=False, kw_only=True)
+    """The pictures and files inside a rich message. Only the inbox takes them."""
     paste: Paste | None = field(default=None, compare=False, kw_only=True)
     """The whole text so far, if this is a later part of a long one that the client has cut."""
 
@@ -92,6 +102,7 @@ class FileMessage:
     rejection_key: str | None = None
     """The locale key of the reason why a file from a web form is not accepted."""
     replied_to: RepliedTo | None = field(default=None, compare=False)
+    forwarded_from: str | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
@@ -123,9 +134,26 @@ class EmailReceived:
     """Our email that it replies to."""
 
 
+class ContentKind(Enum):
+    CONTACT = auto()
+    LOCATION = auto()
+    POLL = auto()
+    CHECKLIST = auto()
+    STICKER = auto()
+    OTHER = auto()
+
+
 @dataclass(frozen=True)
-class UnsupportedMessage:
-    """A message that the bot cannot use, such as a sticker or a location."""
+class OtherContent:
+    """A message that is neither a text nor a file. It can only be sent on to the organisers."""
+
+    kind: ContentKind = ContentKind.OTHER
+    text: str = ""
+    """What can be read of it, such as a name and a telephone number, as plain text."""
+    phone: str = ""
+    """The number of a contact, which can answer a form's question about a telephone."""
+    replied_to: RepliedTo | None = field(default=None, compare=False)
+    forwarded_from: str | None = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)
@@ -147,7 +175,7 @@ InboundEvent = (
     | FileMessage
     | FormPost
     | EmailReceived
-    | UnsupportedMessage
+    | OtherContent
     | MessageEdit
     | ReachabilityChange
     | GroupEvent
@@ -180,6 +208,13 @@ class IncomingUpdate:
 def derive_update_id(key: str) -> int:
     """Hash a key into an update id that fits a BIGINT, for a channel without ids of its own."""
     return int.from_bytes(sha256(key.encode()).digest()[:7])
+
+
+def max_text_length(event: InboundEvent) -> int:
+    """Return the greatest `text_length` that is accepted."""
+    if isinstance(event, TextMessage) and event.is_rich:
+        return MAX_RICH_TEXT_CHARS
+    return MAX_MESSAGE_UTF16_UNITS
 
 
 def text_length(event: InboundEvent | None) -> int:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.features.inbox.services import mark_as_forwarded
 from bot.framework.forms import engine
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
 from bot.framework.forms.engine import Draft, Form, InputKind, ParseContext, Question, Widget
@@ -19,11 +20,16 @@ from bot.runtime.file_store import MAX_FILE_BYTES
 from bot.runtime.inbound.events import (
     FileMessage,
     InboundEvent,
+    OtherContent,
     TextMessage,
 )
 from storage.files import NewFile
 
 FORGOTTEN_REVIEW_AGE = timedelta(days=1)
+
+
+class WrongKindError(Refusal):
+    """The form cannot take this kind of message at its present step, but the inbox can."""
 
 
 def leave_forgotten_review(request: Request, draft: Draft | None, *, is_new: bool) -> Draft | None:
@@ -70,6 +76,14 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
     Raises:
         Refusal: If the question does not accept this input.
     """
+    question = engine.current_question(form, draft)
+    if isinstance(event, OtherContent):
+        if event.phone and question and question.widget is Widget.PHONE:
+            return handle_answer(request, draft, event.phone)
+        raise WrongKindError(_wrong_input_key(question))
+    if isinstance(event, TextMessage) and event.forwarded_from and event.text.startswith("/"):
+        raise WrongKindError(_wrong_input_key(question))
+    event = _with_author_of_forward(request, event, form)
     if isinstance(event, FileMessage) and _is_answered_by_caption(form, draft, event.caption):
         return _apply_file_and_caption(request, event, form, draft)
     if isinstance(event, FileMessage) and _is_answered_by_file(form, draft):
@@ -79,10 +93,33 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
         return _apply_file_and_caption(request, event, form, draft, continued=text_question)
     is_new_review = draft.step == engine.REVIEW_STEP and not form.is_edit
     if text_question and is_new_review and isinstance(event, TextMessage):
-        if next_screen := handle_typed_navigation(request, draft, event.text):
+        if next_screen := _follow_typed_navigation(request, draft, event):
             return next_screen
         return _continue_text(request, form, draft, text_question, event.html)
     return _apply_answer(request, event, form, draft)
+
+
+def _with_author_of_forward(request: Request, event: InboundEvent, form: Form) -> InboundEvent:
+    """Name the author in a forward that becomes a member's message or comment.
+
+    Staff are left to word their own announcements, and a plain answer such as a name stays plain.
+    """
+    takes_message = any(question.input_kind is InputKind.FORMATTED for question in form.questions)
+    if request.actor.is_organiser or not takes_message:
+        return event
+    if isinstance(event, TextMessage) and event.forwarded_from:
+        return replace(event, html=mark_as_forwarded(request, event.html, event.forwarded_from))
+    if isinstance(event, FileMessage) and event.forwarded_from:
+        caption = mark_as_forwarded(request, event.caption, event.forwarded_from)
+        return replace(event, caption=caption)
+    return event
+
+
+def _follow_typed_navigation(request: Request, draft: Draft, event: TextMessage) -> Screen | None:
+    """Obey a word such as "cancel", unless somebody else wrote it."""
+    if event.forwarded_from:
+        return None
+    return handle_typed_navigation(request, draft, event.text)
 
 
 def _is_answered_by_caption(form: Form, draft: Draft, caption: str) -> bool:
@@ -136,7 +173,7 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
             draft = engine.jump_to_question(form, draft, file_question.key)
             save_draft(request, draft)
     elif isinstance(event, TextMessage):
-        next_screen = handle_typed_navigation(request, draft, event.text)
+        next_screen = _follow_typed_navigation(request, draft, event)
         if next_screen is not None:
             return next_screen
 
@@ -153,7 +190,9 @@ def _apply_answer(request: Request, event: InboundEvent, form: Form, draft: Draf
             check_file(file, question.file_extensions)
             queue_download(request, file, owner_id=request.actor.id)
             return handle_answer(request, draft, file.reference)
-    raise _wrong_input_refusal(question)
+        case TextMessage(forwarded_from=None):
+            raise Refusal(_wrong_input_key(question))
+    raise WrongKindError(_wrong_input_key(question))
 
 
 def _apply_file_and_caption(
@@ -216,19 +255,19 @@ def _to_rich_text(event: TextMessage | FileMessage) -> RichText:
     return RichText(event.caption, event.reference)
 
 
-def _wrong_input_refusal(question: Question | None) -> Refusal:
-    """Return the refusal that explains what input this step needs."""
+def _wrong_input_key(question: Question | None) -> str:
+    """Return the key of the message that explains what input this step needs."""
     if question is None:
-        return Refusal("form-review-takes-buttons")
+        return "form-review-takes-buttons"
     if question.input_kind is InputKind.FILE:
         if question.optional:
-            return Refusal("form-expects-file")
-        return Refusal("form-expects-this-file")
+            return "form-expects-file"
+        return "form-expects-this-file"
     if question.input_kind is InputKind.MESSAGE:
-        return Refusal("form-expects-message")
+        return "form-expects-message"
     if question.choices:
-        return Refusal("form-choose-button")
-    return Refusal("form-expects-text")
+        return "form-choose-button"
+    return "form-expects-text"
 
 
 def check_file(file: FileMessage, extensions: tuple[str, ...]) -> None:

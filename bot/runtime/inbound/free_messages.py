@@ -45,7 +45,7 @@ def to_free_message(event: InboundEvent) -> FreeMessage | None:
             return FreeMessage(content, quote=event.quote, email=event.source)
         case FileMessage():
             content = RichText(event.caption, event.reference)
-            return FreeMessage(content, event.name)
+            return FreeMessage(content, event.name, forwarded_from=event.forwarded_from)
         case TextMessage():
             return FreeMessage(
                 RichText(event.html),

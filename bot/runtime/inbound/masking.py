@@ -15,6 +15,7 @@ from bot.runtime.inbound.events import (
     FileMessage,
     FormPost,
     InboundEvent,
+    OtherContent,
     Paste,
     RepliedTo,
     TextMessage,
@@ -68,6 +69,8 @@ class CodeMask:
                 }
             case FileMessage(caption=caption, replied_to=quote):
                 changes = {"caption": self._html(caption), "replied_to": self._quote(quote)}
+            case OtherContent(text=text, replied_to=quote):
+                changes = {"text": self.text(text), "replied_to": self._quote(quote)}
             case FormPost(texts=texts):
                 changes = {"texts": {key: self.text(text) for key, text in texts.items()}}
             case Command(payload=payload):

@@ -18,10 +18,10 @@ from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed
 from bot.framework.policies import authorise_form, decode_and_authorise
 from bot.framework.request import Request
-from bot.framework.screen import Screen, Text, screen
+from bot.framework.screen import Screen, Text
 from bot.lib.refusal import Refusal
 from bot.runtime.file_store import MAX_FILE_BYTES, is_program_name
-from bot.runtime.inbound import form_input, free_messages
+from bot.runtime.inbound import form_input, free_messages, other_content
 from bot.runtime.inbound.events import (
     ButtonPress,
     EmailReceived,
@@ -30,6 +30,7 @@ from bot.runtime.inbound.events import (
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
+    OtherContent,
     TextMessage,
 )
 from bot.runtime.inbound.form_post import handle_form_post
@@ -100,6 +101,8 @@ class Router:
             return handle_form_post(request, event, is_new=is_new)
         if rejection := _rejected_file_screen(event):
             return rejection
+        if isinstance(event, OtherContent):  # a telephone number in it is no code
+            return self._handle_message(request, event, draft, is_new=is_new)
         # Only the confidential handlers get the original, because they look the codes up.
         unmasked_message = self._to_message(request, incoming.event, draft)
         if response := self._handle_confidential_message(request, unmasked_message):
@@ -220,7 +223,7 @@ class Router:
             with request.savepoint():
                 return form_input.apply_form_input(request, event, route.form, draft)
         except Refusal as refusal:
-            return show_step(request, draft, refusal=refusal)
+            return _refuse_form_input(request, event, message, draft, refusal)
 
     def _handle_email(self, request: Request, email: EmailReceived) -> Screen | None:
         """Put an email in the inbox, unless a confidential handler answers it.
@@ -241,14 +244,19 @@ class Router:
     def _to_message(
         self, request: Request, event: InboundEvent, draft: Draft | None
     ) -> FreeMessage | None:
-        """Convert a text or file for the features' hooks, with the notice that it replies to.
+        """Convert a message for the features' hooks, with the notice that it replies to.
 
         Returns None for any other event, and before the user has consented.
         """
         message = free_messages.to_free_message(event)
+        if isinstance(event, OtherContent):
+            message = other_content.to_free_message(request, event)
         if message is None or request.actor.person_id is None:
             return None
-        if isinstance(event, TextMessage | FileMessage) and event.replied_to:
+        if isinstance(event, TextMessage) and event.files and not inbox.is_stranger(request):
+            references = " ".join(file.reference for file in event.files)
+            message = replace(message, content=replace(message.content, file=references))
+        if isinstance(event, TextMessage | FileMessage | OtherContent) and event.replied_to:
             buttons = self._authorised_callbacks(request, event.replied_to.buttons)
             quote = free_messages.find_quote(request, event.replied_to, buttons, draft)
             return replace(message, quote=quote)
@@ -259,16 +267,13 @@ class Router:
     ) -> Screen | None:
         if isinstance(event, TextMessage) and event.target:
             return self._handle_field(request, event, is_new=is_new)
-        if isinstance(event, TextMessage) and (code := extract_link_code(event.text)):
+        is_typed = isinstance(event, TextMessage) and event.forwarded_from is None
+        if isinstance(event, TextMessage) and is_typed and (code := extract_link_code(event.text)):
             return self._handle_command(request, Command("start", code), is_new=is_new)
         if not is_new:
             return self._app.show_home(request, None)
         if message is None:
-            if request.actor.person_id is None:
-                reply = answer_before_consent(request)
-            else:
-                reply = screen(Text("not-understood"))
-            return replace(reply, send_as_new=True, is_refusal=True)
+            return replace(answer_before_consent(request), send_as_new=True, is_refusal=True)
         response = _first_response(request, self._try_handlers(request, event, message))
         is_album = isinstance(event, FileMessage) and bool(event.album) and not message.quote
         if response is None or is_album:  # the files of an album share one reply
@@ -279,11 +284,11 @@ class Router:
         self, request: Request, event: InboundEvent, message: FreeMessage
     ) -> Iterator[Screen | None]:
         """Yield the response of the screen's text handler, then of each message handler."""
-        if isinstance(event, FileMessage):
-            # One that is too large to download can still be passed on within Telegram.
-            file = replace(event, size=min(event.size, MAX_FILE_BYTES))
-            form_input.queue_download(request, file, owner_id=request.actor.id)
-        elif not message.quote:
+        _queue_downloads(request, event, message)
+        if isinstance(event, OtherContent):  # its description is nobody's words
+            is_for_inbox = message.quote or inbox.is_follow_up(request, message)
+            yield inbox.receive(request, message) if is_for_inbox else inbox.offer(request, message)
+        if isinstance(event, TextMessage) and not message.quote:
             target = request.store.drafts.find_text_target(request.actor.id)
             if target:
                 yield self._run_text_handler(request, target, message)
@@ -328,6 +333,36 @@ def _without_edit(response: Screen) -> Screen:
     if not response.blocks:  # it would replace the buttons, so only its pop-up remains
         return replace(response, buttons=())
     return replace(response, edit_in_place=False)
+
+
+def _queue_downloads(request: Request, event: InboundEvent, message: FreeMessage) -> None:
+    """Register the files of a message that no form has taken."""
+    files: Iterable[FileMessage] = ()
+    if isinstance(event, FileMessage):
+        files = [event]
+    elif isinstance(event, TextMessage) and message.content.file:
+        files = event.files
+    for file in files:
+        # One that is too large to download can still be passed on within Telegram.
+        capped = replace(file, size=min(file.size, MAX_FILE_BYTES))
+        form_input.queue_download(request, capped, owner_id=request.actor.id)
+
+
+def _refuse_form_input(
+    request: Request,
+    event: InboundEvent,
+    message: FreeMessage | None,
+    draft: Draft,
+    refusal: Refusal,
+) -> Screen:
+    """Ask the form's question again, and offer to send on a message of the wrong kind."""
+    if message is not None and isinstance(refusal, form_input.WrongKindError):
+        with suppress(Refusal), request.savepoint():  # a stranger, for one, cannot send files
+            _queue_downloads(request, event, message)
+            offer = inbox.offer(request, message)
+            step = show_step(request, draft).prepend(*offer.blocks, refusal_text(refusal))
+            return replace(step.append_buttons(*offer.buttons), is_refusal=True)
+    return show_step(request, draft, refusal=refusal)
 
 
 def _rejected_file_screen(event: InboundEvent) -> Screen | None:

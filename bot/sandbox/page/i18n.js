@@ -61,6 +61,8 @@ const MESSAGES = {
   sticker: ["Стикер", "Sticker"],
   voice: ["Голосовое", "Voice message"],
   location: ["Место на карте", "Location"],
+  rich: ["Текст с оформлением", "Rich message"],
+  other: ["Сообщение", "Message"],
   contact: ["Контакт", "Contact"],
   start: ["Начать", "Start"],
   start_with: ["Начать по ссылке", "Start from the link"],

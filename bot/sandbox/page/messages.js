@@ -109,10 +109,27 @@ function rows(message, handlers) {
 function content(message) {
   if (message.photo) return photo(message.photo.at(-1));
   if (message.document) return documentCard(message.document);
+  if (message.rich_message) return make("div", { className: "text", dir: "auto" }, richLines(message.rich_message).join("\n"));
   if (message.contact) return card("person", `${message.contact.first_name} ${message.contact.last_name ?? ""}`, message.contact.phone_number);
   if (message.sticker) return make("div", { className: "sticker" }, message.sticker.emoji ?? translate("sticker"));
   if (message.location) return card("out", translate("location"), `${message.location.latitude}, ${message.location.longitude}`);
   return message.kind === "text" ? null : card("file", translate(message.kind), "");
+}
+
+// A rich message is drawn as plain lines, with the numbers of its lists and the cells of its tables.
+function richLines(block) {
+  const lines = [richText(block.summary ?? block.text)];
+  for (const child of [...(block.blocks ?? []), ...(block.items ?? [])]) lines.push(...richLines(child));
+  for (const row of block.cells ?? []) lines.push(row.map(richText).join(" | "));
+  const filled = lines.filter(Boolean);
+  if (block.label) filled[0] = `${block.label} ${filled[0] ?? ""}`;
+  return filled;
+}
+
+function richText(value) {
+  if (Array.isArray(value)) return value.map(richText).join("");
+  if (value && typeof value === "object") return richText(value.text ?? value.alternative_text);
+  return value ?? "";
 }
 
 function photo({ file_id: id, width, height }) {

@@ -11,8 +11,9 @@ from telegram.error import NetworkError, TimedOut
 from telegram.request import BaseRequest, RequestData
 
 from bot.channels.telegram.failures import NotSentError
+from bot.channels.telegram.request import UpdatesRequest
 from bot.sandbox.telegram.fake import FakeTelegram, error_response
-from bot.sandbox.telegram.models import ApiResponse, BotApiError, Upload
+from bot.sandbox.telegram.models import ApiResponse, BotApiError, Json, Upload
 from bot.sandbox.telegram.polling import LongPolling
 
 
@@ -37,6 +38,13 @@ class InProcessRequest(BaseRequest):
     @property
     def read_timeout(self) -> float:
         return self._read_timeout
+
+    @staticmethod
+    def parse_json_payload(payload: bytes) -> Json:
+        """Parse a response. As over HTTP, an update that the library cannot read is reduced."""
+        if payload.startswith(b'{"ok": true, "result": [{"update_id"'):
+            return UpdatesRequest.parse_json_payload(payload)
+        return BaseRequest.parse_json_payload(payload)
 
     async def initialize(self) -> None:
         """Do nothing: there is no connection to open."""

@@ -86,13 +86,37 @@ class UserActions(Membership):
         return message
 
     def forward(self, person_id: int, text: str, *, author: int | str) -> Message:
-        """Forward a text to the bot. `author` is a user id, or the name of a hidden user."""
-        if isinstance(author, int):
-            origin = {"type": "user", "sender_user": self.user_object(author)}
-        else:
-            origin = {"type": "hidden_user", "sender_user_name": author}
-        content = {"forward_origin": origin | {"date": self.timestamp()}}
+        """Forward a text to the bot.
+
+        `author` is the id of a user, group or channel, or the name of a hidden user.
+        """
+        content = {"forward_origin": self.forward_origin(author)}
         return self._send_message(person_id, text, content=content)
+
+    def forward_origin(self, author: int | str) -> Json:
+        """Return the Bot API's MessageOrigin for an `author` of `forward`."""
+        origin: Json
+        if isinstance(author, str):
+            origin = {"type": "hidden_user", "sender_user_name": author}
+        elif author > 0:
+            origin = {"type": "user", "sender_user": self.user_object(author)}
+        elif self.data.chats[author].kind == "channel":
+            chat = self.chat_object(self.data.chats[author])
+            origin = {"type": "channel", "chat": chat, "message_id": 1}
+        else:
+            origin = {"type": "chat", "sender_chat": self.chat_object(self.data.chats[author])}
+        return origin | {"date": self.timestamp()}
+
+    def send_rich(
+        self, person_id: int, blocks: list[Json], *, reply_to: int | None = None
+    ) -> Message:
+        """Send the bot a rich message, as a client does with text pasted from a web page."""
+        content = {"rich_message": {"blocks": blocks}}
+        return self._send_message(person_id, kind="rich", content=content, reply_to=reply_to)
+
+    def send_content(self, person_id: int, content: Json) -> Message:
+        """Send the bot a message with these fields of the Bot API's Message, even unknown ones."""
+        return self._send_message(person_id, kind="other", content=content)
 
     def say_anonymously(
         self, person_id: int, text: str, *, chat_id: int, thread_id: int | None = None

@@ -96,7 +96,7 @@ def answer_typed_vote(request: Request, message: FreeMessage) -> Screen | None:
     ballots = _list_named_ballots(request, text)
     if warning := _secret_warning(ballots):
         return warning
-    if not (ballots and is_typed_vote(text)):
+    if message.forwarded_from or not (ballots and is_typed_vote(text)):
         return None
     if len(ballots) > 1:
         return screen(Text("ballot-not-by-text"), _link_table(ballots))

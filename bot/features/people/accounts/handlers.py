@@ -111,7 +111,7 @@ def take_code(request: Request, message: FreeMessage) -> Screen | None:
     """Check a message that holds a code, before a form or the inbox could store it."""
     text = strip_html(message.content.html)
     is_address = "@" in text and not rules.is_bare_code(text)
-    if is_address or not rules.find_code(text):
+    if is_address or message.forwarded_from or not rules.find_code(text):
         return None
     if request.store.accounts.list_codes(services.requester_of(request), request.now):
         return _enter_code(request, text)
@@ -130,6 +130,8 @@ def take_other_text(
     request: Request, _callback: callbacks.EnterCode, message: FreeMessage
 ) -> Screen | None:
     """Take a corrected address, or a number that is not a valid code, at the code question."""
+    if message.forwarded_from:
+        return None
     text = strip_html(message.content.html)
     if "@" in text:
         return _send_code(request, parse_email(text).lower())

@@ -18,9 +18,9 @@ from bot.runtime.inbound.events import (
     InboundEvent,
     IncomingUpdate,
     MessageEdit,
+    OtherContent,
     ReachabilityChange,
     TextMessage,
-    UnsupportedMessage,
 )
 
 ANNA = {"id": 201, "is_bot": False, "first_name": "Анна", "last_name": "Демидова"}
@@ -172,11 +172,11 @@ def test_document_has_reference_name_and_size():
         {"dice": {"emoji": "🎲", "value": 6}},
     ],
 )
-def test_unsupported_content_is_unreadable(content: dict[str, Any]):
-    assert decoded_event(**content) == UnsupportedMessage()
+def test_other_content_is_neither_a_text_nor_a_file(content: dict[str, Any]):
+    assert isinstance(decoded_event(**content), OtherContent)
 
 
-@pytest.mark.parametrize("content", [{"new_chat_title": "Новое имя"}, {}])
+@pytest.mark.parametrize("content", [{"new_chat_title": "Новое имя"}, {"forum_topic_closed": {}}])
 def test_service_message_is_ignored(content: dict[str, Any]):
     assert decode_test_message(**content) is None
 

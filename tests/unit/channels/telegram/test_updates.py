@@ -16,8 +16,10 @@ from starlette.responses import Response
 from starlette.routing import Route
 
 from bot.channels.telegram.client import create_client
+from bot.channels.telegram.decode import decode_update, parse_update, reduce_update
 from bot.channels.telegram.sender import TelegramSender
 from bot.channels.telegram.webhook import SECRET_HEADER, webhook_route
+from bot.runtime.inbound.events import OtherContent
 from bot.runtime.inbound.throttling import BUCKET_CAPACITY, FLOOD_REJECTIONS
 from bot.sandbox.demo.cluster import start_and_consent
 from bot.sandbox.telegram.faults import Fault
@@ -222,11 +224,15 @@ async def test_expired_callback_is_answered_with_new_messages(
     assert sorted(methods) == ["answerCallbackQuery", "sendMessage", "sendMessage"]
 
 
-async def test_updates_over_the_limits_are_dropped(world: World, server: StubHttpServer) -> None:
+async def test_updates_over_the_limits_are_answered_without_being_obeyed(
+    world: World, server: StubHttpServer
+) -> None:
     extras = [json.loads("[" * 50 + "]" * 50), [0] * 20_000, "a" * 2_000_000, "harmless"]
     batch = [start_update(number, extra=extra) for number, extra in enumerate(extras)]
     assert await poll_batch(world, server, *batch) == "4"
-    assert await world.rows("SELECT update_id FROM handled_updates") == [(3,)]
+    assert await world.rows("SELECT update_id FROM handled_updates") == [(0,), (1,), (2,), (3,)]
+    reduced = [decode_update(parse_update(reduce_update(fields))) for fields in batch[:3]]
+    assert {incoming.event for incoming in reduced} == {OtherContent(text="/start")}
 
 
 @pytest.mark.parametrize("lengths", [range(2, 120, 2), [1]], ids=["nested", "half a character"])
