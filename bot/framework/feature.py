@@ -320,6 +320,9 @@ class Feature:
     means that there should be no such post.
     """
 
+    on_new_date: tuple[Callable[[Context, Any, datetime], None], ...] = ()
+    """Called when people are told of a record's new date, with the record and when it was set."""
+
     on_members_changed: tuple[Callable[[Context], None], ...] = ()
     """Called by `members_have_changed`, once for each row of an import: only schedule a job."""
 

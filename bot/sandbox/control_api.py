@@ -40,6 +40,7 @@ ACTIONS: dict[str, Callable[..., Message | str | None]] = {
     "press": FakeTelegram.press,
     "contact": FakeTelegram.share_contact,
     "edit": FakeTelegram.edit,
+    "delete": FakeTelegram.delete,
     "read": FakeTelegram.mark_read,
     "sticker": FakeTelegram.send_sticker,
     "voice": FakeTelegram.send_voice,

@@ -11,7 +11,7 @@ group-link-title = Connect a group: { $body }
 group-link-how = Press the button, or pass this link on to an administrator of the group. It works once, within a week:
     { $link }
 
-    To have the bot post in one topic or in a channel, add it and send this command there:
+    If the link only adds the bot, or to have it post in one topic or in a channel, add it and send this command there:
     <code>{ $command }</code>
 group-chat-connected = connected
 group-chat-disconnected = disconnected
@@ -26,18 +26,25 @@ group-chat-problem-refused = Telegram refused a post. Check the bot's rights and
 ## Answers to commands in a group
 
 group-greeting = This is the bot of “{ $cluster }”. It will post meetings, polls and results here as soon as an organiser's link has connected the group.
+
+    If no confirmation follows, the link has lost its code. An organiser then opens “Settings”, “Telegram group”, “Link” in the private chat with the bot, and an administrator of the group sends the command shown there to this chat.
+group-reply-in-private = Replies here do not reach the organisers' inbox: please write to the bot privately.
 group-only-private = Here the bot posts the general news of “{ $cluster }”. For your own matters, write to it privately.
 group-open-private = Open a private chat
 group-connected = <b>Connected.</b>
 group-purpose = { $body }: its meetings, polls, ballots and their results will be posted.
 group-not-admin = Only an administrator of the group can connect it. Pass the link on to one.
-group-try-again = Could not check whether you are an administrator. Send the command again.
+group-try-again = Telegram did not tell the bot whether you are an administrator. Make the bot an administrator of the group, and send the command again.
+group-sent-as-channel = You wrote as a channel, so the bot cannot see whether you are an administrator. Tap the picture beside the message field, choose your own account, and send the command again.
 group-code-refused = This link is incomplete, used or expired. Copy all of it, or ask an organiser for a new one.
 
 ## Posts
 
 group-meeting = Meeting: { $title }
 group-online = online
+group-new-meeting-date = <b>New time of the meeting “{ $title }”:</b> { $when }.
+group-new-poll-deadline = <b>New deadline of the poll “{ $title }”:</b> { $at }.
+group-new-vote-deadline = <b>New deadline of the absentee vote:</b> { $at }.
 group-numbered = { $number }. { $text }
 group-withdrawn = Withdrawn.
 group-more = And { $count } more.

@@ -162,7 +162,7 @@ def _check_limits(update: object) -> None:
 def decode_update(update: Update) -> IncomingUpdate | None:
     """Convert an update to an IncomingUpdate, or return None if it should be ignored.
 
-    Other bots are ignored, and so is all talk in groups and channels except commands.
+    Other bots are ignored, and so is all talk in groups, except commands and replies to a bot.
     A malformed update can raise any exception.
     """
     if update.callback_query is not None:
@@ -201,7 +201,7 @@ def _find_human_author(message: Message) -> User | None:
 
 
 def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | None:
-    """Decode a command in a group or channel, or the news that a group has a new id."""
+    """Decode a command or a reply to a bot in a group, or the news that it has a new id."""
     chat = message.chat
     sender = Sender(telegram_address(chat.id), "")
     if message.migrate_to_chat_id:
@@ -210,7 +210,8 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
         return IncomingUpdate(update_id, old_id, sender, ChatUpgrade(chat.id))
     # Only administrators can write in the name of the chat itself, as in a channel.
     is_by_chat = message.sender_chat is not None and message.sender_chat.id == chat.id
-    if not is_by_chat:
+    is_by_other_chat = message.sender_chat is not None and not is_by_chat
+    if message.sender_chat is None:
         user = _find_human_author(message)
         if user is None:
             return None
@@ -219,6 +220,10 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
     added_bots = [member for member in message.new_chat_members if member.is_bot]
     if added_bots:  # being added to a group is answered like a request for help
         text = f"/help@{added_bots[0].username}"
+    replied_bot = _find_replied_bot(message)
+    is_reply = replied_bot is not None and not text.startswith("/")
+    if replied_bot is not None and is_reply:  # so is a reply to a post, and its words are dropped
+        text = f"/help@{replied_bot.username}"
     if not text.startswith("/") or message.forward_origin:
         return None
     command = _parse_command(text)
@@ -233,8 +238,21 @@ def _decode_group_message(update_id: int, message: Message) -> IncomingUpdate | 
         code=code,
         topic_id=topic_id,
         is_by_admin=is_by_chat,
+        is_by_other_chat=is_by_other_chat,
+        is_reply=is_reply,
     )
     return IncomingUpdate(update_id, chat.id, sender, event)
+
+
+def _find_replied_bot(message: Message) -> User | None:
+    """Return the bot to whose message somebody has replied."""
+    original = message.reply_to_message
+    if original is None or original.from_user is None or not original.from_user.is_bot:
+        return None
+    # Every message in a topic comes as a reply to the topic's creation.
+    if original.forum_topic_created or other_content.is_service_message(message.to_dict()):
+        return None
+    return original.from_user
 
 
 def _chat_title(chat: Chat) -> str:

@@ -78,7 +78,7 @@ def is_text_caption_mismatch(failure: SendFailure) -> bool:
 
 def is_already_deleted(failure: SendFailure) -> bool:
     """Return whether a deletion failed because the message no longer exists."""
-    return "message to delete not found" in failure.detail.lower()
+    return re.search("to delete not found|message_id_invalid", failure.detail.lower()) is not None
 
 
 def clamp_retry_after(seconds: object) -> float:

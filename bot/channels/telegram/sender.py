@@ -15,7 +15,7 @@ from telegram import (
     LinkPreviewOptions,
     Message,
 )
-from telegram.constants import ChatAction, ChatMemberStatus
+from telegram.constants import ChatAction
 
 from bot.channels.telegram import failures, fallbacks
 from bot.channels.telegram.chart_photos import ChartPhotos
@@ -203,12 +203,16 @@ class TelegramSender:
         )
 
     async def is_admin(self, chat_id: int, user_id: int) -> bool | None:
-        """Return whether a user administers a group; None if Telegram does not say."""
+        """Return whether a user administers a group; None if Telegram does not say.
+
+        It asks for the list, since "getChatMember" is only guaranteed to work for a bot that is an
+        administrator itself. Source: Bot API, "getChatMember".
+        """
         try:
-            member = await self.call_api(lambda client: client.get_chat_member(chat_id, user_id))
+            admins = await self.call_api(lambda client: client.get_chat_administrators(chat_id))
         except DeliveryError:
             return None
-        return member.status in {ChatMemberStatus.OWNER, ChatMemberStatus.ADMINISTRATOR}
+        return any(admin.user.id == user_id for admin in admins)
 
     async def _call_allowing_noop(self, call: Callable[[BotApiClient], Awaitable[object]]) -> bool:
         """Make a call; return False if the message was unchanged or the query had expired."""

@@ -182,7 +182,9 @@ class UpdateReceiver:
     async def _check_admin(self, incoming: IncomingUpdate) -> IncomingUpdate:
         """Ask Telegram whether the sender of a code administers the group."""
         event = incoming.event
-        if not isinstance(event, GroupCommand) or not event.code or event.is_by_admin:
+        if not isinstance(event, GroupCommand) or not event.code:
+            return incoming
+        if event.is_by_admin or event.is_by_other_chat:
             return incoming
         user_id = int(incoming.sender.address.value)
         is_admin = await self._reply_sender.sender.is_admin(incoming.chat_id, user_id)

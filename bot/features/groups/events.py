@@ -74,11 +74,18 @@ def _answer_command(
 ) -> Screen:
     """Connect the chat if the command has a code, and otherwise point to the private chat."""
     if not command.code:
-        key = "group-only-private" if chat and chat.is_connected else "group-greeting"
+        if command.is_reply:
+            key = "group-reply-in-private"
+        elif chat and chat.is_connected:
+            key = "group-only-private"
+        else:
+            key = "group-greeting"
         link = Button(Text("group-open-private"), url=context.app.identity.link)
         return screen(Text.of(key, cluster=context.app.cluster_name), buttons=[link])
     try:
         body_id = services.claim_code(context, command.code, telegram_id)
+        if command.is_by_other_chat:
+            return screen(Text("group-sent-as-channel"))
         if not command.is_by_admin:
             key = "group-try-again" if command.is_by_admin is None else "group-not-admin"
             return screen(Text(key))

@@ -135,5 +135,6 @@ FEATURE = routes.feature(
         policies={"group_chat": Policy(any_object={Permission.MANAGE}, load=get_chat)},
         deep_links=(open_record,),
         group_posts=dict.fromkeys(posts.POSTS, posts.build),
+        on_new_date=(services.post_new_date,),
     )
 )

@@ -37,7 +37,7 @@ class GroupChat:
 
 @dataclass(frozen=True)
 class GroupCommand:
-    """A command in a group or channel. Adding a bot counts as its "/help"."""
+    """A command in a group or channel. Adding a bot, or replying to it, counts as its "/help"."""
 
     name: str
     title: str
@@ -49,6 +49,10 @@ class GroupCommand:
     topic_id: int | None = None
     is_by_admin: bool | None = False
     """Whether an administrator sent it; None if Telegram did not say. Checked only for a code."""
+    is_by_other_chat: bool = False
+    """Whether somebody wrote in the name of their channel, which hides who they are."""
+    is_reply: bool = False
+    """Whether it is really a reply to one of the bot's messages. Its words are not kept."""
 
 
 @dataclass(frozen=True)

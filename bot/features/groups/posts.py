@@ -47,6 +47,7 @@ from bot.lib.vocabulary.meetings import OF_ACCESS, PASSCODE
 
 CARD = MessageKind("group card", is_bulk=True)
 RESULT = MessageKind("group result", is_bulk=True)
+NEW_DATE = MessageKind("group new date", is_bulk=True)
 MAX_LINES = 10
 MAX_LINE_CHARS = 300
 """The longest line. With MAX_LINES it keeps a post within one message, which can be edited."""
@@ -80,6 +81,8 @@ class Posts(Generic[R]):
     """Whether the record concerns this chat at all."""
     result: Callable[[Context, R], Screen | None] = lambda _context, _record: None
     """Builds a second post, for the chats that have had the card."""
+    new_date: Callable[[Context, R], Screen | None] = lambda _context, _record: None
+    """Builds the short post that says that the card's date has changed."""
     changes_at: Callable[[R], datetime | None] = lambda _record: None
     """When the card changes although nobody has done anything."""
 
@@ -144,6 +147,29 @@ def _meeting_card(context: Context, meeting: Meeting) -> Screen:
         figures.append(quorum_progress(quorum).text)
     post = post.append(Text.of("lines", lines=tuple(figures)))
     return post.prepend_buttons(*rsvp_buttons(meeting))
+
+
+def _new_meeting_date(context: Context, meeting: Meeting) -> Screen | None:
+    if meeting.cancel_reason:
+        return None
+    when = period(context, meeting)
+    text = Text.of("group-new-meeting-date", title=_public(meeting.title), when=when)
+    return screen(text, buttons=[_open_button(context, meeting)])
+
+
+def _new_vote_deadline(context: Context, vote: AbsenteeVote) -> Screen | None:
+    if vote.cancel_reason or not absentee_views.list_standing(vote):
+        return None
+    text = Text.of("group-new-vote-deadline", at=Deadline(vote.ends_at))
+    return screen(text, buttons=[_open_button(context, vote)])
+
+
+def _new_poll_deadline(context: Context, poll: Poll) -> Screen | None:
+    if poll.cancel_reason:
+        return None
+    at = Deadline(poll.closes_at)
+    text = Text.of("group-new-poll-deadline", title=_public(poll.question), at=at)
+    return screen(text, buttons=[_open_button(context, poll)])
 
 
 def _vote_card(context: Context, vote: AbsenteeVote) -> Screen | None:
@@ -270,17 +296,20 @@ def _is_coming_meeting(context: Context, meeting: Meeting) -> bool:
 POSTS: Mapping[str, Posts[Any]] = {
     "meeting": Posts[Meeting](
         card=_meeting_card,
+        new_date=_new_meeting_date,
         is_news=_is_coming_meeting,
         result=_results,
         changes_at=lambda meeting: meeting.starts_at,
     ),
     "absentee_vote": Posts[AbsenteeVote](
         card=_vote_card,
+        new_date=_new_vote_deadline,
         is_news=lambda context, vote: vote.stage(context.now) is Stage.RUNNING,
         result=_results,
     ),
     "poll": Posts[Poll](
         card=_poll_card,
+        new_date=_new_poll_deadline,
         is_news=lambda context, poll: poll.is_open(context.now),
         result=_poll_result,
     ),
@@ -304,5 +333,5 @@ def build(context: Context, record: Record, chat_id: int, kind: str) -> Screen |
     chat = context.store.group_chats.get(chat_id)
     if not posts.is_for(record, chat):
         return None
-    builders = {CARD.name: posts.card, RESULT.name: posts.result}
+    builders = {CARD.name: posts.card, RESULT.name: posts.result, NEW_DATE.name: posts.new_date}
     return builders[kind](context, record)

@@ -211,6 +211,28 @@ def update_posts(job: JobContext) -> None:
     _post_missing(job, record, send_at=send_at)
 
 
+def post_new_date(context: Context, record: Record, changed_at: datetime) -> None:
+    """Post a new date, in place of any earlier such post, where the card had the old one."""
+    declaration = posts.POSTS.get(Subject.of(record).type)
+    if declaration is None or not declaration.is_news(context, record):
+        return
+    outdated_chat_ids = set()
+    for copy in copies.list_posts(context, record):
+        if copy.kind == posts.CARD.name and copy.may_have_arrived and copy.due_at < changed_at:
+            outdated_chat_ids.add(copy.person_id)
+    next_time = context.app.calendar.next_sending_time(context.now)
+    send_at = copies.unless_too_late(context, record, next_time)
+    for chat in context.store.group_chats.list_connected():
+        post = posts.build(context, record, chat.id, posts.NEW_DATE.name)
+        if post and chat.id in outdated_chat_ids:
+            copies.recall_posts(context, record, chat.id, posts.NEW_DATE)
+            recipient = Addressee(chat.id, context.app.default_language)
+            key = context.app.new_ref()
+            context.notify(
+                recipient, post, kind=posts.NEW_DATE, key=key, about=record, not_before=send_at
+            )
+
+
 def _post_missing(context: Context, record: Record, *, send_at: datetime) -> None:
     """Queue each connected chat's next post about a record: the card, and later the result."""
     subject = Subject.of(record)

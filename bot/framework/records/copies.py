@@ -242,10 +242,20 @@ def update_posts(context: Context, record: Record) -> None:
         context.store.jobs.schedule(UPDATE_POSTS_JOB, Subject.of(record).key, later)
 
 
-def recall_posts(context: Context, record: Record, chat_id: int) -> None:
-    """Delete the posts about a record from one group chat."""
+def recall_posts(
+    context: Context, record: Record, chat_id: int, kind: MessageKind | None = None
+) -> None:
+    """Delete the posts about a record from one group chat: all, or those of one kind."""
     posts = [post for post in list_posts(context, record) if post.person_id == chat_id]
+    if kind is not None:
+        posts = [post for post in posts if post.kind == kind.name]
     _update(context, record, posts, lambda _post: None)
+
+
+def post_new_date(context: Context, record: Record, changed_at: datetime) -> None:
+    """Tell the group chats of a record's new date, since nobody notices an edited card."""
+    for post in context.app.features.on_new_date:
+        post(context, record, changed_at)
 
 
 def _build_post(context: Context, record: Record, copy: Copy) -> Screen | None:

@@ -283,6 +283,12 @@ def tell_changes(job: JobContext) -> None:
     if not lines:  # the edits have been undone
         return
 
+    questions = record_type.editing.form.questions
+    date_keys = {question.key for question in questions if question.widget is Widget.DATETIME}
+    date_changes = [change for change in changes if change.field in date_keys]
+    if history.describe_net_changes(job, record, date_changes):
+        copies.post_new_date(job, record, date_changes[-1].at)
+
     notices = copies.list_notices(job, record)
     skipped_ids = _list_already_informed(job, subject, changes, notices)
     addressees = copies.list_addressees(job, record)

@@ -56,7 +56,9 @@ IDLE_GAP_SECONDS = 0.05  # every update wakes the worker, and few of them queue 
 SHUTDOWN_TIMEOUT_SECONDS = 3.0
 MAX_DATETIME = datetime.max.replace(tzinfo=UTC)
 FAILED_OUTCOMES = tuple(outcome for outcome in SendOutcome if outcome is not SendOutcome.DONE)
-_POST_IS_LOST = re.compile("message (to edit not found|can't be edited)", re.IGNORECASE)
+_POST_IS_LOST = re.compile(
+    "message (to edit not found|can't be edited)|message_id_invalid", re.IGNORECASE
+)
 """Matches Telegram's refusal to edit a post that was deleted, or that another bot sent."""
 
 _LOG = logging.getLogger(__name__)

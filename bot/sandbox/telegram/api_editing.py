@@ -46,6 +46,9 @@ def _edit(call: ApiCall, part: str = "", **changes: Any) -> Json:  # noqa: ANN40
     telegram = call.telegram
     changes["inline_keyboard"] = parse_markup(call)
     chat = call.get_readable_chat()
+    stored = telegram.data.messages.get(call.integer("message_id"))
+    if stored is not None and stored.chat_id == chat.id and stored.is_deleted_by_user:
+        raise bad_request("MESSAGE_ID_INVALID")
     message = call.get_message(chat, error_message="Message to edit not found")
     if message.sender_id != telegram.bot_id or chat.migrated_to is not None:
         raise bad_request("Message can't be edited")

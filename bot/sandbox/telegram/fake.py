@@ -51,6 +51,7 @@ METHODS: dict[str, Callable[[ApiCall], object]] = {
     "getchatmenubutton": api_profile.get_chat_menu_button,
     "getchat": api_profile.get_chat,
     "getchatmember": api_profile.get_chat_member,
+    "getchatadministrators": api_profile.get_chat_administrators,
 }
 """The supported methods by their names in lower case, since the Bot API ignores case."""
 

@@ -14,6 +14,8 @@ from typing import Any
 Json = dict[str, Any]
 Now = Callable[[], datetime]
 ANONYMOUS_ADMIN_ID = 1_087_968_824
+CHANNEL_BOT_ID = 136_817_688
+"""The sender of whatever somebody writes in a group in the name of their channel."""
 
 
 @dataclass
@@ -82,6 +84,8 @@ class Message:
     edited: int = 0
     """Time of the last text edit; 0 if never edited."""
     deleted: bool = False
+    is_deleted_by_user: bool = False
+    """Whether a person deleted it, which the Bot API's server does not know until it asks."""
 
 
 @dataclass

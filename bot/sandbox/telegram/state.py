@@ -11,6 +11,7 @@ from bot.sandbox.telegram import api_objects
 from bot.sandbox.telegram.faults import RateLimits
 from bot.sandbox.telegram.models import (
     ANONYMOUS_ADMIN_ID,
+    CHANNEL_BOT_ID,
     AcceptedMessage,
     BotApiError,
     Change,
@@ -116,6 +117,8 @@ class TelegramState:
             names = {"first_name": self.bot_name, "username": self.bot_username}
         elif user_id == ANONYMOUS_ADMIN_ID:
             names = {"first_name": "Group", "username": "GroupAnonymousBot"}
+        elif user_id == CHANNEL_BOT_ID:
+            names = {"first_name": "Channel", "username": "Channel_Bot"}
         else:
             return api_objects.user_json(self.get_person(user_id))
         return {"id": user_id, "is_bot": True, **names}

@@ -9,6 +9,7 @@ from bot.sandbox.telegram.links import parse_start_link
 from bot.sandbox.telegram.membership import Membership
 from bot.sandbox.telegram.models import (
     ANONYMOUS_ADMIN_ID,
+    CHANNEL_BOT_ID,
     CallbackQuery,
     Chat,
     Json,
@@ -31,13 +32,20 @@ class UserActions(Membership):
         return self.say(person_id, f"/start {payload}".strip())
 
     def open_link(
-        self, person_id: int, url: str, *, chat_id: int | None = None, anonymously: bool = False
+        self,
+        person_id: int,
+        url: str,
+        *,
+        chat_id: int | None = None,
+        anonymously: bool = False,
+        loses_code: bool = False,
     ) -> Message | None:
         """Follow a t.me link to the bot and confirm; return the /start that it sends, if any.
 
         `?start=` starts the private chat. `?startgroup=` adds the bot to the group `chat_id`,
         unless it is there, and sends the command outside any topic. `?startchannel` makes the bot
-        an administrator of the channel `chat_id` and sends nothing.
+        an administrator of the channel `chat_id` and sends nothing. With `loses_code`, the bot is
+        added to the group and no command is sent, as is reported of iPhones.
 
         Raises:
             ValueError: If Telegram would not follow the link, or not offer this chat for it.
@@ -57,6 +65,8 @@ class UserActions(Membership):
         sender_id = ANONYMOUS_ADMIN_ID if anonymously else person_id
         if not chat.has_bot:
             self.set_bot_status(sender_id, chat.id, "member")
+        if loses_code:
+            return None
         command = f"/start@{self.bot_username} {payload}"
         return self._send_message(person_id, command, chat_id=chat.id, sender_id=sender_id)
 
@@ -125,6 +135,25 @@ class UserActions(Membership):
         return self._send_message(
             person_id, text, chat_id=chat_id, sender_id=ANONYMOUS_ADMIN_ID, thread_id=thread_id
         )
+
+    def say_as_channel(
+        self, person_id: int, text: str, *, chat_id: int, channel_id: int
+    ) -> Message:
+        """Write to a group in the name of one's own channel, hiding the sender from the bot."""
+        content = {"sender_chat": self.chat_object(self.get_chat(person_id, channel_id))}
+        return self._send_message(
+            person_id, text, chat_id=chat_id, sender_id=CHANNEL_BOT_ID, content=content
+        )
+
+    def delete(self, person_id: int, message_id: int, *, chat_id: int | None = None) -> None:
+        """Delete a message for everybody. Telegram does not tell the bot."""
+        chat = self.get_chat(person_id, chat_id)
+        message = self.find_message(chat.id, message_id)
+        if message is None:
+            raise ValueError(f"{chat.id} has no message {message_id}")
+        message.deleted = True
+        message.is_deleted_by_user = True
+        self.notify_change("delete", chat_id=chat.id)
 
     def press(
         self, person_id: int, message_id: int | None, data: str, *, chat_id: int | None = None

@@ -34,6 +34,7 @@ UNLABELLED_SERVICE_FIELDS = {
     "user_shared",
 }
 """The service messages whose description in the Bot API does not call them so."""
+HANDLED = "SELECT max(update_id) FROM handled_updates"
 CONTACT = {"phone_number": "+79130001122", "first_name": "Вера", "last_name": "Лунина"}
 PHOTO = [{"file_id": "p", "file_unique_id": "p", "width": 9, "height": 9}]
 
@@ -103,9 +104,10 @@ async def test_every_field_of_a_message_gets_an_answer(cluster: World, is_in_for
     for name in sorted(samples.keys() - ENVELOPE):
         cluster.clock.tick(minutes=3)
         count = len(cluster.messages(person))
+        handled = await cluster.rows(HANDLED)
         await send(cluster, person, {name: samples[name]})
         if name in SERVICE_FIELDS:
-            assert len(cluster.messages(person)) == count, name
+            assert await cluster.rows(HANDLED) == handled, name
         else:
             assert offer in str(cluster.messages(person)[count:]), name
     if is_in_form:

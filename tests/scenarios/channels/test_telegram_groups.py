@@ -15,10 +15,7 @@ from tests.support.world import World
 
 ANONYMOUS_ADMINISTRATOR = 1087968824
 """The bot account under which Telegram shows an anonymous administrator's messages."""
-GREETING = (
-    "Это бот кластера «Медико-технологический кластер». Он будет публиковать здесь собрания, "
-    "опросы и итоги, когда группу подключат по ссылке от организатора."
-)
+GREETING = ru("group-greeting", cluster="Медико-технологический кластер")
 
 
 @pytest.fixture

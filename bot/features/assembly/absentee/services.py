@@ -322,6 +322,7 @@ def _extend(context: Context, vote: AbsenteeVote) -> None:
     absentee.sync_with_ballots(context, vote)
     _schedule_watch(context, vote)
     copies.update_copies(context, vote)
+    copies.post_new_date(context, vote, context.now)
     context.notify_all(
         context.store.copies.list_addressees(_with_staff(context, audience(context, vote))),
         views.extension_notice(vote),

@@ -313,3 +313,51 @@ async def test_other_talk_is_neither_answered_nor_stored(
     assert [each["text"] for each in list_messages(cluster, group)[count:]] == ["спамер"]
     assert await cluster.rows("SELECT count(*) FROM handled_updates") == handled
     assert "спамер" not in caplog.text
+
+
+@pytest.mark.parametrize("kind", ["group", "supergroup", "forum"])
+async def test_a_link_that_loses_its_code_leads_to_the_command(cluster: World, kind: str) -> None:
+    chat = cluster.telegram.add_group(TITLE, [ORGANISER], kind=kind, with_bot=False)
+    greeting = await open_link(
+        cluster, ORGANISER, await get_link(cluster), chat.id, loses_code=True
+    )
+    assert "«Настройки», «Группа в Telegram», «Ссылка»" in greeting
+    await cluster.says(ORGANISER, "/menu")
+    screen = await cluster.presses(ORGANISER, "Настройки", "Группа в Telegram", "Ссылка")
+    cluster.telegram.say(ORGANISER, screen.splitlines()[-1], chat_id=chat.id)
+    await wait(cluster)
+    assert "Подключено" in list_messages(cluster, chat.id)[-1]["text"]
+    assert cluster.telegram.data.chats[chat.id].bot_status == "member"
+
+
+@pytest.mark.parametrize("refusal", ["CHAT_ADMIN_REQUIRED", "member list is inaccessible", "NEW"])
+async def test_a_refused_list_of_administrators_names_the_way_out(
+    cluster: World, refusal: str
+) -> None:
+    link = await get_link(cluster)
+    chat = cluster.telegram.add_group(TITLE, [ORGANISER])
+    cluster.telegram.faults.add(Fault("400", "getChatAdministrators", description=refusal))
+    assert "Сделайте бота администратором" in await open_link(cluster, ORGANISER, link, chat.id)
+    cluster.telegram.set_bot_status(ORGANISER, chat.id, "administrator")
+    assert "Подключено" in await open_link(cluster, ORGANISER, link, chat.id)
+
+
+@pytest.mark.parametrize(
+    ("text", "answer"),
+    [("{command}", "от имени канала"), ("/start", "Это бот"), ("/help", "Это бот")],
+)
+async def test_an_owner_who_writes_as_his_channel_is_answered(
+    cluster: World, text: str, answer: str
+) -> None:
+    command = as_command(await get_link(cluster))
+    chat = cluster.telegram.add_group(TITLE, [ANNA], kind="supergroup").id
+    channel = cluster.telegram.add_channel("Мой канал", ANNA).id
+    await wait(cluster)
+    text = text.format(command=command)
+    cluster.telegram.say_as_channel(ANNA, text, chat_id=chat, channel_id=channel)
+    await wait(cluster)
+    _greeting, reply = list_messages(cluster, chat)
+    assert answer in reply["text"]
+    cluster.telegram.say(ANNA, command, chat_id=chat)
+    await wait(cluster)
+    assert "Подключено" in list_messages(cluster, chat)[-1]["text"]

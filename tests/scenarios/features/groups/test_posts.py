@@ -20,7 +20,7 @@ from tests.support.steps.announcements import ANNA, BORIS, ORGANISER
 from tests.support.steps.callbacks import press
 from tests.support.steps.groups import TITLE, list_messages, list_posts, press_in_group
 from tests.support.steps.meetings import call_meeting, cancel_meeting, edit_meeting, open_meeting
-from tests.support.steps.polls import DATES, send_poll
+from tests.support.steps.polls import DATES, edit_poll, send_poll
 from tests.support.steps.records import (
     ANNAS_ORGANISATION,
     BORISS_ORGANISATION,
@@ -309,3 +309,85 @@ async def test_nothing_personal_is_ever_posted(cluster: World, group: int) -> No
     assert not re.search(r"[0-9A-Z]{4}-[0-9A-Z]{4}", everything)
     links = set(re.findall(r"https?://[^\s\"\\]+", everything))
     assert all(re.fullmatch(r"https://t.me/\w+(\?start=[a-z_]+-\d+)?", each) for each in links)
+
+
+@pytest.mark.parametrize("text", ["буду", "А парковка есть?", "Мы выходим из кластера"])
+async def test_a_reply_to_a_card_leads_to_the_private_chat(
+    cluster: World, group: int, text: str
+) -> None:
+    await call_meeting(cluster)
+    await wait(cluster)
+    card_id = list_messages(cluster, group)[-1]["message_id"]
+    reply = cluster.telegram.say(ANNA, text, chat_id=group, reply_to=card_id)
+    await wait(cluster)
+    assert list_posts(cluster, group)[-1] == ru("group-reply-in-private")
+    assert list_labels(cluster, group) == [ru("group-open-private")]
+    assert await cluster.rows("SELECT 1 FROM inbox_items") == []
+
+    cluster.telegram.set_bot_status(ORGANISER, group, "administrator")
+    cluster.telegram.say(BORIS, "Согласен", chat_id=group, reply_to=reply.message_id)
+    await wait(cluster)
+    assert list_posts(cluster, group)[-1] == "Согласен"
+
+
+async def test_a_new_date_gets_one_short_post(cluster: World, group: int) -> None:
+    await call_meeting(cluster)
+    await wait(cluster)
+    for day in ("20", "23"):
+        await edit_meeting(cluster, ru("label-meeting_start"), "19.03.2026 15:00")
+        await edit_meeting(cluster, ru("label-meeting_start"), f"{day}.03.2026 15:00")
+        newest_id = list_messages(cluster, group)[-1]["message_id"]
+        await wait(cluster, minutes=11)
+        await wait(cluster, seconds=10)
+        card, post = list_posts(cluster, group)
+        assert f"{day} марта" in card
+        assert post.startswith("Новое время собрания")
+        assert f"{day} марта" in post
+        assert list_messages(cluster, group)[-1]["message_id"] > newest_id
+
+
+async def test_a_date_that_is_changed_back_gets_no_post(cluster: World, group: int) -> None:
+    await call_meeting(cluster, when="18.03.2026 15:00")
+    await wait(cluster)
+    for day in ("19", "18"):
+        await edit_meeting(cluster, ru("label-meeting_start"), f"{day}.03.2026 15:00")
+    await wait(cluster, minutes=11)
+    assert len(list_posts(cluster, group)) == 1
+
+
+@pytest.mark.parametrize("kind", ["poll", "vote"])
+async def test_a_new_deadline_gets_a_short_post(cluster: World, group: int, kind: str) -> None:
+    if kind == "poll":
+        await send_poll(cluster)
+    else:
+        await absentee.send_vote(cluster)
+    await wait(cluster)
+    await edit_poll(cluster, ru("label-poll_until"), "25.03.2026 15:00")
+    await wait(cluster, minutes=11)
+    await wait(cluster, seconds=10)
+    _card, post = list_posts(cluster, group)
+    assert post.startswith("Новый срок")
+    assert "25 марта" in post
+
+
+@pytest.mark.parametrize(
+    ("field", "answer", "shown"),
+    [
+        ("label-meeting_place", "Дом учёных", "Дом учёных"),
+        ("label-meeting_start", "20.03.2026 15:00", "20 марта"),
+        ("label-meeting_start", "20.03.2030 15:00", "2030"),
+    ],
+)
+async def test_a_deleted_card_is_posted_anew_after_an_edit(
+    cluster: World, group: int, field: str, answer: str, shown: str
+) -> None:
+    await call_meeting(cluster)
+    await wait(cluster)
+    card_id = list_messages(cluster, group)[-1]["message_id"]
+    cluster.telegram.delete(ORGANISER, card_id, chat_id=group)
+    await edit_meeting(cluster, ru(field), answer)
+    await wait(cluster)
+    await wait(cluster, minutes=11)
+    [card] = list_posts(cluster, group)
+    assert shown in card
+    assert "Ответили" in card

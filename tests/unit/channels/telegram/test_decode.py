@@ -255,8 +255,10 @@ def test_command_in_the_name_of_the_chat_is_by_an_administrator():
     assert decode_update(make_update(edited_channel_post=post)) is None
 
 
-def test_command_in_the_name_of_another_chat_is_ignored():
-    assert decode_test_message(GROUP, sender_chat=CHANNEL, text="/start") is None
+def test_command_in_the_name_of_another_chat_is_not_by_an_administrator():
+    event = decode_test_message(GROUP, sender_chat=CHANNEL, text="/start 1-code").event
+    assert event.is_by_other_chat
+    assert not event.is_by_admin
 
 
 @pytest.mark.parametrize("chat", [PRIVATE, GROUP])

@@ -186,6 +186,11 @@ def test_chat_member_has_their_status(
     telegram: FakeTelegram, anna: Person, ivan: Person, call_api: CallApi
 ) -> None:
     group = telegram.add_group("Кластер", [anna.id])
+    refused = telegram.call("getChatMember", {"chat_id": group.id, "user_id": anna.id})
+    assert refused.body["description"] == "Bad Request: CHAT_ADMIN_REQUIRED"
+    [owner] = call_api("getChatAdministrators", chat_id=group.id)
+    assert ptb.ChatMember.de_json(owner, None).user.id == anna.id
+    telegram.set_bot_status(anna.id, group.id, "administrator")
 
     def status(person: Person) -> str:
         body = call_api("getChatMember", chat_id=group.id, user_id=person.id)
