@@ -344,11 +344,10 @@ def _file_in_block(block: Json) -> FileMessage | None:
     file = block.get(block["type"])
     if isinstance(file, list) and file:  # the sizes of a photo, the largest last
         file = file[-1]
-    match file:
-        case {"file_id": str(file_id)}:
-            name = _replace_surrogates(str(file.get("file_name") or default_name))
-            return FileMessage(f"{kind}:{file_id}", name, int(file.get("file_size") or 1))
-    return None
+    if not isinstance(file, dict) or "file_id" not in file:
+        return None
+    name = _replace_surrogates(str(file.get("file_name") or default_name))
+    return FileMessage(f"{kind}:{file['file_id']}", name, int(file.get("file_size") or 1))
 
 
 def _forwarded_from(message: Message) -> str | None:

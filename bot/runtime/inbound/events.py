@@ -78,7 +78,7 @@ class TextMessage:
     is_rich: bool = field(default=False, compare=False, kw_only=True)
     """Whether it came as a rich message, which Telegram lets be longer than others."""
     files: tuple[FileMessage, ...] = field(default=(), compare=False, kw_only=True)
-    """The pictures and files inside a rich message. Only the inbox takes them."""
+    """The pictures and files inside a rich message."""
     paste: Paste | None = field(default=None, compare=False, kw_only=True)
     """The whole text so far, if this is a later part of a long one that the client has cut."""
 

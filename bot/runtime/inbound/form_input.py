@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.features.inbox.services import mark_as_forwarded
 from bot.framework.forms import engine
 from bot.framework.forms.callbacks import ResumeForm, StepCallback
 from bot.framework.forms.engine import Draft, Form, InputKind, ParseContext, Question, Widget
@@ -83,7 +83,12 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
         raise WrongKindError(_wrong_input_key(question))
     if isinstance(event, TextMessage) and event.forwarded_from and event.text.startswith("/"):
         raise WrongKindError(_wrong_input_key(question))
-    event = _with_author_of_forward(request, event, form)
+    if (
+        isinstance(event, TextMessage)
+        and event.files
+        and _is_answered_by_caption(form, draft, event.html)
+    ):
+        draft = _attach_all(request, event.files, form, draft)
     if isinstance(event, FileMessage) and _is_answered_by_caption(form, draft, event.caption):
         return _apply_file_and_caption(request, event, form, draft)
     if isinstance(event, FileMessage) and _is_answered_by_file(form, draft):
@@ -99,20 +104,14 @@ def apply_form_input(request: Request, event: InboundEvent, form: Form, draft: D
     return _apply_answer(request, event, form, draft)
 
 
-def _with_author_of_forward(request: Request, event: InboundEvent, form: Form) -> InboundEvent:
-    """Name the author in a forward that becomes a member's message or comment.
-
-    Staff are left to word their own announcements, and a plain answer such as a name stays plain.
-    """
-    takes_message = any(question.input_kind is InputKind.FORMATTED for question in form.questions)
-    if request.actor.is_organiser or not takes_message:
-        return event
-    if isinstance(event, TextMessage) and event.forwarded_from:
-        return replace(event, html=mark_as_forwarded(request, event.html, event.forwarded_from))
-    if isinstance(event, FileMessage) and event.forwarded_from:
-        caption = mark_as_forwarded(request, event.caption, event.forwarded_from)
-        return replace(event, caption=caption)
-    return event
+def _attach_all(request: Request, files: Sequence[FileMessage], form: Form, draft: Draft) -> Draft:
+    """Attach the files of a rich message; return the draft, back at its present question."""
+    step = draft.step
+    for file in files:
+        _apply_answer(request, file, form, draft)
+        updated_draft = request.store.drafts.find_open(request.actor.id) or draft
+        draft = engine.jump_to_question(form, updated_draft, step)
+    return draft
 
 
 def _follow_typed_navigation(request: Request, draft: Draft, event: TextMessage) -> Screen | None:

@@ -12,7 +12,7 @@ from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback, is_marked_protected
 from bot.framework.feature import Command, FreeMessage, Handler, Route
-from bot.framework.forms.engine import Draft
+from bot.framework.forms.engine import Draft, Form, InputKind
 from bot.framework.forms.services import fit_to_form, save_and_show_step, show_step
 from bot.framework.i18n import refusal_text
 from bot.framework.permissions import is_allowed
@@ -221,7 +221,8 @@ class Router:
             return save_and_show_step(request, draft)
         try:
             with request.savepoint():
-                return form_input.apply_form_input(request, event, route.form, draft)
+                answer = _with_author_of_forward(request, event, route.form)
+                return form_input.apply_form_input(request, answer, route.form, draft)
         except Refusal as refusal:
             return _refuse_form_input(request, event, message, draft, refusal)
 
@@ -335,6 +336,24 @@ def _without_edit(response: Screen) -> Screen:
     return replace(response, edit_in_place=False)
 
 
+def _with_author_of_forward(request: Request, event: InboundEvent, form: Form) -> InboundEvent:
+    """Name the author in a forward that becomes a member's message or comment.
+
+    Staff are left to word their own announcements, and a plain answer such as a name stays plain.
+    """
+    takes_message = any(question.input_kind is InputKind.FORMATTED for question in form.questions)
+    if request.actor.is_organiser or not takes_message:
+        return event
+    if isinstance(event, TextMessage) and event.forwarded_from:
+        return replace(
+            event, html=inbox.mark_as_forwarded(request, event.html, event.forwarded_from)
+        )
+    if isinstance(event, FileMessage) and event.forwarded_from:
+        caption = inbox.mark_as_forwarded(request, event.caption, event.forwarded_from)
+        return replace(event, caption=caption)
+    return event
+
+
 def _queue_downloads(request: Request, event: InboundEvent, message: FreeMessage) -> None:
     """Register the files of a message that no form has taken."""
     files: Iterable[FileMessage] = ()
@@ -360,7 +379,7 @@ def _refuse_form_input(
         with suppress(Refusal), request.savepoint():  # a stranger, for one, cannot send files
             _queue_downloads(request, event, message)
             offer = inbox.offer(request, message)
-            step = show_step(request, draft).prepend(*offer.blocks, refusal_text(refusal))
+            step = show_step(request, draft).prepend(refusal_text(refusal), *offer.blocks)
             return replace(step.append_buttons(*offer.buttons), is_refusal=True)
     return show_step(request, draft, refusal=refusal)
 

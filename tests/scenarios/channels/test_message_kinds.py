@@ -13,9 +13,11 @@ from bot.channels.telegram.other_content import SERVICE_FIELDS
 from tests.support.bot_api_samples import MESSAGE_FIELDS, make_sample
 from tests.support.labels import ru
 from tests.support.steps.announcements import ANNA, BORIS, set_up_audience
+from tests.support.steps.application_form import fill_application_until
 from tests.support.steps.inbox import SEND, WRITE, let_staff_hear
 from tests.support.steps.meetings import TITLE, WHEN
-from tests.support.users import ORGANISER
+from tests.support.users import APPLICANT, ORGANISER
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 Json = dict[str, Any]
@@ -150,6 +152,9 @@ async def test_every_field_of_a_message_gets_an_answer(cluster: World, is_in_for
 async def test_staff_can_read_what_is_sent_on(cluster: World, content: Json, expected: str) -> None:
     await send(cluster, ANNA, content)
     assert expected in await send_on(cluster)
+    browser = await telegram_user_browser(cluster, ORGANISER)
+    page = await browser.opens("/inbox/1")
+    assert all(line in page for line in expected.splitlines())
 
 
 @pytest.mark.parametrize(
@@ -297,3 +302,22 @@ async def test_an_edit_of_any_message_gets_an_answer(cluster: World, content: Js
     cluster.telegram.edit(ANNA, message.message_id, "")
     await cluster.settle()
     assert cluster.screen(ANNA) == ru("edit-ignored")
+
+
+@pytest.mark.parametrize("count", [1, 2])
+async def test_the_files_of_a_rich_message_go_into_a_form(cluster: World, count: int) -> None:
+    blocks = [paragraph("Вот наша смета")]
+    for number in range(count):
+        sent = cluster.telegram.send_file(BORIS, f"{number}.pdf", b"%PDF-1", mime="application/pdf")
+        blocks.append({"type": "document", **sent.content})
+    await cluster.presses(ANNA, WRITE)
+    await paste(cluster, ANNA, *blocks)
+    [(html, files)] = await cluster.rows("SELECT html, files FROM inbox_items WHERE state = 'open'")
+    assert html == "Вот наша смета"
+    assert len(files.split()) == count
+
+
+async def test_a_contact_answers_the_question_about_a_telephone(world: World) -> None:
+    await fill_application_until(world, "phone")
+    await world.shares_contact(APPLICANT, "79130001122")
+    assert "+79130001122" in str(await world.rows("SELECT * FROM drafts"))

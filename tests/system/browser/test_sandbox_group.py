@@ -56,3 +56,11 @@ async def test_link_adds_the_bot_to_a_chosen_or_a_new_group(visit, demo, title):
         await button(page, ru("form-send-body")).click()
     await expect(page.get_by_role("heading", name=title)).to_be_visible()
     await expect(page.locator(".own")).to_contain_text("/start@veche_sandbox_bot code")
+
+
+async def test_a_rich_message_is_shown_with_its_numbers_and_cells(visit, demo):
+    page = await start_chat(visit)
+    item = {"label": "1.", "blocks": [{"type": "paragraph", "text": ["Ус", {"text": "тав"}]}]}
+    table = {"type": "table", "cells": [[{"text": "Аренда"}, {"text": "100"}]]}
+    demo.telegram.send_rich(IVAN, [{"type": "list", "items": [item]}, table])
+    await expect(page.locator(".own").last).to_contain_text("1. Устав Аренда | 100")
