@@ -8,6 +8,8 @@ import secrets
 from collections.abc import Iterable
 from datetime import datetime
 
+from bot.lib.mailboxes import list_usual_spellings, mailbox_key
+from storage.mailboxes import MailboxRepository
 from storage.sql import Repository, to_micros
 
 _LOG_ENTRY = re.compile(r"stop:(?P<key>\w{64}):(?P<hash>\w{64}):(?P<stopped_at>\d{1,18})")
@@ -18,23 +20,28 @@ class EmailStopRepository(Repository):
     """The list of stopped addresses. Pass every address in lower case.
 
     The key is generated with the first stop and kept in the database, so that stops survive a
-    restore on another machine and a change of any secret.
+    restore on another machine and a change of any secret. A stop is the hash of `mailbox_key`;
+    version 1.0.0 hashed the address as it was written, so its usual spellings are looked up too.
     """
 
     def add(self, address: str, now: datetime) -> None:
-        """Stop the mail to an address, also whenever it is listed again."""
+        """Stop the mail to a mailbox, also whenever it is listed again, in any spelling."""
         self._sql.change("insert_email_stop_key", key=secrets.token_hex())
-        self._sql.change("insert_email_stop", hash=self._hash(address), at=now)
-        self.apply(address)
+        self._sql.change("insert_email_stop", hash=self._hash(mailbox_key(address)), at=now)
+        for stored in MailboxRepository(self._sql).list_spellings(address):
+            self.apply(stored)
 
     def apply(self, address: str) -> None:
         """Close the identity with this address if it was stopped. Call it for each new address."""
-        self._sql.change("close_stopped_address", address=address, hash=self._hash(address))
+        for spelling in list_usual_spellings(address):
+            self._sql.change("close_stopped_address", address=address, hash=self._hash(spelling))
 
     def lift(self, address: str) -> None:
-        """Reopen an address that was stopped or has bounced, once its owner has proved it."""
-        self._sql.change("delete_email_stop", hash=self._hash(address))
-        self._sql.change("reopen_address", address=address)
+        """Reopen a mailbox that was stopped or has bounced, once its owner has proved it."""
+        for stored in {address, *MailboxRepository(self._sql).list_spellings(address)}:
+            for spelling in list_usual_spellings(stored):
+                self._sql.change("delete_email_stop", hash=self._hash(spelling))
+            self._sql.change("reopen_address", address=stored)
 
     def list_log_entries(self) -> list[str]:
         """Return an entry of the erasure log for each stop.

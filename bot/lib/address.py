@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import NamedTuple
 
 TELEGRAM = "telegram"
@@ -26,9 +25,3 @@ def email_address(email: str) -> Address:
 def telegram_address(telegram_id: int) -> Address:
     """Return the Address for a Telegram user id or chat id."""
     return Address(TELEGRAM, str(telegram_id))
-
-
-def canonical_mailbox(email: str) -> str:
-    """Drop what providers commonly ignore in a lower-case address: a +tag, dots and hyphens."""
-    name, _, domain = email.rpartition("@")
-    return re.sub(r"\+.*|[.-]", "", name) + f"@{domain}"

@@ -10,8 +10,9 @@ from typing import Any
 
 from bot.features.people.accounts.rules import Consent, Identity, RoleFacts
 from bot.features.people.models import Person
-from bot.lib.address import TELEGRAM, Address
+from bot.lib.address import EMAIL, TELEGRAM, Address
 from storage.email_stops import EmailStopRepository
+from storage.mailboxes import MailboxRepository
 from storage.sql import Repository, from_row
 
 
@@ -28,7 +29,21 @@ class PersonRepository(Repository):
         return self._sql.find("get_person", Person, id=person_id)
 
     def find_by_address(self, address: Address) -> Person | None:
-        return self._sql.find("find_person_by_address", Person, **address._asdict())
+        """Return whoever has this address, or else another spelling of the same mailbox."""
+        stored = self.as_stored(address)
+        return self._sql.find("find_person_by_address", Person, **stored._asdict())
+
+    def as_stored(self, address: Address) -> Address:
+        """Return the spelling under which somebody has this mailbox, or else the address itself.
+
+        Version 1.0.0 could give two spellings to two people. Each of them keeps their own.
+        """
+        if address.channel != EMAIL:
+            return address
+        spellings = MailboxRepository(self._sql).list_spellings(address.value)
+        if not spellings or address.value in spellings:
+            return address
+        return Address(EMAIL, spellings[0])
 
     def are_all_known(self, channel: str, addresses: set[str]) -> bool:
         """Return whether `find_by_address` would find somebody for each of the addresses."""
@@ -77,7 +92,7 @@ class PersonRepository(Repository):
 
         It is unreachable from the start if its owner has ever stopped the mail.
         """
-        self._sql.change("release_address", **address._asdict())
+        self._sql.change("release_address", **self.as_stored(address)._asdict())
         self._sql.change(
             "insert_identity", person_id=person_id, verified_at=None, **address._asdict()
         )

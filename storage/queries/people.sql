@@ -28,6 +28,13 @@ SELECT *, signed_in_at IS NOT NULL AS has_signed_in FROM people WHERE id = :id;
 SELECT p.*, p.signed_in_at IS NOT NULL AS has_signed_in FROM identities i JOIN people p ON p.id = i.person_id
 WHERE i.channel = :channel AND i.address = :value;
 
+-- name: list_similar_email_addresses
+-- List the email addresses that match a pattern once their dots, hyphens and underscores are left out: proven ones
+-- first, then the oldest.
+SELECT address FROM identities
+WHERE channel = 'email' AND REPLACE(REPLACE(REPLACE(address, '.', ''), '-', ''), '_', '') LIKE :pattern
+ORDER BY verified_at IS NULL, id;
+
 -- name: count_known_addresses$
 -- Count how many of the JSON array :addresses belong to somebody.
 SELECT COUNT(*) FROM identities WHERE channel = :channel AND address IN (SELECT value FROM json_each(:addresses));

@@ -94,7 +94,9 @@ class EmailReceiver:
         """
         if email.is_auto_reply or not email.address:
             return email.is_automatic
-        facts = await self.database.read(lambda store: store.people.find_role_facts(email.sender))
+        on_card = await self.database.read(lambda store: store.people.as_stored(email.sender))
+        email = replace(email, address=on_card.value)
+        facts = await self.database.read(lambda store: store.people.find_role_facts(on_card))
         person: Person | None
         if facts:
             person = facts.person

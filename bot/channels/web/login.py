@@ -31,7 +31,8 @@ from bot.features.people.models import Person
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.address import TELEGRAM, Address, canonical_mailbox, email_address
+from bot.lib.address import TELEGRAM, Address, email_address
+from bot.lib.mailboxes import is_same_mailbox, mailbox_key, rate_limit_key
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.refusal import Refusal
 from bot.runtime.delivery.channel import DeliveryError, SendOutcome
@@ -83,17 +84,18 @@ class EmailLimits:
 
     def charge_for_unknown_email(self, email: str, network: str) -> bool:
         """Count an email, unless it is over a limit that holds only for unknown addresses."""
-        return _charge_all([(self._mailboxes, canonical_mailbox(email)), (self._networks, network)])
+        return _charge_all([(self._mailboxes, rate_limit_key(email)), (self._networks, network)])
 
     def refund(self, email: str, network: str) -> None:
         """Stop counting an email that was not sent, or whose code its recipient has entered."""
-        mailbox = (self._mailboxes, canonical_mailbox(email))
+        mailbox = (self._mailboxes, rate_limit_key(email))
         for limit, key in (*self._limits_of_address(email, network), mailbox):
             limit.charge(key, -1)
 
     def _limits_of_address(self, email: str, network: str) -> list[tuple[RateLimit, str]]:
-        pair = f"{network} {email}"
-        return [(self._repeats, pair), (self._addresses_by_network, pair), (self._addresses, email)]
+        key = mailbox_key(email)
+        pair = f"{network} {key}"
+        return [(self._repeats, pair), (self._addresses_by_network, pair), (self._addresses, key)]
 
 
 def _charge_all(limits: list[tuple[RateLimit, str]]) -> bool:
@@ -143,7 +145,11 @@ class EmailLogin:
             refilled = refusal.suggestion or refilled
             return self._email_page(request, refilled, next_path, refusal_text(refusal))
         earlier = self.actions.sessions.auth.read_code_request(request)
-        if earlier and earlier.email == email and await read_form_field(request, "again"):
+        if (
+            earlier
+            and is_same_mailbox(earlier.email, email)
+            and await read_form_field(request, "again")
+        ):
             return await self.ask_for_code(
                 request, email, next_path=earlier.next_path, pending_data=earlier.pending_data
             )
@@ -166,7 +172,7 @@ class EmailLogin:
         code_request = CodeRequest(browser_key, email, next_path, pending_data)
         failure_page = partial(self._email_page, request, email, next_path)
         if not self.limits.charge_for_any_email(email, network):
-            if not (earlier and earlier.email == email):
+            if not (earlier and is_same_mailbox(earlier.email, email)):
                 return failure_page(Text("page-email-later"))
             return self._to_code_page(code_request, "?note=wait")
         try:
@@ -206,9 +212,11 @@ class EmailLogin:
             await self._try_send(email, message)
 
     async def _try_send(self, email: str, message: OutgoingEmail) -> Text | None:
-        """Return why the email was not sent; None if it was."""
+        """Write to the spelling on the card, if any. Return why that failed, or None."""
+        address = email_address(email)
+        on_card = await self.actions.database.read(lambda store: store.people.as_stored(address))
         try:
-            await self.send_email(email_address(email), message)
+            await self.send_email(on_card, message)
         except DeliveryError as error:
             log.warning("sign-in email failed", reason=error.failure.detail)
             if error.failure.outcome is SendOutcome.RECIPIENT_GONE:
@@ -255,9 +263,11 @@ class EmailLogin:
         email = codes.redeem_code(context, code_request.requester, text)
         if isinstance(email, Refusal):
             return email
-        address = email_address(email)
+        address = context.store.people.as_stored(email_address(email))
         services.check_not_shared(context, address)
-        pending_data = code_request.pending_data if email == code_request.email else ""
+        pending_data = ""
+        if is_same_mailbox(email, code_request.email):
+            pending_data = code_request.pending_data
         visitor = Visitor.new(address, code_request.next_path, pending_data)
         services.open_session(context, visitor.session, address)
         return visitor

@@ -127,6 +127,7 @@ invitation-taken-by = The invitation was taken on { $at }. Account: { $name }.
 invitation-is-yours = This is your invitation, and you have already joined.
 invitation-is-over = This invitation has been used or is no longer valid. Ask whoever sent it for a new one.
 listing-keeps-own-address = The shared mailbox { $email } cannot go on the card of somebody who has joined: they would lose their access. The email is unchanged. To send messages there too, add it to the organisation as a contact without a name.
+listing-same-mailbox = { $email } and { $listed } are the same mailbox, so the address stays as it is. Save again to keep your other changes.
 record-replaced-listing = Saved. The place in the organisation has passed to the new address. The earlier sign-in, in Telegram too, no longer gives access to it.
 listing-ended-moved = The place has moved to another record: { $name }. If that is you too, add your email in that account, and the two become one.
 welcome-body-shared = This is a shared mailbox: meeting notices, ballots and announcements will come here, and you can RSVP straight from the email. It cannot sign in or vote. Representatives need personal invitations: ask for them in a reply to this email.

@@ -17,6 +17,7 @@ from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Linkified, Screen, Text, screen
 from bot.lib.address import EMAIL, TELEGRAM
+from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.refusal import Refusal
@@ -74,7 +75,7 @@ def submit_email(request: Request, answers: Answers) -> Screen:
 
 def _send_code(request: Request, email: str) -> Screen:
     own_email = services.list_addresses(request, request.actor.id).get(EMAIL)
-    if own_email and own_email.value == email:
+    if own_email and is_same_mailbox(own_email.value, email):
         home = request.app.show_home(request, None)
         return home.prepend(Text.of("account-email-already", email=Linkified(email)))
     is_within_limits = services.send_code(request, email)

@@ -16,7 +16,8 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import is_outsider, load_actor
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen, Text
-from bot.lib.address import EMAIL, TELEGRAM, Address, canonical_mailbox, email_address
+from bot.lib.address import EMAIL, TELEGRAM, Address, email_address
+from bot.lib.mailboxes import mailbox_key, rate_limit_key
 from bot.lib.refusal import Refusal
 from storage.people.accounts import ADDRESS_REMOVED
 
@@ -87,7 +88,8 @@ def send_code(request: Request, email: str) -> bool:
     """Queue a code that will make `email` the user's address.
 
     Returns False if a limit that anybody can use up was reached. An address that the cluster knows
-    gets its code even then, and the caller must not reveal which was the case.
+    gets its code even then, and the caller must not reveal which was the case. The code goes to
+    the spelling on the person's card, if there is one.
 
     Raises:
         Refusal: If this user, or all users for this address, asked too often.
@@ -97,12 +99,12 @@ def send_code(request: Request, email: str) -> bool:
     hash_address = request.app.hash_address
     strict_limits = [
         _Limit("code from", hash_address(own_address.value), CODES_PER_REQUESTER),
-        _Limit("code to address", hash_address(address.value), CODES_PER_ADDRESS),
+        _Limit("code to address", hash_address(mailbox_key(email)), CODES_PER_ADDRESS),
     ]
     if not _count_if_allowed(request, strict_limits):
         raise Refusal("code-too-many")
 
-    mailbox_hash = hash_address(canonical_mailbox(address.value))
+    mailbox_hash = hash_address(rate_limit_key(address.value))
     shared_limits = [_Limit("code to mailbox", mailbox_hash, CODES_PER_MAILBOX)]
     if is_outsider(request.store, own_address):
         shared_limits.append(_Limit("code from outsider", "", CODES_FOR_ALL_OUTSIDERS))
@@ -113,7 +115,8 @@ def send_code(request: Request, email: str) -> bool:
         requester = views.address_text(own_address, request.sender.name)
         purpose = Text.of("code-email-to-add", requester=requester)
         message = views.code_email(request.app.cluster_name, code, purpose)
-        _queue(request, address, message, request.language, request.now + rules.CODE_TTL)
+        on_card = request.store.people.as_stored(address)
+        _queue(request, on_card, message, request.language, request.now + rules.CODE_TTL)
     return is_within_limits
 
 
@@ -138,7 +141,7 @@ def add_proven_email(request: Request, email: str) -> Request:
         Refusal: If it is a shared mailbox.
     """
     store = request.store
-    address = email_address(email)
+    address = store.people.as_stored(email_address(email))
     check_not_shared(request, address)
     person = store.people.get(request.actor.id)
     owner = store.people.find_by_address(address)

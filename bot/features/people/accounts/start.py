@@ -79,7 +79,7 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
         return request.app.show_home(request, None)
     app = request.app
     store = request.store
-    address = request.actor.address
+    address = store.people.as_stored(request.actor.address)
     if not _may_sign_in(request, code):
         return views.not_open_screen()
     if address.channel == EMAIL and not request.sender.session:  # only a code proves a mailbox
@@ -100,7 +100,7 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     store.people.record_consent(person.id, consent)
     members_have_changed(request)
     store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
-    return _follow_start_code(services.as_current_actor(request), code)
+    return _follow_start_code(services.as_current_actor(request, address), code)
 
 
 def _follow_start_code(request: Request, code: str) -> Screen:

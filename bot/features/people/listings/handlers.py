@@ -27,6 +27,7 @@ from bot.framework.request import JobContext, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Block, Button, Heading, Row, Screen, Table, Text, TextInput, screen
 from bot.lib.address import EMAIL, email_address
+from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.parsing.rich_text import strip_html
 from bot.lib.parsing.text_folding import contains_words, fold_case
 from bot.lib.refusal import Refusal
@@ -58,7 +59,7 @@ def _read_answers(request: Request, answers: Answers, old: Listing | None = None
         raise QuestionNeededError(Refusal("listing-name-required"), {forms.NAME: None})
     if not (details.name or details.email):
         raise QuestionNeededError(Refusal("listing-needs-name"), {forms.NAME: None})
-    if details.email == request.app.sender_email and details.email:
+    if is_same_mailbox(details.email, request.app.sender_email):
         raise QuestionNeededError(Refusal("listing-address-is-bots"), {forms.EMAIL: None})
     return details
 
@@ -84,7 +85,7 @@ def _is_known_mailbox(request: Request, email: str | None) -> bool:
 
 def _replace(request: Request, listing: Listing, answers: Answers) -> int:
     details = _read_answers(request, answers)
-    if details.email and details.email == listing.email:  # an office address stays with the office
+    if is_same_mailbox(details.email, listing.email):  # an office address stays with the office
         raise QuestionNeededError(Refusal("listing-same-address"), {forms.EMAIL: None})
     return services.replace_person(
         request,
@@ -99,6 +100,9 @@ def _save(request: Request, listing: Listing, answers: Answers) -> int | None:
     """Save an edited card. Another address opens another listing, whose id is then returned."""
     details = _read_answers(request, answers, listing)
     if details.email != listing.email:
+        if is_same_mailbox(details.email, listing.email):
+            reason = Refusal("listing-same-mailbox", email=details.email, listed=listing.email)
+            raise QuestionNeededError(reason, {forms.EMAIL: listing.email})
         is_known_mailbox = _is_known_mailbox(request, details.email)
         if listing.has_signed_in and (
             is_known_mailbox or _is_shared_mailbox(request, details, answers)

@@ -18,6 +18,7 @@ from bot.framework.records.models import Subject
 from bot.framework.request import Context, Request
 from bot.framework.screen import Screen
 from bot.lib.address import email_address
+from bot.lib.mailboxes import mailbox_key
 
 
 def _current_preview(context: Context, _person_id: int, subject: Subject) -> bool | Screen:
@@ -67,7 +68,7 @@ def show(context: Context, pending: Import) -> Screen:
 def make_plan(context: Context, pending: Import) -> Plan:
     """Compare the list with the participants as they are now, without changing anything."""
     store = context.store
-    entries = pending.parsed.entries if pending.parsed else ()
+    entries = _spell_mailboxes_alike(context, pending.parsed.entries if pending.parsed else ())
     register = rules.Register(
         [*store.organisations.list_all(), *store.imports.list_merged_organisations()],
         store.listings.list_by_organisation(),
@@ -75,6 +76,23 @@ def make_plan(context: Context, pending: Import) -> Plan:
         _find_holders(context, entries),
     )
     return rules.plan_import(entries, register, pending.shared_mailboxes)
+
+
+def _spell_mailboxes_alike(context: Context, entries: Sequence[Entry]) -> list[Entry]:
+    """Write each mailbox as its holder's card has it, or else as the first row with it does."""
+    spellings: dict[str, str] = {}
+    respelled = []
+    for entry in entries:
+        values = dict(entry.values)
+        if email := values.get("email"):
+            stored = context.store.people.as_stored(email_address(email))
+            spelling = spellings.setdefault(mailbox_key(email), stored.value)
+            if spelling != stored.value and context.store.people.find_by_address(stored):
+                spelling = stored.value  # version 1.0.0 gave two spellings to two people
+            if spelling != email.lower():
+                values["email"] = spelling
+        respelled.append(replace(entry, values=values))
+    return respelled
 
 
 def _find_holders(context: Context, entries: Sequence[Entry]) -> dict[str, Holder]:

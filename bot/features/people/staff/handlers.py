@@ -134,7 +134,7 @@ def add_by_email(request: Request, answers: Answers) -> Screen:
 
 def _find_address_refusal(request: Request, name: str, email: str) -> Refusal | None:
     """Return why an address cannot be this person's way to sign in, if it cannot."""
-    if email == request.app.sender_email:
+    if is_same_mailbox(email, request.app.sender_email):
         return Refusal("listing-address-is-bots")
     holder = request.store.people.find_by_address(email_address(email))
     if holder and holder.is_shared_mailbox:
