@@ -13,6 +13,7 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
 from http import HTTPStatus
+from urllib.parse import quote
 
 from starlette.requests import Request as HttpRequest
 from starlette.responses import Response
@@ -28,8 +29,9 @@ from bot.channels.web.cards import (
     without_actions,
     without_offered,
 )
+from bot.channels.web.double_clicks import new_form_nonce
 from bot.channels.web.files import download_response, failure_text
-from bot.channels.web.login import EmailLogin
+from bot.channels.web.login import OLD_LINK_PARAMETER, EmailLogin
 from bot.channels.web.redirects import to_status
 from bot.channels.web.security_headers import SECURITY_HEADERS, redirect
 from bot.channels.web.sessions import is_same_origin, read_form_field
@@ -77,16 +79,24 @@ class EmailLinkPages:
             Route(prefix + STOP_PATH, self._stop_mail, methods=["GET", "POST"]),
             Route(prefix + "/{path:path}", self._with_link(self._show)),
             Route(prefix + "/{path:path}", self._with_link(self._press), methods=["POST"]),
+            Route(prefix, self._with_link(self._show)),  # a mail program has cut the link short
         ]
 
     def _with_link(self, endpoint: LinkEndpoint) -> Callable[[HttpRequest], Awaitable[Response]]:
         async def check_and_call(request: HttpRequest) -> Response:
             link = await self._verify(request)
             if link is None or link.is_expired:
-                return redirect(self._ordinary_path(self._named_data(request)))
+                return await self._leave_old_link(request)
             return await endpoint(request, link)
 
         return check_and_call
+
+    async def _leave_old_link(self, request: HttpRequest) -> Response:
+        """Lead to the ordinary page; without a session, by way of a sign-in that says why."""
+        path = self._ordinary_path(self._named_data(request))
+        if await self.actions.sessions.find_visitor(request):
+            return redirect(path)
+        return redirect(f"/login?next={quote(path)}&{OLD_LINK_PARAMETER}=1")
 
     async def _verify(self, request: HttpRequest) -> EmailLink | None:
         verify = partial(self.tokens.verify, token=request.path_params["token"])
@@ -94,7 +104,7 @@ class EmailLinkPages:
 
     def _named_data(self, request: HttpRequest) -> str:
         """Return the callback that the path names; "" if there is no such callback."""
-        data = urls.to_callback_data(self._codec, "/" + request.path_params["path"])
+        data = urls.to_callback_data(self._codec, "/" + request.path_params.get("path", ""))
         callback = self._codec.find(data)
         if callback is None:
             return ""
@@ -265,6 +275,7 @@ class EmailLinkPages:
             status=status,
             shown_targets=shown_targets,
             prefix=prefix,
+            nonce=new_form_nonce(),
             form_action=prefix + form_path,
             unpressed=unpressed,
             needs_code=card is None or is_code_needed(wanted),

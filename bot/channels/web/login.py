@@ -17,6 +17,7 @@ from starlette.routing import Route
 
 from bot.channels.email.rendering import OutgoingEmail, render_email
 from bot.channels.web.actions import WebActions
+from bot.channels.web.double_clicks import DoubleClickGuard, new_form_nonce
 from bot.channels.web.limits import RateLimit
 from bot.channels.web.security_headers import redirect
 from bot.channels.web.sessions import (
@@ -31,7 +32,7 @@ from bot.features.people.models import Person
 from bot.framework.i18n import refusal_text
 from bot.framework.request import Context
 from bot.framework.screen import Text
-from bot.lib.address import TELEGRAM, Address, email_address
+from bot.lib.address import EMAIL, Address, email_address
 from bot.lib.mailboxes import is_same_mailbox, mailbox_key, rate_limit_key
 from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.refusal import Refusal
@@ -49,6 +50,8 @@ EMAILS_PER_MAILBOX = 3
 EMAILS_PER_NETWORK = 60
 """How many codes for unknown mailboxes one IP network may ask for in a burst."""
 CODE_PATH = "/login/code"
+OLD_LINK_PARAMETER = "expired"
+"""Makes /login explain that the visitor came by an emailed link that no longer works."""
 _MAX_ENTERED_CHARS = 1000
 _MAX_REFILLED_CHARS = 100
 _NOTE_TEXT_KEYS = {"wait": "page-email-wait", "many": "code-only-if-known"}
@@ -115,6 +118,9 @@ class EmailLogin:
     send_email: Callable[[Address, OutgoingEmail], Awaitable[None]]
     limits: EmailLimits
 
+    def __post_init__(self) -> None:
+        self._double_clicks = DoubleClickGuard(self.actions.sessions)
+
     @property
     def routes(self) -> list[Route]:
         return [
@@ -128,10 +134,13 @@ class EmailLogin:
         """Show the form, filled in from the parameter `email`; skip it if that user is here."""
         email = request.query_params.get("email", "")[:_MAX_REFILLED_CHARS]
         next_path = await read_next_path(request)
-        visitor = await self.actions.sessions.find_visitor(request)
-        if visitor and visitor.address == email_address(email):
+        if await self._is_signed_in_as(request, email):
             return redirect(next_path)
         return self._email_page(request, email, next_path)
+
+    async def _is_signed_in_as(self, request: Request, email: str) -> bool:
+        visitor = await self.actions.sessions.find_visitor(request)
+        return visitor is not None and is_same_mailbox(visitor.address.value, email)
 
     async def _submit_email(self, request: Request) -> Response:
         entered = (await read_form_field(request, "email"))[:_MAX_ENTERED_CHARS]
@@ -166,6 +175,14 @@ class EmailLogin:
             next_path: The local page to open after the code, and after consent if it is needed.
             pending_data: An encoded callback to press at that point, or "".
         """
+        if await self._is_signed_in_as(request, email):  # in another tab, or before going back
+            return redirect(next_path)
+        send = partial(self._send_code, request, email, next_path, pending_data)
+        return await self._double_clicks.respond_once(request, send)
+
+    async def _send_code(
+        self, request: Request, email: str, next_path: str, pending_data: str
+    ) -> Response:
         network = client_network(request.client)
         earlier = self.actions.sessions.auth.read_code_request(request)
         browser_key = earlier.browser_key if earlier else secrets.token_urlsafe()
@@ -227,17 +244,24 @@ class EmailLogin:
     async def _show_code_form(self, request: Request) -> Response:
         code_request = self.actions.sessions.auth.read_code_request(request)
         if code_request is None:
+            if await self.actions.sessions.find_visitor(request):
+                return redirect("/")
             return redirect("/login")
         note_key = _NOTE_TEXT_KEYS.get(request.query_params.get("note", ""))
         note = Text(note_key) if note_key else None
         return self._code_page(request, code_request, note=note)
 
     async def _submit_code(self, request: Request) -> Response:
-        auth = self.actions.sessions.auth
-        code_request = auth.read_code_request(request)
+        code_request = self.actions.sessions.auth.read_code_request(request)
         if code_request is None or not is_same_origin(request):
             next_path = await read_next_path(request)
+            if await self.actions.sessions.find_visitor(request):  # the form was sent again
+                return redirect(next_path)
             return self._email_page(request, "", next_path, Text("code-expired"))
+        check = partial(self._check_code, request, code_request)
+        return await self._double_clicks.respond_once(request, check)
+
+    async def _check_code(self, request: Request, code_request: CodeRequest) -> Response:
         text = (await read_form_field(request, "code"))[:_MAX_ENTERED_CHARS]
         try:
             result = await _transact(self.actions, partial(self._sign_in, code_request, text))
@@ -249,7 +273,7 @@ class EmailLogin:
             return self._code_page(request, code_request, error=refusal_text(result))
         self.limits.refund(result.address.value, client_network(request.client))
         response = await self.actions.continue_after_sign_in(request, result)
-        auth.clear_code_request(response)
+        self.actions.sessions.auth.clear_code_request(response)
         return response
 
     def _sign_in(self, code_request: CodeRequest, text: str, context: Context) -> Visitor | Refusal:
@@ -280,10 +304,12 @@ class EmailLogin:
             "login.html",
             pages.browser_language(request),
             error=error,
-            has_bot=TELEGRAM in pages.app_context.channels,
+            bot_url=pages.app_context.identity.link,
+            nonce=new_form_nonce(),
             email=email,
             next=next_path,
             is_signed_out="left" in request.query_params,
+            is_after_old_link=OLD_LINK_PARAMETER in request.query_params,
         )
 
     def _code_page(
@@ -304,6 +330,8 @@ class EmailLogin:
             email=code_request.email,
             next=code_request.next_path,
             note=note,
+            bot_url=pages.app_context.identity.link,
+            nonce=new_form_nonce(),
         )
 
 
@@ -313,10 +341,13 @@ class LinkLogin:
 
     actions: WebActions
 
+    def __post_init__(self) -> None:
+        self._double_clicks = DoubleClickGuard(self.actions.sessions)
+
     @property
     def routes(self) -> list[Route]:
-        path = rules.WEBSITE_LINK_PATH + "{token}"
-        return [Route(path, self._ask), Route(path, self._sign_in, methods=["POST"])]
+        path = rules.WEBSITE_LINK_PATH + "{token:path}"
+        return [Route(path, self._ask), Route(path, self._submit, methods=["POST"])]
 
     async def _ask(self, request: Request) -> Response:
         """Say whose link it is, and wait for a press before signing in.
@@ -335,7 +366,7 @@ class LinkLogin:
             return owner, current
 
         owner, current = await self.actions.database.read(find_people)
-        if owner and current and owner.id == current.id:
+        if current and (owner is None or owner.id == current.id):
             return redirect("/")
         return pages.render_template(
             "login_link.html",
@@ -343,7 +374,15 @@ class LinkLogin:
             owner=owner,
             path=request.url.path,
             is_signed_in=visitor is not None,
+            has_email=EMAIL in pages.app_context.channels,
+            bot_url=pages.app_context.identity.link,
+            nonce=new_form_nonce(),
         )
+
+    async def _submit(self, request: Request) -> Response:
+        if not is_same_origin(request):
+            return await self._ask(request)
+        return await self._double_clicks.respond_once(request, partial(self._sign_in, request))
 
     async def _sign_in(self, request: Request) -> Response:
         link = rules.hash_text(request.path_params["token"])
@@ -358,9 +397,8 @@ class LinkLogin:
             return visitor
 
         visitor = None
-        if is_same_origin(request):
-            with suppress(DatabaseUnavailableError):
-                visitor = await _transact(self.actions, use_link)
+        with suppress(DatabaseUnavailableError):
+            visitor = await _transact(self.actions, use_link)
         if visitor is None:
             return await self._ask(request)
         return await self.actions.continue_after_sign_in(request, visitor)

@@ -232,7 +232,9 @@ class WebRoutes:
 
 async def show_login_by_chat(pages: PageRenderer, request: Request) -> Response:
     """Render /login of a cluster without email, which refers people to the bot."""
-    return pages.render_template("login_by_chat.html", pages.browser_language(request))
+    language = pages.browser_language(request)
+    bot_url = pages.app_context.identity.link
+    return pages.render_template("login_by_chat.html", language, bot_url=bot_url)
 
 
 def _find_record_file(request: BotRequest, data: str) -> StoredFile | TextFile | LazyFile:

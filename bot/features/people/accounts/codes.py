@@ -14,6 +14,8 @@ from bot.features.people.accounts import rules
 from bot.framework.request import Context
 from bot.lib.refusal import Refusal
 
+_CODE_ENTERED = "code entered"
+
 
 def issue_code(context: Context, requester: str, email: str) -> str:
     """Return a new code for the caller to send. Earlier ones stay valid, as mail may be slow."""
@@ -39,6 +41,7 @@ def redeem_code(context: Context, requester: str, text: str) -> str | Refusal:
     for issued in pending:
         if hmac.compare_digest(issued.code_hash, _hash_code(context, code)):
             accounts.delete_codes_of(requester)
+            context.store.rate_limits.add(_CODE_ENTERED, requester, context.now + rules.CODE_TTL)
             context.store.email_stops.lift(issued.email)
             return issued.email
     accounts.spend_attempt(requester)
@@ -46,6 +49,11 @@ def redeem_code(context: Context, requester: str, text: str) -> str | Refusal:
     if attempts_left:
         return Refusal("code-wrong", left=attempts_left)
     return Refusal("code-used-up")
+
+
+def has_just_entered_code(context: Context, requester: str) -> bool:
+    """Return whether the requester entered a right code so recently that it may come again."""
+    return context.store.rate_limits.count(_CODE_ENTERED, requester, context.now) > 0
 
 
 def revoke_codes(context: Context, texts: Iterable[str]) -> list[str]:

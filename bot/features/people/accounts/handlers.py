@@ -99,13 +99,24 @@ def open_email_question(request: Request, code: str) -> Screen | None:
 def show_code_question(request: Request) -> Screen:
     pending = request.store.accounts.list_codes(services.requester_of(request), request.now)
     if not pending:
-        return screen(
+        return _answer_repeated_code(request) or screen(
             Heading(Text("code-title")),
             Text("code-none"),
+            Text("code-other-way"),
             buttons=[views.new_code_button().as_primary(), menu_button()],
             source=callbacks.EnterCode(),
         )
     return views.code_screen(pending[-1].email, is_on_web=bool(request.sender.session))
+
+
+def _answer_repeated_code(request: Request) -> Screen | None:
+    """Confirm the address again if its code was sent twice, or a slower email's code follows."""
+    if not codes.has_just_entered_code(request, services.requester_of(request)):
+        return None
+    own_email = services.list_addresses(request, request.actor.id).get(EMAIL)
+    if own_email is None:
+        return None
+    return _confirmed_screen(request, own_email.value)
 
 
 def take_code(request: Request, message: FreeMessage) -> Screen | None:
@@ -124,7 +135,10 @@ def explain_stray_code(request: Request, message: FreeMessage) -> Screen | None:
     text = strip_html(message.content.html)
     if EMAIL not in request.app.channels or not rules.is_bare_code(text):
         return None
-    return Screen((Text("code-not-asked-here"),), (views.new_code_button(),), is_refusal=True)
+    if confirmation := _answer_repeated_code(request):
+        return confirmation
+    blocks = (Text("code-not-asked-here"), Text("code-other-way"))
+    return Screen(blocks, (views.new_code_button(),), is_refusal=True)
 
 
 def take_other_text(
@@ -145,13 +159,18 @@ def take_other_text(
 def _enter_code(request: Request, text: str) -> Screen:
     email = codes.redeem_code(request, services.requester_of(request), text)
     if isinstance(email, Refusal):
-        can_retry = request.store.accounts.list_codes(services.requester_of(request), request.now)
-        buttons = () if can_retry else (views.new_code_button(),)
-        return Screen((refusal_text(email),), buttons, is_refusal=True)
-    joined = services.add_proven_email(request, email)
-    key = "account-email-added" if joined.has_permission(Permission.READ) else "account-not-listed"
-    home = joined.app.show_home(joined, None)
-    return home.prepend(Text.of(key, email=Linkified(email)))
+        if request.store.accounts.list_codes(services.requester_of(request), request.now):
+            return Screen((refusal_text(email),), is_refusal=True)
+        blocks = (refusal_text(email), Text("code-other-way"))
+        return Screen(blocks, (views.new_code_button(),), is_refusal=True)
+    return _confirmed_screen(services.add_proven_email(request, email), email)
+
+
+def _confirmed_screen(request: Request, email: str) -> Screen:
+    home = request.app.show_home(request, None)
+    if request.has_permission(Permission.READ):
+        return home.prepend(Text.of("account-email-added", email=Linkified(email)))
+    return home.prepend(Text.of("account-not-listed", email=Linkified(email)))
 
 
 def _list_removable(request: Request) -> list[str]:

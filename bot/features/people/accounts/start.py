@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
 from dataclasses import replace
 
 from bot.features.home.cluster_settings import receive_first_organiser
 from bot.features.people import callbacks
 from bot.features.people.accounts import rules, services, views
+from bot.features.people.listings.invitations import open_invitation
 from bot.features.people.members import members_have_changed
 from bot.features.people.staff import links
 from bot.framework.i18n import Language, refusal_text
@@ -44,8 +46,8 @@ def _start_code(payload: str) -> str:
 
 @routes.page(callbacks.ShowConsent)
 def show_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
-    if request.actor.person_id is not None:
-        return request.app.show_home(request, None)
+    if request.actor.person_id is not None:  # as after a double click on the website
+        return open_invitation(request, code) or request.app.show_home(request, None)
     if not _may_sign_in(request, code):
         return views.not_open_screen()
     return views.consent_screen(request.app, language, code)
@@ -75,8 +77,8 @@ def decline_consent(request: Request, language: Language, code: callbacks.Code) 
 @routes.button(callbacks.GiveConsent, refresh=show_consent)
 def give_consent(request: Request, language: Language, code: callbacks.Code) -> Screen:
     """Sign the user in for the first time, as the listed owner of their address if there is one."""
-    if request.actor.person_id is not None:
-        return request.app.show_home(request, None)
+    if request.actor.person_id is not None:  # a second press must not hide where the first led
+        return _open_link_again(request, code)
     app = request.app
     store = request.store
     address = store.people.as_stored(request.actor.address)
@@ -101,6 +103,14 @@ def give_consent(request: Request, language: Language, code: callbacks.Code) -> 
     members_have_changed(request)
     store.sessions.attach(request.sender.session, address, request.now + rules.SESSION_TTL)
     return _follow_start_code(services.as_current_actor(request, address), code)
+
+
+def _open_link_again(request: Request, code: str) -> Screen:
+    """Show where a link leads, or the menu without a complaint if the first press used it up."""
+    target = None
+    with suppress(Refusal), request.savepoint():
+        target = _open_deep_link(request, code)
+    return target or request.app.show_home(request, None)
 
 
 def _follow_start_code(request: Request, code: str) -> Screen:

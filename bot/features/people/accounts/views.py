@@ -147,6 +147,7 @@ def code_screen(email: str, *, is_on_web: bool) -> Screen:
     return screen(
         Heading(Text("code-title")),
         Text.of("code-sent", email=Linkified(email), minutes=rules.CODE_MINUTES),
+        Text("code-other-way"),
         buttons=buttons,
         source=callbacks.EnterCode(),
         text_input=TextInput(callbacks.EnterCode(), Text("code-field")),

@@ -20,6 +20,7 @@ from bot.framework.request import Context, Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Button, Heading, Linkified, Row, Screen, Table, Text, screen
 from bot.lib.address import EMAIL, email_address
+from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.refusal import Refusal
 
 routes = Routes(Permission.MANAGE, section=callbacks.ShowOrganisers)
@@ -183,6 +184,8 @@ def take_link(request: Request, code: str) -> Screen | None:
 
     An organiser does not use the link up, because whoever passes one on often tries it first.
     """
+    if request.actor.is_organiser and request.store.organisers.is_code_used(code):
+        return request.app.show_home(request, None)  # they have opened their link twice
     if not links.is_valid(request, code):
         return None
     if request.actor.is_organiser:
