@@ -31,8 +31,8 @@ _NON_CANONICAL_PATH = re.compile(
 )
 
 
-def client_network(client: tuple[str, int] | None) -> str:
-    """Return the IPv4 address of a (host, port), or its IPv6 /64, which one subscriber controls.
+def client_network(client: tuple[str, int] | None, *, ipv6_prefix_bits: int = 64) -> str:
+    """Return the IPv4 address of a (host, port), or its IPv6 network, by default one link's.
 
     Uvicorn takes the host from X-Forwarded-For only if the peer is in FORWARDED_ALLOW_IPS
     (loopback by default), and then only the entry that this proxy added.
@@ -42,7 +42,7 @@ def client_network(client: tuple[str, int] | None) -> str:
         address = IPv6Address(host)
     except ValueError:
         return host
-    return str(address.ipv4_mapped or IPv6Network((int(address), 64), strict=False))
+    return str(address.ipv4_mapped or IPv6Network((int(address), ipv6_prefix_bits), strict=False))
 
 
 def _refuse_ambiguous_requests(app: ASGIApp) -> ASGIApp:

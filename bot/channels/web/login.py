@@ -48,7 +48,10 @@ EMAILS_PER_ADDRESS_AND_NETWORK = 3
 EMAILS_PER_MAILBOX = 3
 """The burst for all spellings of a mailbox that the cluster does not know."""
 EMAILS_PER_NETWORK = 60
-"""How many codes for unknown mailboxes one IP network may ask for in a burst."""
+"""How many codes for unknown mailboxes one IP network may ask for in a burst.
+
+One more is allowed each hour. A code that is entered does not count, so a hall is not held up.
+"""
 CODE_PATH = "/login/code"
 OLD_LINK_PARAMETER = "expired"
 """Makes /login explain that the visitor came by an emailed link that no longer works."""
@@ -79,7 +82,7 @@ class EmailLimits:
         )
         self._addresses = limit(burst=EMAILS_PER_ADDRESS, interval_seconds=180)
         self._mailboxes = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
-        self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=60)
+        self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=3600)
 
     def charge_for_any_email(self, email: str, network: str) -> bool:
         """Count a request, unless it is over a limit that holds for every address."""
@@ -91,14 +94,20 @@ class EmailLimits:
 
     def refund(self, email: str, network: str) -> None:
         """Stop counting an email that was not sent, or whose code its recipient has entered."""
-        mailbox = (self._mailboxes, rate_limit_key(email))
-        for limit, key in (*self._limits_of_address(email, network), mailbox):
+        for limit, key in self._limits_of_address(email, network):
             limit.charge(key, -1)
+        self._mailboxes.charge(rate_limit_key(email), -1)
+        self._networks.charge(network, -1)
 
     def _limits_of_address(self, email: str, network: str) -> list[tuple[RateLimit, str]]:
         key = mailbox_key(email)
         pair = f"{network} {key}"
         return [(self._repeats, pair), (self._addresses_by_network, pair), (self._addresses, key)]
+
+
+def _subscriber_network(request: Request) -> str:
+    """Return all that one subscriber may control: in IPv6, up to a /48 (RFC 6177, section 2)."""
+    return client_network(request.client, ipv6_prefix_bits=48)
 
 
 def _charge_all(limits: list[tuple[RateLimit, str]]) -> bool:
@@ -183,7 +192,7 @@ class EmailLogin:
     async def _send_code(
         self, request: Request, email: str, next_path: str, pending_data: str
     ) -> Response:
-        network = client_network(request.client)
+        network = _subscriber_network(request)
         earlier = self.actions.sessions.auth.read_code_request(request)
         browser_key = earlier.browser_key if earlier else secrets.token_urlsafe()
         code_request = CodeRequest(browser_key, email, next_path, pending_data)
@@ -271,7 +280,7 @@ class EmailLogin:
             return self._code_page(request, code_request, error=Text("page-busy"))
         if isinstance(result, Refusal):
             return self._code_page(request, code_request, error=refusal_text(result))
-        self.limits.refund(result.address.value, client_network(request.client))
+        self.limits.refund(result.address.value, _subscriber_network(request))
         response = await self.actions.continue_after_sign_in(request, result)
         self.actions.sessions.auth.clear_code_request(response)
         return response

@@ -27,6 +27,7 @@ from bot.lib.parsing.text import paragraph_parser
 from bot.lib.refusal import Refusal
 
 MAX_DISSENT_CHARS = 1000
+MAX_NOTICES_PER_DAY = 3
 DISSENT_FORM = single_question_form("dissent", paragraph_parser(MAX_DISSENT_CHARS))
 ITEM_DISSENT_FORM = replace(DISSENT_FORM, name="item_dissent")
 
@@ -104,8 +105,17 @@ def _new_dissent(request: Request, acting_for: ActingFor, answers: Answers) -> D
 def _announce(
     request: Request, dissent: Dissent, subject: Ballot | AgendaItem, *, key: str
 ) -> None:
-    """Tell the organisation's people, the meeting's chair and secretary, and staff."""
+    """Tell the organisation's people, the meeting's chair and secretary, and staff.
+
+    An author who keeps rewording is never refused, but after a few notices no more are sent.
+    """
     store = request.store
+    about = Subject.of(subject)
+    quota_key = f"{about.type} {about.id} {dissent.organisation_id} {request.actor.id}"
+    try:
+        request.use_daily_quota("dissent notice", quota_key, MAX_NOTICES_PER_DAY)
+    except Refusal:
+        return
     if isinstance(subject, Ballot):
         question = subject.question
         show: Callback = callbacks.ShowBallot(subject.id)

@@ -23,6 +23,12 @@ from bot.lib.refusal import Refusal
 POWER_WARNING_JOB = "warn of power of attorney"
 POWER_WARNING_PERIOD = timedelta(days=14)
 
+MAX_LISTING_CHANGES_PER_DAY = 30
+"""How many people an organisation may list itself, and how many roles it may change.
+
+Everybody who is listed gets the cluster's emails, so this limits what strangers can be sent.
+"""
+
 ORGANISATION_CHANGED = MessageKind("organisation changed")
 
 
@@ -92,8 +98,10 @@ def list_person(
             be the row above, and is told only if the cluster has written to them before.
 
     Raises:
-        Refusal: If an organiser's address is said to be shared.
+        Refusal: If an organiser's address is said to be shared, or a member has listed too many
+            people today.
     """
+    request.use_daily_quota("listing", str(organisation_id), MAX_LISTING_CHANGES_PER_DAY)
     holder = _find_holder(request, details.name, details.email)
     is_staff = request.actor.is_organiser
     if holder and is_staff and details.name:
@@ -261,6 +269,9 @@ def change_role(request: Request, listing: Listing, role: ListingRole) -> None:
     """Change a role as `set_role` does, and tell the rest of the organisation."""
     if role is listing.role:
         return
+    request.use_daily_quota(
+        "role change", str(listing.organisation_id), MAX_LISTING_CHANGES_PER_DAY
+    )
     told_ids = []
     if role is ListingRole.CONTACT and losses.is_to_be_told(request, listing):
         told_ids.append(listing.person_id)

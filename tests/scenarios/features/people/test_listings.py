@@ -644,3 +644,28 @@ async def test_a_scan_goes_with_its_listing(cluster: EmailWorld, ending: str) ->
             cluster, IMPLANT.short_name, ru("record-delete"), ru("record-delete-yes")
         )
     assert await cluster.rows("SELECT name FROM files") == []
+
+
+# Limits and spellings
+
+
+async def test_a_member_lists_only_so_many_people_a_day(
+    cluster: EmailWorld, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("bot.features.people.listings.services.MAX_LISTING_CHANGES_PER_DAY", 1)
+    own = IMPLANT.short_name
+    refusal = ru("daily-quota", limit=1)
+    await add_person(cluster, own, "Ким Олег, kim@example.org", person=ANNA)
+    shown = await edit(cluster, (own, "Ким Олег"), ru("label-listing_email"), "k@x.example", ANNA)
+    assert refusal in shown + cluster.alert(ANNA)
+    shown = await add_person(cluster, own, "Ли Пётр, li@example.org", person=ANNA)
+    assert refusal in shown + cluster.alert(ANNA)
+    await add_person(cluster, own, "Пак Яна, pak@example.org")
+    assert len(await list_people(cluster, own)) == 3
+
+
+async def test_another_spelling_on_a_card_ends_no_listing(cluster: EmailWorld) -> None:
+    await list_by_email(cluster, "Ким Олег", "kim@yandex.ru", organisation=LUCH)
+    shown = await edit(cluster, (LUCH, "Ким Олег"), ru("label-listing_email"), "kim@ya.ru")
+    assert ru("listing-same-mailbox", email="kim@ya.ru", listed="kim@yandex.ru") in shown
+    assert await cluster.rows("SELECT 1 FROM listings WHERE ended_at IS NOT NULL") == []

@@ -130,3 +130,12 @@ async def test_an_organisation_off_the_roll_is_offered_no_dissent(cluster):
     await open_card(cluster, 503, ballot)
 
     assert ru("dissent-button") not in await cluster.all_labels(503)
+
+
+async def test_rewording_a_dissent_again_and_again_stops_messaging_staff(cluster):
+    ballot = await open_remote_ballot(cluster)
+    for number in range(6):
+        await dissent(cluster, 503, ballot, f"Смета не приложена, редакция {number}")
+
+    assert str(cluster.messages(users.ORGANISER)).count("Смета не приложена") == 3
+    assert await cluster.rows("SELECT text FROM dissents") == [("Смета не приложена, редакция 5",)]
