@@ -94,8 +94,12 @@ class AccountRepository(Repository):
     def delete_codes_sent_to(self, email: str) -> None:
         self._sql.change("delete_sign_in_codes_sent_to", email=email)
 
-    def delete_code(self, code_hash: str) -> bool:
-        return self._sql.change("delete_sign_in_code", code_hash=code_hash) > 0
+    def find_email_of_code(self, code_hash: str) -> str | None:
+        email: str | None = self._sql.value("find_sign_in_code_email", code_hash=code_hash)
+        return email
+
+    def delete_code(self, code_hash: str) -> None:
+        self._sql.change("delete_sign_in_code", code_hash=code_hash)
 
     def delete_expired_codes(self, now: datetime) -> None:
         self._sql.change("delete_expired_sign_in_codes", now=now)

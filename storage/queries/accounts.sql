@@ -107,6 +107,10 @@ DELETE FROM sign_in_codes WHERE requester = :requester;
 -- Full scan: the table holds only recent codes.
 DELETE FROM sign_in_codes WHERE email = :email;
 
+-- name: find_sign_in_code_email$
+-- Return the address that a code proves; no row if there is no such code.
+SELECT email FROM sign_in_codes WHERE code_hash = :code_hash;
+
 -- name: delete_sign_in_code!
 -- Delete one code, because it came back quoted in an email or was never sent.
 DELETE FROM sign_in_codes WHERE code_hash = :code_hash;

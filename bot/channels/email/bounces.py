@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Collection
 from email.message import Message
 
 from bot.channels.email.body import decode_part, read_header
@@ -22,7 +23,21 @@ _BOUNCE_SUBJECT = re.compile(vocabulary.BOUNCE_SUBJECT)
 _FAILURE = re.compile(vocabulary.DELIVERY_FAILURE)
 _DELAY = re.compile(vocabulary.DELIVERY_DELAY)
 _HARMLESS_ACTIONS = frozenset({"delayed", "delivered", "deliverable", "relayed", "expanded"})
-_RETURNED_HEADERS = re.compile(r"^(?:received|return-path|dkim-signature):", re.MULTILINE)
+_RETURNED_HEADERS = re.compile(
+    rf"^(?:received|return-path|dkim-signature):|^-+ ?(?:{vocabulary.RETURNED_EMAIL})", re.MULTILINE
+)
+_FORWARDING_ADDRESS = re.compile(rf"(?:{vocabulary.FORWARDED_FROM})\W{{1,20}}{ADDRESS.pattern}")
+_OTHER_ADDRESS_LINE = re.compile(
+    r"^(?:from|sender|reply-to|cc|message-id|references|in-reply-to|content-id|x-[\w-]*sender"
+    r"|(?:x-)?original-[\w-]+|delivered-to):.*",
+    re.MULTILINE,
+)
+_HELP_ADDRESS = re.compile(rf"\b(?:{vocabulary.ASK_FOR_HELP})\W{{1,5}}{ADDRESS.pattern}")
+_SERVICE_ADDRESS = re.compile(r"postmaster@|mailer-daemon@|abuse@")
+_FINAL_RECIPIENT = re.compile(r"^final-recipient:.*", re.MULTILINE)
+_DIAGNOSTIC_CODE = re.compile(r"^diagnostic-code:.*(?:\n[ \t].*)*", re.MULTILINE)
+_SMTP_FAILURE = re.compile(r"\b5[0-9]{2}\b|\b5\.[0-9]\.[0-9]")
+_ACTION = re.compile(r"^action: *(\w+)", re.MULTILINE)
 
 
 def is_unknown_mailbox(diagnosis: str) -> bool:
@@ -48,6 +63,81 @@ def read_failure_report(message: Message) -> str | None:
     if _is_from_mail_server(message, report) and _reports_failure(report):
         return report
     return None
+
+
+def is_server_report(message: Message) -> bool:
+    """Return whether a mail server wrote this about a delivery: failed, delayed or done."""
+    return _is_from_mail_server(message, _read_report_text(message))
+
+
+def read_failures(message: Message, report: str) -> dict[str, str]:
+    """Return each address to which delivery failed, with what the report says about it.
+
+    An address that only passed the email on, such as a forward, an alias or a list, has not failed.
+
+    Args:
+        report: The result of `read_failure_report`.
+    """
+    own_addresses = ADDRESS.findall(read_header(message, "To").lower())
+    entries = _split_recipient_entries(report)
+    if not entries:
+        return _read_failures_in_words(report, own_addresses)
+    failures = {}
+    for entry in entries:
+        action = _ACTION.search(entry)
+        if action and action[1] in _HARMLESS_ACTIONS:
+            continue
+        recipients = ADDRESS.findall("".join(_FINAL_RECIPIENT.findall(entry)))
+        # Some servers call the forwarding address final, and name the one that failed only here.
+        named = _list_addresses("".join(_DIAGNOSTIC_CODE.findall(entry)), own_addresses)
+        for address in (named or recipients)[-1:]:
+            failures[address] = report if len(entries) == 1 else entry
+    return failures
+
+
+def _split_recipient_entries(report: str) -> list[str]:
+    """Return the groups of fields that describe one recipient each (RFC 3464, 2.3)."""
+    entries = []
+    for paragraph in re.split(r"\n[ \t]*\n", report):
+        if not _FINAL_RECIPIENT.search(paragraph):
+            continue
+        first, *others = re.split(r"\n(?=final-recipient:)", paragraph)
+        if not _FINAL_RECIPIENT.search(first):  # these fields precede the first recipient's name
+            first += "\n" + others.pop(0)
+        entries += [first, *others]
+    return entries
+
+
+def _read_failures_in_words(report: str, own_addresses: Collection[str]) -> dict[str, str]:
+    """Read a report without the standard fields. A line is about the last address named so far."""
+    text = _OTHER_ADDRESS_LINE.sub("", report)
+    not_failed = [*own_addresses]
+    for forward in _FORWARDING_ADDRESS.findall(text):
+        not_failed += ADDRESS.findall(forward)
+    failures: dict[str, str] = {}
+    current = None
+    for line in text.splitlines():
+        if addresses := _list_addresses(line, not_failed):
+            current = addresses[-1]
+        if current:
+            failures[current] = f"{failures.get(current, '')}\n{line}"
+    if len(failures) == 1:
+        return dict.fromkeys(failures, report)
+    explained = {}
+    for address, reason in failures.items():
+        if _SMTP_FAILURE.search(reason) or is_unknown_mailbox(reason):
+            explained[address] = reason
+    return explained
+
+
+def _list_addresses(text: str, excluded: Collection[str]) -> list[str]:
+    """Return the addresses in a text that may be recipients of the returned email."""
+    addresses = []
+    for address in ADDRESS.findall(_HELP_ADDRESS.sub("", _FORWARDING_ADDRESS.sub("", text))):
+        is_message_id = re.match(r"[0-9]+\.[0-9a-f]{20}@", address)
+        if not (address in excluded or _SERVICE_ADDRESS.match(address) or is_message_id):
+            addresses.append(address.strip("'"))
+    return addresses
 
 
 def _read_report_text(message: Message) -> str:
@@ -79,7 +169,7 @@ def _is_from_mail_server(message: Message, report: str) -> bool:
 
 
 def _reports_failure(report: str) -> bool:
-    actions = re.findall(r"^action: *(\w+)", report, re.MULTILINE)
+    actions = _ACTION.findall(report)
     if actions:
         return any(action not in _HARMLESS_ACTIONS for action in actions)
     return not _DELAY.search(report)

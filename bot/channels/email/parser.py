@@ -6,7 +6,7 @@ import re
 from base64 import b64encode
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from email import message_from_bytes
 from email.errors import HeaderParseError
 from email.message import Message
@@ -79,6 +79,8 @@ class IncomingEmail:
     """Whether our own mail server confirms that it came from the sender's domain."""
     possible_codes: Sequence[str] = ()
     """Whatever in it may be a sign-in code."""
+    failed_addresses: Sequence[str] | None = None
+    """In a server's report or an automatic reply: who did not get our email. Otherwise None."""
     calendar_status: str = ""
     """In a calendar's reply to an invitation: "accepted", "declined" or "tentative"."""
     calendar_uid: str = ""
@@ -100,6 +102,8 @@ class Bounce:
     gone_addresses: Sequence[str]
     """The addresses in a credible report of a missing mailbox; otherwise empty."""
     possible_codes: Sequence[str] = ()
+    failed_addresses: Sequence[str] | None = field(default=None, compare=False)
+    """Who did not get the email, for whatever reason; None if the report does not say."""
 
 
 async def parse_in_subprocess(content: bytes, *, authserv_id: str) -> IncomingEmail | Bounce:
@@ -125,9 +129,10 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
     address = _read_sender_address(message)
     server = _find_verifying_server(message, _domain(address))
     report = bounces.read_failure_report(message)
+    failed_addresses = _list_failed_addresses(message, report)
     if report is not None and (returned_id := _find_returned_id(message, content)):
         gone_addresses = _list_gone_addresses(message, report, server)
-        return Bounce(returned_id, gone_addresses, _find_possible_codes(message))
+        return Bounce(returned_id, gone_addresses, _find_possible_codes(message), failed_addresses)
 
     subject = body.read_header(message, "Subject")[:MAX_SUBJECT_CHARS]
     text = body.read_text(message).strip()
@@ -158,6 +163,7 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
         is_from_list="List-Id" in message or "Precedence" in message,
         is_verified=is_verified,
         possible_codes=_find_possible_codes(message),
+        failed_addresses=failed_addresses,
         calendar_status=status,
         calendar_uid=uid,
         calendar_version=version,
@@ -177,9 +183,22 @@ def _list_gone_addresses(message: Message, report: str, verifying_server: str | 
     """Return the addresses in a bounce that reports a missing mailbox and does not look forged."""
     has_failed_check = _FAILED_CHECK.search(str(message["Authentication-Results"]))
     is_forged = has_failed_check and not verifying_server
-    if is_forged or not bounces.is_unknown_mailbox(report):
+    if is_forged:
         return []
-    return sorted({_decode_domain(address) for address in bounces.ADDRESS.findall(report)})
+    gone_addresses = set()
+    for address, reason in bounces.read_failures(message, report).items():
+        if bounces.is_unknown_mailbox(reason):
+            gone_addresses.add(_decode_domain(address))
+    return sorted(gone_addresses)
+
+
+def _list_failed_addresses(message: Message, report: str | None) -> list[str] | None:
+    """Return who did not get our email; None if a person wrote this, or a bounce names nobody."""
+    if report is not None:
+        return sorted(map(_decode_domain, bounces.read_failures(message, report))) or None
+    if _is_auto_reply(message) or bounces.is_server_report(message):
+        return []
+    return None
 
 
 def _read_message_id(message: Message, content: bytes) -> str:

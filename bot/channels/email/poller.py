@@ -67,9 +67,7 @@ class MailboxPoller(Worker):
         is_handled = True
         try:
             email = await self._parse(content)
-            codes = await self._database.transaction(
-                partial(self._revoke_codes, email.possible_codes)
-            )
+            codes = await self._database.transaction(partial(self._revoke_codes, email))
             if isinstance(email, Bounce):
                 await self._database.transaction(partial(self._handle_bounce, email))
             else:
@@ -95,9 +93,14 @@ class MailboxPoller(Worker):
     async def _wait_for_work(self) -> None:
         await wait_for_event(self._wakeup, POLL_INTERVAL_SECONDS)
 
-    def _revoke_codes(self, possible_codes: Sequence[str], store: Store) -> list[str]:
-        """Cancel the sign-in codes that came back, whoever sent them: staff can read them."""
-        return revoke_codes(Context(self._now(), store, self._receiver.app), possible_codes)
+    def _revoke_codes(self, email: IncomingEmail | Bounce, store: Store) -> list[str]:
+        """Cancel the sign-in codes that came back, whoever sent them: staff can read them.
+
+        A server that quotes our email cancels only the code of an address that did not get it.
+        Otherwise somebody whose mail is copied to a closed mailbox could never sign in.
+        """
+        context = Context(self._now(), store, self._receiver.app)
+        return revoke_codes(context, email.possible_codes, only_sent_to=email.failed_addresses)
 
     def _handle_bounce(self, bounce: Bounce, store: Store) -> None:
         """Reroute the message if possible; mark the address unreachable only if it is gone."""

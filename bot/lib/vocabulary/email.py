@@ -61,6 +61,26 @@ BOUNCE_SUBJECT = r"returned mail|undeliver(?:able|ed mail)|mail delivery fail"
 DELIVERY_FAILURE = r"undeliver|fail(?:ed|ure)|rejected|(?:not|n't) (?:be )?deliver|не доставлено"
 """The email was not delivered, for whatever reason. The Russian is "not delivered"."""
 
+FORWARDED_FROM = (
+    r"(?:generated|expanded|forwarded|redirected|aliased) (?:from|by|for)|(?:alias|member) of"
+    r"|on behalf of|\bvia|original(?:ly)? (?:recipient|address|sent to|addressed to)"
+    r"|пере(?:слано|направлено|адресовано) (?:с|от)(?: адреса| ящика)?"
+    r"|исходный (?:получатель|адрес)"
+)
+"""The words before an address that passed the email on.
+
+The Russian is "forwarded from (the address)" and "original recipient (address)".
+"""
+
+ASK_FOR_HELP = r"ask|contact|write to|(?:обратитесь|пишите|напишите)(?: на| по адресу)?"
+"""The words before the address of a provider's support. The Russian is "turn (write) to"."""
+
+RETURNED_EMAIL = (
+    r"below this line|this is a copy of|original message|the header of the original"
+    r"|исходное (?:сообщение|письмо)"
+)
+"""The words in the rule above the email that a bounce returns. The Russian is "original email"."""
+
 DELIVERY_DELAY = (
     r"\A.*(?:warning|delay)|warning (?:message )?only|only a (?:temporary failure|warning)"
     r"|not yet been delivered|has been delayed|will (?:be retried|retry|keep trying|continue)"

@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import hmac
 import secrets
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from bot.features.people.accounts import rules
 from bot.framework.request import Context
+from bot.lib.mailboxes import is_same_mailbox
 from bot.lib.refusal import Refusal
 
 _CODE_ENTERED = "code entered"
@@ -56,12 +57,23 @@ def has_just_entered_code(context: Context, requester: str) -> bool:
     return context.store.rate_limits.count(_CODE_ENTERED, requester, context.now) > 0
 
 
-def revoke_codes(context: Context, texts: Iterable[str]) -> list[str]:
-    """Cancel and return those of these texts that are codes: somebody else can now read them."""
+def revoke_codes(
+    context: Context, texts: Iterable[str], *, only_sent_to: Collection[str] | None = None
+) -> list[str]:
+    """Cancel and return those of these texts that are codes: somebody else can now read them.
+
+    With `only_sent_to`, the codes of all other mailboxes stay valid.
+    """
+    accounts = context.store.accounts
     revoked = []
     for text in texts:
         digits = "".join(character for character in text if character.isdigit())
-        if context.store.accounts.delete_code(_hash_code(context, digits)):
+        code_hash = _hash_code(context, digits)
+        email = accounts.find_email_of_code(code_hash)
+        if email is None:
+            continue
+        if only_sent_to is None or any(is_same_mailbox(email, other) for other in only_sent_to):
+            accounts.delete_code(code_hash)
             revoked.append(text)
     return revoked
 
