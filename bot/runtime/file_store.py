@@ -18,6 +18,7 @@ from hashlib import sha256
 from pathlib import PurePath
 
 from bot.config.settings import Settings
+from bot.lib.credentials import file_has_credentials
 from bot.lib.threads import run_in_thread
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
 from storage.database import Database
@@ -64,10 +65,12 @@ _SIGNATURES_BY_EXTENSION = {
 
 
 class WrongContentError(DeliveryError):
-    """A downloaded file is not what its name says."""
+    """A downloaded file is not what its name says, or holds a sign-in code or a secret link."""
 
-    def __init__(self) -> None:
-        super().__init__(SendFailure(SendOutcome.REJECTED, detail="content does not fit name"))
+    def __init__(self, message_key: str) -> None:
+        """`message_key` is the locale message for the sender, which takes the file's `name`."""
+        super().__init__(SendFailure(SendOutcome.REJECTED, detail="content is not accepted"))
+        self.message_key = message_key
 
 
 @dataclass(frozen=True)
@@ -228,7 +231,9 @@ class FileStore:
         content = await self._download(file.reference)
         is_document = file.reference.startswith("document:")
         if is_document and not content_matches_extension(file.name, content):
-            raise WrongContentError
+            raise WrongContentError("file-wrong-content")
+        if is_document and await run_in_thread(file_has_credentials, content):
+            raise WrongContentError("file-has-credentials")
         return content
 
 

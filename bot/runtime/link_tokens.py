@@ -11,6 +11,7 @@ from datetime import datetime, timedelta
 from bot.framework.records.models import Subject
 from bot.framework.request import Sender
 from bot.lib.address import Address, email_address
+from bot.lib.credentials import mask_secret_links
 from storage.emails import EmailRecipient
 from storage.store import Store
 
@@ -22,8 +23,6 @@ LINK_TTL = timedelta(days=60)
 _SIGNATURE_CHARS = 32
 _PATTERN = r"([0-9]{1,15})\.([a-z_]{0,30})\.([0-9]{1,18})\.([0-9]{1,7})\.key[0-9a-f]{32}"
 _TOKEN_IN_URL = re.compile(rf"(?:/|%2[Ff])e(?:/|%2[Ff]){_PATTERN}")
-_WRAPPED_SIGNATURE = re.compile(r"k[\s>=]*+e[\s>=]*+y(?:[\s>=]*+[0-9a-f]){32}")
-"""Matches a signature even if a mail program has wrapped or quoted its line."""
 
 
 @dataclass(frozen=True)
@@ -90,5 +89,5 @@ class LinkTokens:
 
 
 def remove_link_tokens(text: str) -> str:
-    """Turn emailed links into ordinary ones, and hide the signature of one that is wrapped."""
-    return _WRAPPED_SIGNATURE.sub("…", _TOKEN_IN_URL.sub("", text))
+    """Turn emailed links into ordinary ones, and hide the secret part of any other link."""
+    return mask_secret_links(_TOKEN_IN_URL.sub("", text))

@@ -5,6 +5,7 @@ edit-ignored = An edit of a message is not applied: the earlier text stands. Sen
 command-unknown = This command is not available. Choose from the menu below or send /help.
 text-too-long = The text is too long. The character limit is { $limit }. Shorten it and send it again.
 file-wrong-content = “{ $name }” was not accepted: it is a program, or its contents do not match its extension. Save the document again, for example as PDF or XLSX, and resend it.
+file-has-credentials = “{ $name }” was not accepted: it holds a sign-in code or a personal link, with which others could act in somebody else’s name. Remove that and send the file again.
 file-not-received = “{ $name }” could not be fetched from Telegram, although we tried many times. Please send it again.
 file-too-large-to-keep = “{ $name }” is larger than 20 MB. The bot can pass it on within Telegram, but cannot read it or show it on the website. If you need that, send a smaller file.
 file-not-sent = “{ $name }” could not be sent in Telegram, so a message went without it. Attach the file again, or pass it on in another way.

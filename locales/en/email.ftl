@@ -7,7 +7,7 @@ email-from-stranger =
 
     If you take part in the cluster, write from the address at which you get our emails. If you do not yet, sign in to the website: { $address }
 email-unreadable = <b>An incoming email was not passed on.</b> It may be too large, damaged, automatic, unverified or over its sender’s limit. Such emails are flagged in the cluster’s mailbox: read them there. This notice will not be repeated today.
-email-files-resend = Files not passed on: { $files }. They are too large or too many, or their contents do not match their extension. Save them again, for example as PDF, and send them separately.
+email-files-resend = Files not passed on: { $files }. They are too large or too many, their contents do not match their extension, or they hold a sign-in code or a personal link. Remove such codes and links, save the files again, for example as PDF, and send them separately.
 email-files-refused = Files over the limit or with suspicious contents: { $names }. They remain in the cluster’s mailbox.
 
 ## The footer, and stopping the mail

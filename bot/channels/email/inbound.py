@@ -195,12 +195,14 @@ class EmailReceiver:
 
         if not normalise_text(text):
             text = normalise_text(email.subject) or "—"
+        rejected_names = [file.name for file in files if file not in accepted]
+        rejected_names += email.withheld_names
         source = SourceEmail(
             email.message_id,
             email.subject,
             is_unverified=not email.is_verified,
             file_names=tuple(file.name for file in accepted),
-            rejected_names=tuple(file.name for file in files if file not in accepted),
+            rejected_names=tuple(rejected_names),
         )
         references = " ".join(file.reference for file in accepted)
         return EmailReceived(text, source, references, quote), files
@@ -295,7 +297,13 @@ class EmailReceiver:
 
 def _mask_secret_codes(email: IncomingEmail, store: Store) -> IncomingEmail:
     mask = CodeMask(store)
-    return replace(email, subject=mask.text(email.subject), text=mask.text(email.text))
+    return replace(
+        email,
+        subject=mask.text(email.subject),
+        text=mask.text(email.text),
+        attachments=[(mask.text(name), content) for name, content in email.attachments],
+        withheld_names=[mask.text(name) for name in email.withheld_names],
+    )
 
 
 def _find_listed_person(email: IncomingEmail, store: Store) -> Person | None:

@@ -13,12 +13,16 @@ from email.message import Message
 from email.utils import getaddresses
 from functools import partial
 from hashlib import sha256
+from io import BytesIO
 from itertools import count
 from mimetypes import guess_extension
+from typing import cast
+from zipfile import ZipFile
 
 from imap_tools import MailAttachment
 
 from bot.channels.email import body, bounces
+from bot.lib import credentials
 from bot.lib.address import EMAIL, Address
 from bot.lib.limited_process import LimitExceededError, run_limited
 from bot.lib.vocabulary.email import AUTO_REPLY_SUBJECT, REPLY_PREFIX
@@ -36,11 +40,11 @@ BASE_CPU_SECONDS = 3
 MAX_MESSAGE_ID_CHARS = 300
 MAX_SUBJECT_CHARS = 500
 MAX_TEXT_CHARS = 1_000_000
-MAX_POSSIBLE_CODES = 100
 
-_SIGN_IN_CODE = re.compile(r"(?<![0-9])(?=([0-9](?:[\s-]?[0-9]){7})(?![0-9]))")
-"""Eight digits, which somebody may have typed in groups. Matches may overlap."""
 _OUR_MESSAGE_ID = r"\b([0-9]{1,15}\.[0-9a-f]{20})@"
+_TEXT_IN_ARCHIVE = re.compile(
+    r"(?:document|sharedStrings|sheet1|content)\.xml(?:\.rels)?$|\.(?:txt|eml|html?|csv)$"
+)
 _CALENDAR_TYPES = ("text/calendar", "application/ics")
 _AUTO_REPLY_HEADERS = ("X-Autoreply", "X-Autorespond", "X-Auto-Reply")
 _AUTO_REPLY_SUBJECT = re.compile(AUTO_REPLY_SUBJECT, re.IGNORECASE)
@@ -70,6 +74,10 @@ class IncomingEmail:
     """Local parts of the ids of our emails in the same thread, newest first."""
     attachments: Sequence[tuple[str, str]] = ()
     """Names and contents in base64, which is decoded only if the sender is known."""
+    withheld_names: Sequence[str] = ()
+    """The files that are left out, because they hold a sign-in code or a secret link."""
+    attachment_codes: Sequence[Sequence[str]] = ()
+    """For each of `attachments`, whatever in it may be a sign-in code."""
     is_automatic: bool = False
     """Whether a program sent it, so that replying could start a loop."""
     is_auto_reply: bool = False
@@ -151,18 +159,35 @@ def parse_email(content: bytes, *, authserv_id: str = "") -> IncomingEmail | Bou
     is_auto_reply = _is_auto_reply(message) and not is_personal
     is_generated = report is not None or (_is_generated(message) and not is_personal)
     is_verified = bool(server and authserv_id) and f".{server}".endswith(f".{authserv_id}")
+
+    attachments = []
+    attachment_codes = []
+    withheld_names = []
+    possible_codes = list(_find_possible_codes(message))
+    for name, file in _read_files(message, except_types=skipped_types):
+        file_text = credentials.read_file_for_search(_unpack_document(file))
+        codes = credentials.list_possible_codes(file_text)
+        possible_codes += codes
+        if credentials.has_credentials(file_text):
+            withheld_names.append(name)
+        else:
+            attachments.append((name, b64encode(file).decode()))
+            attachment_codes.append(codes)
+
     return IncomingEmail(
         address=_decode_domain(address),
         message_id=_read_message_id(message, content),
         subject=_REPLY_PREFIXES.sub("", subject).strip(),
         text=text,
         referenced_ids=_list_referenced_ids(message),
-        attachments=_read_files(message, except_types=skipped_types),
+        attachments=attachments,
+        withheld_names=withheld_names,
+        attachment_codes=attachment_codes,
         is_automatic=is_auto_reply or is_generated,
         is_auto_reply=is_auto_reply,
         is_from_list="List-Id" in message or "Precedence" in message,
         is_verified=is_verified,
-        possible_codes=_find_possible_codes(message),
+        possible_codes=tuple(dict.fromkeys(possible_codes)),
         failed_addresses=failed_addresses,
         calendar_status=status,
         calendar_uid=uid,
@@ -246,7 +271,17 @@ def _parse_mime(content: bytes) -> Message:
                 raise LimitExceededError
             super().set_raw(name, value[:MAX_HEADER_CHARS])
 
-    return message_from_bytes(content, LimitedMessage)
+    message = message_from_bytes(content, LimitedMessage)
+    for part in message.walk():
+        # RFC 2046, 5.2.1 forbids encoding an attached email, but some programs do. Its codes and
+        # links would pass unseen, as one block of base64.
+        is_base64 = body.read_header(part, "Content-Transfer-Encoding").lower() == "base64"
+        if is_base64 and part.get_content_type() == "message/rfc822" and part.is_multipart():
+            [encoded] = cast("list[Message]", part.get_payload())
+            if not encoded.keys():
+                encoded["Content-Transfer-Encoding"] = "base64"
+                part.set_payload([message_from_bytes(body.read_bytes(encoded), LimitedMessage)])
+    return message
 
 
 def _domain(address: str) -> str:
@@ -292,8 +327,7 @@ def _find_possible_codes(message: Message) -> tuple[str, ...]:
     """Return what may be sign-in codes, as written, from the subject and all text parts."""
     parts = (part for part in message.walk() if part.get_content_maintype() == "text")
     texts = [body.read_header(message, "Subject"), *map(body.decode_part, parts)]
-    distinct_codes = dict.fromkeys(_SIGN_IN_CODE.findall(" | ".join(texts)))
-    return tuple(distinct_codes)[:MAX_POSSIBLE_CODES]
+    return tuple(credentials.list_possible_codes(" | ".join(texts)))
 
 
 def _file_name(part: Message) -> str:
@@ -303,8 +337,8 @@ def _file_name(part: Message) -> str:
     return name or f"file{guess_extension(part.get_content_type()) or ''}"
 
 
-def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[str, str]]:
-    """Return the name and the base64 content of each file.
+def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[str, bytes]]:
+    """Return the name and the content of each file.
 
     Inline images come last, so that the logos of a signature cannot displace a document.
     """
@@ -313,8 +347,23 @@ def _read_files(message: Message, *, except_types: Sequence[str]) -> list[tuple[
         if part.get_content_type() in except_types or body.is_text(part):
             continue
         if content := body.read_bytes(part):
-            files.append((_file_name(part), b64encode(content).decode()))
+            files.append((_file_name(part), content))
     return files
+
+
+def _unpack_document(content: bytes) -> bytes:
+    """Return the start of what a Word file, a spreadsheet or a ZIP archive holds; else the file."""
+    if not content.startswith(b"PK"):
+        return content
+    unpacked = b""
+    # A damaged or encrypted archive raises errors of many kinds. It is passed on as it is.
+    with suppress(Exception), ZipFile(BytesIO(content)) as archive:
+        for name in archive.namelist()[:MAX_PARTS]:
+            bytes_left = credentials.MAX_SCANNED_BYTES - len(unpacked)
+            if bytes_left > 0 and _TEXT_IN_ARCHIVE.search(name):
+                with archive.open(name) as member:
+                    unpacked += member.read(bytes_left) + b"\n"
+    return unpacked
 
 
 def _is_inline(part: Message) -> bool:

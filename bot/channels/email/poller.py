@@ -120,6 +120,15 @@ class MailboxPoller(Worker):
 
 
 def _without_codes(email: IncomingEmail, codes: Sequence[str]) -> IncomingEmail:
+    """Hide the codes in the text, and leave out the files that hold one."""
+    attachments = []
+    withheld_names = list(email.withheld_names)
+    for (name, content), file_codes in zip(email.attachments, email.attachment_codes, strict=True):
+        if set(codes).isdisjoint(file_codes):
+            attachments.append((name, content))
+        else:
+            withheld_names.append(name)
+    email = replace(email, attachments=attachments, withheld_names=withheld_names)
     for code in codes:
         subject = email.subject.replace(code, "…")
         text = email.text.replace(code, "…")

@@ -71,8 +71,8 @@ EMAIL_LABEL = "mailto|e-?mail|почта"
 """The words before an email address. «Почта» is "mail"."""
 AT_SIGN_NAMES = "at|собака"
 """What people write in place of @. Russians call the sign "dog"."""
-SIGN_IN_CODE_LABEL = "одноразовый код|one-time code"
-"""The words before the code in the locale message `code-email-code`. Change them together."""
+LABELLED_SIGN_IN_CODE = r"(?:одноразовый\s+код|one-time\s+code)\W{0,10}([0-9]{8})(?![0-9])"
+"""A code as the locale message `code-email-code` words it. Change them together."""
 
 # Questions
 

@@ -7,7 +7,6 @@ from contextlib import suppress
 from dataclasses import replace
 
 from bot.features.inbox import services as inbox
-from bot.features.people.accounts.rules import extract_link_code
 from bot.features.people.accounts.start import answer_before_consent
 from bot.framework.app_context import AppContext
 from bot.framework.callbacks import Callback, is_marked_protected
@@ -34,7 +33,7 @@ from bot.runtime.inbound.events import (
     TextMessage,
 )
 from bot.runtime.inbound.form_post import handle_form_post
-from bot.runtime.inbound.masking import CodeMask
+from bot.runtime.inbound.masking import mask_input
 
 MAX_ALERT_CHARS = 200
 """Telegram's limit for the pop-up that answers a button press."""
@@ -91,8 +90,8 @@ class Router:
         self, request: Request, incoming: IncomingUpdate, draft: Draft | None, *, is_new: bool
     ) -> Screen | None:
         """Route a command, a posted form or a message, with any secret codes in it masked."""
-        event = CodeMask(request.store).event(incoming.event)
         draft = form_input.leave_forgotten_review(request, draft, is_new=is_new)
+        event = mask_input(request, incoming.event, draft, is_new=is_new)
         if isinstance(event, TextMessage):
             event, draft = free_messages.rewind(request, event, draft)
         if isinstance(event, Command):
@@ -268,9 +267,6 @@ class Router:
     ) -> Screen | None:
         if isinstance(event, TextMessage) and event.target:
             return self._handle_field(request, event, is_new=is_new)
-        is_typed = isinstance(event, TextMessage) and event.forwarded_from is None
-        if isinstance(event, TextMessage) and is_typed and (code := extract_link_code(event.text)):
-            return self._handle_command(request, Command("start", code), is_new=is_new)
         if not is_new:
             return self._app.show_home(request, None)
         if message is None:

@@ -94,9 +94,10 @@ class FileDownloadWorker(SleepingWorker):
     async def _download(self, file: FileRecord) -> None:
         try:
             await self._file_store.fetch(file)
-        except WrongContentError:
+        except WrongContentError as error:
+            message_key = error.message_key
             await self._database.transaction(
-                lambda store: self._give_up(store, file, FileState.REJECTED, "file-wrong-content")
+                lambda store: self._give_up(store, file, FileState.REJECTED, message_key)
             )
         except DeliveryError as error:
             log.warning("file download failed", reason=error.failure.detail)

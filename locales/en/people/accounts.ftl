@@ -63,7 +63,7 @@ code-not-asked-here = This looks like a code from an email. It works for a short
 code-too-many = Too many codes have been requested. Enter one that has already come, try again in an hour, or ask the organisers for an invitation.
 code-only-if-known = A great many codes are being requested. If your address is on the list, or you have signed in with it before, the email will still arrive. If not, try again later.
 code-email-subject = Your code to confirm this address: { $cluster }
-# bot/features/people/accounts/rules.py recognises these words.
+# bot/lib/vocabulary/people.py recognises these words.
 code-email-code = One-time code: <b>{ $code }</b>
 code-email-to-sign-in = Enter it on the page of the website where you asked for it.
 code-email-to-add = The user { $requester } asked for it, to make this address theirs. If that is you, enter the code where you asked for it.

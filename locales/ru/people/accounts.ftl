@@ -63,7 +63,7 @@ code-not-asked-here = Похоже на код из письма. Он дейс�
 code-too-many = Кодов запрошено слишком много. Введите тот, что уже пришёл, попробуйте через час или попросите у организаторов приглашение.
 code-only-if-known = Сейчас запрошено очень много кодов. Если ваш адрес есть в списке или вы уже входили с ним, письмо всё равно придёт. Если нет, попробуйте позже.
 code-email-subject = Ваш код подтверждения почты: { $cluster }
-# bot/features/people/accounts/rules.py recognises these words.
+# bot/lib/vocabulary/people.py recognises these words.
 code-email-code = Одноразовый код: <b>{ $code }</b>
 code-email-to-sign-in = Введите его на той странице сайта, где вы его запросили.
 code-email-to-add = Его запросил пользователь { $requester }, чтобы сделать эту почту своей. Если это вы, введите код там, где запросили.

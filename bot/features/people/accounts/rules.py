@@ -11,7 +11,7 @@ from hashlib import sha256
 
 from bot.features.people.models import Person
 from bot.lib.address import Address
-from bot.lib.vocabulary.people import SIGN_IN_CODE_LABEL
+from bot.lib.vocabulary.people import LABELLED_SIGN_IN_CODE
 
 CODE_DIGITS = 8
 CODE_ATTEMPTS = 5
@@ -31,10 +31,7 @@ CONSENT_VERSION = "2027-03"
 CODE_BYTES = 16
 _CODE_OR_LINK_PATTERN = re.compile(r"(?:\S+\?start=)?([A-Za-z0-9_-]{22})")
 
-_LABELLED_CODE = re.compile(
-    rf"(?:{SIGN_IN_CODE_LABEL})\W{{0,10}}([0-9]{{8}})(?![0-9])", re.IGNORECASE
-)
-"""A code as the locale message `code-email-code` words it."""
+_LABELLED_CODE = re.compile(LABELLED_SIGN_IN_CODE, re.IGNORECASE)
 _SPACED_NUMBER = re.compile(r"[0-9]+(?:[ \t–-]+[0-9]+)*")
 
 
