@@ -36,6 +36,9 @@ class FileContents(ABC):
     def write(self, digest: str, content: bytes) -> None:
         """Store the content durably, replacing a corrupt copy."""
 
+    def delete_unfinished(self) -> None:  # noqa: B027 - a database leaves nothing behind
+        """Delete what interrupted writes have left. No write may be in progress."""
+
     @abstractmethod
     def list_digests(self) -> list[str]:
         """Return the hashes of all contents, without unfinished writes."""
@@ -59,11 +62,18 @@ class FolderContents(FileContents):
         if self._load(digest) == content:
             return
         temporary_path = self._folder / f".{secrets.token_hex(8)}"
-        with temporary_path.open("wb") as file:
-            file.write(content)
-            file.flush()
-            os.fsync(file.fileno())
-        temporary_path.rename(self._folder / digest)
+        try:
+            with temporary_path.open("wb") as file:
+                file.write(content)
+                file.flush()
+                os.fsync(file.fileno())
+            temporary_path.rename(self._folder / digest)
+        finally:
+            temporary_path.unlink(missing_ok=True)  # a partial file would keep a full disk full
+
+    def delete_unfinished(self) -> None:
+        for path in self._folder.glob("." + "[0-9a-f]" * 16):
+            path.unlink(missing_ok=True)
 
     def list_digests(self) -> list[str]:
         return [path.name for path in self._folder.glob("*") if not path.name.startswith(".")]

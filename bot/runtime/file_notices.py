@@ -34,6 +34,15 @@ def report_not_received(context: Context, file: FileRecord, message_key: str) ->
     context.notify(sender, notice, kind=NOT_RECEIVED, key=context.app.new_ref())
 
 
+def report_waiting_for_space(context: Context, file: FileRecord) -> None:
+    """Tell the sender, once, that their file will be saved when the disk has room."""
+    if file.sender_id is None:
+        return
+    notice = screen(Text.of("file-waits-for-space", name=file.name))
+    sender = context.store.people.get(file.sender_id)
+    context.notify(sender, notice, kind=NOT_RECEIVED, key=f"no space:{file.id}")
+
+
 def _without_file(context: Context, draft: Draft, reference: str) -> Draft | None:
     """Return the draft without a file, or None if it does not have that file.
 

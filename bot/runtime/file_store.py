@@ -11,11 +11,14 @@ import asyncio
 import re
 import secrets
 from codecs import BOM_UTF8
-from collections.abc import Awaitable, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
+from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from datetime import datetime
 from hashlib import sha256
 from pathlib import PurePath
+
+import structlog
 
 from bot.config.settings import Settings
 from bot.lib.credentials import file_has_credentials
@@ -63,6 +66,8 @@ _SIGNATURES_BY_EXTENSION = {
     ".png": (b"\x89PNG",),
 }
 
+log = structlog.get_logger("veche.files")
+
 
 class WrongContentError(DeliveryError):
     """A downloaded file is not what its name says, or holds a sign-in code or a secret link."""
@@ -71,6 +76,10 @@ class WrongContentError(DeliveryError):
         """`message_key` is the locale message for the sender, which takes the file's `name`."""
         super().__init__(SendFailure(SendOutcome.REJECTED, detail="content is not accepted"))
         self.message_key = message_key
+
+
+class FileNotSavedError(Exception):
+    """A file cannot be written now, usually because the disk is full. No part of it is left."""
 
 
 @dataclass(frozen=True)
@@ -83,6 +92,7 @@ class FileStore:
     """Stores file contents under their SHA-256, so duplicates share one copy.
 
     Callers identify a file by its reference, "document:<id>" or "photo:<id>", on every channel.
+    Each method that saves a file raises FileNotSavedError if the disk does not take it.
     """
 
     def __init__(
@@ -103,6 +113,7 @@ class FileStore:
         self._database = database
         self._now = now
         self._save_lock = asyncio.Lock()  # new content is unreferenced until its record commits
+        self._awaiting_record: list[str] = []
 
     async def add(
         self,
@@ -165,11 +176,44 @@ class FileStore:
         """Write the content first, so that a crash leaves no record without content."""
         digest = sha256(content).hexdigest()
         async with self._save_lock:
-            await run_in_thread(self.contents.write, digest, content)
+            await self._write_content(digest, content)
             await self._database.transaction(lambda store: record(store, digest))
 
+    async def _write_content(self, digest: str, content: bytes) -> None:
+        try:
+            await run_in_thread(self.contents.write, digest, content)
+        except OSError as error:
+            log.warning("a file could not be saved", reason=error.strerror)
+            raise FileNotSavedError from error
+
+    @asynccontextmanager
+    async def written_ahead(self, contents: Iterable[bytes]) -> AsyncIterator[None]:
+        """Write contents before a block that acknowledges them, and `save` them in that block.
+
+        Those that the block has not saved are deleted after it.
+
+        Raises:
+            FileNotSavedError: Before the block, if there is no room for all of them.
+        """
+        digests = []
+        try:
+            for content in contents:
+                digest = sha256(content).hexdigest()
+                async with self._save_lock:
+                    await self._write_content(digest, content)
+                    self._awaiting_record.append(digest)
+                digests.append(digest)
+            yield
+        finally:
+            for digest in digests:
+                self._awaiting_record.remove(digest)
+            for digest in digests:
+                await self._delete_if_unreferenced(digest)
+
     async def delete_unreferenced(self) -> None:
-        """Delete the contents that no file record refers to."""
+        """Delete the contents that no file record refers to, and partial files."""
+        async with self._save_lock:
+            await run_in_thread(self.contents.delete_unfinished)
         for digest in await run_in_thread(self.contents.list_digests):
             await self._delete_if_unreferenced(digest)
 
@@ -178,7 +222,7 @@ class FileStore:
             is_referenced = await self._database.read(
                 lambda store: store.files.is_content_referenced(digest)
             )
-            if not is_referenced:
+            if not is_referenced and digest not in self._awaiting_record:
                 await self._database.transaction(lambda store: self.contents.delete(store, digest))
 
     async def read(self, reference: str) -> FileContent | None:

@@ -33,6 +33,7 @@ page-refused = Request not accepted
 page-return = Go back
 page-too-large = The text is too long or the files are too large. At a time you can send up to { $characters } characters and { $files } files: 20 MB each, 60 MB in total. Shorten the text or send fewer files.
 page-busy = We could not save this. Try again in a minute.
+page-no-space = The form was not sent: the server has no room for its files. Send it without them or try again later, and tell the organisers.
 page-file-missing = The file has not arrived from Telegram, or has been lost. Try again in a few minutes; if that does not help, ask its author to send it again.
 page-without-file = The file could not be generated. Try again in a few minutes.
 page-email-failed = The email to { $address } could not be sent. Check the address and try again.

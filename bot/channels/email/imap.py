@@ -18,12 +18,17 @@ from bot.config.validators import is_loopback
 from bot.framework.problems import Problem
 from bot.framework.screen import Text
 from bot.lib.threads import run_in_thread
+from storage.database import DatabaseUnavailableError
 
 IMAP_TIMEOUT_SECONDS = 20.0
 MAX_EMAILS_PER_POLL = 50
 MAX_FETCH_ATTEMPTS = 3
 
 IMAP_ERRORS = (ImapToolsError, imaplib.IMAP4.error, OSError)
+
+
+class PostponedError(DatabaseUnavailableError):
+    """An email cannot be saved now. It stays unread, and does not hold up the later ones."""
 
 
 class ImapClient:
@@ -52,7 +57,11 @@ class ImapClient:
                     content = await run_in_thread(_fetch_by_uid, client, uid)
                 del self._fetch_attempts[uid]
                 flags = [MailMessageFlags.SEEN]
-                if not await handle(uid, content):
+                try:
+                    is_handled = await handle(uid, content)
+                except PostponedError:
+                    continue
+                if not is_handled:
                     flags.append(MailMessageFlags.FLAGGED)
                 await run_in_thread(client.flag, uid, flags, True)  # noqa: FBT003
 

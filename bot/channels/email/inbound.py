@@ -124,10 +124,12 @@ class EmailReceiver:
         event, files = await self.database.read(partial(self._build_event, email, person_id))
         # Not the Message-ID alone, which a forger could guess and use first.
         update_id = derive_update_id(self._hash_for(email, f"{email.message_id} {email.text}"))
-        reply = await self.dispatcher.handle(IncomingUpdate(update_id, 0, sender, event))
-        for file, content in files.items():
-            if await self.database.read(partial(_is_awaited, file)):
-                await self.file_store.save(file, content)
+        accepted = [content for file, content in files.items() if file.reference in event.files]
+        async with self.file_store.written_ahead(accepted):  # handling queues the receipt
+            reply = await self.dispatcher.handle(IncomingUpdate(update_id, 0, sender, event))
+            for file, content in files.items():
+                if await self.database.read(partial(_is_awaited, file)):
+                    await self.file_store.save(file, content)
         if reply is None:  # it is in the inbox, or is a duplicate
             return await self.database.read(
                 lambda store: store.inbox.has_email(person_id, email.message_id)

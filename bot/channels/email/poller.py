@@ -9,13 +9,14 @@ from functools import partial
 
 import structlog
 
-from bot.channels.email.imap import IMAP_ERRORS, ImapClient, mailbox_problem
+from bot.channels.email.imap import IMAP_ERRORS, ImapClient, PostponedError, mailbox_problem
 from bot.channels.email.inbound import EmailReceiver
 from bot.channels.email.parser import Bounce, IncomingEmail
 from bot.features.people.accounts.codes import revoke_codes
 from bot.framework.request import Context
 from bot.lib.address import EMAIL, Address
 from bot.lib.threads import wait_for_event
+from bot.runtime.file_store import FileNotSavedError
 from bot.runtime.inbound.quarantine import Quarantine
 from bot.runtime.workers.base import Worker
 from storage.database import Database, DatabaseUnavailableError
@@ -72,6 +73,8 @@ class MailboxPoller(Worker):
                 await self._database.transaction(partial(self._handle_bounce, email))
             else:
                 is_handled = await self._receiver.receive(_without_codes(email, codes))
+        except FileNotSavedError as error:
+            raise PostponedError from error
         except DatabaseUnavailableError:
             raise
         except Exception:

@@ -37,7 +37,12 @@ from bot.lib.credentials import file_has_credentials
 from bot.lib.refusal import Refusal
 from bot.lib.threads import run_in_thread
 from bot.runtime.file_quota import remaining_bytes
-from bot.runtime.file_store import FILE_HEADER_BYTES, MAX_FILE_BYTES, content_matches_extension
+from bot.runtime.file_store import (
+    FILE_HEADER_BYTES,
+    MAX_FILE_BYTES,
+    FileNotSavedError,
+    content_matches_extension,
+)
 from bot.runtime.inbound.events import FileMessage, FormPost
 from bot.runtime.inbound.reply import Reply
 from storage.database import DatabaseUnavailableError, suppress_write_attempt
@@ -193,9 +198,12 @@ class FormPages:
         if file.size > quota:
             return replace(file, rejection_key="form-file-over-quota")
         kind = "photo" if can_send_as_photo(content) else "document"
-        reference = await self.actions.file_store.add(
-            file.name, content, kind, owner_id=owner_id, is_from_outsider=is_from_outsider
-        )
+        try:
+            reference = await self.actions.file_store.add(
+                file.name, content, kind, owner_id=owner_id, is_from_outsider=is_from_outsider
+            )
+        except FileNotSavedError:
+            return replace(file, rejection_key="file-no-space")
         return replace(file, reference=reference)
 
 

@@ -62,7 +62,8 @@ class RequestLimits:
     """
 
     def __init__(self, app: ASGIApp, pages: PageRenderer, clock: Callable[[], float]) -> None:
-        self._app = ExceptionMiddleware(app, dict.fromkeys((400, 413), self._refuse_body))
+        handlers = {400: self._refuse_body, 413: self._refuse_body, 507: self._report_no_space}
+        self._app = ExceptionMiddleware(app, handlers)
         self._pages = pages
         self._sessions = RateLimit(clock, burst=SESSION_BURST, interval_seconds=0.2)
         self._networks = RateLimit(clock, burst=ANONYMOUS_BURST, interval_seconds=0.05)
@@ -110,6 +111,9 @@ class RequestLimits:
         return self._error_page(
             request, 413, "page-too-large", characters=MAX_MESSAGE_UTF16_UNITS, files=MAX_FORM_FILES
         )
+
+    async def _report_no_space(self, request: Request, _error: Exception) -> Response:
+        return self._error_page(request, 507, "page-no-space")
 
     def _error_page(self, request: Request, status: int, key: str, **values: int) -> Response:
         language = self._pages.browser_language(request)

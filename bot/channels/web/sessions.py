@@ -9,10 +9,12 @@ from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from dataclasses import astuple, dataclass, replace
 from datetime import datetime, timedelta
+from http import HTTPStatus
 from urllib.parse import quote
 
 from itsdangerous import BadData, URLSafeTimedSerializer
 from starlette.datastructures import FormData
+from starlette.exceptions import HTTPException
 from starlette.requests import Request
 from starlette.responses import Response
 
@@ -295,10 +297,18 @@ def is_same_origin(request: Request) -> bool:
 
 
 async def read_form(request: Request) -> FormData:
-    """Parse the posted form once; raise HTTPException if it is malformed or over the limits."""
-    return await request.form(
-        max_files=MAX_FORM_FILES, max_fields=MAX_FORM_FIELDS, max_part_size=MAX_FORM_BYTES
-    )
+    """Parse the posted form once.
+
+    Raises:
+        HTTPException: If it is malformed or over the limits, or if there is no room for the
+            temporary file in which a large upload is received.
+    """
+    try:
+        return await request.form(
+            max_files=MAX_FORM_FILES, max_fields=MAX_FORM_FIELDS, max_part_size=MAX_FORM_BYTES
+        )
+    except OSError as error:
+        raise HTTPException(HTTPStatus.INSUFFICIENT_STORAGE) from error
 
 
 async def read_form_field(request: Request, name: str) -> str:

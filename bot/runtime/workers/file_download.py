@@ -13,8 +13,8 @@ from bot.framework.app_context import AppContext
 from bot.framework.request import Context
 from bot.lib.threads import finish_or_cancel
 from bot.runtime.delivery.channel import DeliveryError, SendFailure, SendOutcome
-from bot.runtime.file_notices import report_not_received
-from bot.runtime.file_store import FileStore, WrongContentError
+from bot.runtime.file_notices import report_not_received, report_waiting_for_space
+from bot.runtime.file_store import FileNotSavedError, FileStore, WrongContentError
 from bot.runtime.workers.base import SleepingWorker, earliest
 from bot.runtime.workers.cleanup import PURGE_INTERVAL
 from storage.database import Database
@@ -79,7 +79,7 @@ class FileDownloadWorker(SleepingWorker):
         await finish_or_cancel(self._downloads.values(), 0)
 
     async def _start_downloads(self) -> None:
-        """Fill the free places. An error of a finished download, such as a full disk, is raised."""
+        """Fill the free places. An unexpected error of a finished download is raised."""
         for file_id, task in list(self._downloads.items()):
             if task.done():
                 self._downloads.pop(file_id).result()
@@ -99,9 +99,16 @@ class FileDownloadWorker(SleepingWorker):
             await self._database.transaction(
                 lambda store: self._give_up(store, file, FileState.REJECTED, message_key)
             )
+        except FileNotSavedError:
+            await self._database.transaction(partial(self._wait_for_space, file))
         except DeliveryError as error:
             log.warning("file download failed", reason=error.failure.detail)
             await self._database.transaction(partial(self._record_failure, file, error.failure))
+
+    def _wait_for_space(self, file: FileRecord, store: Store) -> None:
+        """Try again later, for as long as it takes: Telegram keeps the file."""
+        store.files.postpone_download(file, self._now() + MAX_RETRY_DELAY, refusals=file.refusals)
+        report_waiting_for_space(Context(self._now(), store, self._app), file)
 
     def _record_failure(self, file: FileRecord, failure: SendFailure, store: Store) -> None:
         """Postpone a failed download, or give it up if Telegram will never supply the file."""

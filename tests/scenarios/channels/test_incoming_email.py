@@ -397,9 +397,8 @@ async def test_file_that_could_not_be_saved_is_saved_when_the_email_is_read_agai
     obstacle.touch()
     await inbox.deliver(with_file(make_email("🙂" * 2400), PDF))
     await poll_inbox(cluster)
-    assert await inbox.count_flagged() == 1
+    assert await cluster.rows("SELECT COUNT(*) FROM inbox_items") == [(0,)]
     obstacle.unlink()
-    await inbox.mark_all_unread()
     await poll_inbox(cluster)
     assert await cluster.rows("SELECT name FROM files") == [("Скан.pdf",)]
     assert await cluster.rows("SELECT COUNT(*) FROM inbox_items") == [(1,)]
