@@ -8,6 +8,7 @@ import pytest
 
 from bot.features.cooperation import callbacks, exports, services
 from bot.features.people.models import ListingRole, OrganisationStatus
+from bot.framework.records.callbacks import ShowHistory
 from tests.support.labels import ru
 from tests.support.records.clients import ChatClient
 from tests.support.snapshots import cached_step
@@ -274,3 +275,22 @@ async def test_empty_cluster_offers_nothing_that_would_be_refused(world: World) 
     for section in (ru("needs"), ru("projects")):
         await open_section(world, ORGANISER, section)
         assert len(world.labels(ORGANISER)) == 1
+
+
+@pytest.mark.parametrize(
+    "change",
+    ["organisation_id = 2", "role = 'contact'", "ended_at = 1"],
+    ids=["moved to another member", "became a contact", "left"],
+)
+async def test_history_is_closed_to_an_author_who_no_longer_acts_for_a_side(
+    cluster: World, change: str
+) -> None:
+    await add_link(cluster)
+    await edit_fields(cluster, CUSTOMER, {ru("label-link_subject"): "Картонные коробки"})
+    author = await open_link(cluster, SUPPLIER)
+    assert SUBJECT in await author.send(ShowHistory(1, "link"))
+
+    await cluster.execute("UPDATE listings SET role = 'representative' WHERE organisation_id = 3")
+    await cluster.execute(f"UPDATE listings SET {change} WHERE organisation_id = 3")
+
+    assert SUBJECT not in await author.send(ShowHistory(1, "link"))
