@@ -38,6 +38,7 @@ from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.refusal import Refusal
 from bot.runtime.delivery.channel import DeliveryError, SendOutcome
 from bot.runtime.http_server import client_network
+from bot.runtime.inbound.recent_dict import RecentDict
 from storage.database import DatabaseUnavailableError
 from storage.store import Store
 
@@ -83,6 +84,8 @@ class EmailLimits:
         self._addresses = limit(burst=EMAILS_PER_ADDRESS, interval_seconds=180)
         self._mailboxes = limit(burst=EMAILS_PER_MAILBOX, interval_seconds=600)
         self._networks = limit(burst=EMAILS_PER_NETWORK, interval_seconds=3600)
+        self._refundable: RecentDict[tuple[str, str], bool] = RecentDict()
+        """The emails that counted against their network. Signing in earns no others."""
 
     def charge_for_any_email(self, email: str, network: str) -> bool:
         """Count a request, unless it is over a limit that holds for every address."""
@@ -90,14 +93,18 @@ class EmailLimits:
 
     def charge_for_unknown_email(self, email: str, network: str) -> bool:
         """Count an email, unless it is over a limit that holds only for unknown addresses."""
-        return _charge_all([(self._mailboxes, rate_limit_key(email)), (self._networks, network)])
+        if not _charge_all([(self._mailboxes, rate_limit_key(email)), (self._networks, network)]):
+            return False
+        self._refundable[network, mailbox_key(email)] = True
+        return True
 
     def refund(self, email: str, network: str) -> None:
         """Stop counting an email that was not sent, or whose code its recipient has entered."""
         for limit, key in self._limits_of_address(email, network):
             limit.charge(key, -1)
         self._mailboxes.charge(rate_limit_key(email), -1)
-        self._networks.charge(network, -1)
+        if self._refundable.pop((network, mailbox_key(email)), False):
+            self._networks.charge(network, -1)
 
     def _limits_of_address(self, email: str, network: str) -> list[tuple[RateLimit, str]]:
         key = mailbox_key(email)

@@ -201,3 +201,16 @@ async def test_one_subscriber_causes_few_emails_and_locks_nobody_out(
         await ask(number, EMAIL)
     site.transport = httpx.ASGITransport(site.asgi_app, client=("2001:db8:1::1", 1))
     assert ru("consent-agree") in (await site.new_client().logs_in(EMAIL)).text
+
+
+async def test_entered_code_is_not_counted_but_earns_no_email(world: World, site: WebSite) -> None:
+    async def ask(email: str) -> None:
+        await site.new_client().client.post("/login", data={"email": email}, follow_redirects=False)
+
+    await site.new_client().logs_in("newcomer@example.org")
+    for number in range(60):
+        await ask(f"stranger{number}@example.org")
+    assert mailbox(world, "stranger59@example.org")
+    await site.new_client().logs_in(EMAIL)
+    await ask("last@example.org")
+    assert not mailbox(world, "last@example.org")
