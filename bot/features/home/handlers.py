@@ -21,6 +21,7 @@ from bot.framework.permissions import Permission, Role
 from bot.framework.request import Request
 from bot.framework.routing import Routes
 from bot.framework.screen import Block, Button, Heading, Screen, Text, screen
+from bot.lib.address import EMAIL
 from bot.lib.refusal import Refusal
 
 _ROLE_LABELS = {
@@ -92,6 +93,7 @@ def show_menu(request: Request) -> Screen:
     role = min(request.actor.roles, key=list(_ROLE_LABELS).index)
     standing = _ROLE_LABELS[role]
     needs_inn = False
+    is_unlisted_email = False
     if role is Role.PERSON:
         # Whoever is listed and still has no other role is listed only for former participants.
         organisations = request.store.organisations.list_for_person(request.actor.id)
@@ -102,6 +104,7 @@ def show_menu(request: Request) -> Screen:
             )
         else:
             needs_inn = request.store.cluster_settings.get().requires_identifiers
+            is_unlisted_email = request.actor.address.channel == EMAIL
 
     blocks: list[Block] = [
         Heading(request.app.cluster_name),
@@ -109,6 +112,8 @@ def show_menu(request: Request) -> Screen:
     ]
     if needs_inn and draft is None:
         blocks.append(Text("menu-newcomer"))
+    if is_unlisted_email and draft is None:
+        blocks.append(Text.of("menu-email-not-listed", email=request.actor.address.value))
     buttons = views.menu_buttons(_list_entries(request))
     urgent = _find_urgent_section(request)
     if urgent is not None and urgent.primary_button is not None:

@@ -3,6 +3,7 @@
 menu-standing = { $name }, { $role }
 menu-inactive = { $name }: { $status }
 menu-newcomer = <b>Send the INN (taxpayer number) of your organisation, or paste all its details,</b> to apply.
+menu-email-not-listed = { $email } is not on the list of participants. If your organisation already takes part, sign in with the address that gets our emails, or ask the organisers for an invitation.
 menu-unfinished = You have an unfinished draft: { $form }. To return to it, press “Continue”.
 menu-cancelled = Cancelled. Any answers you had given have been saved as a draft.
 menu-button = Menu

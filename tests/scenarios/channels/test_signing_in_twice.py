@@ -214,3 +214,9 @@ async def test_entered_code_is_not_counted_but_earns_no_email(world: World, site
     await site.new_client().logs_in(EMAIL)
     await ask("last@example.org")
     assert not mailbox(world, "last@example.org")
+
+
+async def test_proven_address_that_is_not_listed_is_told_what_to_do(site: WebSite) -> None:
+    browser = await site.new_client().logs_in("home@example.org")
+    hint = ru("menu-email-not-listed", email="home@example.org")
+    assert hint in await browser.presses(ru("consent-agree"))
