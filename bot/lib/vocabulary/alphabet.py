@@ -15,6 +15,8 @@ YO_TO_YE = str.maketrans("ёЁ", "еЕ")
 
 YO = "ё"
 YE = "е"
+SHORT_I_SPELLINGS = {"и\u0306": "й", "И\u0306": "Й"}
+"""Й in two characters, as in texts from macOS. It is a letter of its own, not an accented И."""
 
 KEYBOARD_ROWS = ("йцукенгшщзхъ", "фывапролджэ", "ячсмитьбю", "qwertyuiop", "asdfghjkl", "zxcvbnm")
 """The rows of letters on a Russian and an English keyboard."""
@@ -23,6 +25,8 @@ CYRILLIC_TO_LATIN_LOOKALIKES = str.maketrans("АВЕКМНОРСТУХаеорс
 """For `str.translate`: replaces Cyrillic letters with the Latin ones that look the same."""
 FOLDED_LATIN_TO_CYRILLIC_LOOKALIKES = str.maketrans("abcehkmoptxy", "авсенкмортху")
 """The reverse, for text that was put in lower case: "b" stands for B, which looks like В."""
+FOLDED_CYRILLIC_TO_LATIN_LOOKALIKES = str.maketrans("авсенкмортхуіѕ", "abcehkmoptxyis")
+"""And back again, in lower case."""
 CYRILLIC_TO_KPP_LOOKALIKES = str.maketrans("АВЕКМНОРСТУХЗ", "ABEKMH0PCTYX3")
 """For positions 5 and 6 of a KPP, which may be Latin letters. О and З there mean 0 and 3."""
 

@@ -91,6 +91,8 @@ FILLER_WORDS = (
     "|ищу|ищем|с?дела(ет|ют|ть)|занима[ею]тся|пожалуйста|спасибо|здравствуйте|привет"
     # Good day, morning, evening; the commonest legal forms.
     "|добр(ый|ое)|день|утро|вечер|ооо|[озпн]?ао|ип"
+    # The first of those forms in Latin letters, which look the same.
+    "|ooo"
     # The same in English.
     "|a|about|an|and|any|at|by|for|from|in|of|on|or|the|to|with|not?|number|year|s|t|m"
     "|i|we|me|us|you|it|my|our|this|that|there|here|all|who|what|when|where|which|how"
@@ -98,8 +100,3 @@ FILLER_WORDS = (
     "|find|show|tell|give|see|looking|question|please|thanks?|hello|hi|good|morning|llc|ltd"
 )
 """A pattern for the words of a question that say nothing about its subject."""
-
-FLEETING_VOWELS = "ое"
-"""The vowels that Russian inserts in some forms of a word: «закупка» (purchase), «закупок»."""
-AFTER_FLEETING_VOWEL = "кц"
-"""The final consonants before which that usually happens."""

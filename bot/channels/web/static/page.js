@@ -117,7 +117,7 @@ document.addEventListener("submit", (event) => {
 // A picker's search field hides the options that are neither ticked nor matching.
 document.addEventListener("input", ({ target }) => {
   if (!target.matches(".option-filter")) return;
-  const fold = (text) => text.toLowerCase().replaceAll("ё", "е"), words = fold(target.value).split(/\s+/);
+  const fold = (text) => text.normalize("NFKD").toLowerCase().replace(/[\p{M}\p{Cf}\p{Pi}\p{Pf}"'„]/gu, "").replace(/\p{Pd}/gu, "-"), words = fold(target.value).split(/\s+/);
   for (const label of target.nextElementSibling.children) label.hidden = !label.control.checked && !words.every((word) => fold(label.textContent).includes(word));
 });
 document.addEventListener("keydown", (event) => { if (event.key === "Enter" && event.target.matches(".option-filter")) event.preventDefault(); });

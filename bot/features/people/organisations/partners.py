@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from bot.features.people.models import Organisation
 from bot.lib.parsing.matching import Term, list_keywords, stem
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.text_folding import fold_spelling
 from bot.lib.vocabulary.organisations import GENERIC_OFFER_WORDS
 
 _ROOT_CHARS = 6
@@ -29,7 +29,7 @@ def find_suppliers(need: str, organisations: Iterable[Organisation]) -> list[Org
     terms = [Term(word, _ROOT_CHARS) for word in specific_words or words]
     matches = []
     for organisation in organisations:
-        offers = fold_case(describe_offers(organisation))
+        offers = fold_spelling(describe_offers(organisation))
         if count := sum(term.occurs_in(offers) for term in terms):
             matches.append((count, organisation))
     matches.sort(key=lambda match: match[0], reverse=True)
