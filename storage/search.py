@@ -9,7 +9,7 @@ from itertools import groupby
 from operator import itemgetter
 from zoneinfo import ZoneInfo
 
-from bot.features.search.models import Entry, Kind
+from bot.features.search.models import Contact, Entry, Kind, Void
 from bot.lib.parsing.rich_text import strip_html
 from storage.sql import Repository
 
@@ -32,36 +32,42 @@ class SearchRepository(Repository):
 
     def _list_meetings(self, zone: ZoneInfo, guest_id: int) -> Iterator[Entry]:
         rows = self._sql.all("list_searched_meetings", guest_id=guest_id)
-        meetings = groupby(rows, itemgetter("id", "at", "title", "place"))
-        for (meeting_id, at, title, place), agenda_rows in meetings:
+        meetings = groupby(rows, itemgetter("id", "at", "title", "place", "void"))
+        for (meeting_id, at, title, place, void), agenda_rows in meetings:
             agenda = []
             for row in agenda_rows:
                 agenda += [row["item"], row["speaker"]]
-            yield Entry(Kind.MEETING, meeting_id, title, _join(*agenda, place), _to_day(at, zone))
+            text = _join(*agenda, place)
+            day = _to_day(at, zone)
+            yield Entry(Kind.MEETING, meeting_id, title, text, day, void=_to_void(void))
 
     def _list_minutes(
         self, zone: ZoneInfo, body_names: Mapping[int, str], guest_id: int
     ) -> Iterator[Entry]:
         rows = self._sql.all("list_searched_minutes", guest_id=guest_id)
-        for meeting_id, at, number, body_id, text in rows:
+        for meeting_id, at, number, body_id, text, void in rows:
             day = _to_day(at, zone)
-            yield Entry(Kind.MINUTES, meeting_id, body_names[body_id], text, day, number)
+            title = body_names[body_id]
+            yield Entry(Kind.MINUTES, meeting_id, title, text, day, number, _to_void(void))
 
     def _list_ballots(self, zone: ZoneInfo, guest_id: int, *, is_staff: bool) -> Iterator[Entry]:
         rows = self._sql.all("list_searched_ballots", is_staff=int(is_staff), guest_id=guest_id)
-        for ballot_id, at, question, correction, options, title in rows:
+        for ballot_id, at, question, correction, options, title, void in rows:
             text = _join(correction, *_list_titles(options), title)
-            yield Entry(Kind.BALLOT, ballot_id, question, text, _to_day(at, zone), number=ballot_id)
+            day = _to_day(at, zone)
+            yield Entry(Kind.BALLOT, ballot_id, question, text, day, ballot_id, _to_void(void))
 
     def list_shared(self, zone: ZoneInfo) -> Iterator[Entry]:
         """Yield what every member reads: polls, projects, milestones and action items."""
-        for poll_id, at, question, options in self._sql.all("list_searched_polls"):
+        for poll_id, at, question, options, void in self._sql.all("list_searched_polls"):
             text = _join(*_list_titles(options))
-            yield Entry(Kind.POLL, poll_id, question, text, _to_day(at, zone))
-        for project_id, title, *texts in self._sql.all("list_searched_projects"):
-            yield Entry(Kind.PROJECT, project_id, title, _join(*texts))
-        for item_id, due, title, result, owner in self._sql.all("list_searched_action_items"):
-            yield Entry(Kind.ACTION_ITEM, item_id, title, _join(result, owner), due)
+            yield Entry(Kind.POLL, poll_id, question, text, _to_day(at, zone), void=_to_void(void))
+        for project_id, title, *texts, void in self._sql.all("list_searched_projects"):
+            text = _join(*texts)
+            yield Entry(Kind.PROJECT, project_id, title, text, void=_to_void(void), names=title)
+        for item_id, due, title, result, owner, void in self._sql.all("list_searched_action_items"):
+            text = _join(result, owner)
+            yield Entry(Kind.ACTION_ITEM, item_id, title, text, due, void=_to_void(void))
 
     def list_announcements(
         self, zone: ZoneInfo, own_ids: Collection[int], *, is_staff: bool
@@ -70,10 +76,11 @@ class SearchRepository(Repository):
         rows = self._sql.all(
             "list_searched_announcements", ids=json.dumps(list(own_ids)), is_staff=int(is_staff)
         )
-        for announcement_id, at, html in rows:
+        for announcement_id, at, html, void in rows:
             text = strip_html(html)
             day = _to_day(at, zone)
-            yield Entry(Kind.ANNOUNCEMENT, announcement_id, "", text, day, number=announcement_id)
+            number = announcement_id
+            yield Entry(Kind.ANNOUNCEMENT, announcement_id, "", text, day, number, _to_void(void))
 
     def list_documents(self, acting_ids: Collection[int], *, is_staff: bool) -> Iterator[Entry]:
         """Yield each document with the texts of its latest version and of the one in force.
@@ -83,11 +90,21 @@ class SearchRepository(Repository):
         rows = self._sql.all(
             "list_searched_documents", ids=json.dumps(list(acting_ids)), is_staff=int(is_staff)
         )
-        for (document_id, title), version_rows in groupby(rows, itemgetter("id", "title")):
+        documents = groupby(rows, itemgetter("id", "title", "void"))
+        for (document_id, title, void), version_rows in documents:
             texts = []
             for row in version_rows:
                 texts += [row["note"], row["text"]]
-            yield Entry(Kind.DOCUMENT, document_id, title, _join(*texts))
+            text = _join(*texts)
+            yield Entry(Kind.DOCUMENT, document_id, title, text, void=_to_void(void), names=title)
+
+    def list_contacts(self) -> list[Contact]:
+        """Return the details of everybody whose data is stored. Only staff may see them."""
+        return self._sql.list_of("list_searched_contacts", Contact)
+
+
+def _to_void(value: str | None) -> Void | None:
+    return Void(value) if value else None
 
 
 def _join(*lines: str | None) -> str:

@@ -1,6 +1,6 @@
 search = Search
 search-submit = Find
-search-hint = Type any words: a name, a service, the subject of a decision, or “minutes no. 8 of 2022”.
+search-hint = Type any words: a name or a part of it, a service, the subject of a decision, or “minutes no. 1”.
 search-heading = Search: “{ $words }”
 search-none = Nothing was found. Try other words.
 search-corrected = You may have meant “{ $words }”.
@@ -26,6 +26,7 @@ search-none-either = If you were looking for something, try other words.
 
 search-kind-section = Sections
 search-kind-participant = Participants
+search-kind-person = People
 search-typed-decision = { $source }, without a vote
 search-kind-decision = Decisions
 search-kind-document = Documents
@@ -36,6 +37,13 @@ search-kind-minutes = Minutes
 search-kind-ballot = Ballots
 search-kind-poll = Polls
 search-kind-announcement = Announcements
+
+search-void-cancelled = cancelled
+search-void-repealed = repealed
+search-void-withdrawn = withdrawn
+search-void-superseded = not in force
+search-void-closed = closed
+search-void-left = left the cluster
 
 ## Synonyms of the message whose key follows "search-words-". Endings do not matter.
 ## A text opens a section at once if the section has all its keywords.

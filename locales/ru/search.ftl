@@ -1,6 +1,6 @@
 search = Поиск
 search-submit = Найти
-search-hint = Введите любые слова: название, услугу, тему решения или «протокол № 8 за 2022 год».
+search-hint = Введите любые слова: название или его часть, услугу, тему решения или «протокол № 1».
 search-heading = Поиск: «{ $words }»
 search-none = Ничего не нашлось. Попробуйте другие слова.
 search-corrected = Возможно, вы имели в виду «{ $words }».
@@ -26,6 +26,7 @@ search-none-either = Если вы что-то искали, попробуйт�
 
 search-kind-section = Разделы
 search-kind-participant = Участники
+search-kind-person = Люди
 search-typed-decision = { $source }, без голосования
 search-kind-decision = Решения
 search-kind-document = Документы
@@ -36,6 +37,13 @@ search-kind-minutes = Протоколы
 search-kind-ballot = Голосования
 search-kind-poll = Опросы
 search-kind-announcement = Объявления
+
+search-void-cancelled = отменено
+search-void-repealed = отменено
+search-void-withdrawn = отозвано
+search-void-superseded = не действует
+search-void-closed = завершён
+search-void-left = организация выбыла
 
 ## Synonyms of the message whose key follows "search-words-". Endings do not matter.
 ## A text opens a section at once if the section has all its keywords.

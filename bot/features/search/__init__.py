@@ -13,8 +13,13 @@ The search itself:
 * `sections`: the screens that a text such as "when is the meeting?" opens at once. They are found
   by their labels and by the synonyms in `locales/*/search.ftl`.
 * `services`: collects the entries that the user may open.
-* `rules`: decides which of them match, by word stems (`bot.lib.parsing.matching`), and their order.
+  Only staff get people, with their contact details.
+* `rules`: decides which of them match, and their order. A word is found in any form and spelling,
+  and as a part of a name or a compound (`bot.lib.parsing.matching`).
 * `views`: the screen of results.
+
+A record that no longer holds, such as a repealed decision, has `Entry.void`. That alone marks it
+in the results and puts it after the others of its kind.
 
 There is no index that could go stale. Each search reads all the texts that the user may open,
 through `storage/search.py` and `storage/queries/search.sql`.

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -12,6 +13,7 @@ class Kind(StrEnum):
 
     SECTION = "section"
     PARTICIPANT = "participant"
+    PERSON = "person"
     DECISION = "decision"
     DOCUMENT = "document"
     PROJECT = "project"
@@ -21,6 +23,36 @@ class Kind(StrEnum):
     BALLOT = "ballot"
     POLL = "poll"
     ANNOUNCEMENT = "announcement"
+
+
+class Void(StrEnum):
+    """Why a record no longer holds. It is still found, but marked so, after those that do hold."""
+
+    CANCELLED = "cancelled"
+    REPEALED = "repealed"
+    WITHDRAWN = "withdrawn"
+    SUPERSEDED = "superseded"
+    CLOSED = "closed"
+    LEFT = "left"
+
+
+@dataclass(frozen=True)
+class Contact:
+    """A person's details, which only staff search. A person has one for each present listing."""
+
+    person_id: int
+    name: str | None
+    full_name: str | None
+    """The name that minutes print."""
+    email: str | None
+    phone: str | None
+    listing_id: int | None
+    """None for somebody who is not listed, such as an organiser or a guest."""
+    organisation: str | None
+    """The name of the listing's organisation."""
+    has_left: bool
+    """Whether that organisation has left the cluster."""
+    is_organiser: bool
 
 
 class Entry(NamedTuple):
@@ -35,6 +67,11 @@ class Entry(NamedTuple):
     """Its local date as YYYY-MM-DD; "" if it has none."""
     number: int | None = None
     """The number by which people cite it, as in "minutes no. 8"."""
+    void: Void | None = None
+    names: str = ""
+    """Its names, any part of which finds it: "ray" finds "MedRay"."""
+    contact: Contact | None = None
+    """Set only for `Kind.PERSON`."""
 
 
 class Hit(NamedTuple):

@@ -7,11 +7,18 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from bot.features.search.models import Entry, Hit, Kind
-from bot.lib.parsing.matching import Term, correct_typo, list_forms, list_keywords
-from bot.lib.parsing.text_folding import fold_case, fold_words
+from bot.lib.parsing.matching import (
+    Fragment,
+    Term,
+    correct_typo,
+    list_forms,
+    list_keywords,
+    list_words,
+)
+from bot.lib.parsing.text_folding import fold_spelling, respell_in_lookalikes
 
-_MAX_TERMS_WITH_TYPOS = 3
-"""The most keywords in a text whose typos are corrected.
+_MAX_TERMS_TO_GUESS = 3
+"""The most keywords in a text in which fragments are looked for and typos are corrected.
 
 In a longer text, a word that is found nowhere is more likely to be beside the point than mistyped.
 """
@@ -22,7 +29,10 @@ class Results:
     terms: Sequence[Term]
     """The words that were looked for, with typos corrected, the rarest first."""
     hits: Sequence[Hit]
-    """What was found: the entries with the most words first, and among them the latest."""
+    """What was found: the entries with the most words first.
+
+    Among them the void ones come last, and otherwise the latest comes first.
+    """
     corrections: Sequence[str]
     """The words that were taken in place of typed ones that are nowhere."""
 
@@ -36,51 +46,65 @@ def search(text: str, entries: Sequence[Entry], kind_names: Mapping[Kind, str]) 
     keywords = list_keywords(text)
     if not keywords:
         return Results(terms=[], hits=[], corrections=[])
-    texts = [fold_case(f"{entry.title}\n{entry.text}") for entry in entries]
-    positions = _locate_keywords(keywords, texts, kind_names)
-    rarest_first = sorted(positions, key=lambda word: len(positions[word]))
-    terms = [Term(word) for word in rarest_first]
+    texts = [fold_spelling(f"{entry.title}\n{entry.text}") for entry in entries]
+    names = {}
+    for position, entry in enumerate(entries):
+        if entry.names:
+            names[position] = fold_spelling(entry.names)
 
-    def rank(hit: Hit) -> tuple[int, str, int]:
-        """Order by the number of words, then by date or, without one, by the words in the title."""
-        if hit.entry.day:
-            return hit.word_count, hit.entry.day, 0
-        title = fold_case(hit.entry.title)
-        return hit.word_count, "", sum(term.occurs_in(title) for term in terms)
+    terms = []
+    corrections = []
+    positions: dict[str, set[int]] = {}
+    for word in keywords:
+        term = Term(word)
+        in_names = {position for position, name in names.items() if term.is_part_of_name(name)}
+        in_texts = _find_positions(term, texts)
+        is_known = in_texts or _list_named_kinds(word, kind_names)
+        if not is_known and len(keywords) <= _MAX_TERMS_TO_GUESS:
+            term = Fragment(word)
+            in_texts = _find_positions(term, texts)
+            if not (in_texts or in_names) and (correction := _correct(word, texts)):
+                corrections.append(correction)
+                term = Term(correction)
+                in_texts = _find_positions(term, texts)
+        if term.word not in positions:
+            terms.append(term)
+            positions[term.word] = in_texts | in_names
+    terms.sort(key=lambda term: len(positions[term.word]))
 
     hits = _list_hits(entries, positions, kind_names)
-    corrections = [word for word in positions if word not in keywords]
-    return Results(terms, sorted(hits, key=rank, reverse=True), corrections)
+    hits.sort(key=lambda hit: _rank(hit, terms), reverse=True)
+    return Results(terms, hits, corrections)
 
 
-def _locate_keywords(
-    keywords: Sequence[str], texts: Sequence[str], kind_names: Mapping[Kind, str]
-) -> dict[str, list[int]]:
-    """Return, for each keyword, the positions of the texts that have it.
+def _rank(hit: Hit, terms: Sequence[Term]) -> tuple[int, bool, str, int]:
+    """Order by the number of words, the void last, and then by date or else by the title.
 
-    A keyword that looks mistyped is replaced by its correction.
+    A word of the title counts for more than a part of one.
     """
-    positions = {}
-    for word in keywords:
-        found_at = _find_positions(word, texts)
-        is_known = found_at or _list_named_kinds(word, kind_names)
-        correction = None
-        if not is_known and len(keywords) <= _MAX_TERMS_WITH_TYPOS:
-            correction = correct_typo(word, texts)
-        if correction:
-            positions[correction] = _find_positions(correction, texts)
-        else:
-            positions[word] = found_at
-    return positions
+    entry = hit.entry
+    title_score = 0
+    if not entry.day:
+        title = fold_spelling(entry.title)
+        for term in terms:
+            title_score += term.occurs_in(title) + term.is_part_of_name(title)
+    return hit.word_count, entry.void is None, entry.day, title_score
 
 
-def _find_positions(word: str, texts: Sequence[str]) -> list[int]:
-    term = Term(word)
-    return [position for position, text in enumerate(texts) if term.occurs_in(text)]
+def _correct(word: str, texts: Sequence[str]) -> str | None:
+    """Return what may be meant by a word that is nowhere: its look-alike, or it without a typo."""
+    lookalike = respell_in_lookalikes(word)
+    if lookalike and _find_positions(Term(lookalike), texts):
+        return lookalike
+    return correct_typo(word, texts)
+
+
+def _find_positions(term: Term, texts: Sequence[str]) -> set[int]:
+    return {position for position, text in enumerate(texts) if term.occurs_in(text)}
 
 
 def _list_hits(
-    entries: Sequence[Entry], positions: Mapping[str, list[int]], kind_names: Mapping[Kind, str]
+    entries: Sequence[Entry], positions: Mapping[str, set[int]], kind_names: Mapping[Kind, str]
 ) -> list[Hit]:
     """Return the entries that the words cite, as "minutes 8" does, or else all that they match.
 
@@ -123,7 +147,7 @@ def _list_named_kinds(word: str, kind_names: Mapping[Kind, str]) -> set[Kind]:
 def count_known(words: Sequence[str], text: str) -> int:
     """Count the words that occur in a text in any grammatical form."""
     known_forms: set[str] = set()
-    for word in fold_words(text):
+    for word in list_words(text):
         known_forms.update(list_forms(word))
     return sum(not known_forms.isdisjoint(list_forms(word)) for word in words)
 
@@ -136,7 +160,7 @@ def asks_for(text: str, names: str, details: str = "") -> bool:
             of them.
         details: Other words that may be said of it, such as the title of a meeting.
     """
-    words = fold_words(text)
+    words = list_words(text)
     keywords = list_keywords(text) or words
     is_covered = count_known(keywords, f"{names} {details}") == len(keywords)
     return is_covered and count_known(words, names) > 0

@@ -16,7 +16,7 @@ from bot.framework.i18n import Language
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
 from bot.framework.screen import Text
-from bot.lib.parsing.text_folding import fold_words
+from bot.lib.parsing.matching import list_words
 
 _NEXT_MEETING_KEY = "meeting-next"
 _AGENDA_KEY = "label-meeting_agenda"
@@ -87,8 +87,8 @@ def _list_coming_meetings(request: Request) -> Iterator[Section]:
 
 def find_asked(request: Request, text: str, sections: list[Section]) -> Section | None:
     """Return the page whose label was typed, or else the first that covers all the keywords."""
-    words = fold_words(text)
-    candidates = [section for section in sections if fold_words(section.label) == words]
+    words = list_words(text)
+    candidates = [section for section in sections if list_words(section.label) == words]
     candidates += _list_coming_meetings(request)
     candidates += sections
     for section in candidates:

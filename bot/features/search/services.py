@@ -7,12 +7,13 @@ from collections.abc import Iterator, Sequence
 from bot.features.assembly.decisions.wording import decision_text
 from bot.features.people.labels import CLUSTER_ROLE_LABELS
 from bot.features.search import rules
-from bot.features.search.models import Entry, Kind
+from bot.features.search.models import Entry, Kind, Void
 from bot.features.search.sections import Section, list_names
 from bot.features.search.views import KIND_TEXT_KEYS
 from bot.framework.forms.questions import in_user_language
 from bot.framework.permissions import Permission
 from bot.framework.request import Request
+from bot.lib.parsing.phone_and_email import format_phone
 
 
 def search(request: Request, text: str, sections: Sequence[Section]) -> rules.Results:
@@ -47,6 +48,8 @@ def _list_records(request: Request) -> Iterator[Entry]:
         yield from repository.list_shared(zone)
         yield from repository.list_announcements(zone, own_ids, is_staff=is_staff)
         yield from repository.list_documents(request.list_acting_ids(), is_staff=is_staff)
+    if is_staff:
+        yield from _list_people(request)
 
 
 def _list_decisions(request: Request, guest_id: int | None) -> Iterator[Entry]:
@@ -64,7 +67,9 @@ def _list_decisions(request: Request, guest_id: int | None) -> Iterator[Entry]:
         if decision.ballot:
             ballot_words = f"{decision.ballot.question}\n{decision.winners}"
         day = decision.decided_on.isoformat()
-        yield Entry(Kind.DECISION, decision.id, words, ballot_words, day, decision.minutes_number)
+        number = decision.minutes_number
+        void = Void.REPEALED if decision.repealed_by_id else None
+        yield Entry(Kind.DECISION, decision.id, words, ballot_words, day, number, void)
 
 
 def _list_participants(request: Request) -> Iterator[Entry]:
@@ -97,4 +102,23 @@ def _list_participants(request: Request) -> Iterator[Entry]:
             details.ogrn,
         ]
         text = "\n".join(line for line in lines if line)
-        yield Entry(Kind.PARTICIPANT, organisation.id, organisation.name, text)
+        name = organisation.name
+        void = None if organisation.is_participant else Void.LEFT
+        yield Entry(Kind.PARTICIPANT, organisation.id, name, text, void=void, names=name)
+
+
+def _list_people(request: Request) -> Iterator[Entry]:
+    """Yield everybody whose data is stored, with their contact details. This is for staff only."""
+    for contact in request.store.search.list_contacts():
+        details = [contact.name, contact.full_name, contact.email, contact.phone]
+        names = "\n".join(detail for detail in details if detail)
+        if not names:
+            continue
+        title = names.partition("\n")[0]
+        text = names
+        if contact.phone:
+            text += f"\n{format_phone(contact.phone)}"
+        void = Void.LEFT if contact.has_left else None
+        yield Entry(
+            Kind.PERSON, contact.person_id, title, text, void=void, names=names, contact=contact
+        )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import asdict
+from dataclasses import asdict, replace
 from datetime import date
 from textwrap import shorten
 
@@ -14,16 +14,22 @@ from bot.features.assembly.models import Decision
 from bot.features.cooperation.callbacks import ShowProject
 from bot.features.documents.callbacks import ShowDocument
 from bot.features.home.views import menu_button
-from bot.features.people.callbacks import ShowOrganisation
+from bot.features.people.callbacks import (
+    ShowEverybody,
+    ShowListing,
+    ShowOrganisation,
+    ShowOrganisers,
+)
 from bot.features.roadmap.callbacks import ShowActionItem
-from bot.features.search.models import Entry, Hit, Kind
+from bot.features.search.models import Contact, Entry, Hit, Kind, Void
 from bot.features.search.rules import Results
 from bot.features.search.sections import Section
 from bot.framework.callbacks import Callback
 from bot.framework.request import Context
-from bot.framework.screen import Block, Heading, Row, Screen, Table, Text, screen
+from bot.framework.screen import Block, Heading, Row, Screen, Status, Table, Text, Value, screen
 from bot.lib.parsing.matching import Term, find_passage
-from bot.lib.parsing.text_folding import fold_case
+from bot.lib.parsing.phone_and_email import format_phone
+from bot.lib.parsing.text_folding import fold_spelling
 
 MAX_TITLE_CHARS = 90
 CHAT_PAGE_ROWS = 4
@@ -40,11 +46,12 @@ CARD_CALLBACKS: dict[Kind, Callable[[int], Callback]] = {
     Kind.POLL: assembly.ShowPoll,
     Kind.ANNOUNCEMENT: ShowAnnouncement,
 }
-"""The button that opens a result of each kind, given its id. A section brings its own."""
+"""The button that opens a result of each kind, given its id. Sections and people differ."""
 
 KIND_TEXT_KEYS = {
     Kind.SECTION: "search-kind-section",
     Kind.PARTICIPANT: "search-kind-participant",
+    Kind.PERSON: "search-kind-person",
     Kind.DECISION: "search-kind-decision",
     Kind.DOCUMENT: "search-kind-document",
     Kind.PROJECT: "search-kind-project",
@@ -54,6 +61,15 @@ KIND_TEXT_KEYS = {
     Kind.BALLOT: "search-kind-ballot",
     Kind.POLL: "search-kind-poll",
     Kind.ANNOUNCEMENT: "search-kind-announcement",
+}
+
+VOID_MARKS = {
+    Void.CANCELLED: Status(Text("search-void-cancelled"), "bad"),
+    Void.REPEALED: Status(Text("search-void-repealed"), "bad"),
+    Void.WITHDRAWN: Status(Text("search-void-withdrawn"), "bad"),
+    Void.SUPERSEDED: Status(Text("search-void-superseded"), "bad"),
+    Void.CLOSED: Status(Text("search-void-closed")),
+    Void.LEFT: Status(Text("search-void-left"), "bad"),
 }
 
 
@@ -109,7 +125,7 @@ def _make_row_builder(
         if hit.entry.kind is Kind.SECTION:
             return Row(hit.entry.title, link=sections[hit.entry.id].callback)
         terms = [term for term in results.terms if term.word in hit.words_in_text]
-        return _row(hit.entry, terms, decisions)
+        return _with_void_mark(_row(hit.entry, terms, decisions), hit.entry.void)
 
     return to_row
 
@@ -122,13 +138,16 @@ def _load_decisions(context: Context, hits: Sequence[Hit]) -> dict[int, Decision
 
 
 def _group_by_kind(hits: Sequence[Hit]) -> dict[Kind, list[Hit]]:
-    """Return the groups that are not empty, in the order of `Kind`."""
-    groups = {}
+    """Return the groups that are not empty, in the order of `Kind`, but wholly void ones last."""
+    live_groups = {}
+    void_groups = {}
     for kind in Kind:
         group = [hit for hit in hits if hit.entry.kind is kind]
-        if group:
-            groups[kind] = group
-    return groups
+        if any(hit.entry.void is None for hit in group):
+            live_groups[kind] = group
+        elif group:
+            void_groups[kind] = group
+    return live_groups | void_groups
 
 
 def _caption(key: str, kind: Kind, hits: Sequence[Hit]) -> Text:
@@ -143,7 +162,30 @@ def _shorten(text: str) -> str:
     return shortened
 
 
+def _with_void_mark(row: Row, void: Void | None) -> Row:
+    if void is None:
+        return row
+    return replace(row, details=[VOID_MARKS[void], *row.details])
+
+
+def _person_row(title: str, contact: Contact) -> Row:
+    """Show a person's details. Somebody without a card is in one of the lists of people."""
+    details: list[Value] = [contact.organisation]
+    for detail in (contact.full_name, contact.email):
+        if detail != title:
+            details.append(detail)
+    if contact.phone:
+        details.append(format_phone(contact.phone))
+    if contact.listing_id is not None:
+        return Row(title, details, ShowListing(contact.listing_id))
+    if contact.is_organiser:
+        return Row(title, details, ShowOrganisers())
+    return Row(title, details, ShowEverybody())
+
+
 def _row(entry: Entry, terms: Sequence[Term], decisions: Mapping[int, Decision]) -> Row:
+    if entry.contact:
+        return _person_row(_shorten(entry.title), entry.contact)
     day = date.fromisoformat(entry.day) if entry.day else None
     title = _shorten(entry.title or entry.text)
     link = CARD_CALLBACKS[entry.kind](entry.id)
@@ -162,7 +204,12 @@ def _row(entry: Entry, terms: Sequence[Term], decisions: Mapping[int, Decision])
 
 def _quote_passage(entry: Entry, title: str, terms: Sequence[Term]) -> Text | None:
     """Quote the place where the words were found, unless the title already shows them all."""
-    unseen_terms = [term for term in terms if not term.occurs_in(fold_case(title))]
+    folded_title = fold_spelling(title)
+    unseen_terms = []
+    for term in terms:
+        is_in_name = entry.names and term.is_part_of_name(folded_title)
+        if not (is_in_name or term.occurs_in(folded_title)):
+            unseen_terms.append(term)
     if not unseen_terms:
         return None
     passage = find_passage(f"{entry.title}\n{entry.text}", unseen_terms)

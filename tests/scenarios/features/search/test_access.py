@@ -38,8 +38,8 @@ READERS = {
     **dict.fromkeys(("абрикос", "базилик", "виноград"), MEMBERS | {GUEST}),
     **dict.fromkeys(("горчица", "дуриан", "ежевика", "женьшень", "земляника", "хурма"), MEMBERS),
     **dict.fromkeys(("изумруд", "кабачок", "лаванда"), STAFF | {MEMBER}),
-    **dict.fromkeys(("мандарин", "нектарин", "облепиха", "Петрушкина", "НИИ ВХ"), STAFF),
-    **dict.fromkeys(("шпинат", "смородина", "тыква", "73", "фасоль", "укроп"), frozenset()),
+    **dict.fromkeys(("мандарин", "нектарин", "облепиха", "Петрушкина", "НИИ ВХ", "тыква"), STAFF),
+    **dict.fromkeys(("шпинат", "смородина", "73", "фасоль", "укроп"), frozenset()),
 }
 """A word that `cluster` puts in one place -> who finds it."""
 
@@ -141,7 +141,8 @@ async def test_every_result_on_the_website_opens(cluster: World, person: int) ->
         paths = {link.action for link in browser.links} - frame
         assert bool(paths) == (person in readers) == ("Ничего не нашлось" not in page), word
         for path in paths:
-            await browser.opens(path)
+            if not path.startswith("mailto:"):
+                await browser.opens(path)
 
 
 @pytest.mark.parametrize("person", [FORMER, APPLICANT, STRANGER])

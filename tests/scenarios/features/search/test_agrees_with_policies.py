@@ -6,6 +6,7 @@ in step. They do not say who ought to read what: `test_access.py` and the route 
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Collection
 from dataclasses import dataclass
 from typing import TypeVar
@@ -13,7 +14,7 @@ from typing import TypeVar
 import pytest
 
 from bot.features.search import services, views
-from bot.features.search.models import Kind
+from bot.features.search.models import Kind, Void
 from bot.features.search.sections import _PAGES_OUTSIDE_MENU, list_sections
 from bot.framework.callbacks import Callback
 from bot.framework.permissions import Actor, Role, load_actor
@@ -23,7 +24,9 @@ from bot.lib.address import telegram_address
 from bot.lib.refusal import Refusal
 from bot.runtime.inbound.events import ButtonPress, IncomingUpdate
 from storage.store import Store
+from tests.support.labels import ru
 from tests.support.search_cluster import GUESTS, KEYWORD, Reader, Records, build_cluster
+from tests.support.web_client import telegram_user_browser
 from tests.support.world import World
 
 T = TypeVar("T")
@@ -74,11 +77,6 @@ OMISSIONS = (
         Kind.ANNOUNCEMENT,
         "A member's page of a cancelled announcement gives the reason, but hides the text.",
         {"cancelled, to everybody": MEMBERS, "cancelled, to own": OWN_PEOPLE},
-    ),
-    Omission(
-        Kind.ACTION_ITEM,
-        "A cancelled action item is no longer on the road map.",
-        {"cancelled": INSIDERS},
     ),
     Omission(
         Kind.ACTION_ITEM,
@@ -196,9 +194,12 @@ async def test_the_search_offers_the_sections_that_the_router_allows(
 
 
 async def test_the_cluster_has_every_kind_and_every_role(world: World, records: Records) -> None:
-    """A new `Kind` or `Role` fails here until `tests/support/search_cluster.py` has it."""
+    """A new `Kind` or `Role` fails here until `tests/support/search_cluster.py` has it.
+
+    People are not records with a card of their own, and have the next test.
+    """
     found = await list_found(world, Reader.ORGANISER, records)
-    assert {name.partition(":")[0] for name in found} == set(Kind) - {Kind.SECTION}
+    assert {name.partition(":")[0] for name in found} == set(Kind) - {Kind.SECTION, Kind.PERSON}
 
     roles = set()
     for reader in Reader:
@@ -207,3 +208,68 @@ async def test_the_cluster_has_every_kind_and_every_role(world: World, records: 
 
     names = [(kind, name) for (kind, _), name in records.items()]
     assert len(names) == len(set(names))
+
+
+async def test_only_staff_find_people(world: World, records: Records) -> None:
+    def count_people(request: Request) -> int:
+        hits = services.search(request, "guest secretary applicant", []).hits
+        return sum(hit.entry.kind is Kind.PERSON for hit in hits)
+
+    for reader in Reader:
+        assert bool(await as_reader(world, reader, count_people)) == (reader in STAFF), reader
+
+
+VOID_RECORDS = {
+    (Kind.PARTICIPANT, "left"): Void.LEFT,
+    (Kind.DECISION, "on a document"): Void.REPEALED,
+    (Kind.DOCUMENT, "adopted"): Void.SUPERSEDED,
+    (Kind.DOCUMENT, "cancelled"): Void.WITHDRAWN,
+    (Kind.DOCUMENT, "version cancelled"): Void.WITHDRAWN,
+    (Kind.PROJECT, "closed"): Void.CLOSED,
+    (Kind.ACTION_ITEM, "cancelled"): Void.CANCELLED,
+    (Kind.MEETING, "cancelled, with guests"): Void.CANCELLED,
+    (Kind.MEETING, "cancelled, without guests"): Void.CANCELLED,
+    (Kind.BALLOT, "cancelled, with guests"): Void.CANCELLED,
+    (Kind.BALLOT, "cancelled, without guests"): Void.CANCELLED,
+    (Kind.BALLOT, "absentee, sent"): Void.CANCELLED,
+    (Kind.POLL, "cancelled"): Void.WITHDRAWN,
+    (Kind.ANNOUNCEMENT, "cancelled, to everybody"): Void.WITHDRAWN,
+    (Kind.ANNOUNCEMENT, "cancelled, to own"): Void.WITHDRAWN,
+}
+
+
+async def test_the_void_of_every_kind_are_marked_and_come_last(
+    world: World, records: Records
+) -> None:
+    ids = {(kind, name): record_id for (kind, record_id), name in records.items()}
+    await world.execute(
+        "UPDATE decisions SET repealed_by_id = :later WHERE id = :id",
+        id=ids[Kind.DECISION, "on a document"],
+        later=ids[Kind.DECISION, "with guests"],
+    )
+    await world.execute(
+        "UPDATE meetings SET cancel_reason = 'Snow' WHERE id = :id",
+        id=ids[Kind.MEETING, "absentee, sent"],
+    )
+    results = await as_reader(
+        world, Reader.ORGANISER, lambda request: services.search(request, KEYWORD, [])
+    )
+    entries = [hit.entry for hit in results.hits]
+    void = {(each.kind, records[each.kind, each.id]): each.void for each in entries if each.void}
+    assert void == VOID_RECORDS
+    assert all(entry.void for entry in entries[-len(void) :])
+    # Issued minutes always stand, and `test_people.py` has a person whose organisation left.
+    assert set(Kind) - {kind for kind, _ in void} == {Kind.SECTION, Kind.MINUTES, Kind.PERSON}
+
+    browser = await telegram_user_browser(world, Reader.ORGANISER.value)
+    await browser.opens("/")
+    page = await browser.searches(KEYWORD)
+    while later := [link for link in browser.links if link.label == ru("page-later")]:
+        page += await browser.opens(later[0].action)
+    chat = await world.says(Reader.ORGANISER.value, KEYWORD)
+    while "→" in world.labels(Reader.ORGANISER.value):
+        await world.presses(Reader.ORGANISER.value, "→")
+        chat += world.screen(Reader.ORGANISER.value)
+    marks = Counter(ru(views.VOID_MARKS[state].text.key) for state in void.values())
+    assert {mark: chat.count(mark) for mark in marks} == marks
+    assert {mark: page.count(mark) for mark in marks} == marks
