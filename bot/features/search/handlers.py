@@ -35,7 +35,7 @@ def _show_section(request: Request, section: Section) -> Screen:
 
 
 def _results(request: Request, text: str, sections: list[Section]) -> Screen:
-    return views.results_screen(request, text, services.search(request, text, sections), sections)
+    return views.results_screen(text, services.search(request, text, sections), sections)
 
 
 def answer_text(request: Request, message: FreeMessage) -> Screen | None:
@@ -60,10 +60,10 @@ def answer_text(request: Request, message: FreeMessage) -> Screen | None:
     results = services.search(request, text, sections)
     questions = list_open_questions(request, text)
     if typed_text.is_query(text, reading, results, questions):
-        found = replace(views.results_screen(request, text, results, sections), source=source)
+        found = replace(views.results_screen(text, results, sections), source=source)
         return replace(inbox.with_offer(request, found, item), permanent=True)
     asked = typed_text.asked_part(request, questions)
-    found = typed_text.found_part(request, reading, results, sections, source)
+    found = typed_text.found_part(reading, results, sections, source)
     shown = asked.append(*found.blocks).append_buttons(*found.buttons)
     return inbox.with_offer_first(request, shown, item)
 

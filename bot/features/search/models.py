@@ -7,6 +7,8 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import NamedTuple
 
+from bot.features.assembly.models import Decision
+
 
 class Kind(StrEnum):
     """The groups of results in their order, which puts the most numerous last."""
@@ -72,6 +74,8 @@ class Entry(NamedTuple):
     """Its names, any part of which finds it: "ray" finds "MedRay"."""
     contact: Contact | None = None
     """Set only for `Kind.PERSON`."""
+    decision: Decision | None = None
+    """Set only for `Kind.DECISION`, whose result cites it."""
 
 
 class Hit(NamedTuple):

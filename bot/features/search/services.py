@@ -69,7 +69,9 @@ def _list_decisions(request: Request, guest_id: int | None) -> Iterator[Entry]:
         day = decision.decided_on.isoformat()
         number = decision.minutes_number
         void = Void.REPEALED if decision.repealed_by_id else None
-        yield Entry(Kind.DECISION, decision.id, words, ballot_words, day, number, void)
+        yield Entry(
+            Kind.DECISION, decision.id, words, ballot_words, day, number, void, decision=decision
+        )
 
 
 def _list_participants(request: Request) -> Iterator[Entry]:

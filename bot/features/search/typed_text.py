@@ -90,7 +90,6 @@ def _is_part_of_title(text: str, hit: Hit) -> bool:
 
 
 def found_part(
-    request: Request,
     reading: Reading,
     results: Results,
     sections: Sequence[Section],
@@ -102,7 +101,7 @@ def found_part(
     """
     good_hits = list_good_hits(results)
     if good_hits:
-        rows = views.list_rows(request, good_hits[:MAX_HITS_UNDER_MESSAGE], results, sections)
+        rows = [views.hit_row(hit, results, sections) for hit in good_hits[:MAX_HITS_UNDER_MESSAGE]]
         caption = Text.of("search-found-too", count=len(good_hits))
         table = Table(rows, lambda row: replace(row, link=None), caption=caption)
         button = Button(Text("search-show-results"), show_results)

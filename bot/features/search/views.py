@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import asdict, replace
 from datetime import date
+from functools import partial
 from textwrap import shorten
 
 from bot.features.announcements.callbacks import ShowAnnouncement
 from bot.features.assembly import callbacks as assembly
 from bot.features.assembly.decisions.wording import decision_source
-from bot.features.assembly.models import Decision
 from bot.features.cooperation.callbacks import ShowProject
 from bot.features.documents.callbacks import ShowDocument
 from bot.features.home.views import menu_button
@@ -25,7 +25,6 @@ from bot.features.search.models import Contact, Entry, Hit, Kind, Void
 from bot.features.search.rules import Results
 from bot.features.search.sections import Section
 from bot.framework.callbacks import Callback
-from bot.framework.request import Context
 from bot.framework.screen import Block, Heading, Row, Screen, Status, Table, Text, Value, screen
 from bot.lib.parsing.matching import Term, find_passage
 from bot.lib.parsing.phone_and_email import format_phone
@@ -73,9 +72,7 @@ VOID_MARKS = {
 }
 
 
-def results_screen(
-    context: Context, text: str, results: Results, sections: Sequence[Section]
-) -> Screen:
+def results_screen(text: str, results: Results, sections: Sequence[Section]) -> Screen:
     """Group the hits with the most words by kind, and then the others likewise."""
     if text:
         heading = Heading(Text.of("search-heading", words=_shorten(text)))
@@ -86,7 +83,7 @@ def results_screen(
     if not results.hits:
         return screen(heading, if_empty, buttons=[menu_button()])
 
-    to_row = _make_row_builder(context, results, sections)
+    to_row = partial(hit_row, results=results, sections=sections)
     best_word_count = results.hits[0].word_count
     best = [hit for hit in results.hits if hit.word_count == best_word_count]
     others = [hit for hit in results.hits[len(best) :] if hit.entry.kind is not Kind.SECTION]
@@ -108,33 +105,12 @@ def results_screen(
     return screen(*blocks, buttons=[menu_button()])
 
 
-def list_rows(
-    context: Context, hits: Sequence[Hit], results: Results, sections: Sequence[Section]
-) -> list[Row]:
-    """Return some of the hits as the screen of results shows them."""
-    to_row = _make_row_builder(context, results, sections)
-    return [to_row(hit) for hit in hits]
-
-
-def _make_row_builder(
-    context: Context, results: Results, sections: Sequence[Section]
-) -> Callable[[Hit], Row]:
-    decisions = _load_decisions(context, results.hits)
-
-    def to_row(hit: Hit) -> Row:
-        if hit.entry.kind is Kind.SECTION:
-            return Row(hit.entry.title, link=sections[hit.entry.id].callback)
-        terms = [term for term in results.terms if term.word in hit.words_in_text]
-        return _with_void_mark(_row(hit.entry, terms, decisions), hit.entry.void)
-
-    return to_row
-
-
-def _load_decisions(context: Context, hits: Sequence[Hit]) -> dict[int, Decision]:
-    """Return the register by id, to cite the decisions that were found; {} if there are none."""
-    if all(hit.entry.kind is not Kind.DECISION for hit in hits):
-        return {}
-    return {decision.id: decision for decision in context.store.decisions.list_all()}
+def hit_row(hit: Hit, results: Results, sections: Sequence[Section]) -> Row:
+    """Return a hit as the screen of results shows it."""
+    if hit.entry.kind is Kind.SECTION:
+        return Row(hit.entry.title, link=sections[hit.entry.id].callback)
+    terms = [term for term in results.terms if term.word in hit.words_in_text]
+    return _with_void_mark(_row(hit.entry, terms), hit.entry.void)
 
 
 def _group_by_kind(hits: Sequence[Hit]) -> dict[Kind, list[Hit]]:
@@ -183,7 +159,7 @@ def _person_row(title: str, contact: Contact) -> Row:
     return Row(title, details, ShowEverybody())
 
 
-def _row(entry: Entry, terms: Sequence[Term], decisions: Mapping[int, Decision]) -> Row:
+def _row(entry: Entry, terms: Sequence[Term]) -> Row:
     if entry.contact:
         return _person_row(_shorten(entry.title), entry.contact)
     day = date.fromisoformat(entry.day) if entry.day else None
@@ -193,8 +169,7 @@ def _row(entry: Entry, terms: Sequence[Term], decisions: Mapping[int, Decision])
     if entry.kind is Kind.MINUTES:
         minutes = Text.of("search-minutes", number=str(entry.number), day=day)
         return Row(minutes, [title, quote], link)
-    if entry.kind is Kind.DECISION:
-        decision = decisions[entry.id]
+    if decision := entry.decision:
         source = decision_source(decision)
         if decision.ballot is None and title != entry.title:  # the mark was cut off with the end
             source = Text.of("search-typed-decision", source=source)
