@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from itertools import dropwhile
 
-from bot.lib.parsing.text_folding import fold_words
+from bot.lib.parsing.text_folding import fold_spelling, fold_words, simplify_characters
 from bot.lib.vocabulary import messages as vocabulary
 
 MAX_PHRASE_WORDS = 10
@@ -60,11 +60,14 @@ class Reading:
         """
         if self.shape is not Shape.PHRASE:
             return False
-        return not self.possible_verbs or set(self.possible_verbs) <= set(fold_words(text))
+        if not self.possible_verbs:
+            return True
+        return set(self.possible_verbs) <= set(fold_words(fold_spelling(text)))
 
 
 def read(text: str) -> Reading:
     """Return the shape of a plain text in Russian or English."""
+    text = simplify_characters(text)  # a soft hyphen or a stress mark would split a word
     all_words = _list_words(text)
     if all_words and vocabulary.GREETINGS.issuperset(all_words):
         return Reading(Shape.PHRASE)  # a bare greeting names the menu
@@ -95,7 +98,7 @@ def _list_words(text: str) -> list[str]:
     for word in _WORD.findall(_NUMBER_SIGN.sub("", text)):
         is_abbreviation = len(word) > 1 and word.isupper() and not is_shouted
         if not is_abbreviation:
-            words += fold_words(word)
+            words += fold_words(fold_spelling(word))
     return words
 
 

@@ -20,7 +20,7 @@ from bot.framework.callbacks import Callback
 from bot.framework.chat_layout import MAX_ROWS
 from bot.framework.request import Request
 from bot.framework.screen import Block, Button, ButtonKind, Screen, Table, Text, screen
-from bot.lib.parsing.text_folding import fold_words
+from bot.lib.parsing.matching import list_words
 
 MAX_HITS_UNDER_MESSAGE = 2
 _ROWS_OF_OFFER_AND_RESULTS = 2
@@ -33,7 +33,7 @@ def opens_section(text: str, reading: Reading, section: Section) -> bool:
 
     "When is the meeting?" does. "I will be at the meeting" is a message.
     """
-    is_label = fold_words(text) == fold_words(section.label)
+    is_label = list_words(text) == list_words(section.label)
     is_question = reading.shape in {Shape.LOOKUP, Shape.QUESTION}
     return is_label or is_question or reading.is_phrase_in(section.names)
 
@@ -83,8 +83,8 @@ def _is_looked_for(text: str, reading: Reading, hit: Hit) -> bool:
 
 def _is_part_of_title(text: str, hit: Hit) -> bool:
     """Return whether several words repeat a title, which may be a sentence: "How to join"."""
-    words = fold_words(text)
-    title_words = fold_words(hit.entry.title)
+    words = list_words(text)
+    title_words = list_words(hit.entry.title)
     is_most_of_title = len(words) > 1 and 2 * len(words) > len(title_words)
     return is_most_of_title and " ".join(words) in " ".join(title_words)
 

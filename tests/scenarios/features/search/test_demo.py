@@ -61,6 +61,8 @@ async def test_a_part_of_a_name_finds_the_participant(tmp_path: Path, language: 
         browser = await telegram_user_browser(world, MEMBER)
         await browser.opens("/")
         for text, name in QUERIES[language]:
+            world.clock.tick(minutes=3)
+            assert name in await world.says(MEMBER, text), text
             page = await browser.searches(text)
             assert any(name in link.label for link in browser.links), text
             assert LABELS[language]("search-partial") not in page, text

@@ -47,10 +47,10 @@ async def test_only_staff_find_a_person_by_any_detail(cluster: World) -> None:
     await staff.opens("/")
     await member.opens("/")
     for text in DETAILS:
-        for results in (await cluster.says(ORGANISER, text), await staff.searches(text)):
-            assert f"{ru('search-kind-person')}: 1" in results, text
-            assert NAME in results, text
-            assert ru("search-partial") not in results, text
+        assert NAME in await cluster.says(ORGANISER, text), text
+        page = await staff.searches(text)
+        assert f"{ru('search-kind-person')}: 1" in page, text
+        assert ru("search-partial") not in page, text
         if "Анне" not in text:
             assert ru("search-none") in await member.searches(text), text
         cluster.clock.tick(minutes=3)

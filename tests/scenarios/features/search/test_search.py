@@ -276,3 +276,9 @@ async def test_asking_what_was_decided_finds_decisions(cluster: World) -> None:
     results = await cluster.says(MEMBER, "что решили по томографу")
     assert "Решения: 5" in results
     assert "Всех слов сразу" not in results
+
+
+async def test_a_word_in_any_spelling_is_a_query(cluster: World) -> None:
+    await send_announcement(cluster, "По\u00adстав\u00adка йода")
+    for text in ("по\u00adставка", "поста\u0301вка", "и\u0306од", "пocтaвкa"):
+        assert "Объявления: 1" in await cluster.says(MEMBER, text), text
