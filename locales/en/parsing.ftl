@@ -65,6 +65,7 @@ answers-kpp-zeros = A KPP cannot be all zeros. Send the KPP from the certificate
 answers-phone-odd = A phone number may contain digits, “+”, brackets and hyphens, but your answer has letters or symbols. Send one number, for example +7 (383) 000-00-01 ext. 12.
 answers-phone-no-code = The area code is missing. Send the whole number, for example +7 (383) 000-00-01.
 answers-phone-no-country = The country code is missing. Begin the number with “+”, for example +1 415 555 0123.
+answers-phone-foreign = The cluster’s country has no such phone number. Check the digits. If the number is from another country, begin it with “+” and the country code.
 answers-phone-digit-missing = A digit is missing: a Russian number has 10 digits after +7 or 8. Check the number and send it again.
 answers-phone-short = The phone number is too short. Send the whole number, including the area code, for example +7 (383) 000-00-01.
 answers-phone-long = The phone number has the wrong number of digits. A Russian number has 10 digits after +7; for another country, begin with “+” and the country code.

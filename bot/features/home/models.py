@@ -13,7 +13,7 @@ class ClusterSettings:
     time_zone: str
     """A key of the tz database."""
     country: str
-    """An ISO 3166-1 code, for the working days."""
+    """An ISO 3166-1 code, for the working days and for telephone numbers without "+"."""
     language: str
     """The language for people whose own is unknown, and for texts stored for everybody."""
     operator_name: str
@@ -35,8 +35,3 @@ class ClusterSettings:
     def is_open(self) -> bool:
         """Whether anybody but an organiser may sign in."""
         return self.is_described and self.has_had_organiser
-
-    @property
-    def phone_region(self) -> str | None:
-        """The country of a phone number without "+"; None if members may be from anywhere."""
-        return "RU" if self.requires_identifiers else None

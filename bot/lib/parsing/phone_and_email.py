@@ -44,8 +44,8 @@ _CYRILLIC_AT_LATIN_DOMAIN = re.compile(
 def parse_phone(text: str, *, region: str | None = "RU") -> str:
     """Parse a phone number to E.164, followed by ";ext=12" if it has an extension.
 
-    A number without "+" is read as dialled in `region`, and refused if that is None. Only the
-    length is validated, so numbers reserved for examples pass.
+    A number without "+" is read as dialled in `region`, and refused if that is None or has no
+    such number. Of a number with "+", only the length is validated.
 
     Raises:
         Refusal: If the number is invalid. It suggests a correction for "+8" and look-alike letters.
@@ -58,6 +58,7 @@ def parse_phone(text: str, *, region: str | None = "RU") -> str:
         extension_suffix = f";ext={extension['digits']}"
     if region == "RU" and _ONE_DIGIT_SHORT.fullmatch(number):
         raise Refusal("answers-phone-digit-missing")
+    number = re.sub(r"^\(\+", "+(", number)  # "(+44) 20 7946 0958"
     if not _PHONE.fullmatch(number) or _PLUS_EIGHT.match(number):
         raise _malformed_phone_refusal(number, extension_suffix=extension_suffix, region=region)
     return _to_e164(number, region=region) + extension_suffix
@@ -98,12 +99,28 @@ def _to_e164(number: str, *, region: str | None) -> str:
         raise Refusal("answers-phone-short") from None
     match phonenumbers.is_possible_number_with_reason(parsed):
         case phonenumbers.ValidationResult.IS_POSSIBLE:
+            if not number.startswith("+") and not _is_dialled_in_country(number, parsed):
+                raise Refusal("answers-phone-foreign")
             return phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164)
         case phonenumbers.ValidationResult.IS_POSSIBLE_LOCAL_ONLY:
             raise Refusal("answers-phone-no-code")
         case phonenumbers.ValidationResult.TOO_SHORT:
             raise Refusal("answers-phone-short")
     raise Refusal("answers-phone-long")
+
+
+def _is_dialled_in_country(typed: str, parsed: phonenumbers.PhoneNumber) -> bool:
+    """Return whether a number typed without "+" belongs to the country whose code it was given.
+
+    The country must have such a number. Where numbers are dialled with a leading 0, as in Germany,
+    one without it is probably foreign, although its digits may happen to fit.
+    """
+    if not phonenumbers.is_valid_number(parsed):
+        return False
+    national = phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.NATIONAL)
+    if national.lstrip("(").startswith("0"):
+        return re.sub("[^0-9]", "", typed).startswith(("0", str(parsed.country_code)))
+    return True
 
 
 def format_phone(number: str) -> str:

@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 
 from bot.lib.parsing import person_names
 from bot.lib.parsing.legal_forms import (
@@ -37,7 +38,8 @@ _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
 _KPP = re.compile(r"(?<!\w)[0-9]{4}[0-9A-Z]{2}[0-9]{3}(?!\w)")
 _EMAIL = re.compile(r"(?<![\w.+-])[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
 _PHONE = re.compile(
-    r"(?:\+?[78][\s(-]{0,3})?\(?[0-9]{3,5}\)?[\s-]{0,2}[0-9][0-9\s-]{4,9}[0-9]"
+    r"\+(?!7|8[\s(-]|8[39])[0-9](?:[ ()-]{0,2}[0-9]){7,13}"  # a foreign number
+    r"|(?:\+?[78][\s(-]{0,3})?\(?[0-9]{3,5}\)?[\s-]{0,2}[0-9][0-9\s-]{4,9}[0-9]"
     rf"(?:\s*,?\s*{SHORT_EXTENSION_LABEL}\.?\s*[0-9]{{1,5}})?"
 )
 _QUOTED = r"[«\"“„'][^\n\t;]{2,120}?[»\"”“'](?:[»\"”“'])?"
@@ -78,8 +80,11 @@ class Requisites:
     email: str = ""
 
 
-def extract_requisites(text: str) -> Requisites:
-    """Extract organisation details from pasted text, leaving missing ones empty."""
+def extract_requisites(text: str, *, phone_region: str | None = "RU") -> Requisites:
+    """Extract organisation details from pasted text, leaving missing ones empty.
+
+    A telephone number without "+" is read as dialled in the country `phone_region`.
+    """
     sections = split_into_sections(to_ascii_digits(text))
     inns = _find_inns(sections)
     own_inn = inns[0] if len(inns) == 1 else ""
@@ -94,7 +99,7 @@ def extract_requisites(text: str) -> Requisites:
         legal_form=detect_legal_form(full_name) or detect_legal_form(short_name),
         address=_find_address(non_bank),
         person=_find_head(non_bank, full_name),
-        phone=_find_phone(sections),
+        phone=_find_phone(sections, phone_region),
         email=_find_email(non_bank),
     )
 
@@ -350,17 +355,17 @@ def _find_head_position(sections: Sequence[Section]) -> str:
     return DEFAULT_HEAD_POSITION
 
 
-def _find_phone(sections: Sequence[Section]) -> str:
-    """Return a labelled number, or else one that starts with +7 and so can be nothing else."""
+def _find_phone(sections: Sequence[Section], region: str | None) -> str:
+    """Return a labelled number, or else one that starts with "+" and so can be nothing else."""
     labelled = []
     international = []
     for section in sections:
         for number in _PHONE.findall(section.text):
             if section.label is Label.PHONE:
                 labelled.append(number)
-            elif number.startswith("+7"):
+            elif number.startswith("+"):
                 international.append(number)
-    return _parse_first_valid(parse_phone, [*labelled, *international])
+    return _parse_first_valid(partial(parse_phone, region=region), [*labelled, *international])
 
 
 def _find_email(sections: Sequence[Section]) -> str:

@@ -46,7 +46,7 @@ class UploadKind(Generic[Upload, Result]):
 async def _read_spreadsheet(database: Database, read_file: ReadFile, queued: Import) -> ParsedList:
     content = await read_file(queued.file)
     settings = await database.read(lambda store: store.cluster_settings.get())
-    return await parse_in_subprocess(content, queued.layout, phone_region=settings.phone_region)
+    return await parse_in_subprocess(content, queued.layout, phone_region=settings.country)
 
 
 _KINDS: tuple[UploadKind[Any, Any], ...] = (

@@ -12,7 +12,7 @@ label-cluster_zone = Time zone
 question-cluster_zone = What is the cluster’s time zone?
     Search by the zone’s main city or its country: London, Almaty, Germany.
 label-cluster_country = Country
-question-cluster_country = Which country’s weekends and public holidays apply to deadlines?
+question-cluster_country = Which country’s weekends and public holidays apply to deadlines? Phone numbers without “+” are read as that country’s too.
 label-cluster_language = Language
 question-cluster_language = Which language is for the group, and for people who have not chosen their own?
 cluster-language-ru = { language-ru }

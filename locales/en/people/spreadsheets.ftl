@@ -90,7 +90,7 @@ import-note-invalid = { $column } “{ $cell }” is left out: { $expected ->
         [role] write “main representative”, “representative” or “contact person”
         [name] the name of a person is needed
         [phone] a number with its area code is needed
-        [country_code] begin the number with + and the country code
+        [country_code] the cluster’s country has no such number; begin a foreign one with + and its country code
         [email] an address like name@example.org is needed
        *[other] some words are needed
     }

@@ -12,7 +12,7 @@ label-cluster_zone = Часовой пояс
 question-cluster_zone = В каком часовом поясе работает кластер?
     Ищите по главному городу пояса или стране: Москва, Новосибирск, Казахстан.
 label-cluster_country = Страна
-question-cluster_country = По выходным и праздникам какой страны считать сроки?
+question-cluster_country = По выходным и праздникам какой страны считать сроки? Телефоны без «+» тоже считаются номерами этой страны.
 label-cluster_language = Язык
 question-cluster_language = На каком языке писать в группу и тем, кто ещё не выбрал свой?
 cluster-language-ru = { language-ru }

@@ -23,12 +23,11 @@ from bot.framework.forms.engine import (
     Suggestions,
     Widget,
 )
-from bot.framework.phones import phone_text
+from bot.framework.forms.phone_question import COUNTRY, phone_question
 from bot.framework.screen import Text
 from bot.lib.parsing import requisites
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, expand_legal_form
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
-from bot.lib.parsing.phone_and_email import parse_phone
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
     count_letters,
@@ -55,7 +54,7 @@ PHONE = "applicant_phone"
 PARTICIPANT = "applicant_participant"
 
 IS_RUSSIAN = "is_russian"
-"""An entry of the draft, not a question: an INN is required, and a telephone needs no "+"."""
+"""An entry of the draft, not a question: an INN is required."""
 _HEAD = "head"
 """An entry of the draft: the name and position of the head that the pasted details name."""
 
@@ -104,7 +103,7 @@ def _has_details(text: str) -> bool:
 
 def _read_details(text: str, context: ParseContext) -> _Updates:
     """Fill what the text gives. Details with another INN replace all the earlier ones."""
-    found = requisites.extract_requisites(text)
+    found = requisites.extract_requisites(text, phone_region=context.answers.get(COUNTRY))
     if not (found.inns or found.full_name):
         raise Refusal("application-not-read")
     full_name = found.full_name
@@ -156,11 +155,6 @@ def _suggest_head(answers: Answers) -> Suggestions:
     return Suggestions(((Text("application-me"), head),), Text.of("application-head", head=head))
 
 
-def _parse_phone(text: str, context: ParseContext) -> str:
-    region = "RU" if context.answers.get(IS_RUSSIAN) else None
-    return parse_phone(text, region=region)
-
-
 def _choose_name_prompt(answers: Answers) -> str:
     """Ask only for the name once the INN is known; before that, for a name, an INN or details."""
     return "applicant_short_name" if INN in answers else ORGANISATION
@@ -204,12 +198,7 @@ APPLICATION_FORM = Form(
             suggest=_suggest_head,
         ),
         questions.optional_text(POSITION, name_parser(MAX_POSITION_CHARS)),
-        Question(
-            PHONE,
-            _parse_phone,
-            widget=Widget.PHONE,
-            display=phone_text,
-        ),
+        phone_question(PHONE),
     ),
 )
 

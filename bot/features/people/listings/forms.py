@@ -9,11 +9,11 @@ from datetime import date
 from bot.features.people.models import Listing, ListingDetails, ListingRole, PowerOfAttorney
 from bot.framework.forms import questions
 from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Widget
+from bot.framework.forms.phone_question import parse_local_phone, phone_question
 from bot.framework.forms.questions import NO, YES
-from bot.framework.phones import phone_text
 from bot.lib.parsing.document_dates import parse_document_date
 from bot.lib.parsing.person_names import MAX_POSITION_CHARS, split_name_and_position
-from bot.lib.parsing.phone_and_email import parse_email, parse_phone
+from bot.lib.parsing.phone_and_email import parse_email
 from bot.lib.parsing.text import line_parser, name_parser
 from bot.lib.refusal import Refusal
 
@@ -45,13 +45,15 @@ def _parse_address(text: str) -> str:
     return parse_email(text).lower()
 
 
-def parse_person(text: str, _context: ParseContext) -> dict[str, str]:
+def parse_person(text: str, context: ParseContext) -> dict[str, str]:
     """Take a name, and any position, address and telephone written beside it."""
     answers = {}
-    for key, pattern, parse in ((EMAIL, _EMAIL, _parse_address), (PHONE, _PHONE, parse_phone)):
-        if match := pattern.search(text):
-            answers[key] = parse(match[0])
-            text = text.replace(match[0], ",")
+    if email := _EMAIL.search(text):
+        answers[EMAIL] = _parse_address(email[0])
+        text = text.replace(email[0], ",")
+    if phone := _PHONE.search(text):
+        answers[PHONE] = parse_local_phone(phone[0], context)
+        text = text.replace(phone[0], ",")
     person = split_name_and_position(re.sub(r"[\s,;<(]*,[\s,;>)]*", ", ", text))
     if person.position:
         answers[POSITION] = _parse_position(person.position)
@@ -93,7 +95,7 @@ LISTING_FORM = Form(
         ),
         questions.choice_question(ROLE, tuple(ListingRole), default=ListingRole.REPRESENTATIVE),
         questions.optional_text(POSITION, _parse_position),
-        replace(questions.optional_text(PHONE, parse_phone, Widget.PHONE), display=phone_text),
+        replace(phone_question(PHONE), optional=True, default=""),
         questions.switch(HAS_POWER, default=False),
         questions.text_question(POWER_NUMBER, line_parser(50), when=_has_power, optional=True),
         _power_date(POWER_DATE),

@@ -230,5 +230,7 @@ def _explain(column: str, cell: str, refusal: Refusal) -> Note:
         return Note(NoteKind.CHECKSUM, column, values)
     if refusal.key.startswith("answers-too-long"):
         return Note(NoteKind.TOO_LONG, column, values)
-    expected = "country_code" if refusal.key == "answers-phone-no-country" else column
+    expected = column
+    if refusal.key in {"answers-phone-no-country", "answers-phone-foreign"}:
+        expected = "country_code"
     return Note(NoteKind.INVALID, column, {**values, "expected": expected})

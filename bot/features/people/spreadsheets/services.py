@@ -35,7 +35,7 @@ def read_again(request: Request, pending: Import) -> Screen:
     """Save a changed import and show it. A text is parsed now, a file by the upload worker."""
     parsed = None
     if not pending.file:
-        region = request.store.cluster_settings.get().phone_region
+        region = request.store.cluster_settings.get().country
         parser = RowParser(list_choice_spellings(request.app.renderer.translator), region)
         parsed = parse_pasted(pending.messages, pending.layout, parser)
     pending = replace(pending, parsed=parsed, revision=pending.revision + 1)
