@@ -40,7 +40,8 @@ class CallMeeting(Callback, tag="bodycall"):
 
     body_id: int
     start: Annotated[str, 32] = ""
-    """A time with its offset in ISO format, as from a poll on dates; "" to ask for it."""
+    """From a poll on dates: a time with its offset in ISO format, or a period such as
+    "10.03.2026 15:00-17:30". "" asks for it."""
 
 
 # Polls

@@ -19,11 +19,12 @@ from bot.framework.forms.engine import Answers, Form, ParseContext, Question, Te
 from bot.framework.forms.questions import NO, YES
 from bot.framework.screen import Text
 from bot.lib.parsing.date_tokens import tokenise
-from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime
+from bot.lib.parsing.datetimes import parse_future_date, parse_future_datetime, parse_period
 from bot.lib.parsing.text import paragraph_parser, parse_line, strip_list_markers
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.refusal import Refusal
 from bot.lib.vocabulary.ballots import NONE_SUITS_PATTERN
+from bot.lib.vocabulary.dates import NOT_LATER_THAN
 
 MAX_QUESTION_CHARS = 200
 MAX_OPTION_CHARS = 60
@@ -41,16 +42,25 @@ USUAL = "usual"
 _parse_lines = paragraph_parser(2000)
 _NONE_SUITS = re.compile(NONE_SUITS_PATTERN)
 """Matches the start of a typed option that a poll on dates has anyway."""
+_NOT_LATER_THAN = re.compile(rf"\b(?:{NOT_LATER_THAN})\b")
 
 
 def read_date(title: str, local_now: datetime) -> str | None:
-    """Return the stored title of the future date that an option names. A time alone names none."""
+    """Return the stored title of the future date that an option names.
+
+    A time alone names none. Nor does "by 12 March", which says something else than "12 March".
+    """
     zone = cast("ZoneInfo", local_now.tzinfo)
+    tokens = tokenise(title)
+    if "end" not in tokens and _NOT_LATER_THAN.search(fold_case(title)):
+        return None
     with suppress(Refusal):
         return rules.date_title(parse_future_date(title, local_now, zone))
     with suppress(Refusal):
-        if tokenise(title).keys() & {"date", "weekday"}:
-            return rules.date_title(parse_future_datetime(title, local_now, zone, is_start=True))
+        if tokens.keys() & {"date", "weekday"}:
+            start = parse_future_datetime(title, local_now, zone, is_start=True)
+            _start, end = parse_period(title, local_now, zone)
+            return rules.date_title(start, end)
     return None
 
 

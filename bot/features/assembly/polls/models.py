@@ -14,7 +14,8 @@ class PollOption:
     key: int
     """Its number, from 1. No other option of the same poll ever gets it."""
     title: str
-    """Its text. A date is "10.03.2026" or "10.03.2026 15:00", in the cluster's time zone."""
+    """Its text. A date is "10.03.2026", "10.03.2026 15:00" or "10.03.2026 15:00-17:30", in the
+    cluster's time zone."""
 
 
 @dataclass(frozen=True, kw_only=True)

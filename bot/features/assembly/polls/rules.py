@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
@@ -19,23 +20,33 @@ MIN_MISTYPED_LETTERS = 5
 In a shorter word it changes the meaning, as from «июне» ("June") to «июле» ("July").
 """
 END_OF_DAY = time(18)
+_END_IN_TITLE = re.compile(r"(?<= \d\d:\d\d)-((?:[01]\d|2[0-3]):[0-5]\d)$")
 
 
-def date_title(day: date) -> str:
-    """Return the stored title of a date, or of a datetime in the cluster's time zone."""
+def date_title(day: date, end: datetime | None = None) -> str:
+    """Return the stored title of a date, or of a datetime and any end in the cluster's zone."""
+    if end:
+        return f"{day:%d.%m.%Y %H:%M}-{end:%H:%M}"
     if isinstance(day, datetime):
         return f"{day:%d.%m.%Y %H:%M}"
     return f"{day:%d.%m.%Y}"
 
 
 def read_date_title(title: str) -> date | None:
-    """Reverse `date_title`, giving a date or a naive datetime; None for any other text."""
+    """Reverse `date_title`, giving a date or a naive start; None for any other text."""
+    title = _END_IN_TITLE.sub("", title)
     for pattern in ("%d.%m.%Y", "%d.%m.%Y %H:%M"):
         with suppress(ValueError):
             parsed = datetime.strptime(title, pattern)  # noqa: DTZ007 - local wall time
             day = parsed if "%H" in pattern else parsed.date()
             return day if date_title(day) == title else None
     return None
+
+
+def read_end(title: str) -> str | None:
+    """Return the end, such as "17:30", from the title of a date; None if it has none."""
+    match = _END_IN_TITLE.search(title)
+    return match[1] if match else None
 
 
 def read_dates(titles: Sequence[str]) -> list[date]:

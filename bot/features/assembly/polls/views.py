@@ -129,12 +129,17 @@ def turnout_text(answers: Sequence[PollAnswer]) -> Text:
 
 
 def meeting_buttons(poll: Poll, starts: Mapping[int, datetime]) -> list[Button]:
-    """Return buttons that call a meeting at `starts`, given by option key. The first is primary."""
+    """Return buttons that call a meeting at `starts`, given by option key. The first is primary.
+
+    An option with an end gives the meeting that end.
+    """
     labels = answer_labels(poll)
+    titles = {option.key: option.title for option in poll.options}
     buttons = []
     for key, start in starts.items():
         label = Text.of("poll-call-meeting", day=labels[key])
-        buttons.append(Button(label, callbacks.CallMeeting(poll.body_id, start.isoformat())))
+        when = titles[key] if rules.read_end(titles[key]) else start.isoformat()
+        buttons.append(Button(label, callbacks.CallMeeting(poll.body_id, when)))
     if buttons:
         buttons[0] = buttons[0].as_primary()
     return buttons[:MAX_MEETING_BUTTONS]
