@@ -7,7 +7,7 @@ the last page of a contract. Values are recognised mainly by their labels; bank 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from functools import partial
@@ -24,15 +24,22 @@ from bot.lib.parsing.phone_and_email import parse_email, parse_phone
 from bot.lib.parsing.requisite_labels import Section, split_into_sections
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_kpp, is_valid_ogrn, to_ascii_digits
 from bot.lib.parsing.text import count_letters, normalise_text
+from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.organisations import BEFORE_SHORT_NAME, PARTY_CLAUSE_START, Label
-from bot.lib.vocabulary.people import DEFAULT_HEAD_POSITION, SHORT_EXTENSION_LABEL
+from bot.lib.vocabulary.organisations import (
+    BEFORE_SHORT_NAME,
+    FOREIGN_LEGAL_FORMS,
+    PARTY_CLAUSE_START,
+    Label,
+)
+from bot.lib.vocabulary.people import DEFAULT_HEAD_POSITION, FILLER_WORDS, SHORT_EXTENSION_LABEL
 
 MAX_FULL_NAME_CHARS = 300
 MAX_SHORT_NAME_CHARS = 100
 MAX_ADDRESS_CHARS = 300
 _MAX_HEADER_LINES = 30
 _MAX_NAME_LINES = 6
+_MAX_BARE_NAME_WORDS = 8
 
 _NUMBER = re.compile(r"(?<![\w.+])[0-9]+(?:[  \u2009][0-9]+)*(?!\w)")
 _KPP = re.compile(r"(?<!\w)[0-9]{4}[0-9A-Z]{2}[0-9]{3}(?!\w)")
@@ -46,6 +53,15 @@ _QUOTED = r"[«\"“„'][^\n\t;]{2,120}?[»\"”“'](?:[»\"”“'])?"
 _ORGANISATION_NAME = re.compile(
     rf"(?<!\w)(?:{ABBREVIATIONS_PATTERN})(?!\w)[^\n\t;,«\"“„']{{0,60}}{_QUOTED}"
 )
+_NAME_BEFORE_FORM = re.compile(
+    rf"[^,;:]{{2,100}},? (?:LLC|P?JSC|{FOREIGN_LEGAL_FORMS})\b(?=\.?(?:$|[,;(]| [(–—-]))"
+)
+"""A name in the English order: "Daisy LLC", "Daisy, Inc."."""
+_FILLER_WORD = re.compile(FILLER_WORDS)
+_WRITTEN_NUMBER = re.compile(r"[#(\s]*((?=\w*[0-9])\w{2,20}(?:[ -][0-9]{1,6}\b){0,5})")
+"""What follows the label of a number, even with a letter or a space among the digits."""
+_UNLABELLED_INN = re.compile(r"(?<![\w.+/])[0-8][0-9]{9}(?![\w@])")
+"""Ten digits that are not a mobile number, which starts with 9."""
 _ADDRESS_WITH_POSTCODE = re.compile(
     r"(?<![0-9])[1-6][0-9]{5},? [^\n\t;]{0,300}[^\W\d_]{3}[^\n\t;]*"
 )
@@ -78,6 +94,17 @@ class Requisites:
     """The head of the organisation."""
     phone: str = ""
     email: str = ""
+    wrong_inn: str = ""
+    """What is written as the organisation's INN, if that is no valid one."""
+    wrong_ogrn: str = ""
+    """The same for the OGRN."""
+
+    def check_numbers(self) -> None:
+        """Raise Refusal if a number is mistyped, so that it is not left out unnoticed."""
+        if self.wrong_inn:
+            raise Refusal("answers-pasted-inn-wrong", number=self.wrong_inn)
+        if self.wrong_ogrn:
+            raise Refusal("answers-pasted-ogrn-wrong", number=self.wrong_ogrn)
 
 
 def extract_requisites(text: str, *, phone_region: str | None = "RU") -> Requisites:
@@ -90,9 +117,16 @@ def extract_requisites(text: str, *, phone_region: str | None = "RU") -> Requisi
     own_inn = inns[0] if len(inns) == 1 else ""
     non_bank = [section for section in sections if not section.is_bank_detail]
     full_name, short_name = _find_names(non_bank)
+    ogrn = _find_ogrn(non_bank)
+    wrong_inn = _find_wrong_number(non_bank, {Label.INN, Label.INN_KPP}, is_valid_inn)
+    if short_name and not (inns or wrong_inn):
+        unlabelled = _UNLABELLED_INN.search(sections[0].text)
+        wrong_inn = unlabelled[0] if unlabelled else ""
     return Requisites(
         inns=inns,
-        ogrn=_find_ogrn(non_bank),
+        ogrn=ogrn,
+        wrong_inn=wrong_inn,
+        wrong_ogrn=_find_wrong_number(non_bank, {Label.OGRN}, is_valid_ogrn),
         kpp=_find_kpp(sections, own_inn),
         full_name=full_name,
         short_name=short_name,
@@ -131,6 +165,20 @@ def _find_inns(sections: Sequence[Section]) -> tuple[str, ...]:
             if is_valid_inn(number) and number not in inns:
                 inns.append(number)
     return tuple(own_inns or bank_inns)
+
+
+def _find_wrong_number(
+    sections: Sequence[Section], labels: Collection[Label], is_valid: Callable[[str], bool]
+) -> str:
+    """Return what stands after one of the labels, unless the sections have a valid number."""
+    for section in sections:
+        if any(map(is_valid, _find_numbers(section.text))):
+            return ""
+    for section in sections:
+        written = _WRITTEN_NUMBER.match(section.text)
+        if section.label in labels and written:
+            return written[1]
+    return ""
 
 
 def _find_ogrn(sections: Sequence[Section]) -> str:
@@ -174,7 +222,7 @@ def _find_names(sections: Sequence[Section]) -> tuple[str, str]:
 
     names = [name for name in (full_name, short_name) if name]
     if not names:
-        names = _find_unlabelled_names(sections)
+        names = _find_unlabelled_names(sections) or _find_name_before_number(sections)
     if not names:
         return "", ""
 
@@ -253,6 +301,22 @@ def _find_unlabelled_names(sections: Sequence[Section]) -> list[str]:
     return [name for name in names if detect_legal_form(name) == legal_form][:2]
 
 
+def _find_name_before_number(sections: Sequence[Section]) -> list[str]:
+    """Return the name without a legal form in "Daisy, INN 5499000018"; [] for "Hello, our INN"."""
+    if len(sections) <= 1 or sections[1].label not in {Label.INN, Label.INN_KPP, Label.OGRN}:
+        return []
+    text = sections[0].text
+    name = _clean_value(text)
+    words = fold_words(name)
+    if "\n" in text or not 0 < len(words) <= _MAX_BARE_NAME_WORDS or name[0].islower():
+        return []
+    if _FILLER_WORD.fullmatch(words[0]) or _FILLER_WORD.fullmatch(words[-1]):
+        return []
+    if count_letters(name) <= 1 or len(name) > MAX_SHORT_NAME_CHARS:
+        return []
+    return [name]
+
+
 def _join_wrapped_names(text: str) -> list[str]:
     """Return the lines, with each name on one: from its legal form to its closing quote."""
     lines = [line for line in map(normalise_text, text.splitlines()) if line][:_MAX_HEADER_LINES]
@@ -302,6 +366,8 @@ def _find_name_in_line(line: str) -> str:
         return match[0]
     if _starts_with_legal_form(line) and len(line) <= MAX_FULL_NAME_CHARS:
         return line.partition(", ")[0]
+    if match := _NAME_BEFORE_FORM.match(line):
+        return match[0]
     return ""
 
 

@@ -98,7 +98,7 @@ _AUTHORITY_FORMS = tuple(LegalFormName("authority", word, word) for word in _AUT
 LEGAL_FORM_NAMES = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS, *_AUTHORITY_FORMS)
 """All known spellings. They are tried in this order, so one comes before any that begins it."""
 
-FOREIGN_LEGAL_FORMS = "Ltd|Inc|GmbH|Corp|PLC"
+FOREIGN_LEGAL_FORMS = "Ltd|Inc|GmbH|Corp|PLC|LLP"
 """A pattern for the abbreviations that end the names of foreign companies."""
 
 # Comparing names, which are in lower case by then
@@ -276,8 +276,8 @@ AMBIGUOUS_LABELS: tuple[tuple[Label, str], ...] = (
 
 # Alternatives for regular expressions. Each must be put into a group before use.
 
-INN_LABEL = "ИНН|INN"
-OGRN_LABEL = "ОГРН(?:ИП)?|OGRN(?:IP)?"
+INN_LABEL = "ИНН|INN|TIN|Tax ?ID"
+OGRN_LABEL = "ОГРН(?:ИП)?|OGRN(?:IP)?|PSRN"
 """The ending ИП marks the number of an individual entrepreneur."""
 KPP_LABEL = "КПП|KPP"
 BANK = r"банка?\b|bank"

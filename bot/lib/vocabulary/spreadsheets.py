@@ -19,7 +19,7 @@ _HEADING_PHRASES = {
     ),
     "full_name": "полное название, полное наименование, full name",
     # The three numbers of an organisation; the long phrase is "taxpayer identification number".
-    "inn": "инн, inn, tax id, идентификационный номер налогоплательщика",
+    "inn": "инн, inn, tin, tax id, идентификационный номер налогоплательщика",
     "ogrn": "огрн, огрнип, ogrn",
     "kpp": "кпп, kpp",
     # Legal form, form of ownership.
@@ -110,8 +110,8 @@ LIST_TITLE_WORDS = "список|реестр|перечень|участник�
 """The first word of a title: list, register, index, participants."""
 PASTED_EMAIL_LABEL = r"e-?mail|эл\. ?почта|почта"
 """The words "email" and "mail"."""
-PASTED_INN_LABEL = "инн|inn"
+PASTED_INN_LABEL = r"инн|\b(?:inn|tin|tax ?id|tax number)"
 PASTED_KPP_AFTER_INN = "/кпп"
 """The end of the label «ИНН/КПП», after which both numbers follow."""
-PASTED_OGRN_LABEL = "огрн(?:ип)?|ogrn"
+PASTED_OGRN_LABEL = "огрн(?:ип)?|ogrn(?:ip)?|psrn"
 PASTED_KPP_LABEL = "кпп|kpp"

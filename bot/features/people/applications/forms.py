@@ -38,7 +38,7 @@ from bot.lib.parsing.text import (
     reject_gibberish,
 )
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.organisations import INN_LABEL
+from bot.lib.vocabulary.organisations import INN_LABEL, OGRN_LABEL
 
 ORGANISATION = ORGANISATION_KEY
 FULL_NAME = "applicant_full_name"
@@ -61,7 +61,9 @@ _HEAD = "head"
 _MAX_NAME_CHARS = 100
 _MAX_SPECIALISATION_CHARS = 200
 _MAX_MESSAGE_CHARS = 1000
-_MORE_THAN_A_NAME = re.compile(r"\n|\d{9}|\d{6},")
+_MORE_THAN_A_NAME = re.compile(
+    rf"\n|\d{{9}}|\d{{6}},|\b(?:{INN_LABEL}|{OGRN_LABEL})\W{{0,3}}\d\d", re.IGNORECASE
+)
 _ONE_NUMBER = re.compile(rf"(?:{INN_LABEL})?\W*((?:\w[ -]?){{1,15}})\W*", re.IGNORECASE)
 
 _Updates = Mapping[str, str | None]
@@ -97,13 +99,15 @@ def _read_inn(text: str, context: ParseContext) -> _Updates:
 
 
 def _has_details(text: str) -> bool:
-    """Return whether a text has an INN and is more than that number."""
-    return not _is_number(text) and bool(requisites.extract_requisites(text).inns)
+    """Return whether a text has an INN, valid or not, and is more than that number."""
+    found = requisites.extract_requisites(text)
+    return not _is_number(text) and bool(found.inns or found.wrong_inn)
 
 
 def _read_details(text: str, context: ParseContext) -> _Updates:
     """Fill what the text gives. Details with another INN replace all the earlier ones."""
     found = requisites.extract_requisites(text, phone_region=context.answers.get(COUNTRY))
+    found.check_numbers()
     if not (found.inns or found.full_name):
         raise Refusal("application-not-read")
     full_name = found.full_name

@@ -105,7 +105,10 @@ def start_from_message(request: Request, message: FreeMessage) -> Screen | None:
     if message.content.file:
         return None
     text = strip_html(message.content.html)
-    if not _may_apply(request) or not extract_requisites(text).inns:
+    if not _may_apply(request):
+        return None
+    found = extract_requisites(text)
+    if not (found.inns or found.wrong_inn):
         return None
     opened = open_form_with_defaults(request, forms.APPLICATION_FORM)
     draft = find_open_draft(request)

@@ -37,6 +37,7 @@ _parse_short_name = name_parser(100)
 def _parse_name_or_details(text: str, context: ParseContext) -> dict[str, str]:
     """Take a name, or fill what is still empty from pasted company details."""
     found = extract_requisites(text)
+    found.check_numbers()
     name = found.short_name or found.full_name
     if not (name and (found.inns or found.ogrn)):
         return {f"{PREFIX}short_name": _parse_short_name(text)}
