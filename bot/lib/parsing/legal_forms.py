@@ -5,7 +5,12 @@ from __future__ import annotations
 import re
 
 from bot.lib.vocabulary.alphabet import YO_TO_YE
-from bot.lib.vocabulary.organisations import LEGAL_FORM_NAMES, LegalFormName
+from bot.lib.vocabulary.organisations import (
+    FOREIGN_LEGAL_FORMS,
+    LEGAL_FORM_NAMES,
+    OTHER_AUTHORITIES,
+    LegalFormName,
+)
 
 ABBREVIATIONS_PATTERN = "|".join(
     sorted({re.escape(form.abbreviation) for form in LEGAL_FORM_NAMES}, key=len, reverse=True)
@@ -30,18 +35,31 @@ def _list_prefix_patterns() -> list[tuple[LegalFormName, str]]:
 
 _PREFIXES = _list_prefix_patterns()
 _ANY_FORM = rf"\b(?:{'|'.join(prefix for _, prefix in _PREFIXES)})"
+_OTHER_AUTHORITY = re.compile(rf"(?:{OTHER_AUTHORITIES})(?![\w-])", re.IGNORECASE)
+_FOREIGN_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b")
 
 
 def detect_legal_form(name: str) -> str:
     """Return the id, such as "ooo", of the legal form that starts the name; "" if unclear."""
     form, _rest = _split_legal_form(" ".join(name.split()))
-    return form.id if form else ""
+    if form:
+        return form.id
+    return "authority" if _is_other_authority(name) else ""
+
+
+def _is_other_authority(name: str) -> bool:
+    """Return whether a name such as «Минпромторг НСО» is an authority's, and no company's."""
+    if not _OTHER_AUTHORITY.match(name.lstrip('«" ')):
+        return False
+    forms = re.findall(_ANY_FORM, _normalise_spelling(name))
+    is_company = any(detect_legal_form(form) != "authority" for form in forms)
+    return not (is_company or _FOREIGN_FORM.search(name))
 
 
 def find_legal_form(name: str) -> str:
     """Return the id of a legal form anywhere in the name, as in «Лад, ООО»; "" if unclear."""
     match = re.search(_ANY_FORM, _normalise_spelling(name))
-    return detect_legal_form(match[0]) if match else ""
+    return detect_legal_form(match[0] if match else name)
 
 
 def is_abbreviation(word: str) -> bool:

@@ -9,10 +9,18 @@ from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_case
 from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
 from bot.lib.vocabulary.people import (
+    ACADEMIC_TITLES,
+    ACTING,
+    ACTING_IN_CAPITALS,
     DATIVE_ENDING_AFTER_CONSONANT,
     DATIVE_ENDINGS,
     DEFAULT_HEAD_POSITION,
+    ENGLISH_TITLE_TAIL,
     GENERIC_HEAD_LABELS,
+    GENITIVE_TITLE_ENDINGS,
+    JOB_TITLE_QUALIFIERS,
+    JOB_TITLES,
+    NAME_PARTICLES,
     PATRONYMIC_ENDINGS,
     UPPER_CASE_PATRONYMIC_ENDINGS,
 )
@@ -40,6 +48,25 @@ GENERIC_HEAD_LABEL = re.compile(GENERIC_HEAD_LABELS, re.IGNORECASE)
 _PATRONYMIC = re.compile(rf"\w+(?:{PATRONYMIC_ENDINGS})", re.IGNORECASE)
 _NAME_WORD = re.compile(r"[^\W\d_]+(?:[-'’ʼ][^\W\d_]+)*\.?")
 
+_QUALIFIERS = rf"(?i:(?:(?:{JOB_TITLE_QUALIFIERS}|{ACTING})[. -]{{1,3}}){{0,4}})"
+_TITLE = rf"{_QUALIFIERS}(?i:{JOB_TITLES})\b"
+_ACTING_TITLE = (
+    # «И.О.» is "acting" at the start or before a genitive, but not in «Орлова И.О. директор».
+    rf"^{ACTING_IN_CAPITALS}[. ]{{1,3}}{_TITLE}"
+    rf"|{ACTING_IN_CAPITALS}[. ]{{1,3}}(?={_QUALIFIERS}\w{{3,20}}(?i:{GENITIVE_TITLE_ENDINGS})\b)"
+    rf"{_TITLE}"
+    # A full name needs no initials.
+    rf"|^{ACTING_IN_CAPITALS}\.(?= ?{_WORD} {_WORD} {_WORD}(?:{PATRONYMIC_ENDINGS})\b)"
+)
+JOB_TITLE = re.compile(
+    rf"\b(?:{_ACTING_TITLE}|{_TITLE}(?:{ENGLISH_TITLE_TAIL})?|(?i:{ACADEMIC_TITLES}|{ACTING})\b\.?)"
+    rf"(?: [{CYRILLIC_LOWER}]+\b)*"
+)
+"""A title or degree with the lower-case words that follow it: «директор по развитию»."""
+_AFTER_TITLE = re.compile(r"[ .,:;–—-]*")
+_UNIT_WORD = re.compile(rf"[{CYRILLIC_LOWER}]+\b|{_CAPITAL}{{2,6}}(?= {_WORD} {_CAPITAL})")
+"""A further word of a title: one in lower case, or an abbreviation before a name."""
+
 
 @dataclass(frozen=True)
 class NameAndPosition:
@@ -56,6 +83,22 @@ class NameAndPosition:
 NO_PERSON = NameAndPosition()
 
 
+def split_leading_title(text: str) -> NameAndPosition:
+    """Split «И.О. директора, д.м.н. Орлова А.И.» where its titles end.
+
+    The name is all the rest, and "" if the text has only titles. The position is "" if the text
+    starts with none, as «И.О. Орлова» does.
+    """
+    text = text.strip()
+    end = 0
+    while match := JOB_TITLE.match(text, end) or (end and _UNIT_WORD.match(text, end)):
+        if match[0] in NAME_PARTICLES:
+            break
+        separator = _AFTER_TITLE.match(text, match.end())
+        end = separator.end() if separator else match.end()
+    return NameAndPosition(text[end:], text[:end].rstrip(" ,:;–—-"))
+
+
 def extract_person(text: str, *, label: str) -> NameAndPosition:
     """Find a name and position in the first paragraph of a text; NO_PERSON if there is no name.
 
@@ -63,13 +106,15 @@ def extract_person(text: str, *, label: str) -> NameAndPosition:
     written next to the name.
     """
     paragraph = text.partition("\n\n")[0]
-    match = NAME_WITH_PATRONYMIC.search(paragraph) or _CAPITALISED_WORDS.match(paragraph)
+    start = len(paragraph.rstrip()) - len(split_leading_title(paragraph).name)
+    match = NAME_WITH_PATRONYMIC.search(paragraph, start)
+    match = match or _CAPITALISED_WORDS.match(paragraph, start)
     if match is None:
         return NO_PERSON
     before = paragraph[: match.start()]
     after = paragraph[match.end() :].partition("\n")[0]
     position = ""
-    if _looks_like_position(before):
+    if _looks_like_position(before) or JOB_TITLE.match(before):
         position = normalise_text(before).strip(_PUNCTUATION)
     elif _looks_like_position(after):
         position = normalise_text(after).strip(_PUNCTUATION)
@@ -90,6 +135,15 @@ def _looks_like_position(text: str) -> bool:
 def split_name_and_position(text: str) -> NameAndPosition:
     """Split «Иванова Анна Петровна, главный инженер»; the position is "" for a name alone."""
     stripped = text.strip(" ,;\n")
+    titled = split_leading_title(stripped)
+    if titled.name and titled.position:
+        person = _split_name_and_rest(titled.name)
+        position = ", ".join(part for part in (titled.position, person.position) if part)
+        return NameAndPosition(person.name, normalise_text(position))
+    return _split_name_and_rest(stripped)
+
+
+def _split_name_and_rest(stripped: str) -> NameAndPosition:
     if match := NAME_WITH_PATRONYMIC.search(stripped):
         rest = normalise_text(f"{stripped[: match.start()]} {stripped[match.end() :]}")
         if position := rest.strip(_PUNCTUATION):

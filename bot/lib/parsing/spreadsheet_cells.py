@@ -6,24 +6,20 @@ import re
 from collections.abc import Callable, Sequence
 
 from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
+from bot.lib.parsing.person_names import JOB_TITLE, split_leading_title
 from bot.lib.parsing.tax_numbers import INN_LENGTHS, has_inn_checksum
 from bot.lib.parsing.text import normalise_text
 from bot.lib.parsing.text_folding import fold_words
 from bot.lib.refusal import Refusal
-from bot.lib.vocabulary.alphabet import CYRILLIC_LOWER, CYRILLIC_UPPER
+from bot.lib.vocabulary.alphabet import CYRILLIC_UPPER
 from bot.lib.vocabulary.organisations import FOREIGN_LEGAL_FORMS
-from bot.lib.vocabulary.people import JOB_TITLE_QUALIFIERS, JOB_TITLES, NAME_PARTICLES
-from bot.lib.vocabulary.spreadsheets import FORMULA_ERRORS, PLACEHOLDERS
+from bot.lib.vocabulary.people import NAME_PARTICLES
+from bot.lib.vocabulary.spreadsheets import FORMULA_ERRORS, PLACEHOLDERS, PLACES
 
 _SCIENTIFIC_NOTATION = re.compile(r"[0-9][.,][0-9]+E\+?[0-9]+", re.IGNORECASE)
 _FORMULA_ERROR = re.compile(FORMULA_ERRORS)
 _VALUE_SEPARATOR = re.compile(r"[,;/\n]|\s{2,}")
 _NUMBER_BOUNDARY = re.compile(r"(?<=\d) *[\r\n]+(?= *[\d+(])|(?<=\d-\d\d-\d\d) +(?=[\d+(])")
-_JOB_TITLE = re.compile(
-    rf"\b(?i:(?:(?:{JOB_TITLE_QUALIFIERS})[. ]+){{0,3}}(?:{JOB_TITLES}))\b"
-    rf"(?: [{CYRILLIC_LOWER}]+\b)*"
-)
-"""A title with the lower-case words that follow it: «директор по развитию» (of development)."""
 _WHOLE_NAME = re.compile(rf"\s*(?:[A-Z{CYRILLIC_UPPER}][\w.-]*+,?\s*){{1,3}}")
 CONTACT_PATTERNS = {
     "phone": re.compile(r"(?<![\w@.+-])\+?\(?\d(?:[ ()-]{0,2}\d){9,11}(?![\w@])"),
@@ -33,6 +29,8 @@ CONTACT_PATTERNS = {
 _INN_AND_KPP = re.compile(r"\s*([0-9]{9,10})\s*[/\\,;]\s*([0-9A-Z]{8,9})\s*")
 
 _PLACEHOLDER = re.compile(PLACEHOLDERS)
+_PLACE = re.compile(PLACES, re.IGNORECASE)
+_CAMEL_CASE_JOINT = re.compile("(?<=[a-z]{2})(?=[A-Z])")
 _NAME_WORD = re.compile(r"[^\s.,]+")
 _MAX_NAME_WORDS = 4
 _FOREIGN_LEGAL_FORM = re.compile(rf"\b(?:{FOREIGN_LEGAL_FORMS})\b", re.IGNORECASE)
@@ -52,6 +50,11 @@ def looks_like_organisation(text: str) -> bool:
     return bool(has_suffix or "«" in text or detect_legal_form(text))
 
 
+def looks_like_place(text: str) -> bool:
+    """Return whether a text is plainly a town or a region, such as «г. Обь» or "Tomsk Region"."""
+    return bool(_PLACE.fullmatch(text)) and not looks_like_organisation(text)
+
+
 def looks_like_person(text: str, *, min_words: int = 2) -> bool:
     """Return whether a text is a few capitalised words or initials, and no organisation."""
     words = [word for word in _NAME_WORD.findall(text) if word not in NAME_PARTICLES]
@@ -67,12 +70,15 @@ def names_a_person(cell: str, *, min_words: int = 2) -> bool:
 
 
 def has_job_title(text: str) -> bool:
-    return _JOB_TITLE.search(text) is not None
+    return JOB_TITLE.search(text) is not None
 
 
 def normalise_heading(cell: str) -> str:
-    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий"."""
-    return " ".join(fold_words(normalise_text(cell)))
+    """Reduce a column heading to lower-case words: «E-mail (рабочий)*» gives "e mail рабочий".
+
+    "shortName" and "short_name" both give "short name".
+    """
+    return " ".join(fold_words(_CAMEL_CASE_JOINT.sub(" ", normalise_text(cell))))
 
 
 def is_scientific_notation(cell: str) -> bool:
@@ -117,8 +123,16 @@ def split_first_person(cell: str) -> tuple[str, str]:
 
     The title is "" if there is none, or if it may belong to somebody earlier in the cell.
     """
-    title = _JOB_TITLE.search(cell)
-    rest = re.sub(r"[^\S\n]+", " ", _JOB_TITLE.sub(";", cell)).strip(" \n,;:–—-")
+    titled = split_leading_title(cell)
+    if titled.position and titled.name[:1].isupper():
+        name, _later_title = _split_name_and_later_title(titled.name)
+        return name, titled.position
+    return _split_name_and_later_title(cell)
+
+
+def _split_name_and_later_title(cell: str) -> tuple[str, str]:
+    title = JOB_TITLE.search(cell)
+    rest = re.sub(r"[^\S\n]+", " ", JOB_TITLE.sub(";", cell)).strip(" \n,;:–—-")
     parts = [rest] if _WHOLE_NAME.fullmatch(rest) else _VALUE_SEPARATOR.split(rest)
     name = parts[0]
     for part in parts:

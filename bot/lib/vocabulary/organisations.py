@@ -95,6 +95,25 @@ _AUTHORITY_WORDS = (
 )
 _AUTHORITY_FORMS = tuple(LegalFormName("authority", word, word) for word in _AUTHORITY_WORDS)
 
+OTHER_AUTHORITIES = (
+    # Ministries and departments by their short names: of health, industry, education and so on.
+    r"(?:мин|деп)(?:здрав|пром|обр|науки|просвещ|эконом|эк\b|фин|цифр|комсвяз|связи|труд|соц"
+    r"|сельхоз|строй|транс|энерго|природ|культ|спорт|юст|инвест|имущ|жкх|регион|востокразв)\w*"
+    r"|мин-во|мин\."
+    # Federal services by their short names, and their regional offices.
+    r"|(?:управление )?(?:рос\w+надзора?|росстандарта?|роспатента?|росстата?|росреестра?)"
+    r"|(?-i:У?ФНС|ИФНС|У?ФАС|ФМБА|МЧС|МВД|МИД)"
+    # A federal service or agency; a committee or directorate "for" something or "of" a subject.
+    r"|федеральн(?:ая служба|ое(?: [\w-]+)? агентство)|управление федеральной"
+    r"|(?:государственный )?(?:комитет|управление) (?:по|экономи\w+|здравоохранения|образования"
+    r"|промышленности|науки)|госкомитет"
+    # A legislature, a council of deputies, a governor's office, a prefecture.
+    r"|законодательное собрание|заксобрание|совет депутатов|(?:\w+ )?(?:городская|областная) дума"
+    r"|аппарат (?:губернатора|правительства|полномочного)|префектура"
+    r"|department (?:of|for)|(?:\w+ ){0,2}(?:city|county) council|mayor[’']s office"
+)
+"""A pattern for the start of an authority's name that has none of the words above."""
+
 LEGAL_FORM_NAMES = (*_COMPANY_FORMS, *_INSTITUTION_FORMS, *_OTHER_FORMS, *_AUTHORITY_FORMS)
 """All known spellings. They are tried in this order, so one comes before any that begins it."""
 

@@ -50,14 +50,48 @@ GENERIC_HEAD_LABELS = "руководител|ф.?и.?о|должность|head
 HEAD_WORDS = "руководител|директор|director"
 """A pattern for "head" and "director", in any grammatical case."""
 
+ACTING = r"(?:вр\. ?)?и\. ?(?-i:о)|(?-i:ио|и/о)|врио|врид|исполняющ\w+ обязанности|acting|interim"
+"""A pattern for "acting". Its «и.о.» ends in a small letter, unlike the initials «И.О.»."""
+ACTING_IN_CAPITALS = r"И[./]? ?О"
+"""The same abbreviation in capitals. Only what follows tells it from a person's initials."""
+GENITIVE_TITLE_ENDINGS = "а|я|ого|его|ей"
+"""A pattern for the endings that a title has after "acting": «директора», «заведующего»."""
+
 JOB_TITLE_QUALIFIERS = (
-    # General, executive, chief, "-ical" (as in technical), financial, deputy, acting.
-    r"ген|генеральн\w+|исполнительн\w+|главн\w+|\w+ческ(?:ий|ого)|финансов\w+"
-    r"|зам|заместитель|и\. ?(?-i:о)|врио"
+    # General, executive, chief, "-ical" (as in technical), financial, deputy.
+    r"ген|генеральн\w+|исп|исполнительн\w+|гл|главн\w+|\w+ческ(?:ий|ого)|фин|финансов\w+"
+    r"|зам|заместител[ья]"
+    # Commercial, technical, first, senior, leading, scientific, learned, managing, assistant, vice.
+    r"|комм?|техн?|перв(?:ый|ого)|ст|старш\w+|ведущ\w+|научн\w+|уч[её]н\w+|управляющ\w+"
+    r"|пом|помощника?|вице"
+    r"|deputy|vice|chief|general|managing|executive|senior|assistant|associate|technical"
+    r"|financial|commercial|operating|sales|marketing|project|co"
 )
 """A pattern for the words that can stand before one of JOB_TITLES."""
-JOB_TITLES = "(?:генди|ди|про)?ректора?|руководител[ья]|председател[ья]|президент|врач|инженер"
-"""A pattern for director, rector and vice-rector, head, chair, president, physician, engineer."""
+JOB_TITLES = (
+    # Director, rector and vice-rector, head, chair, president, physician, engineer.
+    "(?:генди|замди|ди|про)?ректора?|дир|руководител[ья]|председател[ья]|президента?"
+    "|(?:глав)?врача?|инженера?"
+    # Two words for the head of a unit, manager, accountant, secretary, specialist, minister, dean.
+    "|начальника?|нач|заведующ(?:ий|ая|его|ей)|зав|менеджера?|бухгалтера?|главбуха?|секретар[ья]"
+    "|специалиста?|(?:зам)?министра?|декана?"
+    # Adviser, lawyer, technologist, designer, employee, founder, deputy.
+    "|советника?|юриста?|технолога?|конструктора?|сотрудника?|учредител[ья]|заместител[ья]"
+    "|(?-i:C[EFTOIM]O|VP)|ceo|director|manager|president|officer|chair(?:man|woman)?|founder"
+    "|engineer|secretary|accountant|rector|head(?= of )"
+)
+"""A pattern for the job titles that people write beside a name."""
+ACADEMIC_TITLES = (
+    # Doctor or candidate of some sciences: «д.м.н.», «к.ф.-м.н.», «канд. техн. наук».
+    r"(?-i:[дкДК]\. ?(?:[а-я]{1,5}\.?[ -]{0,2}){1,2}н|[дк][мтбхэ]н)"
+    r"|(?:доктор|д-р|докт|кандидат|канд)\.? (?:[а-я.-]{1,25} ){1,2}наук"
+    # Professor, associate professor, academician and corresponding member, "of the Academy".
+    r"|проф(?:ессор)?|доц(?:ент)?|(?:акад(?:емик)?|чл(?:ен)?\.?-корр?(?:еспондент)?)(?:\.? РАН)?"
+    r"|prof(?:essor)?|(?-i:Dr)|ph\.? ?d"
+)
+"""A pattern for degrees and academic ranks."""
+ENGLISH_TITLE_TAIL = r" (?:of|for) (?:the )?[\w&]+(?: (?:and|&) \w+)?"
+"""A pattern for the end of "Head of Sales", whose capital does not start a name."""
 
 # Contact details. These are alternatives for regular expressions, to be put into a group.
 

@@ -71,6 +71,14 @@ NAME_PART_HEADINGS = frozenset({"имя", "отчество", "last name", "surn
 """The headings of columns that continue a person's name: given name, patronymic, surname."""
 ORGANISATION_HEADINGS = "(organi[sz]ation|company|institution|affiliation)( name)?"
 """A pattern for the English headings beside which "Name" means the person's name."""
+OTHER_THINGS_IN_HEADINGS = (
+    # Statistical codes; region, district, town, settlement, municipality, country; bank.
+    r"ок(?:тмо|ато|вэд|опф|фс|огу)|регион|субъекта? рф|район|город|населенн|муниципальн|стран[аы]"
+    r"|банк|ok(?:tmo|ato|ved|opf|fs|ogu)|opf|region|district|city|town|country|bank|industry"
+)
+"""A pattern for the starts of words that make "name" in a heading the name of something else."""
+PARTICIPANT_IN_HEADINGS = "организаци|предприяти|компани|участник|учреждени|company|organi[sz]ation"
+"""A pattern for organisation, enterprise, company, participant and institution, in any case."""
 JOB_TITLE_HEADINGS = ("директор", "director", "ceo")
 """The headings that are just as likely to be a value in the column of positions."""
 
@@ -98,6 +106,26 @@ PLACEHOLDERS = (
     r"|контактное лицо|contact person"
 )
 """A pattern for the cells that stand for no value."""
+
+PLACES = (
+    # A name after "town", "village", "settlement", "urban district" or "republic".
+    r"(?:(?:г|гор|с|п|пос|р\.? ?п)\. ?|(?:г|пгт|город|село|пос[её]лок|рабочий пос[её]лок"
+    r"|городской округ|республика|city of) ).{2,40}"
+    # A name before "region", "territory", "district" or "village council".
+    r"|.{2,40} (?:область|обл\.?|край|район|р-н|округ|сельсовет|region|oblast|district|county)"
+    # One word with an ending that towns have, and large towns without one.
+    r"|[\w-]{2,30}(?:ск|цк|бург|град|горск|sk|burg|grad)"
+    r"|москва|казань|самара|уфа|пермь|тюмень|барнаул|кемерово|краснодар|воронеж|саратов|тула"
+    r"|ростов(?:-на-дону)?|(?:нижний |великий )?новгород|владивосток|обь|кольцово|искитим|сочи"
+    r"|тверь|рязань|пенза|калуга|ярославль|дубна|россия|moscow|london|berlin|paris|boston|russia"
+)
+"""A pattern for a cell that is plainly a place."""
+DEPARTMENTS = (
+    # Reception, accounts, office, secretariat, registry, sales, management, general, website.
+    "при[её]мная|бухгалтерия|офис|секретариат|канцелярия|продажи|дирекция|общий|общая|сайт"
+    "|reception|accounts|office|sales|support|info|website"
+)
+"""A pattern for the single words beside an address that are not a person's name."""
 
 FORMULA_ERRORS = r"#[A-ZА-Я/0]{3,}[!?]?|(?:Err|Ошибка):[0-9]{3}"
 """A pattern for a failed formula, in its own case: "#REF!", «#Н/Д» (N/A), «Ошибка:502» (error)."""

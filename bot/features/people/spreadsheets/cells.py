@@ -14,6 +14,7 @@ from bot.features.people.spreadsheets.models import COLUMNS, Entry, Note, NoteKi
 from bot.framework.i18n import Language, Translator
 from bot.lib.parsing import spreadsheet_cells as repairs
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, find_legal_form
+from bot.lib.parsing.person_names import split_leading_title
 from bot.lib.parsing.phone_and_email import parse_email, parse_phone
 from bot.lib.parsing.tax_numbers import check_ogrn_matches_inn, parse_inn, parse_kpp, parse_ogrn
 from bot.lib.parsing.text import (
@@ -195,6 +196,10 @@ class RowParser:
 def _with_derived_cells(typed: Mapping[str, str]) -> dict[str, str]:
     """Add a short name that fits a button, and a position that is written with the name."""
     cells = dict(typed)
+    titled = split_leading_title(cells.get("name", "")[:MAX_MESSAGE_UTF16_UNITS])
+    if titled.position and not titled.name and not cells["name"].islower():  # only a title
+        del cells["name"]
+        cells.setdefault("position", titled.position)
     _name, position = repairs.split_first_person(cells.get("name", ""))
     if position:
         cells.setdefault("position", position)

@@ -1,7 +1,8 @@
 """Finds the header of a list and the meaning of its columns.
 
 A heading that is exactly a known one decides. One that only contains a known word, such as
-"Name of the region" or "Address of the website", counts only if the cells below it agree.
+"Name of the region" or "Address of the website", counts only if the cells below it agree. The
+names of the organisations matter most, so there the cells overrule even an exact heading.
 """
 
 from __future__ import annotations
@@ -17,6 +18,7 @@ from bot.features.people.spreadsheets.cells import CHOICES, RowParser
 from bot.features.people.spreadsheets.models import NAME_COLUMNS, PERSON_COLUMNS
 from bot.lib.parsing import spreadsheet_cells as repairs
 from bot.lib.parsing.legal_forms import abbreviate_legal_form, detect_legal_form, is_abbreviation
+from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
 from bot.lib.parsing.phone_and_email import looks_like_phone
 from bot.lib.parsing.spreadsheet_cells import normalise_heading
 from bot.lib.parsing.tax_numbers import is_valid_inn, is_valid_ogrn
@@ -31,6 +33,8 @@ from bot.lib.vocabulary.spreadsheets import (
     NAME_HEADING_WORDS,
     NAME_PART_HEADINGS,
     ORGANISATION_HEADINGS,
+    OTHER_THINGS_IN_HEADINGS,
+    PARTICIPANT_IN_HEADINGS,
     RUSSIAN_NO,
     YES_OR_NO,
 )
@@ -42,6 +46,9 @@ _SAMPLE_CHARS = 200
 
 _NAME_WORD = re.compile(rf"\b({NAME_HEADING_WORDS})\b", re.IGNORECASE)
 _ORGANISATION_HEADING = re.compile(ORGANISATION_HEADINGS)
+_OTHER_THING = re.compile(rf"\b(?:{OTHER_THINGS_IN_HEADINGS})")
+_PARTICIPANT_WORD = re.compile(PARTICIPANT_IN_HEADINGS)
+_ACTIVITY_CODE = re.compile(r"\d\d\.\d\d?\b")
 _HEAD_WORD = re.compile(HEAD_WORDS, re.IGNORECASE)
 _EMAIL = repairs.CONTACT_PATTERNS["email"]
 _EMAIL_OR_LONG_NUMBER = re.compile(r"\w@\w|\d{6}")
@@ -189,9 +196,82 @@ def match_columns(rows: Sequence[Row], header: Header, parser: RowParser) -> dic
         if keys.get(number - 1) == "name" and normalise_heading(heading) in NAME_PART_HEADINGS:
             keys[number] = "name"
 
+    keys = _with_names_by_cells(keys, matches, headings, samples)
+
     recognised = {*matches, *keys}
     unknown = {number: cells for number, cells in samples.items() if number not in recognised}
     return _with_guesses(keys, unknown, headings, parser)
+
+
+def _with_names_by_cells(
+    known: Mapping[int, str],
+    matches: Mapping[int, _Match],
+    headings: Mapping[int, str],
+    samples: Mapping[int, Sequence[str]],
+) -> dict[int, str]:
+    """Return the keys, with the organisations' names moved to the column whose cells have them."""
+    keys = dict(known)
+    rivals = []
+    for number, cells in samples.items():
+        is_free = keys.get(number) in {None, "name", "position", *NAME_COLUMNS}
+        if is_free and _may_be_names(headings[number], cells):
+            rivals.append(number)
+    best = max(rivals, key=lambda number: _score_cells("short_name", samples[number]), default=None)
+    best_cells = samples[best] if best else ()
+    has_legal_forms = _is_mostly(best_cells, repairs.looks_like_organisation)
+
+    is_misled = False
+    for number, key in known.items():
+        if key not in NAME_COLUMNS or number == best:
+            continue
+        cells = samples[number]
+        if number in rivals:
+            is_wrong = has_legal_forms and _is_outdone(cells, best_cells)
+        else:  # an exact heading may be right even so: the participants may be towns
+            is_wrong = any(cells) and (best is not None or matches[number].is_inexact)
+        if not is_wrong:
+            continue
+        is_misled = True
+        del keys[number]
+        is_people = _is_mostly(cells, repairs.names_a_person)
+        lacks_people = "name" not in [keys[other] for other in keys if other != best]
+        if is_people and lacks_people and not _is_mostly(cells, repairs.looks_like_place):
+            keys[number] = "name"
+    if best and (is_misled or has_legal_forms) and not _is_taken("short_name", keys):
+        keys[best] = "short_name"
+    return keys
+
+
+def _may_be_names(heading: str, cells: Sequence[str]) -> bool:
+    """Return whether a column could hold the participants: not towns, codes, banks or people."""
+    words = normalise_heading(heading)
+    is_about_another_thing = _OTHER_THING.search(words) and not _PARTICIPANT_WORD.search(words)
+    if is_about_another_thing or not any(cells):
+        return False
+    return _is_mostly(cells, _may_be_name)
+
+
+def _may_be_name(cell: str) -> bool:
+    if repairs.looks_like_organisation(cell):
+        return True
+    if not has_letters(cell) or _EMAIL.search(cell) or _ACTIVITY_CODE.match(cell):
+        return False
+    is_text = not (_YES_OR_NO.fullmatch(cell) or cell.startswith(("http", "www.")))
+    return is_text and not (repairs.looks_like_place(cell) or NAME_WITH_PATRONYMIC.fullmatch(cell))
+
+
+def _is_outdone(cells: Sequence[str], rival: Sequence[str]) -> bool:
+    """Return whether a column's cells are less like names than a rival's, which have legal forms.
+
+    The names of participants hardly repeat, unlike their towns, and are not people's names.
+    """
+    count = len(set(cells) - {""})
+    rival_count = len(set(rival) - {""})
+    if any(map(repairs.looks_like_organisation, cells)):
+        return False
+    if _is_mostly(cells, repairs.names_a_person) and not _are_same_names(cells, rival):
+        return rival_count > 1 or count == 1
+    return 0 < count <= rival_count / 2
 
 
 def _find_fitting_match(heading: str, cells: Sequence[str], parser: RowParser) -> _Match | None:

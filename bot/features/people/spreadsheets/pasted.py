@@ -11,7 +11,7 @@ from bot.features.people.spreadsheets.headers import has_known_headings
 from bot.features.people.spreadsheets.models import IDENTITY_COLUMNS
 from bot.lib.parsing import spreadsheet_cells as shapes
 from bot.lib.parsing.legal_forms import detect_legal_form, is_abbreviation
-from bot.lib.parsing.person_names import NAME_WITH_PATRONYMIC
+from bot.lib.parsing.person_names import JOB_TITLE, NAME_WITH_PATRONYMIC
 from bot.lib.parsing.tax_numbers import is_valid_inn
 from bot.lib.parsing.text import MAX_MESSAGE_UTF16_UNITS, has_letters, utf16_length
 from bot.lib.reports.spreadsheet_reader import Row, UnreadableSpreadsheetError, read_sheets
@@ -19,6 +19,7 @@ from bot.lib.vocabulary.alphabet import CYRILLIC_BASIC_LOWER
 from bot.lib.vocabulary.organisations import NAMED_AFTER
 from bot.lib.vocabulary.people import PHONE_LABEL, SHORT_EXTENSION_LABEL
 from bot.lib.vocabulary.spreadsheets import (
+    DEPARTMENTS,
     LIST_TITLE_WORDS,
     PASTED_EMAIL_LABEL,
     PASTED_INN_LABEL,
@@ -44,7 +45,7 @@ _MARKER = re.compile(r"^ *(?:\d{1,4}(?:\)|\.(?!\d))|[•·▪●*–—-])[ \t]*
 _VALUE = re.compile(
     rf"(?:(?i:{PASTED_EMAIL_LABEL})[ :]*+)?<?(?P<email>[\w.+'-]{{1,64}}@[\w.-]{{1,250}}\w)>?"
     rf"|(?i:{PASTED_INN_LABEL})(?i:{PASTED_KPP_AFTER_INN})?[ :№]*"
-    r"(?P<inn>\d{5,14}(?: ?/ ?\d{9})?)"
+    r"(?P<inn>\d{5,14}(?: ?/ ?\d{9})?\b|\d(?: ?\d){9}\b|\d\w{2,14})"
     rf"|(?i:{PASTED_OGRN_LABEL})[ :№]*(?P<ogrn>\d+)"
     rf"|(?i:{PASTED_KPP_LABEL})[ :№]*(?P<kpp>\d+)"
     r"|(?<![\w+])(?P<digits>\d{10}|\d{12,13}|\d{15})(?![\w@])"
@@ -59,6 +60,7 @@ _TITLE = re.compile(rf"^(?:{LIST_TITLE_WORDS})\b|:$", re.IGNORECASE)
 _POSITION = re.compile(rf"[a-z{CYRILLIC_BASIC_LOWER}]{{3}}|C[A-Z]O$")
 """The start of what may be a job title after a name: a word in lower case, or "CEO", "CTO"."""
 _NAMED_AFTER = re.compile(rf"\b({NAMED_AFTER}) ")
+_DEPARTMENT = re.compile(DEPARTMENTS, re.IGNORECASE)
 _AFTER_QUOTE = re.compile(r'(?<=[»"])[ .]+\(?(?=\w)')
 
 
@@ -135,7 +137,7 @@ def split_lines(text: str) -> list[Row]:
             if first_key == "short_name":
                 is_bare = keys.isdisjoint({"name", "email", "phone"})
                 organisation_lacks_person = is_bare and shapes.looks_like_organisation(first_text)
-            _add_parts(rows, number, parts)
+            _add_parts(rows, number, _with_one_word_name(parts))
             has_begun = True
     return [(number, _to_cells(row)) for number, row in rows]
 
@@ -177,6 +179,8 @@ def _split_words(text: str) -> Iterator[_Part]:
             continue
         if shapes.looks_like_organisation(words):
             yield from _split_off_person(words)
+        elif shapes.looks_like_place(words):
+            yield "rest", words
         elif shapes.names_a_person(words.strip("()")):
             name, position = shapes.split_first_person(words.strip("()"))
             yield "name", name
@@ -216,6 +220,10 @@ def _with_organisation(line: str, parts: list[_Part], *, expects_person: bool) -
     first_key, first = parts[0]
     is_person = first_key == "name" and (expects_person or NAME_WITH_PATRONYMIC.fullmatch(first))
     has_person = "name" in keys[1:] and (NAME_WITH_PATRONYMIC.search(line) or line[-1] != ")")
+    if keys == ["short_name", "rest"] and first.endswith("»") and _is_one_word_name(parts[1][1]):
+        return [parts[0], ("name", parts[1][1])]
+    if first_key == "position" and not JOB_TITLE.match(first):  # «Центр Специалист»
+        return [("short_name", first), *parts[1:]]
     if set(keys) <= {"short_name", "rest", "name"} and not (is_person or has_person):
         return [("short_name", line)]  # its commas, dashes and brackets are part of the name
     if "short_name" in keys:
@@ -226,6 +234,31 @@ def _with_organisation(line: str, parts: list[_Part], *, expects_person: bool) -
     if first_key == "rest" or (first_key == "name" and not is_person):
         return [("short_name", first), *parts[1:]]
     return parts
+
+
+def _with_one_word_name(parts: Sequence[_Part]) -> list[_Part]:
+    """Take a single word for the person's name if the line has their contacts and no other name."""
+    keys = {key for key, _ in parts}
+    named = list(parts)
+    if "name" in keys or keys.isdisjoint({"email", "phone", "position"}):
+        return named
+    for index, (key, text) in enumerate(parts):
+        if key == "rest" and _is_one_word_name(text):
+            named[index] = ("name", text.strip("()"))
+            break
+        if key == "position":  # «директор Екатерина», «Екатерина (директор)»
+            name, position = shapes.split_first_person(text)
+            if position and _is_one_word_name(name):
+                named[index : index + 1] = [("name", name), ("position", position)]
+                break
+    return named
+
+
+def _is_one_word_name(text: str) -> bool:
+    word = text.strip("()")
+    if not word.istitle() or not shapes.looks_like_person(word, min_words=1):
+        return False
+    return not (shapes.looks_like_place(word) or _DEPARTMENT.fullmatch(word))
 
 
 def _add_parts(rows: list[_NumberedRow], number: int, parts: Sequence[_Part]) -> None:
@@ -241,6 +274,8 @@ def _add_parts(rows: list[_NumberedRow], number: int, parts: Sequence[_Part]) ->
         _number, row = rows[-1]
         if key not in row:
             row[key] = text
+        elif key == "position":  # «д.м.н., проф. Орлова А.И.»
+            row[key] += f", {text}"
         elif key in {"name", "email"}:
             identity = {column: row[column] for column in IDENTITY_COLUMNS if column in row}
             rows.append((number, {**identity, key: text}))
